@@ -23,10 +23,10 @@ internal sealed class StillWorld
     private readonly Dictionary<(NodeId Node, string File), List<byte>> _files = [];
     private long _number;
 
-    public StillWorld(SystemDefinition system, Cluster cluster, ulong seed = 1)
+    public StillWorld(SystemDefinition system, Cluster cluster, ulong seed = 1, bool hasClients = true)
     {
         (_system, _cluster) = (system, cluster);
-        foreach (var id in cluster.Nodes.Concat(cluster.Clients))
+        foreach (var id in cluster.Nodes.Concat(hasClients ? cluster.Clients : []))
         {
             foreach (var file in system.Format(cluster, id)) _files[(id, file.File.Name)] = [.. file.Bytes.Span];
             _nodes.Add(id, (Create(id), new NodeContext(id, Prng.Stream(seed, "node", id.Number))));
@@ -51,6 +51,9 @@ internal sealed class StillWorld
 
     /// <summary>Replaces a message in flight.</summary>
     public Func<Message, Message> Rewrite { get; set; } = static message => message;
+
+    /// <summary>Answers messages to hosts that are not here; null for no answer.</summary>
+    public Func<Message, Message?> Outside { get; set; } = static _ => null;
 
     /// <summary>Called after each step of a node.</summary>
     public Action<NodeId>? Stepped { get; set; }
@@ -109,6 +112,7 @@ internal sealed class StillWorld
         var context = _nodes[id].Context;
         context.Clock = new LocalClock(Start + Now.Ticks, Now.Ticks);
         step(context);
+        _nodes[id].Node.CheckInvariants();
         var effects = context.Effects.ToArray();
         context.Clear();
         foreach (var effect in effects) Perform(id, effect);
@@ -125,6 +129,8 @@ internal sealed class StillWorld
                 SentAt.Add(Now);
                 if (_nodes.ContainsKey(effect.To) && !IsLost(id, effect.To, message))
                     At(Now.Ticks + TimeSpan.TicksPerMillisecond, () => Deliver(id, effect.To, Rewrite(message)));
+                else if (Outside(message) is { } answer)
+                    At(Now.Ticks + TimeSpan.TicksPerMillisecond, () => Deliver(effect.To, id, answer));
                 break;
             case EffectKind.SetTimer:
                 var setting = ++_number;

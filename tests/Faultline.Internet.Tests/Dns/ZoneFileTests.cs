@@ -93,6 +93,10 @@ public sealed class ZoneFileTests
         expected, Assert.Throws<FormatException>(() => ZoneFile.Parse(Head + records)).Message, StringComparison.Ordinal);
 
     [Fact]
+    public void A_parameter_that_is_longer_than_any_record_is_refused() =>
+        What_no_server_reads_is_refused($"h HTTPS 1 . key9={new string('x', 65_536)}", "key9 is longer than 65535 bytes");
+
+    [Fact]
     public void A_file_must_name_its_zone() => Assert.Contains(
         "begin the file with $ORIGIN", Assert.Throws<FormatException>(static () => ZoneFile.Parse("@ 60 SOA ns1 h 1 2 3 4 5")).Message,
         StringComparison.Ordinal);

@@ -35,7 +35,9 @@ internal static class ServiceText
             // A value in quotes is a word of its own.
             if (equals >= 0 && value.Length == 0 && words.TryPeek(out var next) && next.IsQuoted) value = words.Dequeue().Text;
             var key = KeyOf(name);
-            if (!parameters.TryAdd(key, ValueOf(key, value, octetsOf))) throw new FormatException($"{name} is there twice");
+            var bytes = ValueOf(key, value, octetsOf);
+            if (bytes.Length > ushort.MaxValue) throw new FormatException($"{name} is longer than {ushort.MaxValue} bytes");
+            if (!parameters.TryAdd(key, bytes)) throw new FormatException($"{name} is there twice");
         }
 
         foreach (var pair in parameters.GetValueOrDefault(Mandatory, []).Chunk(sizeof(ushort)))
