@@ -24,25 +24,150 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
         var page = await _pages.OpenAsync(web, "/lessons", ColorScheme.Light, width: 1280);
         await page.Locator($"#lesson-{number}").GetByRole(AriaRole.Link).ClickAsync();
-        await Expect(page.Locator("#lesson .answer")).ToBeHiddenAsync();
 
-        await page.Locator("#lesson [data-reply]").First.ClickAsync();
-        foreach (var (place, step) in lesson.Steps.Index())
+        await FollowAsync(page, lesson, isSaved: false);
+
+        // These end with what no other test of the rules shows: chat windows, the arena, bits.
+        if (number is 8 or 10 or 15) await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
+        Assert.Empty(_pages.Complaints);
+    }
+
+    /// <summary>One lesson for each page that can be saved, and for each way to do a step there.</summary>
+    [Theory(Timeout = Chromium.Limit)]
+    [InlineData(4)]
+    [InlineData(8)]
+    [InlineData(9)]
+    [InlineData(12)]
+    [InlineData(15)]
+    public async Task Saved_as_one_file_it_works_without_the_server(int number)
+    {
+        var lesson = Lesson.All.Single(lesson => lesson.Number == number);
+        var page = await _pages.SaveAsync(lesson.Places.First().Address, static async live =>
         {
-            if (Opened.Match(step.Text) is { Success: true } other) await OpenAsync(page, other.Groups[1].Value);
-            await DoAsync(page, step);
+            await live.Locator("#lesson [data-reply]").First.ClickAsync();
+            await live.Locator("#lesson .answer summary").ClickAsync();
+            return live.Locator("#lesson");
+        });
+
+        await FollowAsync(page, lesson, isSaved: true);
+
+        await Expect(page.Locator("#problem")).ToBeHiddenAsync();
+        await PageRules.AssertKeptAsync(page, $"saved-{number}", wide: 1280);
+        Assert.Empty(_pages.Complaints);
+    }
+
+    [Theory(Explicit = true, Timeout = Chromium.Limit)]
+    [Trait("size", "release")]
+    [MemberData(nameof(Numbers))]
+    public Task Every_lesson_can_be_saved(int number) => Saved_as_one_file_it_works_without_the_server(number);
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task A_saved_run_plays_up_to_its_violation_and_says_why()
+    {
+        var address = Lesson.All.Single(static lesson => lesson.Number == 16).Runs.Single(static run => run.Name == "Available").AddressIn("");
+        var page = await _pages.SaveAsync(address, static live => Task.FromResult(live.Locator("#keep")));
+
+        await Expect(page.Locator("#headline")).ToContainTextAsync("BROKEN");
+        await page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync();
+
+        await Expect(page.FrameLocator("#diagram iframe").Locator("svg.diagram")).ToBeVisibleAsync();
+        Assert.Empty(_pages.Complaints);
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task The_keyboard_alone_leads_through_a_lesson()
+    {
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await _pages.OpenAsync(web, "/lessons", ColorScheme.Dark, width: 1600);
+        await TabToAsync(page, "#lesson-3 a");
+        await Expect(page.Locator("#hosts button").First).ToBeVisibleAsync();
+
+        await TabToAsync(page, "#lesson [data-reply]");
+        foreach (var (place, (host, action)) in new[] { (1, "Crash"), (2, "Crash"), (3, "Crash"), (1, "Restart") }.Index())
+        {
+            await Expect(page.Locator("#stalled")).ToBeVisibleAsync(new() { Visible = action == "Restart" });
+            await TabToAsync(page, $"#hosts button:nth-child({host})");
+            await Expect(page.Locator("#menu button").First).ToHaveTextAsync(action);
+            await page.Keyboard.PressAsync("Enter");
             await Expect(page.Locator("#lesson li").Nth(place)).ToHaveClassAsync(Ticked);
         }
 
         await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
-        await Expect(page.Locator("#lesson .answer p").First).ToHaveTextAsync(lesson.Answer);
-        Assert.Empty(_pages.Complaints);
     }
 
-    private static async Task OpenAsync(IPage page, string place)
+    [Theory(Timeout = Chromium.Limit)]
+    [InlineData(1280)]
+    [InlineData(400)]
+    public async Task Result_stage_time_and_menu_are_in_view_together_and_a_node_says_what_it_knows(int width)
     {
-        await page.Locator("#lesson .places").GetByRole(AriaRole.Link, new() { Name = place, Exact = true }).ClickAsync();
-        await Expect(page.Locator("#hosts button").First).ToBeVisibleAsync();
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await _pages.OpenAsync(web, Lesson.All.Single(static lesson => lesson.Number == 10).Places.First().Address, ColorScheme.Light, width);
+        await Expect(page.Locator("#headline .verdict")).ToBeVisibleAsync();
+
+        await page.Locator("#hosts").GetByRole(AriaRole.Button, new() { Name = "n2", Exact = true }).ClickAsync();
+
+        foreach (var part in new[] { "#headline", "#stage", "#bar", "#menu" }) await Expect(page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(page.Locator("#host .known")).ToContainTextAsync(HeldLease);
+        Assert.Equal(-0.7 * 1.9, await page.EvaluateAsync<double>("window.stage.scene.clocks('n2')"), tolerance: 0.001);
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task The_window_of_a_chat_waits_only_where_the_one_server_is_down()
+    {
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await _pages.OpenAsync(web, Lesson.All.Single(static lesson => lesson.Number == 8).Places.First().Address, ColorScheme.Light, 1280);
+        var (hosted, replicated) = (page.Locator(".chat").First, page.Locator(".chat").Last);
+        await Expect(replicated.Locator("li").First).ToBeVisibleAsync();
+
+        await page.Locator("#when").FillAsync("18");
+
+        await Expect(hosted).ToContainTextAsync("No answer for");
+        await Expect(replicated).ToContainTextAsync("Connected");
+    }
+
+    /// <summary>Presses Tab until an element has the focus, and then Enter.</summary>
+    private static async Task TabToAsync(IPage page, string selector)
+    {
+        for (var presses = 0; !await page.EvaluateAsync<bool>("selector => document.activeElement.matches(selector)", selector); presses++)
+        {
+            Assert.True(presses < 200, $"Tab does not reach {selector}");
+            await page.Keyboard.PressAsync("Tab");
+        }
+
+        await page.Keyboard.PressAsync("Enter");
+    }
+
+    /// <summary>Predicts, does the steps and reads the answer. A saved page shows faults and settings, and has only pages that can be recorded.</summary>
+    private static async Task FollowAsync(IPage page, Lesson lesson, bool isSaved)
+    {
+        await Expect(page.Locator("#lesson .answer")).ToBeHiddenAsync();
+        await page.Locator("#lesson [data-reply]").First.ClickAsync();
+        foreach (var (place, step) in lesson.Steps.Index())
+        {
+            var (item, other) = (page.Locator("#lesson li").Nth(place), Opened.Match(step.Text));
+            var link = page.Locator("#lesson .places").GetByRole(AriaRole.Link, new() { Name = other.Groups[1].Value, Exact = true });
+            if (isSaved && other.Success && await link.CountAsync() == 0)
+            {
+                await page.Locator("#lesson .answer summary").ClickAsync();
+                break;
+            }
+
+            if (isSaved && step.Shows is not null)
+            {
+                await item.GetByRole(AriaRole.Link).ClickAsync();
+                await Expect(page.Locator("#headline .verdict, #tree svg")).ToBeVisibleAsync();
+            }
+            else
+            {
+                if (other.Success) await link.ClickAsync();
+                await DoAsync(page, step);
+            }
+
+            await Expect(item).ToHaveClassAsync(Ticked);
+        }
+
+        await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
+        await Expect(page.Locator("#lesson .answer p").First).ToHaveTextAsync(lesson.Answer);
     }
 
     /// <summary>What is to be done follows from the action that ticks the step off.</summary>
@@ -52,14 +177,15 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         return done switch
         {
             [_, "end", ..] => BreakAsync(page, "n1", "Restart"),
-            ["end"] => page.Locator("#when").PressAsync("End"),
+            ["end"] => PlayToTheEndAsync(page),
+            ["arena", var technique] => TurnOffAsync(page, technique),
             ["slider"] => page.Locator("#cut").PressAsync("ArrowRight"),
             ["why"] => page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync(),
             ["rivals", _] or ["broken"] => PlayRoundAsync(page, ignoresAccepted: done is ["broken"]),
             ["edited"] => EditBlockAsync(page),
             ["mined"] => page.GetByRole(AriaRole.Button, new() { Name = "Mine the edited block again" }).ClickAsync(),
             ["selected", _] => page.Locator(".block.kind-left").First.PressAsync("Enter"),
-            ["names"] => RunBlocksAsync(page, "names", "100"),
+            ["names"] => RunBlocksAsync(page, "names", "200"),
             ["power"] => RunBlocksAsync(page, "power", "50"),
             ["partition=3"] => RunBlocksAsync(page, "partition", "3"),
             _ when done.Contains("leader") => BreakLeaderAsync(page),
@@ -70,6 +196,20 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             // It happens by itself.
             _ => Task.CompletedTask,
         };
+    }
+
+    private static async Task PlayToTheEndAsync(IPage page)
+    {
+        await Expect(page.Locator(".result .verdict")).ToHaveCountAsync(2);
+        await page.Locator("#when").PressAsync("End");
+    }
+
+    /// <summary>The sliders have their values once the game is connected.</summary>
+    private static async Task TurnOffAsync(IPage page, string technique)
+    {
+        var game = page.FrameLocator("#game");
+        await Expect(game.Locator("[name=latency]").Locator("..")).ToContainTextAsync("150 ms");
+        await game.Locator($"[name={technique}]").PressAsync("Space");
     }
 
     private static async Task BreakAsync(IPage page, string host, string how)
@@ -133,6 +273,9 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     }
 
     private static ILocatorAssertions Expect(ILocator locator) => Assertions.Expect(locator);
+
+    [GeneratedRegex(@"Promised ballot\s*1\.n2.*Lease\s*held for \d")]
+    private static partial Regex HeldLease { get; }
 
     [GeneratedRegex("Open \"(.+?)\"")]
     private static partial Regex Opened { get; }

@@ -12,7 +12,7 @@ internal static class Campaign
     private const string Folder = "artifacts/fuzzing";
     private const int QuickInputs = 2000;
 
-    /// <summary>A search ends if it has reached no new branch for this time, and for as long as it had taken before.</summary>
+    /// <summary>A search ends if it has reached no new branch for this processor time.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     private static readonly OrderedDictionary<string, Func<Target>> InMemory = new()
@@ -77,7 +77,7 @@ internal static class Campaign
 
     private static void Settle(Search search, Action save)
     {
-        for (var saved = TimeSpan.Zero; search.Time < search.LastNews.Time + Patience || search.Time < 2 * search.LastNews.Time; search.Continue(100))
+        for (var saved = TimeSpan.Zero; search.Time < search.LastNews.Time + Patience; search.Continue(100))
         {
             if (search.Time < saved + (Patience / 4)) continue;
             save();

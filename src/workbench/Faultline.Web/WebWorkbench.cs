@@ -33,8 +33,10 @@ public sealed class WebWorkbench : IAsyncDisposable
 {
     private readonly WebApplication _app;
     private readonly SharedPage _text;
+    private readonly ArenaEndpoint _arena;
 
-    private WebWorkbench(WebApplication app, SharedPage text, Uri address) => (_app, _text, Address) = (app, text, address);
+    private WebWorkbench(WebApplication app, SharedPage text, ArenaEndpoint arena, Uri address) =>
+        (_app, _text, _arena, Address) = (app, text, arena, address);
 
     /// <summary>Whether <c>dotnet watch</c> has restarted the program, so that pages are open already.</summary>
     public static bool IsRestarted => CodeChanges.IsRestarted;
@@ -84,6 +86,8 @@ public sealed class WebWorkbench : IAsyncDisposable
         var text = new SharedPage();
         new Endpoints(text).Map(app);
         new ClusterEndpoints(cluster).Map(app);
+        var arena = new ArenaEndpoint();
+        arena.Map(app);
         try
         {
             await app.StartAsync(cancellation).ConfigureAwait(false);
@@ -98,7 +102,7 @@ public sealed class WebWorkbench : IAsyncDisposable
         CodeChanges.WriteAddress(new Uri(address).Port, access.Token);
         var link = new Uri($"{address}/?token={access.Token}");
         _ = WarmUpAsync(link);
-        return new WebWorkbench(app, text, link);
+        return new WebWorkbench(app, text, arena, link);
     }
 
     /// <summary>Requests the first page once while the browser starts: .NET compiles the code for it on first use.</summary>
@@ -123,5 +127,6 @@ public sealed class WebWorkbench : IAsyncDisposable
     {
         await _app.DisposeAsync().ConfigureAwait(false);
         await _text.DisposeAsync().ConfigureAwait(false);
+        await _arena.DisposeAsync().ConfigureAwait(false);
     }
 }

@@ -82,7 +82,8 @@ internal sealed class SipTarget() : WorldTarget(new PhoneSystem(), 2, [20, 0, 1,
 
         // An answer repeats the headers of its request, so it can be too long for a datagram.
         var bytes = SipText.Write(sip);
-        Require(bytes.Length > SipText.MaxLength || SipText.TryRead(bytes, out _), "a switch has sent what no phone can read");
+        if (bytes.Length <= SipText.MaxLength && !SipText.TryRead(bytes, out _))
+            throw new InvalidOperationException($"a switch has sent what no phone can read:\n{Encoding.UTF8.GetString(bytes)}");
         _last[to] = sip;
         if (sip is SipRequest { Method: not "ACK" } request) _asked[to] = request;
     }

@@ -80,6 +80,7 @@ public sealed class WireTests
     [InlineData("m: <sip:alice@pc33.atlanta.example>", "m: <>")]
     [InlineData("f: Alice <sip:alice@", "f: Alice <sip:alice b@")]
     [InlineData("<sip:bob@biloxi.example;transport=udp>", "<sip:bob @biloxi.example>")]
+    [InlineData("<sip:bob@biloxi.example;transport=udp>", ">sip:bob@biloxi.example>")]
     [InlineData("l: 4", "Record-Route: <sip:a;lr>, <sip:b c>\r\nl: 4")]
     public void Requests_with_a_mistake_can_be_answered(string right, string wrong)
     {
@@ -96,6 +97,10 @@ public sealed class WireTests
     [InlineData("INVITE sip:bob@b SIP/3.0\r\nVia: SIP/2.0/UDP a;branch=1\r\nFrom: a\r\nTo: b\r\nCall-ID: 1\r\nCSeq: 1 INVITE\r\n\r\n")]
     [InlineData("INVITE sip:bob@b SIP/2.0\r\nVia: SIP/2.0/UDP a;branch=1\r\nFrom: a\rX: b\r\nTo: b\r\nCall-ID: 1\r\nCSeq: 1 INVITE\r\n\r\n")]
     public void What_is_no_message_is_dropped(string text) => Assert.False(SipText.TryRead(Encoding.UTF8.GetBytes(text), out _));
+
+    [Fact]
+    public void Headers_that_are_longer_than_any_message_end_a_connection() =>
+        Assert.Equal(-1, SipText.LengthOf(Encoding.UTF8.GetBytes($"BYE sip:a SIP/2.0\r\nX: {new string('x', SipText.MaxLength)}\r\n\r\n")));
 
     /// <summary>Q.763: circuit 5, IAM, and the called number 0020001 in pairs of digits.</summary>
     [Fact]

@@ -23,4 +23,12 @@ public sealed class LessonTests
         Assert.Equal(prepared.Expect, RunSummary.NameOf(run.Report.Verdict));
         Assert.InRange(prepared.At, 0, run.Report.VirtualTime.TotalSeconds);
     }
+
+    [Theory]
+    [InlineData(1, "leader")]
+    [InlineData(4, "linearizable")]
+    [InlineData(13, "mine")]
+    [InlineData(16, "kv-async")]
+    public void It_explains_the_words_of_its_texts_and_of_its_stage(int number, string word) =>
+        Assert.Contains(word, Lesson.All.Single(lesson => lesson.Number == number).Words.Select(static known => known.Key));
 }

@@ -13,6 +13,8 @@ namespace Faultline.Serving.Arena;
 /// <summary>Serves the files of the arena's pages, but only to requests for its own address.</summary>
 public sealed class PageServer : IAsyncDisposable
 {
+    private const string Nobody = "'none'";
+
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _app;
@@ -21,6 +23,9 @@ public sealed class PageServer : IAsyncDisposable
 
     /// <summary>The address of the page.</summary>
     public Uri Address { get; private init; } = null!;
+
+    /// <summary>The sites that may show the page in a frame, as in a content security policy.</summary>
+    internal string Framers { get; set; } = Nobody;
 
     /// <summary>Starts the server.</summary>
     /// <param name="address">The address; with port 0 any free port.</param>
@@ -38,7 +43,8 @@ public sealed class PageServer : IAsyncDisposable
         });
         var app = builder.Build();
         app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = Silence, KeepAliveTimeout = Silence });
-        app.Run(Guard.Report(context => AnswerAsync(context, page, answer)));
+        PageServer? server = null;
+        app.Run(Guard.Report(context => AnswerAsync(context, page, server?.Framers ?? Nobody, answer)));
         try
         {
             await app.StartAsync().ConfigureAwait(false);
@@ -51,13 +57,13 @@ public sealed class PageServer : IAsyncDisposable
         }
 
         var addresses = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses;
-        return new PageServer(app) { Address = new Uri(addresses.Single()) };
+        return server = new PageServer(app) { Address = new Uri(addresses.Single()) };
     }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private static async Task AnswerAsync(HttpContext context, string page, Func<HttpContext, Task<bool>> answer)
+    private static async Task AnswerAsync(HttpContext context, string page, string framers, Func<HttpContext, Task<bool>> answer)
     {
         var (request, headers) = (context.Request, context.Response.Headers);
 
@@ -65,7 +71,7 @@ public sealed class PageServer : IAsyncDisposable
         var host = new HostString(request.Headers.Host.ToString());
         headers.CacheControl = "no-store";
         headers.ContentSecurityPolicy =
-            $"default-src 'self'; img-src 'self' data:; connect-src 'self' ws://{host.Value}; frame-ancestors 'none'";
+            $"default-src 'self'; img-src 'self' data:; connect-src 'self' ws://{host.Value}; frame-ancestors {framers}";
         headers["Referrer-Policy"] = "no-referrer";
         headers.XContentTypeOptions = "nosniff";
 

@@ -1,3 +1,4 @@
+using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 using Faultline.Systems.KeyValue;
 using Faultline.Systems.Sessions;
@@ -11,7 +12,7 @@ namespace Faultline.Systems.AsyncBackup;
 /// large state is sent in parts, while the primary serves its clients. No node checks whether the old primary still serves, or whether its
 /// acknowledged writes ever arrived: that is the flaw.
 /// </remarks>
-internal sealed class BackupServer(Cluster cluster, NodeId self) : Node
+internal sealed class BackupServer(Cluster cluster, NodeId self) : Node, IHasFacts
 {
     /// <summary>Commands may still be on their way: only a longer lag means that some are missing.</summary>
     private const int MaxShippedAhead = 64;
@@ -53,6 +54,9 @@ internal sealed class BackupServer(Cluster cluster, NodeId self) : Node
         Invariant.Holds(
             IsPrimary || _unanswered.Count == 0, $"only a primary owes answers: {_unanswered.Count} wait at a backup of {_primary}");
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) =>
+        [("Last known leader", _primary.ToString()), ("Epoch", Figures.Count(_epoch))];
 
     public override void OnStart(NodeContext context) => _store.Load(context);
 

@@ -1,4 +1,5 @@
 using Faultline.Model.Operations;
+using Faultline.Model.Text;
 using Faultline.Systems.Bitcoin.Attacks;
 using Faultline.Systems.Bitcoin.Chain;
 using Faultline.Systems.Bitcoin.Coins;
@@ -19,7 +20,7 @@ namespace Faultline.Systems.Bitcoin;
 /// This class only dispatches events. <see cref="Connections"/> manages peers, <see cref="HeaderSync"/> and <see cref="BlockDownload"/>
 /// fetch headers and blocks, and <see cref="Follower"/> moves the chain and reports the consequences.
 /// </remarks>
-internal sealed class BitcoinNode : Node
+internal sealed class BitcoinNode : Node, IHasFacts
 {
     private static readonly TimerKind MaintainTimer = new("maintain");
 
@@ -70,6 +71,9 @@ internal sealed class BitcoinNode : Node
         parts.Chain.CheckInvariants();
         parts.Pool.CheckInvariants();
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => _parts is not { } parts ? [] :
+        [("Chain", Figures.Count(parts.Chain.Tip.Height, "block")), ("Peers", Figures.Count(parts.Connections.All.Count()))];
 
     public override void OnStart(NodeContext context)
     {

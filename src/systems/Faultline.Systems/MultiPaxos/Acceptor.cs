@@ -206,6 +206,9 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
         _leaseEnds = context.Clock.GetTimestamp() + settings.Lease.Ticks;
     }
 
+    /// <summary>The time for which the last lease that was granted still lasts; not positive if there is none.</summary>
+    public TimeSpan LeaseLeft(LocalClock clock) => -clock.GetElapsedTime(_leaseEnds);
+
     /// <summary>The records that a rewritten journal needs in addition to a snapshot up to a slot.</summary>
     public IEnumerable<JournalRecord> Records(long afterSlot)
     {

@@ -48,9 +48,12 @@ internal sealed class QuorumConfirmation(ReplicaSettings settings, Members membe
     }
 
     /// <summary>Whether no other node can lead at this moment, if all clocks keep their bound.</summary>
-    public bool HoldsLease(NodeContext context) =>
-        settings.Reads == ReadMode.Lease && !_leaseGivenUp && ConfirmedRound > 0
-        && context.Clock.GetElapsedTime(ConfirmedAt) < settings.LeaderLease;
+    public bool HoldsLease(NodeContext context) => LeaseLeft(context.Clock) > TimeSpan.Zero;
+
+    /// <summary>The time for which the lease still lasts; not positive if there is none.</summary>
+    public TimeSpan LeaseLeft(LocalClock clock) => settings.Reads == ReadMode.Lease && !_leaseGivenUp && ConfirmedRound > 0
+        ? settings.LeaderLease - clock.GetElapsedTime(ConfirmedAt)
+        : TimeSpan.Zero;
 
     /// <summary>The leader hands over: it uses no lease any more in this ballot.</summary>
     public void GiveLeaseUp() => _leaseGivenUp = true;

@@ -1,4 +1,5 @@
 using Faultline.Model.Operations;
+using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 using Faultline.Systems.KeyValue;
 using Faultline.Systems.Paxos;
@@ -12,7 +13,7 @@ namespace Faultline.Systems.MultiPaxos;
 /// <see cref="Elector"/> (pre-vote and phase 1), <see cref="Leader"/> (phase 2), <see cref="LeaderReads"/>,
 /// <see cref="Learner"/> (commit, snapshot, catch up), <see cref="FirstContact"/> and <see cref="Rejoining"/> (after a loss of memory).
 /// </remarks>
-internal sealed class Replica : Node
+internal sealed class Replica : Node, IHasFacts
 {
     public static readonly StorageFile JournalFile = new("journal");
     public static readonly StorageFile SecondJournalFile = new("journal-2");
@@ -85,6 +86,17 @@ internal sealed class Replica : Node
             leader.Ballot == _acceptor.Promised && !_acceptor.IsRejoining,
             $"a node leads only in the highest ballot that it has promised: {leader.Ballot}, not {_acceptor.Promised}");
         leader.CheckInvariants();
+    }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock)
+    {
+        yield return ("Last known leader", _elector.LeaderBallot.Number == 0 ? "none" : _elector.LeaderBallot.Node.ToString());
+        yield return ("Promised ballot", _acceptor.Promised.ToString());
+        yield return ("Log", $"{Figures.Count(_log.CommitIndex)} entries decided, {_log.LastSlot - _log.CommitIndex} more accepted");
+        if (_settings.Reads != ReadMode.Lease) yield break;
+        var left = _leader?.Confirmation.LeaseLeft(clock) ?? _acceptor.LeaseLeft(clock);
+        var holder = _leader is null ? "granted" : "held";
+        yield return ("Lease", left > TimeSpan.Zero ? $"{holder} for {Figures.Milliseconds(left.TotalMilliseconds)} more" : "none");
     }
 
     public override void OnStart(NodeContext context) => _journal.Load(context);

@@ -5,7 +5,7 @@ using MemoryPack;
 namespace Faultline.Systems.Paxos;
 
 /// <summary>The proposer, acceptor and learner of every instance on one node.</summary>
-internal sealed class PaxosNode(Cluster cluster) : Node
+internal sealed class PaxosNode(Cluster cluster) : Node, IHasFacts
 {
     /// <summary>How often the times before a retry double.</summary>
     private const int MaxDoublings = 4;
@@ -33,6 +33,13 @@ internal sealed class PaxosNode(Cluster cluster) : Node
             current.Learner.Chosen is null || current.Waiting.Count == 0,
             $"nobody waits for a value that is known: {current.Waiting.Count} do");
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => _current is not { Acceptor: var acceptor } current ? [] :
+    [
+        ("Promised ballot", acceptor.Promised.ToString()),
+        ("Accepted value", acceptor.AcceptedValue is { } value ? $"{value} in ballot {acceptor.AcceptedBallot}" : "none"),
+        ("Chosen value", current.Learner.Chosen ?? "not known"),
+    ];
 
     public override void OnStart(NodeContext context) => _journal.Load(context);
 

@@ -1,3 +1,4 @@
+using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 
 namespace Faultline.Systems.Pbft;
@@ -8,7 +9,7 @@ namespace Faultline.Systems.Pbft;
 /// <see cref="NewViewPlan"/>, <see cref="Checkpoints"/>, <see cref="StateTransfer"/>, <see cref="Requests"/>, <see cref="Suspicion"/>,
 /// <see cref="Retransmission"/> and <see cref="Rejoining"/>.
 /// </remarks>
-internal sealed class Replica : Node
+internal sealed class Replica : Node, IHasFacts
 {
     private static readonly TimerKind Tick = new("tick");
     private static readonly TimeSpan MaxTick = TimeSpan.FromMilliseconds(50);
@@ -74,6 +75,13 @@ internal sealed class Replica : Node
         _state.CheckInvariants();
         _requests.CheckInvariants();
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) =>
+    [
+        ("View", Figures.Count(_state.View) + (_state.IsChanging ? ", which has not begun" : "")),
+        ("Its leader", _state.Primary.ToString()),
+        ("Log", $"{Figures.Count(_state.Executed)} entries executed"),
+    ];
 
     public override void OnStart(NodeContext context) => _state.Journal.Load(context);
 

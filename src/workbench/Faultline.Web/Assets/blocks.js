@@ -3,11 +3,14 @@ import { did } from "./lesson.js";
 import { attempt, button, clock, make } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
+import { record, saved } from "./recording.js";
 
 const $ = selector => document.querySelector(selector);
 const form = $("#settings");
 const [step, width, height, rowHeight, left] = [54, 40, 28, 44, 78];
 const [cutAt, confirmations, miners] = [2 * 3600, 6, 10];
+
+const forgedText = "n1 pays n2 1,000 coins";
 
 let run = null;
 let tree = null;
@@ -24,12 +27,16 @@ const svg = (name, attributes, ...content) => {
 // ---- the run
 
 async function start() {
-  const { seed, partition, shock, names, power } = Object.fromEntries(new FormData(form));
+  const { seed, hours, partition, shock, names, power } = Object.fromEntries(new FormData(form));
   const nodes = Array.from({ length: miners + Number(names) }, (_, place) => `n${place + 1}`);
   const faults = Number(partition) > 0
     ? [{ kind: "partition", start: `${cutAt}s`, end: `${cutAt + 3600 * partition}s`, side: nodes.slice(0, 3), other: nodes.slice(3) }] : "none";
-  const scenario = { system: "bitcoin", nodes: String(nodes.length), seed, for: "11h", faults, options: { work: "real", retarget: "12", shock, "shock-at": "21600", miners: String(miners), "first-share": String(10 * power) } };
+  const scenario = { system: "bitcoin", nodes: String(nodes.length), seed, for: `${hours}h`, faults, options: { work: "real", retarget: "12", shock, "shock-at": "21600", miners: String(miners), "first-share": String(10 * power) } };
+
+  // A thousand nodes with ten connections each would take a minute.
+  if (nodes.length > 100) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
   form.querySelector("button").disabled = true;
+  $("#summary").textContent = `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`;
   try {
     run = await ask(`/runs${run ? `?replaces=${run.run}` : ""}`, JSON.stringify(scenario));
     [forgery, selected] = [null, null];
@@ -42,9 +49,10 @@ async function start() {
   document.querySelector(".kind-left.block")?.scrollIntoView({ block: "nearest", inline: "center" });
 }
 
+const treeWith = forged => ask(`/runs/${run.run}/blocks${forged ? `?edited=${forged.edited}&mined=${forged.mined}&text=${encodeURIComponent(forged.text)}` : ""}`);
+
 async function load() {
-  const query = forgery ? `?edited=${forgery.edited}&mined=${forgery.mined}&text=${encodeURIComponent(forgery.text)}` : "";
-  tree = await ask(`/runs/${run.run}/blocks${query}`);
+  tree = await treeWith(forgery);
   draw();
   tell();
   tellMiners();
@@ -65,7 +73,7 @@ function tellMiners() {
   const newcomers = run.nodes.length - miners;
   const share = Math.round(100 * count(1, 2) / tree.blocks.length);
   $("#miners").textContent = `n1 found ${count(1, 2)} of ${tree.blocks.length} blocks (${share}%), and n2 to n${miners} found ${count(2, miners + 1)}.`
-    + (newcomers > 0 ? ` The ${newcomers} new names found ${count(miners + 1, Infinity)}.` : "");
+    + (newcomers > 0 ? ` The ${newcomers.toLocaleString("en")} new names found ${count(miners + 1, Infinity)}.` : "");
 }
 
 // ---- the drawing
@@ -164,7 +172,7 @@ function select(place) {
   did("selected", block.isInChain ? "" : "abandoned");
   const panel = $("#block");
   const isEdited = forgery?.edited === place;
-  const text = make("input", { value: isEdited ? forgery.text : "n1 pays n2 1,000 coins", size: 30, ariaLabel: "New content" });
+  const text = make("input", { value: isEdited ? forgery.text : forgedText, readOnly: Boolean(saved), size: 30, ariaLabel: "New content" });
   const edit = make("form", { className: "settings" }, text, make("button", {}, "Change its content"));
   edit.addEventListener("submit", event => {
     event.preventDefault();
@@ -172,7 +180,7 @@ function select(place) {
   });
   const facts = [["Found", `by ${block.miner} after ${clock(block.found)}`], ["Hash", block.hash], ["Previous block", block.previous], ["Hash of its content", block.content]];
   panel.replaceChildren(make("h2", {}, `Block ${block.height}`),
-    make("dl", { className: "facts-of-block" }, ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])));
+    make("dl", { className: "known" }, ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])));
   if (block.problem) panel.append(make("p", { className: "cause" }, `Nodes refuse it. ${block.problem}`));
   panel.append(edit);
   if (forgery) {
@@ -198,3 +206,10 @@ form.addEventListener("submit", event => {
 $("#tree").after(pictureButtons("blocks", () => copyOf($("#tree svg"))));
 for (const [name, value] of new URLSearchParams(location.search)) if (form.elements[name]) form.elements[name].value = value;
 await attempt(start);
+
+// A saved page lets each block be edited, and two blocks be mined again.
+await record(async wants => {
+  for (let edited = 0; wants("edited") && edited < tree.blocks.length; edited++) {
+    for (const mined of [0, 1, 2]) await treeWith({ edited, mined, text: forgedText });
+  }
+});

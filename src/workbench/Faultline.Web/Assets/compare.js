@@ -1,9 +1,12 @@
 // Two runs side by side that differ in one setting, with one clock.
+import { ChatWindow } from "./chat.js";
 import { Lanes } from "./lanes.js";
 import { did, prediction } from "./lesson.js";
-import { attempt, clock, fromLink, make, speedText, toLink } from "./page.js";
+import { attempt, clock, fromLink, keepLink, make, speedText } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
+import { isRecorded, record } from "./recording.js";
+import { saveButton } from "./save.js";
 import { Stage } from "./stage.js";
 
 const $ = selector => document.querySelector(selector);
@@ -18,8 +21,8 @@ let last = performance.now();
 let counted = 0;
 let playing = false;
 
-// A fault that the slider has shortened to nothing comes back when it is moved again.
-let removed;
+// The settings before the slider was moved, with the start of each fault: one that is shortened to nothing comes back.
+let unmoved;
 
 // ---- settings
 
@@ -64,10 +67,9 @@ const nameOf = (scenario, { name, value }) => {
   return `${scenario.system}, ${own}`;
 };
 
-// ---- the fault whose length the slider sets: the first one that is listed, or a partition
+// ---- the faults whose length the slider sets: those of the first kind that is listed, or a partition
 
 const seconds = time => `${Math.round(time * 1e3)}ms`;
-const listed = () => Array.isArray(state.scenario.faults) ? state.scenario.faults : [];
 const faultNames = { crash: "Crash", "power-loss": "Power cut", pause: "Pause" };
 
 // A new partition begins at a sixth of the run: the smaller half of the nodes and every second client on one side.
@@ -81,17 +83,25 @@ function newPartition() {
   };
 }
 
-function withFault(length) {
-  const [fault = newPartition(), ...others] = listed().length > 0 ? listed() : [removed];
-  const start = sides[0].run.faults[0]?.start ?? sides[0].run.seconds / 6;
-  removed = length > 0 ? undefined : fault;
-  const faults = length > 0 ? [{ ...fault, start: seconds(start), end: seconds(start + length) }, ...others] : others;
-  return { ...state, scenario: { ...state.scenario, faults: faults.length > 0 ? faults : "none" } };
+function withFaults(length) {
+  const { settings, runs } = unmoved;
+  const resized = (faults, run) => {
+    const isListed = Array.isArray(faults) && faults.length > 0;
+    const all = isListed ? faults.map((fault, place) => [fault, run.faults[place].start]) : [[newPartition(), run.seconds / 6]];
+    const left = all.flatMap(([fault, start]) => fault.kind !== all[0][0].kind ? [fault]
+      : length > 0 ? [{ ...fault, start: seconds(start), end: seconds(Math.min(start + length, run.seconds)) }] : []);
+    return left.length > 0 ? left : "none";
+  };
+  const { scenario, change } = settings;
+  return {
+    scenario: { ...scenario, faults: resized(scenario.faults, runs[0]) },
+    change: Array.isArray(change.value) ? { ...change, value: resized(change.value, runs[1]) } : change,
+  };
 }
 
 // ---- runs
 
-async function open(next) {
+async function open(next, { isMoved = false } = {}) {
   const turn = ++opened;
   const at = sides[0].player?.time ?? next.at ?? 0;
   const start = (scenario, side, query = "") => ask(`/runs?${query}${side.run ? `&replaces=${side.run.run}` : ""}`, JSON.stringify(scenario));
@@ -103,28 +113,33 @@ async function open(next) {
   const second = await start(changed(scenario, next.change), sides[1], "fit");
   if (turn !== opened) return;
   state = { ...next, scenario };
+  if (!isMoved) unmoved = { settings: state, runs: [first, second] };
   [first, second].forEach((run, place) => show(sides[place], run, place === 0 ? scenario : changed(scenario, next.change)));
   toForm();
   const end = Math.min(first.seconds, second.seconds);
   [bar.max, bar.step] = [end, end / 1000];
-  [cut.max, cut.step] = [end * 2 / 3, end / 30];
+  [cut.max, cut.step] = [end * 2 / 3, end / (isRecorded ? 6 : 30)];
   const [fault] = first.faults;
-  $("#cut-name").textContent = faultNames[fault?.kind ?? removed?.kind] ?? "Partition";
-  cut.value = fault ? fault.end - fault.start : 0;
-  $("#cut-text").value = Number(cut.value) > 0 ? clock(Number(cut.value), 0) : "none";
+  $("#cut-name").textContent = faultNames[unmoved.runs[0].faults[0]?.kind] ?? "Partition";
+  if (!isMoved) cut.value = fault ? fault.end - fault.start : 0;
+  const length = isMoved ? Number(cut.value) : fault ? fault.end - fault.start : 0;
+  $("#cut-text").value = length > 0 ? clock(length, 0) : "none";
   await go(Math.min(at, end));
   setPlaying(playing);
-  history.replaceState(null, "", toLink({ ...state, at: Number(bar.value), speed: Number($("#speed").value) }));
+  keepLink({ ...state, at: Number(bar.value), speed: Number($("#speed").value) });
 }
 
 function show(side, run, scenario) {
-  Object.assign(side, { run, player: new Player(run), lanes: null, outcome: null });
+  Object.assign(side, { run, player: new Player(run), lanes: null, chat: null });
   side.player.speed = speed();
+  side.element.querySelector(".chat").hidden = !isChat(run);
   side.stage = new Stage(side.element.querySelector(".small-stage"), run);
   side.element.querySelector("h2").textContent = nameOf(scenario, state.change);
   side.element.querySelector("table").hidden = true;
-  follow(side, run);
+  side.followed = follow(side, run);
 }
+
+const isChat = run => run.system.startsWith("chat-");
 
 async function follow(side, run) {
   const result = side.element.querySelector(".result");
@@ -133,7 +148,9 @@ async function follow(side, run) {
     if (side.run !== run || !outcome) return;
     if (outcome.verdict) {
       const answers = await attempt(() => ask(`/runs/${run.run}/answers`));
+      const chat = isChat(run) && await attempt(() => ask(`/runs/${run.run}/chat`));
       if (side.run !== run || !answers) return;
+      if (chat?.user) side.chat = new ChatWindow(side.element.querySelector(".chat"), chat);
       side.lanes = new Lanes(side.element.querySelector(".lanes"), run, answers);
       result.replaceChildren(
         make("p", {}, make("strong", { className: `verdict ${outcome.verdict}` }, outcome.verdict.toUpperCase()),
@@ -182,7 +199,8 @@ function setSpeed() {
   $("#speed-text").value = speedText(speed());
   for (const { player } of sides) if (player) player.speed = speed();
 }
-cut.addEventListener("change", () => attempt(() => open(withFault(Number(cut.value))).then(() => did("slider"))));
+const slide = () => open(withFaults(Number(cut.value)), { isMoved: true });
+cut.addEventListener("change", () => attempt(() => slide().then(() => did("slider"))));
 form.addEventListener("submit", event => {
   event.preventDefault();
   attempt(() => open(fromForm()));
@@ -201,13 +219,14 @@ function frame(now) {
   last = now;
   if (sides.every(({ player }) => player)) {
     if (playing) advance(passed);
-    for (const { player, stage, lanes, run } of sides) {
+    for (const { player, stage, lanes, chat, run } of sides) {
       const scene = player.scene();
       const fault = run.faults.find(one => one.kind === "partition" && one.start <= player.time && player.time < one.end);
       const hosts = fault && run.scenario.faults[run.faults.indexOf(fault)];
       const cuts = hosts?.side && ((one, other) => hosts.side.includes(one) !== hosts.side.includes(other));
       stage.draw({ ...scene, pulses: lanes?.pulses(player.time) ?? scene.pulses, cuts });
       lanes?.draw(player.time, stage.colours);
+      chat?.draw(player.time);
     }
     $("#time").value = `${clock(sides[0].player.time, 1)} of ${clock(Number(bar.max), 0)}`;
     if (now - counted > 250 && playing) {
@@ -237,6 +256,7 @@ function advance(passed) {
 // ---- start
 
 for (const side of sides) side.element.append(pictureButtons("run", () => side.stage.picture()));
+form.append(saveButton("comparison", () => [location.href]));
 
 const usual = { system: "kv-async", nodes: "5", clients: "8", for: "30s", faults: "none" };
 await attempt(async () => {
@@ -248,3 +268,13 @@ await attempt(async () => {
   prediction.then(() => { if (location.hash.length > 1) setPlaying(true); });
 });
 requestAnimationFrame(frame);
+
+await record(async wants => {
+  const recordBoth = messages => Promise.all(sides.map(side => side.followed.then(() => side.player.record(messages))));
+  await recordBoth(40_000);
+  for (let place = 0; wants("slider") && place <= Math.round(cut.max / cut.step); place++) {
+    cut.value = place * cut.step;
+    await slide();
+    await recordBoth(3_000);
+  }
+});

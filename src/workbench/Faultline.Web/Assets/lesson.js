@@ -1,4 +1,6 @@
 // The lesson beside a stage: waits for the reader's prediction, and ticks off each step once it has been done.
+import { recorder } from "./recording.js";
+import { saveButton } from "./save.js";
 
 const panel = document.querySelector("#lesson");
 const key = `lesson ${panel?.dataset.lesson}`;
@@ -30,7 +32,7 @@ function show() {
     step.classList.toggle("ticked", Boolean(state.ticks[place]));
     step.ariaCurrent = place === steps.findIndex((_, other) => !state.ticks[other]) ? "step" : null;
   });
-  if (state.reply && steps.every((_, place) => state.ticks[place])) panel.querySelector("details").open = true;
+  if (state.reply && steps.every((_, place) => state.ticks[place])) panel.querySelector(".answer").open = true;
   sessionStorage.setItem(key, JSON.stringify(state));
   if (state.reply) resolve();
 }
@@ -42,7 +44,13 @@ if (panel) {
     show();
   });
   for (const place of panel.querySelectorAll(".places a")) if (place.href === location.href) place.ariaCurrent = "page";
+  for (const choice of panel.querySelectorAll("[data-reply]")) choice.disabled = false;
+  const shown = new URLSearchParams(location.search).get("shown");
+  if (shown) state.ticks[shown] = true;
+  const addresses = () => [...panel.querySelectorAll(".places a"), ...panel.querySelectorAll(".shows")].map(link => link.href);
+  const wants = action => steps.some(step => step.dataset.done === action);
+  panel.querySelector(".answer p:last-child").append(saveButton(`lesson-${panel.dataset.lesson}`, addresses, wants));
   show();
-} else {
+} else if (!recorder) {
   resolve();
 }

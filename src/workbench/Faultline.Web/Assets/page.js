@@ -1,4 +1,5 @@
 // Shared by the scripts of several pages: elements, texts for times, and links that open the same run again.
+import { recorder, saved } from "./recording.js";
 
 export const make = (name, properties = {}, ...content) => {
   const element = Object.assign(document.createElement(name), properties);
@@ -7,6 +8,12 @@ export const make = (name, properties = {}, ...content) => {
 };
 
 export const button = (words, action, title = "") => make("button", { type: "button", title, onclick: action }, words);
+
+export function download(content, name) {
+  const link = make("a", { href: URL.createObjectURL(content), download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+}
 
 export const clock = (time, digits = 4) => time >= 3600
   ? `${Math.floor(time / 3600)}:${String(Math.floor(time / 60) % 60).padStart(2, "0")} h`
@@ -28,6 +35,7 @@ export async function attempt(work, { isByItself = false } = {}) {
     clear();
     return result;
   } catch (error) {
+    recorder?.reject(error);
     problem.textContent = error.message;
     problem.hidden = false;
     wasByItself = isByItself;
@@ -39,6 +47,9 @@ export async function attempt(work, { isByItself = false } = {}) {
 addEventListener("hashchange", () => location.reload());
 
 export const toLink = state => "#" + btoa(String.fromCharCode(...new TextEncoder().encode(JSON.stringify(state))));
+
+// A saved page can open only the addresses that were recorded.
+export const keepLink = state => { if (!saved) history.replaceState(null, "", toLink(state)); };
 
 export function fromLink(hash) {
   try {

@@ -1,8 +1,9 @@
 // One round of Paxos: the server runs the real nodes, and this page shows one message after another.
 import { did } from "./lesson.js";
-import { attempt, button, fromLink, make, toLink } from "./page.js";
+import { attempt, button, fromLink, keepLink, make } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
+import { record } from "./recording.js";
 
 const $ = selector => document.querySelector(selector);
 const kinds = ["Prepare", "Promise", "Accept", "Accepted", "Nack"];
@@ -93,14 +94,14 @@ function show(place) {
   const flying = round.messages.filter(one => one.sent <= at && !one.isLost && (one.arrived ?? Infinity) > at);
   $("#flying").replaceChildren(...flying.map(message => make("li", {},
     make("span", { className: `name name-${kinds.indexOf(message.name)}` }, `n${message.from} to n${message.to}: ${message.text}`),
-    button("Drop", () => drop(message)))));
+    Object.assign(button("Drop", () => drop(message)), { className: "live" }))));
   if (flying.length === 0) $("#flying").append(make("li", { className: "note" }, "None."));
   $("#mistake").checked = actions.ignoresAccepted;
   $("#back").disabled = at === 0;
   $("#next").disabled = at + 1 >= round.steps.length;
   if (hadFocus) $("#next").focus();
   draw();
-  history.replaceState(null, "", toLink({ ...actions, step: at }));
+  keepLink({ ...actions, step: at });
 }
 
 // ---- the drawing: a line for each node, a column for each step, an arrow for each message
@@ -156,4 +157,18 @@ document.addEventListener("keydown", event => {
 await attempt(async () => {
   const { step = 0, ...given } = location.hash.length > 1 ? fromLink(location.hash) : actions;
   await play({ ...actions, ...given }, step);
+});
+
+// A saved page has each round with one or two proposals, and without losses.
+await record(async () => {
+  for (const ignoresAccepted of [false, true]) {
+    const roundOf = proposals => ask("/paxos/round", JSON.stringify({ ...actions, proposals, losses: [], ignoresAccepted }));
+    const { steps: [start] } = await roundOf([]);
+    for (const node of [1, 2, 3]) {
+      const first = { node, at: start.time + 1 };
+      for (const { time } of (await roundOf([first])).steps.slice(1)) {
+        for (const rival of [1, 2, 3].filter(other => other !== node)) await roundOf([first, { node: rival, at: time + 1 }]);
+      }
+    }
+  }
 });

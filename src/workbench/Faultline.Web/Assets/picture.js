@@ -1,5 +1,5 @@
 // Saves what a stage or a diagram shows as a picture, for slides and papers.
-import { button, make } from "./page.js";
+import { button, download, make } from "./page.js";
 
 // Buttons that save a picture; draw gives it as an <svg> element.
 export const pictureButtons = (name, draw) => make("span", { className: "pictures" },
@@ -8,12 +8,6 @@ export const pictureButtons = (name, draw) => make("span", { className: "picture
 async function save(drawing, name, kind) {
   const text = new XMLSerializer().serializeToString(drawing);
   download(kind === "SVG" ? new Blob([text], { type: "image/svg+xml" }) : await toPng(text, drawing), `${name}.${kind.toLowerCase()}`);
-}
-
-function download(content, name) {
-  const link = make("a", { href: URL.createObjectURL(content), download: name });
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }
 
 // Twice the size on the screen, so that it is sharp on a projector.

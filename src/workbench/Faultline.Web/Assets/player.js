@@ -1,10 +1,17 @@
 // Plays a run: keeps its time, and fetches the parts that come next before they are needed.
+import { isRecorded, note, recall, recorder, saved } from "./recording.js";
 
 // The browser's own words for a server that is gone say nothing to a user.
 export class ServerStopped extends Error {
   message = "faultline web has stopped. Start it again, and open the address that it prints.";
 }
-const request = (path, options) => fetch(path, options).catch(error => { throw options.signal?.aborted ? error : new ServerStopped(); });
+
+export async function request(path, options = {}) {
+  if (saved) return recall(path, options);
+  const answer = await fetch(path, options).catch(error => { throw options.signal?.aborted ? error : new ServerStopped(); });
+  if (recorder) await note(path, options, answer);
+  return answer;
+}
 
 export async function ask(path, body) {
   const answer = await request(path, body === undefined ? {} : { method: "POST", body });
@@ -32,6 +39,9 @@ export async function readLines(path, options, told) {
   }
 }
 
+// A recording has a run in so many parts, whatever the speed.
+const recordedParts = 30;
+
 export class Player {
   constructor(run, { maxMessages = 6000 } = {}) {
     Object.assign(this, { run, maxMessages, time: 0, speed: 0.01, playing: false, parts: [], fetching: null, stopAt: null, error: null });
@@ -57,11 +67,10 @@ export class Player {
   // Fetches the part at the current time, or the one behind it once half of that is played.
   async load() {
     const here = this.part();
-    const from = here ? here.until : Math.min(this.time, this.end - Math.min(this.partLength, this.end) / 10);
-    if (this.fetching || from >= this.end || (here && (here.isLast || this.time < (here.from + here.until) / 2)) || this.part(from)) return this.fetching;
-    const until = Math.min(from + this.partLength, this.end);
-    const most = this.speed > 10 ? 0 : this.maxMessages;
-    this.fetching = ask(`/runs/${this.run.run}/frames?from=${from}&until=${until}&messages=${most}`);
+    const wanted = here ? here.until : Math.min(this.time, this.end - Math.min(this.partLength, this.end) / 10);
+    if (this.fetching || wanted >= this.end || (here && (here.isLast || this.time < (here.from + here.until) / 2)) || this.part(wanted)) return this.fetching;
+    const [from, until] = isRecorded ? this.fixedParts().findLast(([start]) => start <= (here?.until ?? this.time)) : [wanted, Math.min(wanted + this.partLength, this.end)];
+    this.fetching = this.fetchPart(from, until, this.speed > 10 || recorder ? 0 : this.maxMessages);
     try {
       const part = await this.fetching;
 
@@ -73,6 +82,19 @@ export class Player {
       this.fetching = null;
     }
     return this.part() ? undefined : this.load();
+  }
+
+  fetchPart(from, until, messages) { return ask(`/runs/${this.run.run}/frames?from=${from}&until=${until}&messages=${messages}`); }
+
+  // They begin at whole milliseconds, which the server does not round.
+  fixedParts() {
+    const length = Math.ceil(1000 * this.end / recordedParts);
+    return Array.from({ length: recordedParts }, (_, part) => [part * length / 1000, Math.min((part + 1) * length / 1000, this.end)]).filter(([from]) => from < this.end);
+  }
+
+  // Fetches the whole run for a saved page, with a regular sample of its messages if there are more.
+  async record(messages) {
+    for (const [from, until] of this.fixedParts()) await this.fetchPart(from, until, this.speed > 10 ? 0 : Math.ceil(messages / recordedParts));
   }
 
   // Goes on by so much real time; false where it waits or has come to a stop.

@@ -2,9 +2,11 @@
 import { bitsOf } from "./bits.js";
 import { did, isAsking, prediction } from "./lesson.js";
 import { Menu } from "./menu.js";
-import { attempt, button, clock, fromLink, make, moment, speedText, toLink } from "./page.js";
+import { attempt, button, clock, fromLink, keepLink, make, moment, speedText, toLink } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
-import { Player, ask, readLines } from "./player.js";
+import { Player, ask, readLines, request } from "./player.js";
+import { isRecorded, record, recorder, saved } from "./recording.js";
+import { saveButton } from "./save.js";
 import { Stage } from "./stage.js";
 import { listenForSeeds, listenForTargets, measure } from "./studies.js";
 import { drawTimeline } from "./timeline.js";
@@ -59,10 +61,11 @@ settings.elements.system.addEventListener("change", ({ target }) => {
   if (settings.elements.faults.value === "by hand") settings.elements.faults.value = "none";
 });
 
-const link = () => toLink({ scenario: run.scenario, at: player.time, speed: Number($("#speed").value), build: run.build });
+const state = () => ({ scenario: run.scenario, at: player.time, speed: Number($("#speed").value), build: run.build });
+const link = () => toLink(state());
 
 // A scenario cannot list operations, so a link cannot open a run that was made smaller: the address stays that of the whole run.
-const keepAddress = () => { if (!run.hasScript) history.replaceState(null, "", link()); };
+const keepAddress = () => { if (!run.hasScript) keepLink(state()); };
 
 // ---- starting and changing a run
 
@@ -147,7 +150,7 @@ async function inject(fault) {
 const menu = new Menu($("#menu"), canvas, { inject, heal });
 function openMenu(host) {
   select(host);
-  menu.openHost(host, run, player.time, stage.places.get(host));
+  if (!saved) menu.openHost(host, run, player.time, stage.places.get(host));
 }
 
 // ---- panels
@@ -159,12 +162,16 @@ function listHosts() {
 
 const shortState = 25;
 
+// What a saved page leaves out.
+const live = (...content) => make("span", { className: "live" }, ...content);
+
 async function select(host) {
   selected = host;
   for (const one of $("#hosts").children) one.ariaPressed = String(one.textContent === host);
   const panel = $("#host");
   panel.hidden = !host;
   if (!host) return;
+  if (saved) return panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)));
   const inside = await attempt(() => ask(`/runs/${run.run}/hosts/${host}?at=${player.time}`), { isByItself: true });
   if (!inside || selected !== host) return;
   if (run.hasPrograms) {
@@ -176,13 +183,15 @@ async function select(host) {
   const known = valuesOf(inside.last?.before ?? inside.state);
   const lines = [...valuesOf(inside.state)].map(([path, line]) => [line, known.get(path) !== line]);
   const changed = lines.filter(([, isNew]) => isNew).map(([line]) => line.trim());
-  const state = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `State of ${host}` },
+  const fields = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `State of ${host}` },
     ...lines.map(([line, isNew]) => isNew ? make("mark", {}, `${line}\n`) : `${line}\n`),
     ["", "Disk", ...inside.disk, "", "Pending", ...inside.pending].join("\n"));
   panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)),
+    make("dl", { className: "known" }, ...inside.facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])),
     ...lastEvent(inside),
-    ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"), make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
-    make("details", { open: lines.length <= shortState }, make("summary", {}, `All ${lines.length} fields`), state));
+    make("details", { open: lines.length <= shortState }, make("summary", {}, `All ${lines.length} fields`),
+      ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"), make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
+      fields));
 }
 
 const lastEvent = ({ last }) => last ? [make("p", { className: "note" }, `Last event, at ${clock(last.time, 6)}: ${last.lines.join("; ")}.`)] : [];
@@ -209,22 +218,23 @@ function listFaults() {
   $("#faults").replaceChildren(...run.faults.map((fault, place) => {
     const effect = outcome?.faults[place]?.effect;
     return make("li", {}, `${fault.kind}: ${fault.where}, ${moment(fault.start)} to ${moment(fault.end)}${effect ? ` (${effect})` : ""} `,
-      button("End now", () => heal(place), "End this fault at the current time"),
-      button("Remove", () => change(faults => faults.splice(place, 1)), "Run as if this fault had never been"));
+      live(button("End now", () => heal(place), "End this fault at the current time"),
+        button("Remove", () => change(faults => faults.splice(place, 1)), "Run as if this fault had never been")));
   }));
-  if (run.faults.length === 0) $("#faults").append(make("li", { className: "note" }, "None. Select a node on the stage to break it."));
+  if (run.faults.length === 0) $("#faults").append(make("li", { className: "note" }, "None. ", live("Select a node on the stage to break it.")));
 }
 
 function listKeep() {
   const file = (name, words) => make("a", { href: `/runs/${run.run}/${name}`, className: "button" }, words);
-  $("#keep").replaceChildren(
+  $("#keep").replaceChildren(live(
     make("a", { href: `/runs/${run.run}/report.html`, target: "_blank", className: "button" }, "Full report"),
     file("run.json", "run.json"), file("test.cs", "xunit test"),
     ...run.hasScript ? [make("span", { className: "note" }, "run.json and the test list the operations of this run.")] : [
       file("scenario.yaml", "Scenario"),
       button("Copy link", () => navigator.clipboard.writeText(location.origin + location.pathname + link())),
       make("a", { href: "/compare" + toLink({ scenario: run.scenario }), className: "button" }, "Compare"),
-    ]);
+      saveButton(run.system.split("/").at(-1), () => [`/run${link()}`]),
+    ]));
   $("#keep").append(pictureButtons(`${run.system}-stage`, () => stage.picture()));
 }
 
@@ -272,7 +282,7 @@ async function watchOutcome(name) {
   listFaults();
   settled.resolve();
   did(...about(), verdict, ...run.faults.map(fault => fault.kind));
-  await measure(run);
+  if (!isRecorded) await measure(run);
   if (isWatched) fingerprints = await (await fetch(`/runs/${name}/fingerprints`)).arrayBuffer();
 }
 
@@ -290,7 +300,7 @@ async function explainFailure() {
   if (run !== large) return;
   if (!smaller?.run) return watchOutcome(large.run);
   [whole, wholeAt] = [large, player.time];
-  history.pushState(null, "", location.href);
+  if (!recorder) history.pushState(null, "", location.href);
   await show(smaller, { at: 0, playing: false });
   await judged.promise;
   if (run !== smaller) return;
@@ -312,7 +322,7 @@ addEventListener("popstate", () => { if (whole) leaveSmall(); });
 
 const isSnowflake = () => run.system === "ids" && (run.scenario.options?.kind ?? "snowflake") === "snowflake";
 const asOperation = ([words, index, since, time]) => make("li", {}, `${words} `,
-  button("Messages", () => explain(index, since, time), "Show all messages and steps that led to this result"),
+  live(button("Messages", () => explain(index, since, time), "Show all messages and steps that led to this result")),
   ...isSnowflake() && /-> \d+$/.test(words) ? [bitsOf(words.match(/\d+$/)[0])] : []);
 
 const figures = [...document.querySelectorAll("#service dd")];
@@ -346,7 +356,15 @@ const explain = (index, since, time) => {
   showDiagram(`at=${time}&operation=${index}&since=${since}`);
   diagram.scrollIntoView({ block: "nearest" });
 };
-const showMoment = () => showDiagram(`at=${player.time}`);
+
+// A recording has the messages of one moment: that of the violation, or the middle of the run.
+async function showRecordedMoment() {
+  await judged.promise;
+  const page = await attempt(async () => (await request(`/runs/${run.run}/moment?at=${outcome.violation ?? run.seconds / 2}`)).text());
+  if (page && saved && frame.srcdoc !== page) frame.srcdoc = page;
+  diagram.open = Boolean(saved);
+}
+const showMoment = () => isRecorded ? showRecordedMoment() : showDiagram(`at=${player.time}`);
 diagram.append(pictureButtons("messages", () => copyOf(frame.contentDocument.querySelector("svg.diagram"))));
 diagram.addEventListener("toggle", () => {
   if (!diagram.open) frame.removeAttribute("src");
@@ -483,14 +501,14 @@ canvas.addEventListener("pointermove", event => {
 });
 canvas.addEventListener("click", event => {
   const link = !stage || stage.hostAt(...at(event)) ? null : stage.linkAt(...at(event));
-  if (link) menu.openLink(...link, run, player.time, at(event));
+  if (link && !saved) menu.openLink(...link, run, player.time, at(event));
 });
 canvas.addEventListener("pointerup", event => {
   if (!drag) return;
   const [from, to] = [drag.from, stage.hostAt(...at(event))];
   drag = null;
   if (from === to) openMenu(from);
-  else if (to) menu.openLink(from, to, run, player.time, at(event));
+  else if (to && !saved) menu.openLink(from, to, run, player.time, at(event));
 });
 addEventListener("resize", () => stage?.fit());
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => stage?.readColours());
@@ -527,6 +545,21 @@ function cuts() {
   return (one, other) => between(sides, one, other);
 }
 
+// Nodes that must agree cannot answer unless more than half of them run and reach each other.
+function lacksMajority({ hosts }, isCut) {
+  if (run.nodes.length < 2 || !outcome?.guarantees.some(({ name }) => name === "agreement") || !(player.part()?.service?.waiting > 0)) return false;
+  const running = run.nodes.filter(node => hosts.get(node)?.up);
+  return running.every(node => 2 * running.filter(other => !isCut?.(node, other)).length <= run.nodes.length);
+}
+
+// How far the clock of each node is ahead, in runs with faults of clocks. What a clock has lost by its drift stays lost.
+function clocks() {
+  const faults = run.faults.filter(fault => fault.clocks);
+  const { time } = player;
+  const ahead = ({ start, end, jump, drift }) => time < start ? 0 : drift ? drift * (Math.min(time, end) - start) : time < end ? jump : 0;
+  return faults.length > 0 && (node => faults.filter(fault => fault.clocks.includes(node)).reduce((sum, fault) => sum + ahead(fault), 0));
+}
+
 // What happens by itself while a reader watches.
 let leader = null;
 function watchLesson() {
@@ -547,7 +580,9 @@ function draw(now) {
       player.error = null;
     }
     const scene = player.scene();
-    stage.draw({ ...scene, cuts: cuts(), selected, link: drag });
+    const isCut = cuts();
+    stage.draw({ ...scene, cuts: isCut, clocks: clocks(), selected, link: drag });
+    $("#stalled").hidden = !lacksMajority(scene, isCut);
     drawTimeline(bar, { run, outcome, time: player.time, colours: stage.colours });
     showService(now);
     $("#time").value = `${clock(player.time)} of ${clock(player.end)}`;
@@ -576,9 +611,18 @@ await attempt(async () => {
   const scenario = given?.scenario ?? { system: choice.value, for: choice.dataset.for, faults: "none" };
 
   // A second after the start there is a leader, and clients get answers.
-  await open(scenario, { at: given?.at ?? 1, playing: !isAsking() });
+  await open(scenario, { at: given?.at ?? 1, playing: !isAsking() && !recorder });
   prediction.then(() => { if (player.time < player.end) player.playing = true; });
   if (given?.build && given.build !== run.build)
     remark(`This link was made with version ${given.build}. This is another one, so the run can take another course.`);
 });
 requestAnimationFrame(draw);
+
+await record(async wants => {
+  const recordRun = async () => {
+    await showRecordedMoment();
+    await player.record(60_000);
+  };
+  await recordRun();
+  if (typeof outcome.violation === "number" && wants("why")) await explainFailure().then(recordRun);
+});

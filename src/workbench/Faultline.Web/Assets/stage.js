@@ -61,7 +61,7 @@ export class Stage {
     return this.links ?? (nodes.length <= 9 ? nodes.flatMap((_, one) => nodes.slice(one + 1).map((_, place) => [one, one + 1 + place])) : []);
   }
 
-  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, selected, link }
+  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, selected, link }
   draw(scene) {
     this.scene = scene;
     const { context: pen, colours, cast } = this;
@@ -71,6 +71,7 @@ export class Stage {
     this.messages(scene);
     for (const host of cast.clients) this.client(host, scene);
     for (const host of cast.nodes) this.node(host, scene);
+    if (scene.clocks && this.radius >= 12) for (const host of cast.nodes) this.clock(host, scene.time, scene.clocks(host));
     if (scene.link) {
       pen.strokeStyle = colours["--broken"];
       pen.setLineDash([5, 5]);
@@ -183,6 +184,22 @@ export class Stage {
       pen.fillStyle = colours[results[pulse]];
       pen.fillRect(x + radius - 2, y - radius, 6, 6);
     }
+  }
+
+  // A dial whose hand goes round once in five seconds of the node's own time.
+  clock(host, time, ahead) {
+    const { context: pen, colours, radius } = this;
+    const [left, top] = this.places.get(host);
+    const [x, y, size] = [left - radius - 6, top + radius - 2, 9];
+    const angle = 2 * Math.PI * (time + ahead) / 5;
+    const colour = colours[Math.abs(ahead) >= 0.05 ? "--broken" : "--muted"];
+    pen.beginPath();
+    pen.arc(x, y, size, 0, 2 * Math.PI);
+    [pen.fillStyle, pen.strokeStyle, pen.lineWidth] = [colours["--card"], colour, 1.5];
+    pen.fill();
+    pen.stroke();
+    this.line([x, y], [x + (size - 1) * Math.sin(angle), y - (size - 1) * Math.cos(angle)]);
+    if (Math.abs(ahead) >= 0.05) this.text(`clock ${Math.abs(ahead).toFixed(1)} s ${ahead > 0 ? "ahead" : "behind"}`, left, top + radius + 21, colour, 11);
   }
 
   ring(x, y, radius) {

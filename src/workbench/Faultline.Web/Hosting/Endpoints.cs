@@ -7,6 +7,7 @@ using System.Text.Json.Serialization.Metadata;
 using System.Threading.Channels;
 using Faultline.Diagrams.Pages;
 using Faultline.Reports;
+using Faultline.Simulation.Faults;
 using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Runs;
@@ -66,6 +67,7 @@ internal sealed class Endpoints(SharedPage text)
         app.MapGet("/runs/{run}/frames", Told(FramesAsync));
         app.MapGet("/runs/{run}/outcome", Json(Outcome));
         app.MapGet("/runs/{run}/answers", Told(AnswersAsync));
+        app.MapGet("/runs/{run}/chat", Json(async context => ChatJson.Of(await Run(context).Outcome.ConfigureAwait(false)) ?? []));
         app.MapGet("/runs/{run}/blocks", Json(BlocksAsync));
         app.MapGet("/runs/{run}/objectives", Json(ObjectivesAsync));
         app.MapGet("/runs/{run}/fingerprints", Told(FingerprintsAsync));
@@ -245,6 +247,9 @@ internal sealed class Endpoints(SharedPage text)
             ["where"] = fault.Where,
             ["start"] = fault.Start.TotalSeconds,
             ["end"] = fault.Forever ? setup.Settings.Duration.TotalSeconds : fault.End.TotalSeconds,
+            ["clocks"] = fault is ClockJumpFault or ClockDriftFault ? Names(((HostFault)fault).Nodes) : null,
+            ["jump"] = (fault as ClockJumpFault)?.Jump.TotalSeconds,
+            ["drift"] = (fault as ClockDriftFault)?.PerMillion / 1e6,
         })]),
     };
 
@@ -292,6 +297,7 @@ internal sealed class Endpoints(SharedPage text)
         return Run(context).LookAsync(at + TimeSpan.FromTicks(1), stepper => new JsonObject
         {
             ["last"] = LastEventOf(host, stepper, context.RequestAborted),
+            ["facts"] = new JsonArray([.. stepper.FactsOf(host).Select(static fact => Lines([fact.Name, fact.Value]))]),
             ["state"] = StateOf(stepper, host),
             ["disk"] = Lines(stepper.DiskOf(host).Select(static file => string.Create(
                 CultureInfo.InvariantCulture,

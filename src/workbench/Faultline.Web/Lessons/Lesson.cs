@@ -1,7 +1,10 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using System.Text.RegularExpressions;
 
 namespace Faultline.Web.Lessons;
 
@@ -14,16 +17,45 @@ namespace Faultline.Web.Lessons;
 /// <param name="Runs">The prepared runs.</param>
 /// <param name="Answer">The answer.</param>
 /// <param name="Page">A page made for this lesson; null for none.</param>
+/// <param name="LastPage">A page that follows the runs; null for none.</param>
 internal sealed record Lesson(
     int Number, string Title, string Question, IReadOnlyList<LessonChoice> Choices, IReadOnlyList<LessonStep> Steps,
-    IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null)
+    IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null, LessonPage? LastPage = null)
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
-    public static IReadOnlyList<Lesson> All { get; } = Read();
+    public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);
+
+    private static OrderedDictionary<string, string> Glossary { get; } =
+        Read("words.json", LessonJson.Default.OrderedDictionaryStringString);
+
+    /// <summary>The terms of <c>words.json</c> that this lesson or its stage uses, with their meanings.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Words
+    {
+        get
+        {
+            var stage = Page is not null ? "node seed"
+                : Runs[0].Change is not null ? "node client leader operation held latency median"
+                : "node client leader ballot operation fault guarantee held linearizable seed latency median p99";
+            var text = string.Join(' ', [
+                Title, Question, Answer, stage, .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"),
+                .. Steps.Select(static step => step.Text), .. Runs.Select(static run => $"{run.Scenario} {run.Change}"),
+            ]);
+            return Glossary.Where(word => Regex.IsMatch(text, $@"\b{word.Key}(s|es|d|ed|r|rs)?\b", RegexOptions.IgnoreCase));
+        }
+    }
 
     /// <summary>The pages of this lesson: its own one first, then its runs.</summary>
     public IEnumerable<LessonPage> Places =>
-        [.. Page is null ? (LessonPage[])[] : [Page], .. Runs.Select(run => new LessonPage(run.Name, run.AddressIn(Number)))];
+        new[] { Page }.Concat(Runs.Select(run => new LessonPage(run.Name, run.AddressIn($"lesson={Number}")))).Append(LastPage)
+            .OfType<LessonPage>();
+
+    /// <summary>The address of a page on which a step has been done; null if the reader must do it.</summary>
+    public string? AddressAfter(int step) => Steps[step].Shows switch
+    {
+        { Run: { } name, Faults: var faults } => Runs.Single(run => run.Name == name).AddressIn($"lesson={Number}&shown={step}", faults),
+        { Settings: { } settings } => $"{Page!.Address}&shown={step}&{settings}",
+        _ => null,
+    };
 
     /// <summary>The next lesson; null for the last one.</summary>
     public Lesson? Next => All.FirstOrDefault(lesson => lesson.Number == Number + 1);
@@ -32,10 +64,10 @@ internal sealed record Lesson(
     public static Lesson? Find(string? number) =>
         All.FirstOrDefault(lesson => lesson.Number.ToString(CultureInfo.InvariantCulture) == number);
 
-    private static IReadOnlyList<Lesson> Read()
+    private static T Read<T>(string name, JsonTypeInfo<T> type)
     {
-        using var stream = typeof(Lesson).Assembly.GetManifestResourceStream("lessons.json")!;
-        return JsonSerializer.Deserialize(stream, LessonJson.Default.IReadOnlyListLesson)!;
+        using var stream = typeof(Lesson).Assembly.GetManifestResourceStream(name)!;
+        return JsonSerializer.Deserialize(stream, type)!;
     }
 }
 
@@ -47,7 +79,14 @@ internal sealed record LessonChoice(string Text, string Reply);
 /// <summary>A step of a lesson. It is ticked off once the page reports an action with all words of <paramref name="Done"/>.</summary>
 /// <param name="Text">What to do.</param>
 /// <param name="Done">Words such as <c>kv-paxos crash leader</c>.</param>
-internal sealed record LessonStep(string Text, string Done);
+/// <param name="Shows">What "Show me" opens; null for a step that needs no such link, also not in a saved page.</param>
+internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null);
+
+/// <summary>A step that has been done: a prepared run with faults, or the lesson's own page with settings.</summary>
+/// <param name="Run">The name of the run.</param>
+/// <param name="Faults">Its faults.</param>
+/// <param name="Settings">The settings of the page, as in an address.</param>
+internal sealed record ShownStep(string? Run = null, JsonArray? Faults = null, string? Settings = null);
 
 /// <summary>A page that a lesson opens.</summary>
 internal sealed record LessonPage(string Name, string Address);
@@ -63,12 +102,14 @@ internal sealed record PreparedRun(
     string Name, JsonElement Scenario, double At = 0, double Speed = -2, string Expect = "held", JsonElement? Change = null)
 {
     /// <summary>The address that opens it in a lesson; its fragment has the form that the page itself writes.</summary>
-    public string AddressIn(int lesson)
+    /// <param name="query">The query, which names the lesson.</param>
+    /// <param name="faults">Other faults than its own; null for these.</param>
+    public string AddressIn(string query, JsonArray? faults = null)
     {
-        var state = string.Create(CultureInfo.InvariantCulture, $"\"scenario\":{Scenario.GetRawText()},\"at\":{At},\"speed\":{Speed}");
-        if (Change is { } change) state += $",\"change\":{change.GetRawText()}";
-        var page = Change is null ? "run" : "compare";
-        return $"/{page}?lesson={lesson}#{Convert.ToBase64String(Encoding.UTF8.GetBytes($"{{{state}}}"))}";
+        var state = new JsonObject { ["scenario"] = JsonObject.Create(Scenario), ["at"] = At, ["speed"] = Speed };
+        if (faults is not null) state["scenario"]!["faults"] = faults.DeepClone();
+        if (Change is { } change) state["change"] = JsonObject.Create(change);
+        return $"/{(Change is null ? "run" : "compare")}?{query}#{Convert.ToBase64String(Encoding.UTF8.GetBytes(state.ToJsonString()))}";
     }
 }
 
@@ -77,4 +118,5 @@ internal sealed record PreparedRun(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(IReadOnlyList<Lesson>))]
+[JsonSerializable(typeof(OrderedDictionary<string, string>))]
 internal sealed partial class LessonJson : JsonSerializerContext;

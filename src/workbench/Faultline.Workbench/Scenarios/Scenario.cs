@@ -39,7 +39,7 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     /// <param name="path">The file.</param>
     /// <returns>The scenario.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static Scenario Read(string path) => Parse(InputFile.ReadText(path), path);
+    public static Scenario Read(string path) => Parse(InputFile.ReadText(Find(path)), path);
 
     /// <summary>Parses a scenario.</summary>
     /// <param name="text">The scenario as YAML or JSON.</param>
@@ -118,4 +118,11 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         YamlSequenceNode list => YamlEntries.ReadLinks(map, list),
         { } other => throw map.Error(other, "links must be a list of links, each with from and to"),
     };
+
+    /// <summary>The scenarios that the documentation names lie beside the tool, for those who have no checkout.</summary>
+    private static string Find(string path)
+    {
+        var own = System.IO.Path.Combine(AppContext.BaseDirectory, path);
+        return !File.Exists(path) && System.IO.Path.GetDirectoryName(path) == "scenarios" && File.Exists(own) ? own : path;
+    }
 }

@@ -53,6 +53,12 @@ public sealed class Stepper
     /// <returns>The node; null while the host is down, and for a program.</returns>
     public Node? NodeOn(NodeId id) => Here.Run.NodeOn(id);
 
+    /// <summary>Gets what a node knows, in the words of its protocol.</summary>
+    /// <param name="id">The host.</param>
+    /// <returns>Names and values; none unless the node runs and is an <see cref="IHasFacts"/>.</returns>
+    public IEnumerable<(string Name, string Value)> FactsOf(NodeId id) =>
+        Here.Run is WorldScene { World: var world } && world.NodeOn(id) is IHasFacts node ? node.Facts(world.ClockOf(id)) : [];
+
     /// <summary>Gets the files on a host's disk.</summary>
     /// <param name="id">The host.</param>
     /// <returns>The files, ordered by name; none for a program.</returns>

@@ -60,7 +60,7 @@ internal static class SipText
             return body <= MaxLength - length ? length + body : -1;
         }
 
-        return length;
+        return length <= MaxLength ? length : -1;
     }
 
     public static bool TryRead(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out SipMessage? message)
@@ -149,7 +149,8 @@ internal static class SipText
         if (message["contact"] is { } contact && !IsAddress(contact)) return "Contact";
         return message.All("record-route").All(IsAddress) ? null : "Record-Route";
 
-        static bool IsAddress(string text) => SipParty.UriIn(text) is { Length: > 0 } uri && !uri.Any(char.IsWhiteSpace);
+        static bool IsAddress(string text) =>
+            SipParty.UriIn(text) is { Length: > 0 } uri && !uri.Any(static letter => char.IsWhiteSpace(letter) || letter is '<' or '>');
     }
 
     /// <summary>Creates a message from its first line.</summary>

@@ -239,6 +239,8 @@ for (const slider of sliders) {
 for (const one of techniques) {
   one.addEventListener("change", () => {
     if (client) choose();
+    // A lesson around this page ticks its step off.
+    if (parent !== window) parent.postMessage(one.name, "*");
     if (one.name === "compensation") say({ compensates: one.checked });
   });
 }
