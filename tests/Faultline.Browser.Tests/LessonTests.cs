@@ -209,7 +209,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     {
         var game = page.FrameLocator("#game");
         await Expect(game.Locator("[name=latency]").Locator("..")).ToContainTextAsync("150 ms");
-        await game.Locator($"[name={technique}]").PressAsync("Space");
+        await game.Locator($"[name={technique}]").UncheckAsync();
     }
 
     private static async Task BreakAsync(IPage page, string host, string how)

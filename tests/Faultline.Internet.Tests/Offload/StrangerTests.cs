@@ -1,5 +1,6 @@
 using System.Buffers;
 using Faultline.Internet.Offload;
+using Faultline.Internet.Offload.Devices;
 using Faultline.Internet.Offload.Servers;
 using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
@@ -23,6 +24,23 @@ public sealed class StrangerTests
                 _world.Deliver(Stranger, NodeId.Node(node), Receive(message));
 
         Assert.DoesNotContain(_world.Sent, static sent => sent.To == Stranger);
+    }
+
+    [Theory]
+    [InlineData(-1, 4)]
+    [InlineData(3, 8)]
+    [InlineData(1001, 4)]
+    [InlineData(int.MaxValue, 4)]
+    public void A_device_keeps_its_window_whatever_a_server_says_it_has(int next, int parts)
+    {
+        var context = new NodeContext(NodeId.Node(3), new(1));
+        var upload = new Upload(Stranger, new Clip(1, 1, new byte[1000], 0), partLength: 10);
+        upload.Send(context, TimeSpan.FromSeconds(1));
+
+        upload.OnTaken(context, new PartsTaken(1, next, WasAsked: true), TimeSpan.FromSeconds(1));
+        upload.OnTaken(context, new PartsTaken(1, next is 3 ? 4 : next, WasAsked: false), TimeSpan.FromSeconds(1));
+
+        Assert.Equal(parts, upload.Parts);
     }
 
     [Fact]

@@ -189,7 +189,7 @@ async function select(host) {
   panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)),
     make("dl", { className: "known" }, ...inside.facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])),
     ...lastEvent(inside),
-    make("details", { open: lines.length <= shortState }, make("summary", {}, `All ${lines.length} fields`),
+    make("details", { open: lines.length <= shortState }, make("summary", {}, "All fields"),
       ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"), make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
       fields));
 }
@@ -361,8 +361,10 @@ const explain = (index, since, time) => {
 async function showRecordedMoment() {
   await judged.promise;
   const page = await attempt(async () => (await request(`/runs/${run.run}/moment?at=${outcome.violation ?? run.seconds / 2}`)).text());
-  if (page && saved && frame.srcdoc !== page) frame.srcdoc = page;
-  diagram.open = Boolean(saved);
+  if (!page || !saved) return;
+  const styled = page.replace(/<link rel="stylesheet"[^>]*>/, () => document.querySelector("style:last-of-type").outerHTML);
+  if (frame.srcdoc !== styled) frame.srcdoc = styled;
+  diagram.open = true;
 }
 const showMoment = () => isRecorded ? showRecordedMoment() : showDiagram(`at=${player.time}`);
 diagram.append(pictureButtons("messages", () => copyOf(frame.contentDocument.querySelector("svg.diagram"))));

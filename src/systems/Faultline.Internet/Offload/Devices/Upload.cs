@@ -22,9 +22,8 @@ internal sealed class Upload(NodeId server, Clip clip, int partLength)
     /// <param name="left">The time until the deadline.</param>
     public void Send(NodeContext context, TimeSpan left)
     {
-        while (_sent < clip.Sound.Length && _sent - _taken < Window * partLength)
+        while (Math.Min(_sent + partLength, clip.Sound.Length) is var end && end > _sent && end - _taken <= Window * partLength)
         {
-            var end = Math.Min(_sent + partLength, clip.Sound.Length);
             Send(context, left, clip.Sound[_sent..end]);
             Parts++;
             _sent = end;
@@ -35,9 +34,10 @@ internal sealed class Upload(NodeId server, Clip clip, int partLength)
             $"at most {Window} parts are on their way: from {_taken} to {_sent}, in parts of {partLength}");
     }
 
-    /// <summary>Handles the server's report of the parts that it has.</summary>
+    /// <summary>Handles the server's report of the parts that it has, unless the recording has no such place.</summary>
     public void OnTaken(NodeContext context, PartsTaken taken, TimeSpan left)
     {
+        if (taken.Next < 0 || taken.Next > clip.Sound.Length) return;
         _tries = 0;
         if (taken.WasAsked) _sent = _taken = taken.Next;
         else _taken = Math.Max(_taken, taken.Next);
