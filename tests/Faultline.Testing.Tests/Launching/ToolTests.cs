@@ -17,6 +17,7 @@ public sealed class ToolTests(Packages packages)
 
         Assert.Contains("HELD", await packages.SucceedAsync(work, $"{tool} run kv-paxos --for 10s"), StringComparison.OrdinalIgnoreCase);
         await packages.SucceedAsync(work, $"{tool} check faultline-out/kv-paxos-1/history.jsonl");
+        await packages.SucceedAsync(work, $"{tool} run scenarios/kv-async-partition.yaml --require-expected");
         if (!OperatingSystem.IsLinux()) return;
 
         try
