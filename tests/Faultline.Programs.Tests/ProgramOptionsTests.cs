@@ -23,8 +23,11 @@ public sealed class ProgramOptionsTests
     {
         const string limit = "DOTNET_ThreadPool_UnfairSemaphoreSpinLimit";
 
-        Assert.Equal(["A=1", $"{limit}=0"], Given("A", "1").Variables());
-        Assert.Equal([$"{limit}=46"], Given(limit, "46").Variables());
+        Assert.Equal([$"{limit}=0"], Limits(Given("A", "1")));
+        Assert.Equal([$"{limit}=46"], Limits(Given(limit, "46")));
+
+        static IEnumerable<string> Limits(ProgramOptions program) =>
+            program.Variables().Where(static variable => variable.StartsWith(limit, StringComparison.Ordinal));
 
         static ProgramOptions Given(string name, string value) =>
             new("x") { Environment = new Dictionary<string, string> { [name] = value } };

@@ -17,11 +17,18 @@ public sealed record ProgramOptions(string Name)
     private static readonly string[] IncidentalFamilies =
         ["TERM", "COLORTERM", "SSH_", "XDG_SE", "DBUS_", "GPG_", "TMUX", "VTE_", "KONSOLE_", "GNOME_", "WAYLAND_", "WT_", "VSCODE_"];
 
-    /// <summary>
-    /// What programs get unless they have it: threads of .NET programs wait in the kernel at once. By default they turn in circles first,
-    /// which only takes the processor from others where one thread runs at a time.
-    /// </summary>
-    private static readonly KeyValuePair<string, string>[] Defaults = [new("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0")];
+    /// <summary>What programs get unless they have it. All of it saves work of .NET that is in vain where one thread runs at a time.</summary>
+    private static readonly KeyValuePair<string, string>[] Defaults =
+    [
+        // No debugger can attach to a traced program.
+        new("DOTNET_EnableDiagnostics_Debugger", "0"),
+
+        // Idle threads wait in the kernel at once, instead of spinning first.
+        new("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0"),
+
+        // Virtual seconds pass so quickly that a program would spend most of its run compiling its methods again.
+        new("DOTNET_TieredCompilation", "0"),
+    ];
 
     /// <summary>
     /// Gets the environment variables of the shell from which this process was started, without those of its terminal and login. A single

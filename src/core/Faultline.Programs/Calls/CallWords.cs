@@ -37,7 +37,7 @@ internal static class CallWords
     /// <summary>Waits for a file if there was nothing to do and the program wants to wait.</summary>
     public static Answer OrWait(this ProgramThread thread, OpenFile file, long result, MessageFlags flags = MessageFlags.None) =>
         result == -ErrorNumber.TryAgain && !file.IsNonblocking && !flags.HasFlag(MessageFlags.DoNotWait)
-            ? thread.Process.Machine.Wait(thread, Waiting.File, file: file)
+            ? thread.Process.Machine.Wait(thread, Waiting.File, files: file)
             : result;
 
     /// <summary>Reads the addresses and lengths of blocks of memory.</summary>

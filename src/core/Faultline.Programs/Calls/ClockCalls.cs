@@ -14,6 +14,14 @@ internal sealed class ClockCalls(Machine machine, SignalCalls signals)
     private const int TicksPerSecond = 100;
     private const long Memory = 8L << 30;
 
+    /// <summary>Linux ends each sleep this much later ("timer slack").</summary>
+    private const long Slack = 50 * Machine.Microsecond;
+
+    /// <summary>A thread that does nothing but sleep for less than this is polling.</summary>
+    private const long ShortSleep = 100 * Machine.Microsecond;
+
+    private const long MaxSlack = 1_000 * Machine.Microsecond;
+
     /// <summary>The number of the clock that shows the date.</summary>
     public const int RealTime = 0;
 
@@ -37,10 +45,9 @@ internal sealed class ClockCalls(Machine machine, SignalCalls signals)
                 thread.Tracee.Write(arguments[0], seconds);
                 return seconds;
             case SystemCall.Sleep:
-                return machine.Wait(thread, Waiting.Time, thread.Clock.After(thread.ReadTime(arguments[0])) + 1);
+                return Sleep(thread, Due(thread, Monotonic, thread.ReadTime(arguments[0]), isAbsolute: false));
             case SystemCall.SleepOnClock:
-                var end = Due(thread, thread.Int(0), thread.ReadTime(arguments[2]), (arguments[1] & Absolute) != 0);
-                return machine.Wait(thread, Waiting.Time, end);
+                return Sleep(thread, Due(thread, thread.Int(0), thread.ReadTime(arguments[2]), (arguments[1] & Absolute) != 0));
             case SystemCall.Yield:
                 machine.HasYielded = true;
                 machine.Now += 10 * Machine.Microsecond;
@@ -88,6 +95,13 @@ internal sealed class ClockCalls(Machine machine, SignalCalls signals)
     /// <summary>Gets the simulation's time at which a clock shows a time, or after a duration.</summary>
     public static long Due(ProgramThread thread, int clock, long time, bool isAbsolute) =>
         thread.Clock.After(Math.Max(0, isAbsolute ? time - Read(thread, clock) : time)) + 1;
+
+    /// <summary>A thread that polls, as Go's monitor does every 20 µs, wakes later: else it makes most calls of a server.</summary>
+    private Answer Sleep(ProgramThread thread, long end)
+    {
+        thread.ShortSleeps = end - machine.Now < ShortSleep ? thread.ShortSleeps + 1 : 0;
+        return machine.Wait(thread, Waiting.Time, end + (thread.ShortSleeps > 2 ? MaxSlack : Slack));
+    }
 
     private Answer AnswerIntervalTimer(ProgramThread thread)
     {

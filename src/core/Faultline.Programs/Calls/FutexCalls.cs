@@ -12,7 +12,8 @@ internal sealed class FutexCalls(Machine machine)
     private const int Operation = 127;
     private const uint AllBits = uint.MaxValue;
 
-    private long _order;
+    /// <summary>Who waits for each futex, in the order in which they came. A time limit or a signal leaves an outdated entry.</summary>
+    private readonly Dictionary<FutexKey, List<Waiter>> _queues = [];
 
     public Answer Answer(ProgramThread thread)
     {
@@ -49,7 +50,7 @@ internal sealed class FutexCalls(Machine machine)
     public int Wake(FutexKey key, int count = int.MaxValue, uint bits = AllBits)
     {
         var woken = 0;
-        for (; woken < count && First(key, bits) is { } thread; woken++)
+        for (; woken < count && TakeFirst(key, bits) is { Thread: var thread }; woken++)
         {
             machine.Log.Add(machine.Now, thread.Index, LogEvent.Result, 0);
             thread.Complete(0);
@@ -61,14 +62,14 @@ internal sealed class FutexCalls(Machine machine)
     private Answer Wait(ProgramThread thread, FutexKey key, uint bits, long deadline)
     {
         if (thread.Tracee.Read<uint>(thread.Arguments[0]) != (uint)thread.Arguments[2]) return -ErrorNumber.TryAgain;
-        (thread.Futex, thread.FutexBits, thread.FutexOrder) = (key, bits, ++_order);
+        Add(key, new Waiter(thread, bits, thread.Waits));
         return machine.Wait(thread, Waiting.Futex, deadline);
     }
 
     private int Move(FutexKey from, FutexKey to, int count)
     {
         var moved = 0;
-        for (; moved < count && First(from, AllBits) is { } thread; moved++) thread.Futex = to;
+        for (; moved < count && from != to && TakeFirst(from, AllBits) is { } waiter; moved++) Add(to, waiter);
         return moved;
     }
 
@@ -100,11 +101,22 @@ internal sealed class FutexCalls(Machine machine)
         return isMet ? woken + Wake(second, thread.Int(3)) : woken;
     }
 
-    private ProgramThread? First(FutexKey key, uint bits) =>
-        machine.Threads
-            .Where(static thread => thread is { State: RunState.Blocked, Waiting: Waiting.Futex })
-            .Where(thread => thread.Futex == key && (thread.FutexBits & bits) != 0)
-            .MinBy(static thread => thread.FutexOrder);
+    private void Add(FutexKey key, Waiter waiter)
+    {
+        if (!_queues.TryGetValue(key, out var queue)) _queues.Add(key, queue = []);
+        queue.RemoveAll(static other => other.IsOutdated);
+        queue.Add(waiter);
+    }
+
+    private Waiter? TakeFirst(FutexKey key, uint bits)
+    {
+        if (!_queues.TryGetValue(key, out var queue)) return null;
+        queue.RemoveAll(static other => other.IsOutdated);
+        var first = queue.Find(waiter => (waiter.Bits & bits) != 0);
+        if (first is not null) queue.Remove(first);
+        if (queue.Count == 0) _queues.Remove(key);
+        return first;
+    }
 
     /// <summary>Processes can share memory: then the place in the file counts, not the address.</summary>
     private static FutexKey KeyOf(ProgramThread thread, ulong address, bool isPrivate)
@@ -123,5 +135,14 @@ internal sealed class FutexCalls(Machine machine)
         return new FutexKey(thread.Process.Memory, address);
 
         static ulong Number(string text) => ulong.Parse(text, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>A thread at a futex.</summary>
+    /// <param name="Thread">The thread.</param>
+    /// <param name="Bits">The groups of wakers whom it hears.</param>
+    /// <param name="Waits">The number of its waits that had ended before.</param>
+    private sealed record Waiter(ProgramThread Thread, uint Bits, int Waits)
+    {
+        public bool IsOutdated => Thread.State != RunState.Blocked || Thread.Waits != Waits;
     }
 }

@@ -38,9 +38,9 @@ internal sealed class NamedPipes(Machine machine)
         if (writer is not null) bytes.Reopen();
 
         // Only once: two that wait for their other ends would wake each other for ever.
-        if (thread.IsFirstTry) machine.Notify((reader ?? writer)!);
+        if (thread.IsFirstTry) Announce(thread.Process.Host, (reader ?? writer)!);
         var isAlone = bytes.Reader is null || (bytes.Writer is null && !bytes.HasEnded);
-        if (isAlone && !isNonblocking) return machine.Wait(thread, Waiting.File);
+        if (isAlone && !isNonblocking) return machine.Wait(thread, Waiting.OtherEnd);
 
         // The kernel must not wait.
         var arguments = thread.Arguments;
@@ -49,6 +49,13 @@ internal sealed class NamedPipes(Machine machine)
         return thread.Open(() => access == ReadWrite
             ? new BothEnds(machine, reader!, writer!) { IsNonblocking = isNonblocking }
             : (reader ?? writer)!);
+    }
+
+    private void Announce(ProgramHost host, OpenFile end)
+    {
+        machine.Notify(end);
+        foreach (var other in machine.Threads)
+            other.MayGoOn |= other is { State: RunState.Blocked, Waiting: Waiting.OtherEnd } && other.Process.Host == host;
     }
 
     private static (ulong Device, ulong Number)? Find(ProgramThread thread, string path)
@@ -69,6 +76,8 @@ internal sealed class NamedPipes(Machine machine)
             (_reader, _writer) = (reader, writer);
             reader.AddReference();
             writer.AddReference();
+            reader.Changed += Notify;
+            writer.Changed += Notify;
         }
 
         public override Readiness Readiness => (_reader.Readiness & Readiness.Read) | (_writer.Readiness & Readiness.Write);
@@ -83,8 +92,12 @@ internal sealed class NamedPipes(Machine machine)
 
         protected override void Close()
         {
+            _reader.Changed -= Notify;
+            _writer.Changed -= Notify;
             _reader.RemoveReference();
             _writer.RemoveReference();
         }
+
+        private void Notify() => Machine.Notify(this);
     }
 }

@@ -47,25 +47,27 @@ internal sealed class ReadinessCalls(Machine machine)
     private static long? Milliseconds(int time) => time < 0 ? null : time * 1_000 * Machine.Microsecond;
 
     /// <summary>Nothing is ready: waits for a time, or without limit.</summary>
-    private Answer OrWait(ProgramThread thread, long? time, OpenFile? file = null) =>
-        time == 0 || thread.HasTimedOut ? 0 : machine.Wait(thread, Waiting.File, time is { } limit ? thread.Clock.After(limit) : 0, file);
+    private Answer OrWait(ProgramThread thread, long? time, params ReadOnlySpan<OpenFile> files) =>
+        time == 0 || thread.HasTimedOut ? 0 : machine.Wait(thread, Waiting.File, time is { } limit ? thread.Clock.After(limit) : 0, files);
 
     private Answer Poll(ProgramThread thread, long? time)
     {
         var entries = new PollEntry[Math.Min(thread.Arguments[1], MaxFiles)];
         thread.Tracee.Read(thread.Arguments[0], MemoryMarshal.AsBytes(entries.AsSpan()));
-        var ready = 0;
+        var (ready, files) = (0, new List<OpenFile>());
         foreach (ref var entry in entries.AsSpan())
         {
             if (entry.Descriptor < 0) continue;
 
             // Files on disk are always ready.
-            var current = thread.Process.Files[entry.Descriptor]?.Readiness ?? Readiness.Read | Readiness.Write;
+            var file = thread.Process.Files[entry.Descriptor];
+            if (file is not null) files.Add(file);
+            var current = file?.Readiness ?? Readiness.Read | Readiness.Write;
             entry = entry with { Found = (short)(current & ((Readiness)entry.Wanted | Readiness.Always)) };
             if (entry.Found != 0) ready++;
         }
 
-        if (ready == 0 && OrWait(thread, time) is { Kind: AnswerKind.Wait } wait) return wait;
+        if (ready == 0 && OrWait(thread, time, [.. files]) is { Kind: AnswerKind.Wait } wait) return wait;
         thread.Tracee.Write(thread.Arguments[0], MemoryMarshal.AsBytes<PollEntry>(entries));
         return ready;
     }
@@ -74,7 +76,7 @@ internal sealed class ReadinessCalls(Machine machine)
     {
         var count = Math.Min(thread.Int(0), MaxSelected);
         var words = (count + BitsInWord - 1) / BitsInWord;
-        var ready = 0;
+        var (ready, files) = (0, new List<OpenFile>());
         var found = new ulong[3][];
         for (var set = 0; set < found.Length; set++)
         {
@@ -85,13 +87,18 @@ internal sealed class ReadinessCalls(Machine machine)
             {
                 var bit = 1UL << (i % BitsInWord);
                 if ((wanted[i / BitsInWord] & bit) == 0) continue;
-                if (thread.Process.Files[i] is { } file && (file.Readiness & (set == 0 ? Readable : Writable)) == 0) continue;
+                if (thread.Process.Files[i] is { } file && (file.Readiness & (set == 0 ? Readable : Writable)) == 0)
+                {
+                    files.Add(file);
+                    continue;
+                }
+
                 found[set][i / BitsInWord] |= bit;
                 ready++;
             }
         }
 
-        if (ready == 0 && OrWait(thread, time) is { Kind: AnswerKind.Wait } wait) return wait;
+        if (ready == 0 && OrWait(thread, time, [.. files]) is { Kind: AnswerKind.Wait } wait) return wait;
         for (var set = 0; set < found.Length; set++)
         {
             if (thread.Arguments[set + 1] != 0) thread.Tracee.Write(thread.Arguments[set + 1], MemoryMarshal.AsBytes<ulong>(found[set]));

@@ -117,7 +117,7 @@ internal sealed class SocketCalls(Machine machine)
             : stream.IsConnected ? 0
             : stream.IsConnecting ? -ErrorNumber.Connecting
             : -stream.TakeError();
-        return result == -ErrorNumber.Connecting && !stream.IsNonblocking ? machine.Wait(thread, Waiting.File, file: stream) : result;
+        return result == -ErrorNumber.Connecting && !stream.IsNonblocking ? machine.Wait(thread, Waiting.File, files: stream) : result;
     }
 
     private static Answer Accept(ProgramThread thread, StreamSocket listener, ulong flags)

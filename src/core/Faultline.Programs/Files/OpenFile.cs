@@ -16,6 +16,9 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets the entries of readiness lists that watch this file.</summary>
     public List<ReadinessEntry> Watchers { get; } = [];
 
+    /// <summary>Gets the threads that have begun to wait for it since it last changed.</summary>
+    public List<ProgramThread> Waiters { get; } = [];
+
     /// <summary>Gets or sets what is called when a program can do something with the file that it could not do before.</summary>
     public Action? Changed { get; set; }
 

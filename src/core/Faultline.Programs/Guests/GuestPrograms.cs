@@ -232,7 +232,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     /// <summary>Lets programs run at a time, if nothing lets them run before.</summary>
     private void Arrange(long time)
     {
-        if (time >= _nextTurn || !_machine.Threads.Exists(static thread => thread.State == RunState.Ready || thread.MayGoOn)) return;
+        if (time >= _nextTurn || _machine.Runnable.Count == 0) return;
         _nextTurn = time;
         _world.Events.At(time, new WorldAction("programs", () =>
         {

@@ -57,7 +57,6 @@ internal sealed class SimulatedLineRun : LineRun
         _ = _machine.Run(_runner, time.Ticks * Machine.Tick, () =>
         {
             _cancellation.ThrowIfCancellationRequested();
-            foreach (var program in _programs.Values) ReportEnd(program);
             return World.IsStopped || World.Finding is not null;
         });
         World.RunUntil(time);
@@ -103,11 +102,12 @@ internal sealed class SimulatedLineRun : LineRun
             }),
         };
         program.Process = _runner.Start(program.Host, program.Options, program.Path, files);
+        program.Process.Ended = () => ReportEnd(program);
     }
 
     private void ReportEnd(LineProgram program)
     {
-        if (program is not { Process: { HasEnded: true } process, Node: { } node }) return;
+        if (program is not { Process: { } process, Node: { } node }) return;
         var end = new LineProgramEnd(process.ExitCode, program.Output.Rest, program.LastError);
         program.Forget();
         _machine.After(0, () => Step(program.Host.Host.Id, node, context => node.OnEnd(context, end)));

@@ -52,6 +52,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets the threads that have not ended, in the order of their creation.</summary>
     public List<ProgramThread> Threads { get; } = [];
 
+    /// <summary>Gets those that are ready or may go on, in the same order. Each thread keeps its own entry.</summary>
+    public List<ProgramThread> Runnable { get; } = [];
+
     /// <summary>Gets or sets whether the running thread offers its turn to others.</summary>
     public bool HasYielded { get; set; }
 
@@ -90,21 +93,23 @@ internal sealed class Machine(World world, CallLog log)
         }
 
         file.Changed?.Invoke();
-        foreach (var thread in Threads)
-        {
-            var waits = thread is { State: RunState.Blocked, Waiting: Waiting.File } && (thread.File is null || thread.File == file);
-            thread.MayGoOn |= waits;
-        }
+        foreach (var thread in file.Waiters) thread.MayGoOn |= thread is { State: RunState.Blocked, Waiting: Waiting.File };
+        file.Waiters.Clear();
     }
 
     /// <summary>Lets a thread wait.</summary>
     /// <param name="thread">The thread.</param>
     /// <param name="waiting">For what.</param>
     /// <param name="deadline">When it gives up; 0 for never. Only the first try of a call sets it.</param>
-    /// <param name="file">The file for which it waits; null for any.</param>
-    public Answer Wait(ProgramThread thread, Waiting waiting, long deadline = 0, OpenFile? file = null)
+    /// <param name="files">The files for which it waits.</param>
+    public Answer Wait(ProgramThread thread, Waiting waiting, long deadline = 0, params ReadOnlySpan<OpenFile> files)
     {
-        (thread.State, thread.Waiting, thread.File, thread.MayGoOn) = (RunState.Blocked, waiting, file, false);
+        (thread.State, thread.Waiting, thread.MayGoOn) = (RunState.Blocked, waiting, false);
+        foreach (var file in files)
+        {
+            if (!file.Waiters.Contains(thread)) file.Waiters.Add(thread);
+        }
+
         if (!thread.IsFirstTry || deadline == 0) return Answer.Wait;
         thread.Deadline = deadline;
         var wait = thread.Waits;
@@ -144,9 +149,8 @@ internal sealed class Machine(World world, CallLog log)
     public bool TakeTurn(ThreadRunner runner)
     {
         _candidates.Clear();
-        foreach (var candidate in Threads)
+        foreach (var candidate in Runnable)
         {
-            if (candidate.State != RunState.Ready && !candidate.MayGoOn) continue;
             if (candidate.Process.Host.IsPaused) candidate.HoldUp();
             else _candidates.Add(candidate);
         }
@@ -164,8 +168,7 @@ internal sealed class Machine(World world, CallLog log)
     }
 
     /// <summary>Gets whether anything could happen while a thread gives way.</summary>
-    public bool CanOthersRun(ProgramThread thread) =>
-        World.Events.Count > 0 || Threads.Exists(other => other != thread && (other.State == RunState.Ready || other.MayGoOn));
+    public bool CanOthersRun(ProgramThread thread) => World.Events.Count > 0 || Runnable.Exists(other => other != thread);
 
     /// <summary>Gets whether the world has an event for which the programs have to stop.</summary>
     public bool IsEventDue => World.Events.Count > 0 && World.Events.NextTime * Tick <= Now;

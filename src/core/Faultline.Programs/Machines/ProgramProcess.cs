@@ -1,5 +1,6 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
 
@@ -33,6 +34,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets the number of the process's memory, which processes can share.</summary>
     public ulong Memory { get; set; }
 
+    /// <summary>Gets or sets where its program reads the time; null until the program has begun.</summary>
+    public ClockPage? ClockPage { get; set; }
+
     /// <summary>Gets or sets the parent's thread that waits because this process uses its memory.</summary>
     public ProgramThread? Lender { get; set; }
 
@@ -46,6 +50,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     public List<SignalTimer?> Timers { get; } = [];
 
     public bool HasEnded { get; set; }
+
+    /// <summary>Gets or sets what is called when it has ended.</summary>
+    public Action? Ended { get; set; }
 
     public int ExitCode { get; set; }
 

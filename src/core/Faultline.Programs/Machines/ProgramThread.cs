@@ -13,6 +13,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     public CallArguments Arguments;
 
     private bool _isHeldUp;
+    private bool _isRunnable;
 
     public Tracee Tracee { get; } = tracee;
 
@@ -22,13 +23,29 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
 
     public HostClock Clock => Process.Host.Clock;
 
-    public RunState State { get; set; }
+    public RunState State
+    {
+        get;
+        set
+        {
+            field = value;
+            UpdateRunnable();
+        }
+    }
 
     /// <summary>Gets or sets what a blocked thread waits for.</summary>
     public Waiting Waiting { get; set; }
 
     /// <summary>Gets or sets whether something has changed for which a blocked thread may go on.</summary>
-    public bool MayGoOn { get; set; }
+    public bool MayGoOn
+    {
+        get;
+        set
+        {
+            field = value;
+            UpdateRunnable();
+        }
+    }
 
     /// <summary>Gets or sets the number of the system call at which the thread stopped last.</summary>
     public int Call { get; set; }
@@ -57,26 +74,17 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets the address that the kernel clears when the thread ends, for those that join it.</summary>
     public ulong ClearedAddress { get; set; }
 
-    /// <summary>Gets or sets the file for which the thread waits; null for any.</summary>
-    public OpenFile? File { get; set; }
-
     /// <summary>Gets or sets what the present call may change on disk; null for nothing.</summary>
     public IReadOnlyList<FileChange>? Changes { get; set; }
-
-    /// <summary>Gets or sets the futex for which the thread waits.</summary>
-    public FutexKey Futex { get; set; }
-
-    /// <summary>Gets or sets the groups of wakers whom a thread at a futex hears.</summary>
-    public uint FutexBits { get; set; }
-
-    /// <summary>Gets or sets the position in the queue of a futex.</summary>
-    public long FutexOrder { get; set; }
 
     /// <summary>Gets or sets how many clocks the thread has read since its last other call.</summary>
     public int ClockReadings { get; set; }
 
     /// <summary>Gets or sets when it read the first of them.</summary>
     public long FirstClockReading { get; set; }
+
+    /// <summary>Gets or sets how many short sleeps the thread has begun since its last other call.</summary>
+    public int ShortSleeps { get; set; }
 
     /// <summary>Gets or sets a hash of the thread's state where it was last found in a loop.</summary>
     public ulong LoopState { get; set; }
@@ -98,7 +106,6 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         Waiting = Waiting.Nothing;
         MayGoOn = false;
         _isHeldUp = false;
-        File = null;
         Waits++;
     }
 
@@ -119,6 +126,17 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         Tracee.Registers.Call = ulong.MaxValue;
         Tracee.WriteRegisters();
     }
+
+    private void UpdateRunnable()
+    {
+        if (_isRunnable == (State == RunState.Ready || MayGoOn)) return;
+        _isRunnable = !_isRunnable;
+        var threads = Process.Machine.Runnable;
+        var place = 0;
+        while (place < threads.Count && threads[place].Index < Index) place++;
+        if (_isRunnable) threads.Insert(place, this);
+        else threads.RemoveAt(place);
+    }
 }
 
 /// <summary>Whether a thread can run.</summary>
@@ -134,6 +152,9 @@ internal enum Waiting
 {
     Nothing,
     File,
+
+    /// <summary>For somebody to open the other end of a named pipe.</summary>
+    OtherEnd,
     Futex,
     Time,
 

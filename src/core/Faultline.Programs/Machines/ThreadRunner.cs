@@ -80,7 +80,7 @@ internal sealed class ThreadRunner
     {
         _times.BeforeTurn(thread);
         var (now, clock) = (_machine.Now, thread.Clock);
-        ClockPage.Write(thread.Tracee, new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now));
+        thread.Process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
         var signal = thread.Signal;
         thread.Signal = 0;
         thread.MayEndOthers |= signal != 0;
@@ -200,6 +200,7 @@ internal sealed class ThreadRunner
         (thread.Call, thread.Arguments) = ((int)registers.Call, registers.Arguments);
         _times.BeforeCall(thread);
         (thread.IsFirstTry, thread.HasTimedOut, thread.Deadline) = (true, false, 0);
+        if (thread.Call is not (SystemCall.Sleep or SystemCall.SleepOnClock)) thread.ShortSleeps = 0;
         var time = TimeOf(thread);
         _machine.Now += time;
         thread.Process.ProcessorTime += time;
@@ -259,7 +260,7 @@ internal sealed class ThreadRunner
                 (thread.Tracee.Id, thread.Process.Leader) = (id, thread);
                 ended = [.. thread.Process.Threads.Where(other => other != thread).Select(other => (other, status))];
             }
-            else if (_machine.Threads.Find(other => other.Tracee.Id == id) is not { } found)
+            else if ((id == thread.Tracee.Id ? thread : Find(id)) is not { } found)
             {
                 continue;
             }
@@ -282,6 +283,8 @@ internal sealed class ThreadRunner
         }
     }
 
+    private ProgramThread? Find(int id) => _machine.Threads.Find(thread => thread.Tracee.Id == id);
+
     /// <summary>A process that ends has ended when all of its threads have.</summary>
     private static bool IsOver(ProgramThread thread, List<(ProgramThread Thread, WaitStatus Status)> ended)
     {
@@ -295,6 +298,7 @@ internal sealed class ThreadRunner
     /// <summary>Threads have ended, in an order that is chance: the order of their creation counts.</summary>
     private void End(IReadOnlyList<(ProgramThread Thread, WaitStatus Status)> ended)
     {
+        if (ended.Count == 0) return;
         foreach (var (thread, status) in ended.OrderBy(static pair => pair.Thread.Index)) End(thread, status);
     }
 
@@ -318,6 +322,7 @@ internal sealed class ThreadRunner
         (process.HasEnded, process.ExitCode, process.EndedAt) = (true, status.ExitCode, _machine.Now);
         _machine.Log.Add(_machine.Now, thread.Index, LogEvent.Exit, status.ExitCode);
         process.Files.Release();
+        process.Ended?.Invoke();
         process.Lender?.GoOn();
         process.Lender = null;
         if (process.Parent is not { HasEnded: false } parent) return;
@@ -345,7 +350,7 @@ internal sealed class ThreadRunner
 
     private void ReadClock(ProgramThread thread)
     {
-        var reading = ClockPage.Read(thread.Tracee);
+        var reading = thread.Process.ClockPage!.Reading;
         if (reading.Now <= _machine.Now) return;
         thread.Process.ProcessorTime += reading.Now - _machine.Now;
         _machine.Now = reading.Now;
@@ -367,6 +372,7 @@ internal sealed class ThreadRunner
             process = new ProgramProcess(_machine, process.Host, tracee.Id, tracee.ReadOwnNumber("NSpid:"), process, files)
             {
                 Name = process.Name,
+                ClockPage = process.ClockPage,
                 Memory = (flags & CloneMemory) != 0 ? process.Memory : ++_memories,
             };
         }
@@ -387,17 +393,18 @@ internal sealed class ThreadRunner
     {
         var process = thread.Process;
         process.Memory = ++_memories;
-        _cycles.ReplaceAll(thread.Tracee);
+        _cycles.Hide(thread.Tracee);
         thread.Tracee.ReadRegisters();
 
         // Above the arguments and variables is what the kernel tells a program.
         var at = thread.Tracee.Registers.Rsp + (8 * (thread.Tracee.Read<ulong>(thread.Tracee.Registers.Rsp) + 2));
         while (thread.Tracee.Read<ulong>(at) != 0) at += 8;
+        process.ClockPage = ClockPage.AddTo(thread.Tracee, emptyText: at);
         for (at += 8; thread.Tracee.Read<ulong>(at) is var kind and not 0; at += 16)
         {
             var value = thread.Tracee.Read<ulong>(at + 8);
             if (kind == RandomBytesEntry) thread.Tracee.Write(value, _machine.RandomBytes(16));
-            if (kind == KernelFunctionsEntry) ClockPage.AddTo(thread.Tracee, value);
+            if (kind == KernelFunctionsEntry) ClockPage.Redirect(thread.Tracee, value);
         }
 
         process.Files = process.Files.Own();
@@ -415,7 +422,7 @@ internal sealed class ThreadRunner
 
     private ProgramThread AddThread(Tracee tracee, ProgramProcess process)
     {
-        var thread = new ProgramThread(tracee, _machine.CountThread(), process);
+        var thread = new ProgramThread(tracee, _machine.CountThread(), process) { State = RunState.Ready };
         process.Threads.Add(thread);
         _machine.Threads.Add(thread);
         return thread;

@@ -9,17 +9,24 @@ namespace Faultline.Programs.Tracing;
 /// <c>ClockFunctions.c</c>, which reads the time in the page and advances it: loops that wait for a time must end.
 /// </para>
 /// <para>
+/// The tracer has the same page, so it needs no system call to read or write it. So have all processes that the program forks: only one
+/// of them runs at a time.
+/// </para>
+/// <para>
 /// <see cref="Functions"/> is the result of <c>gcc -Os -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables
 /// -mno-red-zone -c ClockFunctions.c</c> and <c>objcopy -O binary -j .text</c>.
 /// </para>
 /// </remarks>
-internal static class ClockPage
+internal sealed unsafe class ClockPage : SafeHandle
 {
     private const ulong Address = 0x100000000000;
-    private const ulong CodeAddress = Address + 4096;
+    private const ulong CodeAddress = Address + Size;
+    private const int Size = 4096;
     private const int ReadWrite = 3;
     private const int ReadExecute = 5;
     private const int PrivateFixedAnonymous = 0x32;
+    private const int Shared = 0x01;
+    private const int Fixed = 0x10;
     private const int ProgramHeaderSize = 56;
     private const int SymbolSize = 24;
 
@@ -44,13 +51,41 @@ internal static class ClockPage
         ("__vdso_getrandom", [0x48, 0xc7, 0xc0, 0xda, 0xff, 0xff, 0xff, 0xc3]),
     ];
 
-    /// <summary>Puts the page into a program that has just begun.</summary>
+    private ClockPage(nint memory)
+        : base(-1, ownsHandle: true) => SetHandle(memory);
+
+    public override bool IsInvalid => handle == -1;
+
+    /// <summary>Gets the content: written before a thread goes on, and read after it has stopped.</summary>
+    public ref ClockReading Reading => ref *(ClockReading*)handle;
+
+    /// <summary>Puts a page into a program that has just begun.</summary>
+    /// <param name="program">Its thread.</param>
+    /// <param name="emptyText">The address of a zero byte in the program.</param>
+    /// <exception cref="ProgramException">There is no memory or no descriptor left for it.</exception>
+    public static ClockPage AddTo(Tracee program, ulong emptyText)
+    {
+        const int allowsSeals = 2, addSeals = 1033, keepsSize = 7;
+        var descriptor = program.Inject(SystemCall.OpenMemory, (long)emptyText, allowsSeals);
+        using var file = SandboxFiles.OpenLink(program.ProcessFile(FormattableString.Invariant($"fd/{descriptor}")), SandboxFiles.ReadWrite)
+            ?? throw new ProgramException("a program cannot get its clock: too many files are open");
+        RandomAccess.SetLength(file, Size);
+
+        // A program that could shorten the file would end the tracer with it.
+        var isSealed = Libc.Call(SystemCall.DescriptorControl, file.DangerousGetHandle(), addSeals, keepsSize) == 0;
+        program.Inject(SystemCall.Map, (long)Address, Size, ReadWrite, Shared | Fixed, descriptor, 0);
+        program.Inject(SystemCall.Close, descriptor);
+        return isSealed && Libc.Map(0, Size, ReadWrite, Shared, (int)file.DangerousGetHandle(), 0) is var memory and not -1
+            ? new ClockPage(memory)
+            : throw new ProgramException("a program cannot get its clock: there is no memory left");
+    }
+
+    /// <summary>Lets the kernel's functions in a program read its page.</summary>
     /// <param name="program">Its thread.</param>
     /// <param name="library">The address of the kernel's functions in the program.</param>
-    public static void AddTo(Tracee program, ulong library)
+    public static void Redirect(Tracee program, ulong library)
     {
-        program.Inject(SystemCall.Map, (long)Address, 4096, ReadWrite, PrivateFixedAnonymous, -1, 0);
-        program.Inject(SystemCall.Map, (long)CodeAddress, 4096, ReadExecute, PrivateFixedAnonymous, -1, 0);
+        program.Inject(SystemCall.Map, (long)CodeAddress, Size, ReadExecute, PrivateFixedAnonymous, -1, 0);
         program.WriteCode(CodeAddress, Functions);
         foreach (var (name, code) in Replacements)
         {
@@ -58,11 +93,7 @@ internal static class ClockPage
         }
     }
 
-    /// <summary>Writes the time before a thread goes on.</summary>
-    public static void Write(Tracee thread, ClockReading reading) => thread.Write(Address, reading);
-
-    /// <summary>Reads the time after a thread has stopped.</summary>
-    public static ClockReading Read(Tracee thread) => thread.Read<ClockReading>(Address);
+    protected override bool ReleaseHandle() => Libc.Unmap(handle, Size) == 0;
 
     private static byte[] Jump(ulong address) => [0x48, 0xb8, .. BitConverter.GetBytes(address), 0xff, 0xe0];
 

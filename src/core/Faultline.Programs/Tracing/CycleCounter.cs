@@ -4,8 +4,14 @@ namespace Faultline.Programs.Tracing;
 
 /// <summary>Programs that read the processor's cycle counter get the virtual time instead.</summary>
 /// <remarks>
+/// <para>
 /// Linux can make the instruction fail, but some virtual machines ignore that. So it is also found in the code of programs and
 /// replaced by an invalid one. Code that a program generates itself escapes there.
+/// </para>
+/// <para>
+/// In a virtual machine, making the instruction fail can double the cost of each stop. Programs in Go stop most often, and they generate
+/// no code: for them, replacing is enough.
+/// </para>
 /// </remarks>
 internal sealed class CycleCounter
 {
@@ -18,13 +24,21 @@ internal sealed class CycleCounter
     /// <summary>Where a compiled program joins the two halves of the counter: <c>shl rdx, 32</c>, or for another register.</summary>
     private const int JoinedWithin = 24;
 
+    private const int Mode = 26;
+    private const int Works = 1;
+    private const int Fails = 2;
+
     /// <summary>The replaced instructions: their addresses and lengths.</summary>
     private readonly Dictionary<ulong, int> _replaced = [];
     private byte[] _code = [];
 
-    /// <summary>Replaces the instruction in all code of a program that has just begun.</summary>
-    public void ReplaceAll(Tracee program)
+    /// <summary>Says whether the instruction fails in a thread, and in those that it creates.</summary>
+    public static void SetFailing(Tracee thread, bool fails) => thread.Inject(SystemCall.ProcessControl, Mode, fails ? Fails : Works);
+
+    /// <summary>Hides the counter from a program that has just begun.</summary>
+    public void Hide(Tracee program)
     {
+        SetFailing(program, !IsGo(program));
         foreach (var line in File.ReadLines(program.ProcessFile("maps")))
         {
             var fields = line.Split(' ', 3);
@@ -40,13 +54,15 @@ internal sealed class CycleCounter
     {
         if ((ulong)_code.Length < length) _code = new byte[length];
         ReadOnlySpan<byte> code = _code.AsSpan(0, program.Read(start, _code.AsSpan(0, (int)length)));
-        for (var at = 0; code[at..].IndexOf((byte)0x0f) is var next and >= 0; at++)
+        foreach (var instruction in (byte[][])[ReadCounter, ReadCounterInOrder])
         {
-            at += next;
-            var size = code[at..].StartsWith(ReadCounter) ? 2 : code[at..].StartsWith(ReadCounterInOrder) ? 3 : 0;
-            if (size == 0 || !IsInstruction(code, at, size)) continue;
-            program.WriteCode(start + (ulong)at, Invalid);
-            _replaced[start + (ulong)at] = size;
+            for (var at = 0; code[at..].IndexOf(instruction) is var next and >= 0; at++)
+            {
+                at += next;
+                if (!IsInstruction(code, at, instruction.Length)) continue;
+                program.WriteCode(start + (ulong)at, Invalid);
+                _replaced[start + (ulong)at] = instruction.Length;
+            }
         }
     }
 
@@ -70,6 +86,14 @@ internal sealed class CycleCounter
         thread.Registers.Rip += (ulong)size;
         thread.WriteRegisters();
         return true;
+    }
+
+    /// <summary>Go's linker puts a note of its own (kind 4, owner "Go") at the beginning of a program.</summary>
+    private static bool IsGo(Tracee program)
+    {
+        using var file = SandboxFiles.OpenLink(program.ProcessFile("exe"), SandboxFiles.ReadOnly);
+        Span<byte> head = stackalloc byte[4096];
+        return file is not null && head[..RandomAccess.Read(file, head, 0)].IndexOf("\u0004\0\0\0Go\0\0"u8) >= 0;
     }
 
     /// <summary>The same bytes can be a part of other instructions or data. What follows tells.</summary>

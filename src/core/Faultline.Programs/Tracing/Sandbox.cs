@@ -34,8 +34,6 @@ internal sealed unsafe class Sandbox : IDisposable
     private const int FixedAddresses = 0x0040000;
     private const int NoNewPrivileges = 38;
     private const int DataLimit = 2;
-    private const int CycleCounterMode = 26;
-    private const int CycleCounterFails = 2;
 
     /// <summary>The size of the memory in which the tracer writes what calls refer to, such as the arguments of programs.</summary>
     private const int AreaSize = 2 << 20;
@@ -126,7 +124,6 @@ internal sealed unsafe class Sandbox : IDisposable
         SetChildSignal(process, DefaultAction);
         Check(process.Inject(SystemCall.ChangeFolder, Text(process, folder)), $"the folder {folder} cannot be opened");
         process.Inject(SystemCall.Personality, FixedAddresses);
-        process.Inject(SystemCall.ProcessControl, CycleCounterMode, CycleCounterFails);
         process.Inject(SystemCall.ProcessControl, NoNewPrivileges, 1);
 
         if (memory > 0)
@@ -161,7 +158,7 @@ internal sealed unsafe class Sandbox : IDisposable
     public bool ShowsCycleCounter()
     {
         var process = Fork(_first);
-        process.Inject(SystemCall.ProcessControl, CycleCounterMode, CycleCounterFails);
+        CycleCounter.SetFailing(process, fails: true);
         process.WriteCode(process.Registers.Rip, CycleCounter.ReadCounter);
         return process.RunInstruction().Signal != Signals.Segmentation;
     }

@@ -11,6 +11,9 @@ namespace Faultline.Programs.Tracing;
 /// <param name="process">A process whose root is that of the sandbox.</param>
 internal sealed unsafe class SandboxFiles(Tracee process) : IDisposable
 {
+    /// <summary>Opens a file for reading.</summary>
+    public const int ReadOnly = 0;
+
     /// <summary>Opens a file for reading and writing.</summary>
     public const int ReadWrite = 2;
 
