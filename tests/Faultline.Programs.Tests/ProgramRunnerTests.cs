@@ -84,6 +84,23 @@ public sealed class ProgramRunnerTests : IDisposable
     }
 
     [Fact]
+    public void A_named_pipe_with_both_ends_wakes_its_reader()
+    {
+        var (_, output) = Run("mkfifo both; exec 3<> both; (sleep 1; echo late > both) & read line <&3; echo $line");
+
+        Assert.Equal("late\n", output);
+    }
+
+    /// <summary>The tracer has the same page in its memory, and would end where the page is gone.</summary>
+    [Fact]
+    public void A_program_cannot_shorten_the_page_of_its_clock()
+    {
+        var (result, output) = Run("truncate -s 0 /proc/$$/map_files/100000000000-100000001000 2>/dev/null || echo refused");
+
+        Assert.Equal(("refused\n", 0), (output, result.ExitCode));
+    }
+
+    [Fact]
     public void A_program_reads_its_input()
     {
         var (_, output) = Run("sort", input: "b\na\n");
@@ -134,13 +151,15 @@ public sealed class ProgramRunnerTests : IDisposable
     [InlineData("./plain", "is not executable")]
     [InlineData("./folder", "is a folder")]
     [InlineData("./empty", "cannot be started")]
-    public void What_cannot_start_is_refused_with_the_reason(string name, string reason)
+    [InlineData("./empty", "needs /no/ruby, which does not exist", "#!/no/ruby -w\n")]
+    [InlineData("./empty", "has the line ends of Windows", "#!/bin/sh\r\n")]
+    public void What_cannot_start_is_refused_with_the_reason(string name, string reason, string content = "no program")
     {
         SkipWhereImpossible();
         File.WriteAllText(Path.Combine(_folder, "plain"), "text");
         Directory.CreateDirectory(Path.Combine(_folder, "folder"));
         var empty = Path.Combine(_folder, "empty");
-        File.WriteAllText(empty, "no program");
+        File.WriteAllText(empty, content);
         if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(empty, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         var options = new ProgramCluster { Clients = [new ProgramOptions(name) { Folder = _folder }] };
 

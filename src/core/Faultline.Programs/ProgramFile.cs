@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Faultline.Programs;
 
 /// <summary>Finds a program's file, as a shell does.</summary>
@@ -18,13 +20,35 @@ internal static class ProgramFile
         var isPath = name.Contains('/', StringComparison.Ordinal);
         var places = isPath ? [folder] : (folders ?? DefaultPath).Split(':');
         var candidates = Array.ConvertAll(places, place => Path.GetFullPath(Path.Combine(place, name), folder));
-        if (candidates.FirstOrDefault(IsProgram) is { } found) return found;
+        if (candidates.FirstOrDefault(IsProgram) is { } found) return WithInterpreter(found);
         throw new ProgramException(
             isPath && Directory.Exists(candidates[0]) ? $"{candidates[0]} is a folder, not a program"
             : Array.Find(candidates, File.Exists) is { } file ? $"{file} is not executable: run `chmod +x {file}`"
             : isPath ? $"there is no file {candidates[0]}"
             : File.Exists(Path.GetFullPath(name, folder)) ? $"there is no program \"{name}\" in PATH: for the file here, write ./{name}"
             : $"there is no program \"{name}\": install it, or write its path");
+    }
+
+    /// <summary>For a script without its interpreter, the kernel would say that the script itself does not exist.</summary>
+    private static string WithInterpreter(string path)
+    {
+        Span<byte> head = stackalloc byte[256];
+        try
+        {
+            using var file = File.OpenHandle(path, share: FileShare.ReadWrite);
+            if (!head[..RandomAccess.Read(file, head, 0)].StartsWith("#!"u8)) return path;
+        }
+        catch (UnauthorizedAccessException)
+        {
+            // A program that may only be executed is no script.
+            return path;
+        }
+
+        var interpreter = Encoding.UTF8.GetString(head[2..]).TrimStart(' ').Split(' ', '\t', '\n', '\0')[0];
+        return !interpreter.StartsWith('/') || File.Exists(interpreter) ? path
+            : throw new ProgramException(interpreter.EndsWith('\r')
+                ? $"{path} has the line ends of Windows: save it with those of Unix (LF)"
+                : $"{path} needs {interpreter}, which does not exist: install it, or change the script's first line");
     }
 
     private static bool IsProgram(string path) =>
