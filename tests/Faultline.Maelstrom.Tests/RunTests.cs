@@ -68,11 +68,36 @@ public sealed class RunTests
             sentence, ProtocolOf(Run(workload, "alone.py", nodes: 1, argument: mistake, rate: 50)).Detail, StringComparison.Ordinal);
 
     [Fact]
+    public void Echo_finds_another_text() =>
+        Assert.Contains(
+            "came back as \"something else\"", ResultOf(Run("echo", "careless.py", nodes: 1, argument: "other-text"), "same-text").Detail,
+            StringComparison.Ordinal);
+
+    [Fact]
+    public void A_record_at_the_end_of_a_log_must_show_up()
+    {
+        var result = ResultOf(Run("kafka", "alone.py", nodes: 1, argument: "hides-last", rate: 20), "log-offsets");
+
+        Assert.Equal(Verdict.Broken, result.Verdict);
+        Assert.EndsWith("and no poll ever returned it", result.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_stack_trace_of_a_program_that_goes_on_is_mentioned()
+    {
+        var report = Run("echo", "careless.py", nodes: 1, argument: "stack-trace");
+
+        Assert.Equal(Verdict.Held, report.Verdict);
+        Assert.EndsWith("n1 wrote a stack trace to its standard error: KeyError: 'key'",
+            ProtocolOf(report).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Silence_is_no_answer()
     {
         var report = Run("echo", "careless.py", nodes: 1, argument: "silence");
 
-        Assert.Equal(Verdict.Broken, report.Promises.First(static promise => promise.Name == "answers").Result.Verdict);
+        Assert.Equal(Verdict.Broken, ResultOf(report, "answers").Verdict);
     }
 
     [Fact]
@@ -89,23 +114,28 @@ public sealed class RunTests
     [InlineData("nobody", "n1 sent a message to \"n99\", and there is no such node or client: {")]
     [InlineData("no-reply", "n1 answered c1, and the answer needs a field \"in_reply_to\" with the \"msg_id\" of the request: {")]
     [InlineData("no-field", "n1 answered c1, and the answer is wrong: it has no field \"echo\": {")]
+    [InlineData("other-type", "n1 answered c1, and the answer is wrong: its field \"type\" must be \"echo_ok\": {")]
+    [InlineData("other-request", "n1 answered c1, and the answer replies to nobody: no request had the \"msg_id\" 77: {")]
+    [InlineData("never-a-newline", "n1 has not answered \"init\": write a newline after each message: {")]
+    [InlineData("no-init", "n1 has not answered \"init\": answer it, and flush the standard output after each message")]
     [InlineData("exit", "n1 ended with exit code 1: ValueError: I give up")]
     [InlineData("no-newline", "n1 wrote a last line without its end: write a newline after each message: {")]
     public void A_mistake_is_reported_in_a_sentence(string mistake, string sentence)
     {
-        var report = Run("echo", "careless.py", nodes: 1, argument: mistake);
+        var report = Run("echo", "careless.py", nodes: 1, argument: mistake, seconds: 11);
 
         var protocol = ProtocolOf(report);
         Assert.Equal(Verdict.Broken, protocol.Verdict);
         Assert.Contains(sentence, protocol.Detail, StringComparison.Ordinal);
     }
 
-    private static CheckResult ProtocolOf(RunReport report) =>
-        report.Promises.First(static promise => promise.Name == "protocol").Result;
+    private static CheckResult ProtocolOf(RunReport report) => ResultOf(report, "protocol");
+
+    private static CheckResult ResultOf(RunReport report, string name) => report.Promises.First(promise => promise.Name == name).Result;
 
     private static RunReport Run(
         string workload, string program, int nodes, string faults = "none", ulong seed = 1, string argument = "", decimal rate = 5,
-        FaultPlan? plan = null, string time = MaelstromSystem.VirtualTime)
+        FaultPlan? plan = null, string time = MaelstromSystem.VirtualTime, int seconds = 7)
     {
         var isInRealTime = time == MaelstromSystem.RealTime;
         Assert.SkipWhen(!isInRealTime && MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
@@ -120,7 +150,7 @@ public sealed class RunTests
             Nodes = nodes,
             Clients = nodes,
             Rate = rate,
-            Duration = isInRealTime ? TimeSpan.FromSeconds(1) : TimeSpan.FromSeconds(7) + MaelstromSystem.SettlingOf(workload),
+            Duration = isInRealTime ? TimeSpan.FromSeconds(1) : TimeSpan.FromSeconds(seconds) + MaelstromSystem.SettlingOf(workload),
             Faults = faults,
             Options = new SortedDictionary<string, string>(StringComparer.Ordinal)
             {

@@ -17,13 +17,14 @@ public sealed partial record Envelope(
     public override string ToString() => Content;
 
     /// <inheritdoc/>
-    public override string TypeName() => Json.Plain(Body()["type"]);
+    public override string TypeName() => Body()["type"] is { } type ? Json.Plain(type) : "message";
 
     /// <summary>Creates a message.</summary>
     internal static Envelope Create(string from, string to, JsonObject body) => new(from, to, body.ToJsonString(Json.Options));
 
     /// <summary>Gets the line that the receiver reads.</summary>
-    internal string Line() => $$"""{"src":{{Json.Text(From)}},"dest":{{Json.Text(To)}},"body":{{Content}}}""";
+    /// <param name="id">The number of the message among those that the receiver gets.</param>
+    internal string Line(long id) => $$"""{"id":{{id}},"src":{{Json.Text(From)}},"dest":{{Json.Text(To)}},"body":{{Content}}}""";
 
     /// <summary>Gets the body.</summary>
     internal JsonObject Body() => (JsonObject)JsonNode.Parse(Content)!;

@@ -17,6 +17,9 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
     private ClientRequest? _open;
     private long _message;
 
+    /// <summary>The type that the answer to the last request must have.</summary>
+    private string _expected = "";
+
     public override void OnStart(NodeContext context)
     {
     }
@@ -44,6 +47,12 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
             return;
         }
 
+        if (number < 1 || number > _message)
+        {
+            Complain(context, $"replies to nobody: no request had the \"msg_id\" {number}", envelope);
+            return;
+        }
+
         // An answer that comes too late says nothing new.
         if (_open is not { Operation: var operation } open || number != _message) return;
         if (Json.Plain(body["type"]) == "error")
@@ -59,6 +68,7 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
 
         try
         {
+            if (Json.Plain(body["type"]) != _expected) throw new FormatException($"its field \"type\" must be \"{_expected}\"");
             var (result, next) = talk.Take(operation, body);
             if (result is null)
             {
@@ -80,6 +90,7 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
     private void Ask(NodeContext context, JsonObject body)
     {
         body["msg_id"] = ++_message;
+        _expected = Json.Plain(body["type"]) + "_ok";
         context.Send(server, Envelope.Create(names.Of(context.Self), names.Of(server), body));
         context.SetTimer(Timeout, Patience, _message);
     }

@@ -11,20 +11,32 @@ namespace Faultline.Maelstrom;
 /// <param name="services">What programs can ask besides each other.</param>
 /// <param name="topology">The neighbours of each node; null if the workload has none.</param>
 /// <param name="latency">How long a message to or from a service takes.</param>
+/// <param name="arrivals">The messages behind which reads of clients queue; null if they do not.</param>
 internal sealed class MaelstromNode(
-    HostNames names, IReadOnlyDictionary<string, Service> services, JsonObject? topology, TimeSpan latency) : LineNode
+    HostNames names, IReadOnlyDictionary<string, Service> services, JsonObject? topology, TimeSpan latency, Arrivals? arrivals) : LineNode
 {
     /// <summary>The client that says who is who. It only speaks at the start of a program.</summary>
     private const string Starter = "c0";
 
+    private static readonly TimeSpan UsualStart = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PatienceAtStart = TimeSpan.FromSeconds(10);
+
+    private static readonly TimerKind SlowStart = new("slow start");
+    private static readonly TimerKind NoStart = new("no answer at the start");
+    private static readonly TimerKind NoArrival = new("no message ahead of a read");
     private static readonly TimerKind ToService = new("request to a service");
     private static readonly TimerKind FromService = new("answer of a service");
 
-    /// <summary>What comes before the program knows who it is.</summary>
-    private readonly Queue<Envelope> _early = [];
+    /// <summary>What comes before the program knows who it is, and later the reads that queue behind a message.</summary>
+    private readonly Queue<Envelope> _waiting = [];
     private readonly Dictionary<long, Envelope> _toServices = [];
     private readonly Dictionary<long, Envelope> _fromServices = [];
     private long _requests;
+    private long _delivered;
+    private long _queues;
+
+    /// <summary>What went wrong by the last stack trace, unless the program has sent a message since.</summary>
+    private string? _error;
     private State _state;
 
     private enum State
@@ -35,8 +47,10 @@ internal sealed class MaelstromNode(
         HasEnded,
     }
 
-    /// <inheritdoc/>
     public override bool IsStarting => _state is State.AwaitsInit or State.AwaitsTopology;
+
+    /// <summary>The type of the request that a starting program has to answer.</summary>
+    private string Awaited => _state == State.AwaitsInit ? "init" : "topology";
 
     public override void OnStart(NodeContext context)
     {
@@ -47,25 +61,61 @@ internal sealed class MaelstromNode(
             ["node_id"] = names.Of(context.Self),
             ["node_ids"] = new JsonArray([.. names.Nodes.Select(static name => JsonValue.Create(name))]),
         };
-        Write(Envelope.Create(Starter, names.Of(context.Self), init).Line());
+        Deliver(Envelope.Create(Starter, names.Of(context.Self), init));
+        context.SetTimer(SlowStart, UsualStart);
     }
 
     public override void OnMessage(NodeContext context, NodeId from, Message message)
     {
         if (message is not Envelope envelope || _state == State.HasEnded) return;
-        if (_state == State.IsReady) Write(envelope.Line());
-        else _early.Enqueue(envelope);
+        if (!from.IsClient) arrivals?.Remove(context.Self);
+        if (_state != State.IsReady)
+        {
+            _waiting.Enqueue(envelope);
+        }
+        else if (from.IsClient && arrivals is not null && arrivals.AreExpected(context.Self) && envelope.TypeName() == "read")
+        {
+            if (_waiting.Count == 0) context.SetTimer(NoArrival, latency, ++_queues);
+            _waiting.Enqueue(envelope);
+        }
+        else
+        {
+            Deliver(envelope);
+            if (!from.IsClient) DeliverWaiting();
+        }
     }
 
     public override void OnTimer(NodeContext context, TimerKey timer)
     {
         if (_state == State.HasEnded) return;
-        if (timer.Kind == ToService && _toServices.Remove(timer.Id, out var request)) Ask(context, timer.Id, request);
-        else if (timer.Kind == FromService && _fromServices.Remove(timer.Id, out var answer)) Write(answer.Line());
+        if (timer.Kind == ToService && _toServices.Remove(timer.Id, out var request))
+        {
+            Ask(context, timer.Id, request);
+        }
+        else if (timer.Kind == FromService && _fromServices.Remove(timer.Id, out var answer))
+        {
+            Deliver(answer);
+        }
+        else if (timer.Kind == SlowStart && IsStarting)
+        {
+            // A short run ends before the patience does.
+            context.Emit(Problem.Remark(Silence(context)));
+            context.SetTimer(NoStart, PatienceAtStart - UsualStart);
+        }
+        else if (timer.Kind == NoStart && IsStarting)
+        {
+            context.Emit(Problem.Create(Silence(context)));
+        }
+        else if (timer.Kind == NoArrival && timer.Id == _queues && _waiting.Count > 0)
+        {
+            arrivals!.Clear(context.Self);
+            DeliverWaiting();
+        }
     }
 
     public override void OnLine(NodeContext context, string line)
     {
+        _error = null;
         if (Read(context, line) is not { } envelope) return;
         if (envelope.To == Starter)
         {
@@ -79,8 +129,10 @@ internal sealed class MaelstromNode(
         }
         else if (names.Find(envelope.To) is { } receiver)
         {
-            if (!receiver.IsClient) context.Emit(Traffic.Count(1));
             context.Send(receiver, envelope);
+            if (receiver.IsClient) return;
+            context.Emit(Traffic.Count(1));
+            arrivals?.Add(receiver);
         }
         else
         {
@@ -88,12 +140,18 @@ internal sealed class MaelstromNode(
         }
     }
 
+    public override void OnStackTrace(NodeContext context, string line)
+    {
+        _error = line;
+        context.Emit(Problem.Remark($"{names.Of(context.Self)} wrote a stack trace to its standard error: {Problem.Shorten(line)}"));
+    }
+
     public override void OnEnd(NodeContext context, LineProgramEnd end)
     {
         _state = State.HasEnded;
         if (end.Unfinished.Length > 0)
             Complain(context, "wrote a last line without its end: write a newline after each message", end.Unfinished);
-        var words = end.LastError.Length > 0 ? $": {end.LastError}" : "";
+        var words = (_error ?? end.LastError) is { Length: > 0 } error ? $": {Problem.Shorten(error)}" : "";
         context.Emit(Problem.Create($"{names.Of(context.Self)} ended with exit code {end.ExitCode}{words}"));
     }
 
@@ -101,18 +159,34 @@ internal sealed class MaelstromNode(
     private void GoOn(NodeContext context, JsonObject answer)
     {
         var type = Json.Plain(answer["type"]);
-        if (type == "error") Complain(context, "refused to start", answer.ToJsonString(Json.Options));
         if (_state == State.AwaitsInit && type == "init_ok" && topology is not null)
         {
             _state = State.AwaitsTopology;
             var body = new JsonObject { ["type"] = "topology", ["msg_id"] = 2, ["topology"] = topology.DeepClone() };
-            Write(Envelope.Create(Starter, names.Of(context.Self), body).Line());
+            Deliver(Envelope.Create(Starter, names.Of(context.Self), body));
         }
         else if ((_state == State.AwaitsInit && type == "init_ok") || (_state == State.AwaitsTopology && type == "topology_ok"))
         {
             _state = State.IsReady;
-            while (_early.TryDequeue(out var early)) Write(early.Line());
+            DeliverWaiting();
         }
+        else if (IsStarting)
+        {
+            var what = type == "error" ? "refused to start" : $"must answer \"{Awaited}\" with the type \"{Awaited}_ok\"";
+            Complain(context, what, answer.ToJsonString(Json.Options));
+        }
+    }
+
+    private string Silence(NodeContext context) => $"{names.Of(context.Self)} has not answered \"{Awaited}\": " + (
+        Unfinished.Length > 0 ? $"write a newline after each message: {Problem.Shorten(Unfinished)}"
+        : _error is not null ? $"it wrote a stack trace: {Problem.Shorten(_error)}"
+        : "answer it, and flush the standard output after each message");
+
+    private void Deliver(Envelope envelope) => Write(envelope.Line(_delivered++));
+
+    private void DeliverWaiting()
+    {
+        while (_waiting.TryDequeue(out var waiting)) Deliver(waiting);
     }
 
     private void Ask(NodeContext context, long number, Envelope request)
@@ -156,7 +230,6 @@ internal sealed class MaelstromNode(
         if (message is not JsonObject envelope) Complain(context, "wrote a line that is no JSON object", line);
         else if (envelope["dest"] is not JsonValue) Complain(context, "wrote a message without a field \"dest\"", line);
         else if (envelope["body"] is not JsonObject body) Complain(context, "wrote a message whose \"body\" is no object", line);
-        else if (body["type"] is not JsonValue) Complain(context, "wrote a message whose body has no \"type\"", line);
         else if (envelope["src"] is { } from && Json.Plain(from) != names.Of(context.Self))
             Complain(context, $"wrote a message with \"src\": {from.ToJsonString(Json.Options)}, which is not its own name", line);
         else return Envelope.Create(names.Of(context.Self), Json.Plain(envelope["dest"]), body);

@@ -38,6 +38,12 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     /// <summary>The option with the time that a message to or from a service takes.</summary>
     public const string ServiceLatency = "service-latency";
 
+    /// <summary>The option that says whether reads of <c>broadcast</c> and <c>g-set</c> reach a node at once, or queue.</summary>
+    public const string Reads = "reads";
+
+    /// <summary>The value of <see cref="Reads"/> for reads that wait for the node's next message, as in the original.</summary>
+    public const string QueuedReads = "queued";
+
     /// <summary>The option with the isolation that transactions must have.</summary>
     public const string Isolation = "isolation";
 
@@ -66,6 +72,7 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     public const string RealTime = "real";
 
     private static readonly ConditionalWeakTable<Cluster, IReadOnlyDictionary<string, Service>> Services = [];
+    private static readonly ConditionalWeakTable<Cluster, Arrivals> Arrivals = [];
 
     /// <summary>The names of the workloads.</summary>
     public static IReadOnlyList<string> Workloads { get; } = [.. MaelstromWorkload.All.Select(static workload => workload.Name)];
@@ -118,6 +125,7 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
         new(MaxLatency, "0", "the longest time until a value has reached everybody, in milliseconds; 0 for any"),
         new(Time, VirtualTime, "the time in which programs run; in real time, a run does not repeat", VirtualTime, RealTime),
         new(ServiceLatency, "1", "how long a message to or from a service takes, in milliseconds"),
+        new(Reads, "at-once", "whether reads of sets wait for a node's next message, up to service-latency", "at-once", QueuedReads),
     ];
 
     /// <inheritdoc/>
@@ -137,7 +145,8 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
         return new MaelstromNode(
             names, Services.GetValue(cluster, static _ => Service.CreateAll()),
             WorkloadOf(cluster).Name == "broadcast" ? names.Neighbours(cluster.Options[Topology]) : null,
-            cluster.Options.Milliseconds(ServiceLatency));
+            cluster.Options.Milliseconds(ServiceLatency),
+            cluster.Options[Reads] == QueuedReads && WorkloadOf(cluster) is SetWorkload ? Arrivals.GetOrCreateValue(cluster) : null);
     }
 
     /// <inheritdoc/>

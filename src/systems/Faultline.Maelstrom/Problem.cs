@@ -11,6 +11,9 @@ internal static class Problem
     /// <summary>Distinguishes problems from other remarks.</summary>
     private const ulong Mark = 0x6d61656c7374726f;
 
+    /// <summary>The same for what only deserves a look.</summary>
+    private const ulong RemarkMark = Mark + 1;
+
     /// <summary>The guarantee that there is none.</summary>
     public static CheckedPromise Protocol { get; } = new(
         "protocol", "every program keeps running, and every line that it writes is a message that somebody expects",
@@ -19,24 +22,40 @@ internal static class Problem
     /// <summary>Creates the event that reports a problem.</summary>
     public static NodeEvent Create(string sentence) => new(NodeEventKind.Note, Digest: Mark, Text: sentence);
 
+    /// <summary>Creates the event for something that breaks no rule, but often explains a failure.</summary>
+    public static NodeEvent Remark(string sentence) => new(NodeEventKind.Note, Digest: RemarkMark, Text: sentence);
+
     /// <summary>Gets the beginning of a line.</summary>
     public static string Shorten(string line) => line.Length <= MaxShown ? line : line[..MaxShown] + "...";
 
     private sealed class Checker : INodeEventChecker
     {
-        private string? _first;
-        private TimeSpan _time;
-        private long _more = -1;
+        private readonly Sentences _problems = new();
+        private readonly Sentences _remarks = new();
 
         public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
         {
-            if (nodeEvent is not { Kind: NodeEventKind.Note, Digest: Mark }) return;
-            _more++;
-            if (_first is null) (_first, _time) = (nodeEvent.Text, time);
+            if (nodeEvent is { Kind: NodeEventKind.Note, Digest: Mark or RemarkMark })
+                (nodeEvent.Digest == Mark ? _problems : _remarks).Add(time, nodeEvent.Text);
         }
 
-        public CheckResult Conclude(History history) => _first is null
-            ? new CheckResult(Verdict.Held, "every line was a message")
-            : new CheckResult(Verdict.Broken, $"at {_time.TotalSeconds:0.000} s, {_first}{(_more > 0 ? $" (and {_more} more)" : "")}");
+        public CheckResult Conclude(History history) => _problems.Words is { } problem
+            ? new CheckResult(Verdict.Broken, problem)
+            : new CheckResult(Verdict.Held, "every line was a message" + (_remarks.Words is { } remark ? $", but {remark}" : ""));
+    }
+
+    /// <summary>The first of some sentences, and the number of the others.</summary>
+    private sealed class Sentences
+    {
+        private string? _first;
+        private long _more = -1;
+
+        public string? Words => _more > 0 ? $"{_first} (and {_more} more)" : _first;
+
+        public void Add(TimeSpan time, string? sentence)
+        {
+            _more++;
+            _first ??= $"at {time.TotalSeconds:0.000} s, {sentence}";
+        }
     }
 }

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Does every workload, but never speaks to other nodes: right if it is the only one, and wrong if there are two.
 
-Its argument can name a mistake that a single node makes: to leave out operations of a transaction, or to lose committed offsets.
+Its argument can name a mistake that a single node makes: to leave out operations of a transaction, to lose committed offsets, or
+never to show the last record of a log.
 """
 import itertools
 import sys
@@ -79,6 +80,8 @@ def send(message, body):
 @node.on("poll")
 def poll(message, body):
     found = {key: list(enumerate(logs.get(key, [])))[start:] for key, start in body["offsets"].items()}
+    if mistake == "hides-last":
+        found = {key: records[:-1] for key, records in found.items()}
     node.reply(message, "poll_ok", msgs=found)
 
 

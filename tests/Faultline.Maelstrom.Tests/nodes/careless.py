@@ -2,6 +2,7 @@
 """Makes the mistake that its argument names, in its answer to the third message, or keeps silent."""
 import json
 import sys
+import threading
 
 mistake = sys.argv[1]
 for number, line in enumerate(sys.stdin):
@@ -13,7 +14,20 @@ for number, line in enumerate(sys.stdin):
     to = message["src"]
     if mistake == "silence" and number > 0:
         continue
+    if mistake == "never-a-newline":
+        print(json.dumps({"src": message["dest"], "dest": to, "body": answer}), end="", flush=True)
+        continue
+    if mistake == "no-init":
+        continue
     if number == 2:
+        if mistake == "other-text":
+            answer["echo"] = "something else"
+        if mistake == "other-type":
+            answer["type"] = "echo"
+        if mistake == "other-request":
+            answer["in_reply_to"] = 77
+        if mistake == "stack-trace":
+            threading.Thread(target=lambda: {}["key"]).start()
         if mistake == "text":
             print("I have got a message")
         if mistake == "nobody":

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Faultline.Programs.Lines;
@@ -5,10 +6,13 @@ namespace Faultline.Programs.Lines;
 /// <summary>Splits the bytes that a program writes into lines.</summary>
 internal sealed class LineBuffer
 {
+    /// <summary>A program that never ends its line must not fill the memory of this process.</summary>
+    private const int MaxLine = 16 << 20;
+
     private readonly List<byte> _rest = [];
 
     /// <summary>Gets what has come after the last whole line.</summary>
-    public string Rest => Encoding.UTF8.GetString(_rest.ToArray());
+    public string Rest => Encoding.UTF8.GetString(CollectionsMarshal.AsSpan(_rest));
 
     /// <summary>Adds bytes, and hands over each line that they complete.</summary>
     public void Add(ReadOnlySpan<byte> bytes, Action<string> take)
@@ -16,11 +20,17 @@ internal sealed class LineBuffer
         for (var end = bytes.IndexOf((byte)'\n'); end >= 0; end = bytes.IndexOf((byte)'\n'))
         {
             _rest.AddRange(bytes[..end]);
-            take(Rest.TrimEnd('\r'));
-            _rest.Clear();
+            End(take);
             bytes = bytes[(end + 1)..];
         }
 
         _rest.AddRange(bytes);
+        if (_rest.Count > MaxLine) End(take);
+    }
+
+    private void End(Action<string> take)
+    {
+        take(Rest.TrimEnd('\r'));
+        _rest.Clear();
     }
 }

@@ -8,14 +8,25 @@ namespace Faultline.Programs.Lines;
 public abstract class LineNode : Node
 {
     private Action<string>? _write;
+    private LineBuffer? _output;
 
     /// <summary>Gets whether the program has not said yet that it is ready. In real time, a run begins when all are.</summary>
     public virtual bool IsStarting => false;
+
+    /// <summary>Gets what the program has written after its last whole line.</summary>
+    protected string Unfinished => _output!.Rest;
 
     /// <summary>Called when the program has written a line.</summary>
     /// <param name="context">Records the node's effects.</param>
     /// <param name="line">The line, without its end.</param>
     public abstract void OnLine(NodeContext context, string line);
+
+    /// <summary>Called when the program has written a stack trace to its standard error.</summary>
+    /// <param name="context">Records the node's effects.</param>
+    /// <param name="line">The line of it that says what went wrong.</param>
+    public virtual void OnStackTrace(NodeContext context, string line)
+    {
+    }
 
     /// <summary>Called when the program has ended by itself.</summary>
     /// <param name="context">Records the node's effects.</param>
@@ -26,7 +37,7 @@ public abstract class LineNode : Node
     /// <param name="line">The line, without its end.</param>
     protected void Write(string line) => _write!(line);
 
-    internal void Connect(Action<string> write) => _write = write;
+    internal void Connect(Action<string> write, LineBuffer output) => (_write, _output) = (write, output);
 }
 
 /// <summary>The end of a node's program.</summary>

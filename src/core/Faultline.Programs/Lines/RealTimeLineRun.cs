@@ -65,18 +65,17 @@ internal sealed class RealTimeLineRun : LineRun
         var (options, path) = _programs[id];
         var process = new LineProcess(options, path);
         _processes[id] = process;
-        node.Connect(process.Write);
-        var lastError = "";
-        var (lines, errors) = (new LineBuffer(), new LineBuffer());
+        var (lines, errors) = (new LineBuffer(), new ErrorLines(line => Step(id, node, context => node.OnStackTrace(context, line))));
+        node.Connect(process.Write, lines);
         process.Read(
             content => _news.Add(() => lines.Add(content, line => Step(id, node, context => node.OnLine(context, line)))),
             content => _news.Add(() =>
             {
-                errors.Add(content, line => lastError = line);
+                errors.Add(content);
                 _output(new ProgramOutput(World.Now, id, IsError: true, content));
             }),
             exitCode => _news.Add(() =>
-                Step(id, node, context => node.OnEnd(context, new LineProgramEnd(exitCode, lines.Rest, lastError)))));
+                Step(id, node, context => node.OnEnd(context, new LineProgramEnd(exitCode, lines.Rest, errors.Last)))));
     }
 
     private protected override void End()

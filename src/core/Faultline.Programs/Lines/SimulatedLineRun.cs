@@ -65,18 +65,14 @@ internal sealed class SimulatedLineRun : LineRun
     /// <inheritdoc/>
     public override void OnDown(TimeSpan time, NodeId node)
     {
-        if (!_programs.TryGetValue(node, out var program)) return;
-        program.Forget();
-        _runner.Kill(program.Host);
+        if (_programs.TryGetValue(node, out var program)) _runner.Kill(program.Host);
     }
 
     private protected override void Start(NodeId id, LineNode node)
     {
-        var program = _programs[id];
-        var input = new ByteQueue(_machine);
-        (program.Node, program.Input) = (node, input);
-        node.Connect(line => input.Send(Encoding.UTF8.GetBytes(line + "\n")));
-        _machine.After(0, () => Start(program));
+        var (input, output) = (new ByteQueue(_machine), new LineBuffer());
+        node.Connect(line => input.Send(Encoding.UTF8.GetBytes(line + "\n")), output);
+        _machine.After(0, () => Start(_programs[id], node, input, output));
     }
 
     private protected override void End()
@@ -86,58 +82,28 @@ internal sealed class SimulatedLineRun : LineRun
         foreach (var program in _programs.Values) program.Host.Sandbox.Dispose();
     }
 
-    private void Start(LineProgram program)
+    private void Start(LineProgram program, LineNode node, ByteQueue input, LineBuffer output)
     {
-        if (program.Input is not { } input || program.Process is not null) return;
-        var (id, node) = (program.Host.Host.Id, program.Node!);
+        // The node may have crashed meanwhile.
+        var id = program.Host.Host.Id;
+        if (World.NodeOn(id) != node) return;
+        var errors = new ErrorLines(line => Tell(context => node.OnStackTrace(context, line)));
         var files = new DescriptorTable
         {
             [0] = new PipeReader(_machine, input),
-            [1] = new StandardOutput(_machine, content =>
-                program.Output.Add(content.Span, line => _machine.After(0, () => Step(id, node, context => node.OnLine(context, line))))),
+            [1] = new StandardOutput(_machine, content => output.Add(content.Span, line => Tell(context => node.OnLine(context, line)))),
             [2] = new StandardOutput(_machine, content =>
             {
-                program.Errors.Add(content.Span, line => program.LastError = line);
+                errors.Add(content.Span);
                 _output(new ProgramOutput(TimeSpan.FromTicks(_machine.Now / Machine.Tick), id, IsError: true, content));
             }),
         };
-        program.Process = _runner.Start(program.Host, program.Options, program.Path, files);
-        program.Process.Ended = () => ReportEnd(program);
-    }
+        var process = _runner.Start(program.Host, program.Options, program.Path, files);
+        process.Ended = () => Tell(context => node.OnEnd(context, new LineProgramEnd(process.ExitCode, output.Rest, errors.Last)));
 
-    private void ReportEnd(LineProgram program)
-    {
-        if (program is not { Process: { } process, Node: { } node }) return;
-        var end = new LineProgramEnd(process.ExitCode, program.Output.Rest, program.LastError);
-        program.Forget();
-        _machine.After(0, () => Step(program.Host.Host.Id, node, context => node.OnEnd(context, end)));
+        void Tell(Action<NodeContext> act) => _machine.After(0, () => Step(id, node, act));
     }
 
     /// <summary>The program of a node.</summary>
-    private sealed class LineProgram(ProgramHost host, ProgramOptions options, string path)
-    {
-        public ProgramHost Host { get; } = host;
-
-        public ProgramOptions Options { get; } = options;
-
-        public string Path { get; } = path;
-
-        public LineNode? Node { get; set; }
-
-        public ByteQueue? Input { get; set; }
-
-        public ProgramProcess? Process { get; set; }
-
-        public LineBuffer Output { get; private set; } = new();
-
-        public LineBuffer Errors { get; private set; } = new();
-
-        public string LastError { get; set; } = "";
-
-        public void Forget()
-        {
-            (Node, Input, Process, LastError) = (null, null, null, "");
-            (Output, Errors) = (new LineBuffer(), new LineBuffer());
-        }
-    }
+    private sealed record LineProgram(ProgramHost Host, ProgramOptions Options, string Path);
 }

@@ -12,9 +12,10 @@ internal sealed class LogWorkload : MaelstromWorkload
     public override string Name => "kafka";
 
     public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
-        [CheckedPromise.Create("log-offsets", "no record is lost, and each has an offset of its own", LogChecker.Check)];
+        [CheckedPromise.Create("log-offsets", "no record is lost, and each has an offset of its own", Check)];
 
-    public override Operation Last { get; } = new LogAccess([], Polls: true);
+    /// <summary>A client subscribes only at the end: then it reads all logs until nothing more comes.</summary>
+    public override Operation Last { get; } = new LogAssign([]) { IsSubscription = true };
 
     public override ClientTalk Talk(SystemOptions options) => new LogTalk(this, Names(options));
 
@@ -27,6 +28,28 @@ internal sealed class LogWorkload : MaelstromWorkload
             : new LogAccess([new LogRecord(random.Pick(names), null, $"{next++}")], Polls: false);
     }
 
+    /// <summary>Once all clients have read everything, somebody must have seen each record that was acknowledged long before.</summary>
+    private static CheckResult Check(History history)
+    {
+        var result = LogChecker.Check(history);
+        var settled = history.Entries.Select(static entry => entry.Invoked.Time).DefaultIfEmpty().Max() - (TimeToSettle / 2);
+        var ends = history.Entries
+            .Where(entry => entry.Operation is LogAssign { IsSubscription: true } && entry.Invoked.Time > settled).ToList();
+        if (result.Verdict == Verdict.Broken || ends.Count == 0 || ends.Exists(static end => end.Outcome != OperationOutcome.Ok))
+            return result;
+        var polled = history.Entries.SelectMany(static entry => (entry.Result as LogRecords)?.Polled ?? []).ToHashSet();
+        foreach (var send in history.Entries)
+        {
+            if (send.Result is LogRecords { Sent: [var record] } && send.Completed.Time < settled && !polled.Contains(record))
+            {
+                var words = $"{record.Value} was acknowledged at offset {record.Offset} of log {record.Log}, and no poll ever returned it";
+                return new CheckResult(Verdict.Broken, words, send, ends[0]);
+            }
+        }
+
+        return result;
+    }
+
     private static string[] Names(SystemOptions options) =>
         [.. Enumerable.Range(0, KeysOf(options, usual: 4)).Select(static log => log.ToString(CultureInfo.InvariantCulture))];
 
@@ -35,64 +58,82 @@ internal sealed class LogWorkload : MaelstromWorkload
     {
         private SortedDictionary<string, long> _next = new(names.ToDictionary(static log => log, static _ => 0L), StringComparer.Ordinal);
         private readonly HashSet<string> _committed = [];
-        private LogRecords? _polled;
+        private List<LogRecord> _polled = [];
 
         public override JsonObject Begin(Operation operation)
         {
-            _polled = null;
-            if (operation is LogAssign assign)
+            _polled = [];
+            switch (operation)
             {
-                return new JsonObject
-                {
-                    ["type"] = "list_committed_offsets",
-                    ["keys"] = new JsonArray([.. assign.Logs.Select(static log => JsonValue.Create(log))]),
-                };
+                case LogAssign { IsSubscription: true }:
+                    foreach (var log in names) _next.TryAdd(log, 0);
+                    return Poll();
+                case LogAssign assign:
+                    return new JsonObject
+                    {
+                        ["type"] = "list_committed_offsets",
+                        ["keys"] = new JsonArray([.. assign.Logs.Select(static log => JsonValue.Create(log))]),
+                    };
+                case LogAccess { Sends: [var record] }:
+                    return new JsonObject { ["type"] = "send", ["key"] = record.Log, ["msg"] = JsonNode.Parse(record.Value) };
+                default:
+                    return Poll();
             }
-
-            if (((LogAccess)operation).Sends is [var record])
-                return new JsonObject { ["type"] = "send", ["key"] = record.Log, ["msg"] = JsonNode.Parse(record.Value) };
-            return new JsonObject { ["type"] = "poll", ["offsets"] = Offsets(_next) };
         }
 
         public override (OperationResult? Result, JsonObject? Next) Take(Operation operation, JsonObject body)
         {
-            if (_polled is { } done)
+            switch (operation)
             {
-                _committed.UnionWith(_next.Where(static log => log.Value > 0).Select(static log => log.Key));
-                return (done, null);
+                case LogAssign { IsSubscription: true }:
+                    return TakeRecords(body) ? (null, Poll()) : (new LogRecords([], _polled), null);
+                case LogAssign assign:
+                    TakeOffsets(assign.Logs, Map(body, "offsets"));
+                    return (Done.Instance, null);
+                case LogAccess { Sends: [var record] }:
+                    return (new LogRecords([record with { Offset = Number(body, "offset") }], []), null);
+                case LogAccess when _polled.Count > 0:
+                    _committed.UnionWith(Seen().Select(static log => log.Key));
+                    return (new LogRecords([], _polled), null);
+                default:
+                    TakeRecords(body);
+                    return _polled.Count == 0
+                        ? (new LogRecords([], []), null)
+                        : (null, new JsonObject { ["type"] = "commit_offsets", ["offsets"] = Offsets(Seen()) });
             }
+        }
 
-            if (operation is LogAssign assign)
-            {
-                var committed = Map(body, "offsets");
-                if (assign.Logs.FirstOrDefault(log => _committed.Contains(log) && Json.Number(committed[log]) is null) is { } lost)
-                    throw new FormatException($"it has no offset for {lost}, although this client has committed one");
-                var known = _next;
-                _next = new SortedDictionary<string, long>(StringComparer.Ordinal);
-                foreach (var log in assign.Logs)
-                    _next[log] = known.TryGetValue(log, out var place) ? place : Json.Number(committed[log]) + 1 ?? 0;
-                return (Done.Instance, null);
-            }
+        private JsonObject Poll() => new() { ["type"] = "poll", ["offsets"] = Offsets(_next) };
 
-            if (((LogAccess)operation).Sends is [var record])
-                return (new LogRecords([record with { Offset = Number(body, "offset") }], []), null);
+        private IEnumerable<KeyValuePair<string, long>> Seen() =>
+            _next.Where(static log => log.Value > 0).Select(static log => KeyValuePair.Create(log.Key, log.Value - 1));
 
-            var polled = new List<LogRecord>();
+        private void TakeOffsets(IReadOnlyList<string> logs, JsonObject committed)
+        {
+            if (logs.FirstOrDefault(log => _committed.Contains(log) && Json.Number(committed[log]) is null) is { } lost)
+                throw new FormatException($"it has no offset for {lost}, although this client has committed one");
+            var known = _next;
+            _next = new SortedDictionary<string, long>(StringComparer.Ordinal);
+            foreach (var log in logs) _next[log] = known.TryGetValue(log, out var place) ? place : Json.Number(committed[log]) + 1 ?? 0;
+        }
+
+        /// <summary>Takes the answer to a poll.</summary>
+        /// <returns>Whether the client has got further in any log.</returns>
+        private bool TakeRecords(JsonObject body)
+        {
+            var before = _next.ToArray();
             foreach (var (log, records) in Map(body, "msgs"))
             {
                 foreach (var item in records as JsonArray ?? throw new FormatException($"the messages of {log} must be a list"))
                 {
                     if (item is not JsonArray { Count: 2 } pair || Json.Number(pair[0]) is not { } offset)
                         throw new FormatException($"{Json.Text(item)} must be an offset and a message");
-                    polled.Add(new LogRecord(log, offset, Json.Plain(pair[1])));
+                    _polled.Add(new LogRecord(log, offset, Json.Plain(pair[1])));
                     _next[log] = Math.Max(_next.GetValueOrDefault(log), offset + 1);
                 }
             }
 
-            _polled = new LogRecords([], polled);
-            if (polled.Count == 0) return (_polled, null);
-            var seen = _next.Where(static log => log.Value > 0).Select(static log => KeyValuePair.Create(log.Key, log.Value - 1));
-            return (null, new JsonObject { ["type"] = "commit_offsets", ["offsets"] = Offsets(seen) });
+            return !_next.SequenceEqual(before);
         }
 
         private static JsonObject Offsets(IEnumerable<KeyValuePair<string, long>> places) =>
