@@ -1,5 +1,8 @@
+using Faultline.Model.Nodes;
 using Faultline.Programs;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench;
+using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Exercises;
 
 namespace Faultline.Maelstrom.Tests;
@@ -21,6 +24,12 @@ public sealed class ExerciseTests : IDisposable
 
     private readonly string _file = Path.GetTempFileName();
 
+    public static TheoryData<string, string> Solutions { get; } = new()
+    {
+        { "1-echo", "echo" }, { "2-unique-ids", "unique-ids" }, { "3-broadcast", "broadcast" }, { "4-counter", "counter" },
+        { "5-store", "store" }, { "6-log", "log" },
+    };
+
     public void Dispose() => File.Delete(_file);
 
     [Theory]
@@ -37,12 +46,8 @@ public sealed class ExerciseTests : IDisposable
 
     /// <summary>The model solutions in two languages pass each exercise. A first idea of a beginner does not.</summary>
     [Theory(Explicit = true)]
-    [InlineData("1-echo", "echo")]
-    [InlineData("2-unique-ids", "unique-ids")]
-    [InlineData("3-broadcast", "broadcast")]
-    [InlineData("4-counter", "counter")]
-    [InlineData("5-store", "store")]
-    [InlineData("6-log", "log")]
+    [Trait("size", "release")]
+    [MemberData(nameof(Solutions))]
     public void Only_the_model_solutions_get_all_points(string exercise, string solution)
     {
         var read = Exercise.Read(PathOf($"exercises/{exercise}.yaml"));
@@ -52,6 +57,35 @@ public sealed class ExerciseTests : IDisposable
         Assert.All(Mark(read, "node", $"javascript/{solution}.js"), static result => Assert.Null(result.Reason));
         Assert.Contains(Mark(read, "python3", $"python/naive_{python}.py"), static result => result.Points == 0);
     }
+
+    /// <summary>The small size: the first seed of the part with the most points.</summary>
+    [Theory(Explicit = true)]
+    [MemberData(nameof(Solutions))]
+    public void The_model_solutions_pass_a_run_of_the_hardest_part(string exercise, string solution)
+    {
+        var read = Exercise.Read(PathOf($"exercises/{exercise}.yaml"));
+        var small = read with { Parts = [read.Parts.MaxBy(static part => part.Points)! with { Seeds = CampaignSeeds.Parse("1..1") }] };
+
+        Assert.Null(Assert.Single(Mark(small, "python3", $"python/{solution.Replace('-', '_')}.py")).Reason);
+        Assert.Null(Assert.Single(Mark(small, "node", $"javascript/{solution}.js")).Reason);
+    }
+
+    [Theory]
+    [InlineData("crash", "Right: the smallest run that fails needs crash. It forgot.")]
+    [InlineData("loss", "No: the smallest run that fails needs crash. It forgot.")]
+    public void A_puzzle_tells_its_cause_after_a_guess(string guess, string answer)
+    {
+        var needed = new FaultPlan([new CrashFault { Start = TimeSpan.Zero, End = TimeSpan.FromSeconds(1), Nodes = [NodeId.Node(1)] }]);
+
+        Assert.Equal(answer, Puzzle.Of(Read(Echo + "\ncause: It forgot."), guess)!.Solve(needed));
+    }
+
+    [Theory]
+    [InlineData("", "crash", "there is nothing to guess")]
+    [InlineData("\ncause: It forgot.", "crush", "did you mean crash?")]
+    public void A_guess_needs_a_puzzle_and_a_kind_of_fault(string cause, string guess, string message) =>
+        Assert.Contains(
+            message, Assert.Throws<BadInputException>(() => Puzzle.Of(Read(Echo + cause), guess)).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("workload: echo", "workload: ecco", "line 2, column 11: workload cannot be \"ecco\": write one of echo, ")]

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Faultline.App.Commands;
 using Faultline.App.Screens;
 using Faultline.Runtime;
 using Faultline.Workbench;
@@ -35,7 +36,7 @@ public static class CommandProgram
         if (parsed.Errors.Count > 0)
         {
             WriteError(ErrorText(parsed));
-            return ExitCode.BadInput;
+            return args is [MaelstromCommand.Name, ..] ? MaelstromCommand.BadInput : ExitCode.BadInput;
         }
 
         try

@@ -27,20 +27,16 @@ internal static class GradeCommand
         var realTime = CommandOption.Switch(
             "--real-time", "Run the solution in real time and not enclosed, as on systems other than Linux");
         var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for the run that failed (default: faultline-out/grade)");
+        var guess = CommandOption.Create<string?>("--guess", "FAULT", "For a puzzle: name the kind of fault behind it, and see the cause");
         var json = JsonOutput.Option();
-        var arguments = new Argument<string[]>("arguments")
-        {
-            Description = "The arguments of the program, after --",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
+        var arguments = NodeProgram.Arguments();
         var command = new Command("grade", "Mark a solution of an exercise: nodes that speak Maelstrom's protocol.")
         {
-            file, program, realTime, folder, json, arguments,
+            file, program, realTime, folder, guess, json, arguments,
         };
         command.SetAction((parsed, cancellation) =>
         {
-            var name = parsed.GetValue(program)!;
-            var words = CommandWords.Join([File.Exists(name) ? Path.GetFullPath(name) : name, .. parsed.GetValue(arguments)!]);
+            var words = NodeProgram.Read(parsed, program, arguments);
             var isInRealTime = parsed.GetValue(realTime);
             if (!isInRealTime && MachineCheck.Result.Obstacle is { } obstacle)
             {
@@ -48,14 +44,16 @@ internal static class GradeCommand
                     $"this machine cannot enclose solutions: {obstacle}. To run one that you trust in real time, add {realTime.Name}");
             }
 
+            var exercise = Exercise.Read(parsed.GetValue(file)!);
             return RunAsync(
-                Exercise.Read(parsed.GetValue(file)!), words, isInRealTime, parsed.GetValue(folder), parsed.GetValue(json), cancellation);
+                exercise, words, isInRealTime, parsed.GetValue(folder), Puzzle.Of(exercise, parsed.GetValue(guess)), parsed.GetValue(json),
+                cancellation);
         });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        Exercise exercise, string program, bool isInRealTime, string? folder, bool isJson, CancellationToken cancellation)
+        Exercise exercise, string program, bool isInRealTime, string? folder, Puzzle? puzzle, bool isJson, CancellationToken cancellation)
     {
         if (!isJson) Console.WriteLine($"{exercise.Task}\n");
         IReadOnlyList<PartResult> results;
@@ -66,15 +64,24 @@ internal static class GradeCommand
         }
 
         var failed = results.FirstOrDefault(static result => result.Failed is not null)?.Failed;
-        var report = failed is null
-            ? null
-            : await ShrinkAsync(failed, ResultFolder.Of(folder, "grade"), cancellation).ConfigureAwait(false);
-        if (isJson) Console.WriteLine(Json(results, report));
-        else Show(results, report);
+        string? report = null, solution = null;
+        if (failed is not null && puzzle is { Guess: null })
+        {
+            solution = Puzzle.Question;
+        }
+        else if (failed is not null)
+        {
+            var place = ResultFolder.Of(folder, "grade");
+            var run = await ShrinkAsync(failed, place, cancellation).ConfigureAwait(false);
+            (report, solution) = (Path.Combine(place.Path, RunFiles.ReportName), puzzle?.Solve(run.Setup.Plan));
+        }
+
+        if (isJson) Console.WriteLine(Json(results, report, solution));
+        else Show(results, report, solution);
         return results.All(static result => result.Reason is null) ? ExitCode.Held : ExitCode.Broken;
     }
 
-    private static void Show(IReadOnlyList<PartResult> results, string? report)
+    private static void Show(IReadOnlyList<PartResult> results, string? report, string? solution)
     {
         var table = new PlainTable("part", "points", "result");
         foreach (var result in results)
@@ -82,6 +89,7 @@ internal static class GradeCommand
 
         table.Write();
         Console.WriteLine($"{results.Sum(static result => result.Points)} of {results.Sum(static result => result.Part.Points)} points");
+        if (solution is not null) Console.WriteLine($"\n{solution}");
         if (report is not null) Console.WriteLine($"A small run that fails: {report}");
     }
 
@@ -92,7 +100,7 @@ internal static class GradeCommand
         return $"{seed}{result.Reason}{(result.Part.Hint is { } hint ? $". Hint: {hint}" : "")}";
     }
 
-    private static string Json(IReadOnlyList<PartResult> results, string? report) => new JsonObject
+    private static string Json(IReadOnlyList<PartResult> results, string? report, string? solution) => new JsonObject
     {
         ["points"] = results.Sum(static result => result.Points),
         ["possible"] = results.Sum(static result => result.Part.Points),
@@ -105,11 +113,12 @@ internal static class GradeCommand
             ["reason"] = result.Reason,
         })]),
         ["report"] = report,
+        ["puzzle"] = solution,
     }.ToJsonString();
 
     /// <summary>Repeats a run that failed, and leaves out what it does not need. In real time, only the first is possible.</summary>
-    /// <returns>The report.</returns>
-    private static async Task<string> ShrinkAsync(RunSettings settings, RunFolder folder, CancellationToken cancellation)
+    /// <returns>The run whose report is in the folder.</returns>
+    private static async Task<CompletedRun> ShrinkAsync(RunSettings settings, RunFolder folder, CancellationToken cancellation)
     {
         CompletedRun run;
         using (var line = new ProgressLine())
@@ -117,13 +126,10 @@ internal static class GradeCommand
         if (run.Report.IsReal)
         {
             await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);
-        }
-        else
-        {
-            await ShrinkCommand.ShrinkAsync(run, folder, new ShrinkOptions { TimeLimit = TimeToShrink, Cancellation = cancellation })
-                .ConfigureAwait(false);
+            return run;
         }
 
-        return Path.Combine(folder.Path, RunFiles.ReportName);
+        var options = new ShrinkOptions { TimeLimit = TimeToShrink, Cancellation = cancellation };
+        return (await ShrinkCommand.ShrinkAsync(run, folder, options).ConfigureAwait(false)).Run;
     }
 }

@@ -2,13 +2,13 @@ using System.CommandLine;
 using System.Globalization;
 using Faultline.App.Screens;
 using Faultline.Maelstrom;
-using Faultline.Programs;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Exercises;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.App.Commands;
@@ -16,13 +16,19 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline maelstrom test</c>: takes the words of Maelstrom's command, and runs its nodes in virtual time.</summary>
 internal sealed class MaelstromCommand
 {
+    public const string Name = "maelstrom";
+
+    /// <summary>The exit code of the original for a command line or a program that cannot be used.</summary>
+    public const int BadInput = 254;
+
     /// <summary>The exit code of the original for a check without a result.</summary>
     private const int Unknown = 2;
 
-    /// <summary>The exit code of the original for a command line or a program that cannot be used.</summary>
-    private const int BadInput = 254;
-
     private const int MaxNodes = 99;
+    private const decimal DefaultInterval = 10;
+
+    /// <summary>The faults that the original has. Others keep their usual rates, unless an interval is given.</summary>
+    private static readonly string[] OriginalFaults = ["partition", "crash", "pause"];
 
     /// <summary>Options for what the original logs. Here the report has the messages, and each node has a log.</summary>
     private static readonly string[] WithoutEffect = ["--log-net-send", "--log-net-recv", "--log-stderr"];
@@ -81,7 +87,7 @@ internal sealed class MaelstromCommand
         "--nemesis", "KINDS", "Faults: partition, kill, pause, or any that `faultline list` shows (default: none)");
 
     private readonly Option<decimal?> _interval =
-        CommandOption.Create<decimal?>("--nemesis-interval", "S", "Mean time between the beginning and end of faults, in seconds");
+        CommandOption.Create<decimal?>("--nemesis-interval", "S", "Mean time between beginnings and ends of faults (default: 10)");
 
     private readonly Option<string?> _availability = CommandOption.Create<string?>(
         "--availability", "SHARE", "Share of operations that must succeed: total, or a number from 0 to 1");
@@ -102,29 +108,28 @@ internal sealed class MaelstromCommand
     private readonly Option<string?> _out =
         CommandOption.Create<string?>("--out", "DIR", "Folder for the report (default: faultline-out/maelstrom-SEED)");
 
+    private readonly Option<string[]> _slo = ObjectiveOptions.Slo();
+    private readonly Option<bool> _requiresSlo = ObjectiveOptions.RequireSlo();
     private readonly Option<bool> _json = JsonOutput.Option();
     private readonly Option<string>[] _ignored =
         [.. WithoutEffect.Select(static name => new Option<string>(name) { Arity = ArgumentArity.ZeroOrOne, Hidden = true })];
 
-    private readonly Argument<string[]> _arguments = new("arguments")
-    {
-        Description = "The arguments of the program, after --",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private readonly Argument<string[]> _arguments = NodeProgram.Arguments();
 
     private MaelstromCommand()
     {
     }
 
     public static Command Create() =>
-        new("maelstrom", "Run nodes in any language that speak Maelstrom's protocol, in virtual time.") { new MaelstromCommand().Test() };
+        new(Name, "Run nodes in any language that speak Maelstrom's protocol, in virtual time.") { new MaelstromCommand().Test() };
 
     private Command Test()
     {
         var command = new Command("test", "Run a workload. Options and exit codes are those of `maelstrom test`.")
         {
             _workload, _program, _nodes, _names, _namesFile, _clients, _time, _rate, _latency, _distribution, _topology, _nemesis,
-            _interval, _availability, _models, _keys, _length, _writes, _tests, _seed, _seeds, _shrink, _realTime, _out, _json, _arguments,
+            _interval, _availability, _models, _keys, _length, _writes, _tests, _seed, _seeds, _shrink, _slo, _requiresSlo, _realTime,
+            _out, _json, _arguments,
         };
         foreach (var option in _ignored) command.Add(option);
         command.SetAction(async (parsed, cancellation) =>
@@ -160,8 +165,7 @@ internal sealed class MaelstromCommand
             throw new BadInputException("--real-time and --shrink cannot be combined: a run in real time does not repeat");
         var clients = ClientsOf(parsed.GetValue(_clients)!, nodes);
         var latency = parsed.GetValue(_latency);
-        var program = parsed.GetValue(_program)!;
-        var words = CommandWords.Join([File.Exists(program) ? Path.GetFullPath(program) : program, .. parsed.GetValue(_arguments)!]);
+        var words = NodeProgram.Read(parsed, _program, _arguments);
         var time = TimeSpan.FromSeconds((double)parsed.GetValue(_time));
         var settings = MaelstromSettings.Create(workload, words, nodes, clients, time, new Dictionary<string, string>
         {
@@ -174,19 +178,26 @@ internal sealed class MaelstromCommand
             [MaelstromSystem.WritesPerKey] = Number(parsed.GetValue(_writes)),
             [MaelstromSystem.Time] = isInRealTime ? MaelstromSystem.RealTime : MaelstromSystem.VirtualTime,
             [MaelstromSystem.ServiceLatency] = Number((int)latency),
+            [MaelstromSystem.Reads] = MaelstromSystem.QueuedReads,
         }) with
         {
             Seed = parsed.GetValue(_seed),
-            Rate = parsed.GetValue(_rate),
+            Rate = parsed.GetValue(_rate) is var rate and not 0 ? rate : RunSetup.MinRate,
             Faults = FaultsOf(parsed.GetValue(_nemesis)),
-            Profile = ProfileOf(parsed.GetValue(_nemesis), parsed.GetValue(_interval)),
+            Profile = ProfileOf(parsed.GetValue(_nemesis), parsed.GetValue(_interval), time),
             Latency = LatencyOf(latency, OneOf(parsed, _distribution, ["constant", "uniform", "exponential"])),
         };
         var seeds = parsed.GetValue(_seeds) is { } range ? CampaignSeeds.Parse(range)
             : parsed.GetValue(_tests) is { } count and > 1 ? CampaignSeeds.Parse($"{settings.Seed}..{settings.Seed + (ulong)count - 1}")
             : null;
+        if (parsed.GetValue(_requiresSlo) && parsed.GetValue(_slo)!.Length == 0)
+            throw new BadInputException("--require-slo needs an objective: add --slo 99.9%");
         return new RunRequest(
-            settings, Plan: null, seeds, parsed.GetValue(_out), parsed.GetValue(_shrink), parsed.GetValue(_json), Scenario: null);
+            settings, Plan: null, seeds, parsed.GetValue(_out), parsed.GetValue(_shrink), parsed.GetValue(_json), Scenario: null)
+        {
+            Objectives = parsed.GetValue(_slo)!.Length > 0 ? ObjectiveOptions.Read(parsed, _slo) : ObjectiveChoice.None,
+            RequiresSlo = parsed.GetValue(_requiresSlo),
+        };
     }
 
     private string[]? NamesOf(ParseResult parsed)
@@ -217,19 +228,36 @@ internal sealed class MaelstromCommand
     private static string FaultsOf(string? kinds) => kinds is null ? "none"
         : string.Join(',', kinds.Split(',', StringSplitOptions.TrimEntries).Select(static kind => kind == "kill" ? "crash" : kind));
 
-    /// <summary>The original begins and ends faults in turn, each after the interval.</summary>
-    private static FaultProfile? ProfileOf(string? kinds, decimal? interval)
+    /// <summary>The original begins and ends its faults in turn, each after the interval.</summary>
+    private static FaultProfile? ProfileOf(string? kinds, decimal? interval, TimeSpan time)
     {
-        if (interval is not { } seconds) return null;
-        if (kinds is null) throw new BadInputException("--nemesis-interval needs faults: add --nemesis partition");
-        if (seconds is < 0.01m or > 3_600)
-            throw new BadInputException($"--nemesis-interval cannot be {seconds}: write seconds, up to an hour");
-        var mean = TimeSpan.FromSeconds((double)seconds);
-        var rate = new FaultRate { Pause = mean, Shortest = mean / 2, Longest = mean * 1.5 };
+        if (kinds is null && interval is not null) throw new BadInputException("--nemesis-interval needs faults: add --nemesis partition");
+        if (interval is < 0.01m or > 3_600)
+            throw new BadInputException($"--nemesis-interval cannot be {interval}: write seconds, up to an hour");
+        if (KindsOf(kinds) is not [_, ..] all) return null;
+        var mean = TimeSpan.FromSeconds((double)(interval ?? DefaultInterval));
+
+        // Whoever asks for faults gets one, also in a short run.
+        var pause = TimeSpan.FromSeconds(Math.Min(mean.TotalSeconds, Math.Max(0.01, time.TotalSeconds / 5)));
+        var rate = new FaultRate { Pause = pause, Shortest = pause / 2, Longest = mean * 1.5 };
         return new FaultProfile
         {
-            Kinds = FaultKinds.OfProfile(FaultsOf(kinds)).ToDictionary(static kind => kind.Name, _ => (FaultRate?)rate),
+            Calm = TimeSpan.FromSeconds(1),
+            Kinds = all.ToDictionary(
+                static kind => kind.Name, kind => interval is not null || OriginalFaults.Contains(kind.Name) ? rate : null),
         };
+    }
+
+    private static IReadOnlyList<FaultKind> KindsOf(string? kinds)
+    {
+        try
+        {
+            return FaultKinds.OfProfile(FaultsOf(kinds));
+        }
+        catch (ArgumentException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
     }
 
     private static string ModelsOf(string models) =>
@@ -242,7 +270,7 @@ internal sealed class MaelstromCommand
     {
         if (milliseconds is < 0 or > 3_600_000)
             throw new BadInputException($"--latency cannot be {milliseconds}: write milliseconds, up to an hour");
-        var mean = TimeSpan.FromMilliseconds((double)milliseconds);
+        var mean = MaelstromSettings.MeanLatencyOf(milliseconds);
         return distribution switch
         {
             "uniform" => LatencyDistribution.Uniform(new LatencyRange(TimeSpan.Zero, 2 * mean)),

@@ -11,6 +11,9 @@ namespace Faultline.Workbench.Exercises;
 /// <param name="Parts">The parts, each with its points.</param>
 public sealed record Exercise(string Task, string Workload, IReadOnlyList<ExercisePart> Parts)
 {
+    /// <summary>Gets why the runs of a puzzle fail, which is told only after a guess; null for an ordinary exercise.</summary>
+    public string? Cause { get; init; }
+
     /// <summary>Reads an exercise.</summary>
     /// <param name="path">The file.</param>
     /// <returns>The exercise.</returns>
@@ -19,7 +22,7 @@ public sealed record Exercise(string Task, string Workload, IReadOnlyList<Exerci
     {
         var file = YamlMap.Parse(
             path, InputFile.ReadText(path), "an exercise: it must be one mapping, with `task`, `workload` and `parts`");
-        file.AllowOnly(["task", "workload", "parts", .. ExerciseConditions.Entries]);
+        file.AllowOnly(["task", "workload", "parts", "cause", .. ExerciseConditions.Entries]);
         var workload = file.Needed("workload");
         if (!MaelstromSystem.Workloads.Contains(workload))
         {
@@ -36,6 +39,6 @@ public sealed record Exercise(string Task, string Workload, IReadOnlyList<Exerci
         ];
         return parts.Length == 0
             ? throw new BadInputException($"{path} has no parts: write at least one, with its points")
-            : new Exercise(file.Needed("task").Trim(), workload, parts);
+            : new Exercise(file.Needed("task").Trim(), workload, parts) { Cause = file.Text("cause")?.Trim() };
     }
 }

@@ -7,6 +7,12 @@ namespace Faultline.Workbench.Exercises;
 /// <summary>The settings of runs in which programs speak Maelstrom's protocol.</summary>
 public static class MaelstromSettings
 {
+    /// <summary>Gets the mean time that a message takes in the original, which rounds each wait down to whole milliseconds.</summary>
+    /// <param name="milliseconds">The value of its option <c>--latency</c>.</param>
+    /// <returns>Half a millisecond less, unless the latency is below one.</returns>
+    public static TimeSpan MeanLatencyOf(decimal milliseconds) =>
+        TimeSpan.FromMilliseconds((double)(milliseconds < 1 ? milliseconds : milliseconds - 0.5m));
+
     /// <summary>Creates settings without faults and latencies.</summary>
     /// <param name="workload">What clients ask.</param>
     /// <param name="program">The program that is a node, with its arguments.</param>

@@ -94,6 +94,8 @@ public sealed record RunFile
     /// <exception cref="BadInputException">The text is not a run file.</exception>
     public static RunFile Parse(string text, string path)
     {
+        // The only built-in system with operations of its own, which a shrunk run lists.
+        OwnOperations.Include(new Maelstrom.MaelstromSystem());
         var file = Deserialize(path, text);
         if (file.Format != CurrentFormat)
         {
