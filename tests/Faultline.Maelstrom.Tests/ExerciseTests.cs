@@ -35,6 +35,7 @@ public sealed class ExerciseTests : IDisposable
     [Theory]
     [InlineData("echo.py", 10, null)]
     [InlineData("careless.py no-field", 0, "protocol: at ")]
+    [InlineData("careless.py greedy", 0, "protocol: at ")]
     public void A_solution_gets_its_points(string program, int points, string? reason)
     {
         var result = Assert.Single(Mark(Read(Echo), "python3", [.. $"python/{program}".Split(' ')]));

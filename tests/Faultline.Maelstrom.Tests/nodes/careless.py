@@ -5,6 +5,8 @@ import sys
 import threading
 
 mistake = sys.argv[1]
+if mistake == "greedy":
+    bytearray(2 << 30)
 for number, line in enumerate(sys.stdin):
     message = json.loads(line)
     body = message["body"]

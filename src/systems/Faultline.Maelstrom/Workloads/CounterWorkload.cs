@@ -13,11 +13,7 @@ internal sealed class CounterWorkload(bool mayFall) : MaelstromWorkload
     public override Operation Last { get; } = new CounterRead();
 
     public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
-    [
-        new CheckedPromise(
-            "eventual-sum", "everybody reads the sum of all additions sooner or later", TimeToSettle,
-            static _ => CheckedPromise.Create("", "", Check).Start()),
-    ];
+        [Eventually("eventual-sum", "everybody reads the sum of all additions sooner or later", Check)];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options) => random =>
         random.Below(2) == 0 ? new CounterRead() : new CounterAdd(mayFall ? random.Below(10) - 5 : random.Below(5));
@@ -29,20 +25,16 @@ internal sealed class CounterWorkload(bool mayFall) : MaelstromWorkload
     protected internal override OperationResult Read(Operation operation, JsonObject body) =>
         operation is CounterAdd ? Done.Instance : new CounterValue(Number(body, "value"));
 
-    /// <summary>Only reads long after the last addition count. An addition without an answer counts or does not.</summary>
-    private static CheckResult Check(History history)
+    /// <summary>An addition without an answer counts or does not.</summary>
+    private static CheckResult Check(History history, IReadOnlyList<HistoryEntry> reads)
     {
         var additions = history.Entries
             .Where(static entry => entry is { Operation: CounterAdd, Outcome: not OperationOutcome.Fail }).ToList();
-        var end = additions.Count == 0 ? TimeSpan.Zero : additions.Max(static entry => entry.Invoked.Time);
-        var reads = history.Entries.Where(entry => entry.Result is CounterValue && entry.Invoked.Time > end + (TimeToSettle / 2)).ToList();
-        if (reads.Count == 0) return new CheckResult(Verdict.Undecided, "nobody has read the counter after the last addition");
-
         HashSet<long> sums = [additions.Where(static entry => entry.Outcome == OperationOutcome.Ok).Sum(By)];
         foreach (var open in additions.Where(static entry => entry.Outcome == OperationOutcome.Info))
             sums.UnionWith([.. sums.Select(sum => sum + By(open))]);
         var words = sums.Count == 1 ? $"{sums.First()}" : $"{sums.Min()} to {sums.Max()}";
-        return reads.Find(read => !sums.Contains(((CounterValue)read.Result!).Value)) is { } wrong
+        return reads.FirstOrDefault(read => !sums.Contains(((CounterValue)read.Result!).Value)) is { } wrong
             ? new CheckResult(Verdict.Broken, $"{wrong.Who} read {wrong.Result} at the end, and the sum is {words}", wrong)
             : new CheckResult(Verdict.Held, $"at the end, {reads.Count} clients read the sum, {words}");
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 
 namespace Faultline.Maelstrom.Workloads;
@@ -50,6 +51,21 @@ internal abstract class MaelstromWorkload
 
     /// <summary>Reads an error that is an ordinary answer to an operation; null if it is none.</summary>
     protected internal virtual OperationResult? ReadError(Operation operation, long code) => null;
+
+    /// <summary>Creates a guarantee of what clients read long after the last change and the last fault.</summary>
+    /// <param name="name">Its name.</param>
+    /// <param name="statement">What it says.</param>
+    /// <param name="check">Checks a history, with the late reads in it: at least one.</param>
+    protected CheckedPromise Eventually(string name, string statement, Func<History, IReadOnlyList<HistoryEntry>, CheckResult> check) =>
+        new(name, statement, TimeToSettle, times => CheckedPromise.Create(name, statement, history =>
+        {
+            var changes = history.Entries.Where(entry => entry.Operation != Last && entry.Outcome != OperationOutcome.Fail);
+            var settled = changes.Select(static entry => entry.Invoked.Time).Append(times.Healed).Max() + (TimeToSettle / 2);
+            var reads = history.Entries.Where(entry => entry.Outcome == OperationOutcome.Ok && entry.Invoked.Time > settled).ToList();
+            return reads.Count > 0
+                ? check(history, reads)
+                : new CheckResult(Verdict.Undecided, "nobody has read long enough after the last addition and the last fault");
+        }).Start());
 
     /// <summary>Gets the number of keys that clients use at a time.</summary>
     protected static int KeysOf(SystemOptions options, int usual) =>

@@ -16,9 +16,7 @@ internal sealed class SetWorkload(bool isBroadcast) : MaelstromWorkload
 
     public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
     [
-        new CheckedPromise(
-            "eventual-elements", "everybody gets every acknowledged value sooner or later", TimeToSettle,
-            static _ => CheckedPromise.Create("", "", static history => SetChecker.Check(history, SetReads.Last)).Start()),
+        Eventually("eventual-elements", "everybody gets every acknowledged value sooner or later", Check),
         StableLatency.Promise(options.Milliseconds(MaelstromSystem.MaxMedian), options.Milliseconds(MaelstromSystem.MaxLatency)),
     ];
 
@@ -35,4 +33,11 @@ internal sealed class SetWorkload(bool isBroadcast) : MaelstromWorkload
     protected internal override OperationResult Read(Operation operation, JsonObject body) => operation is SetAdd
         ? Done.Instance
         : new Elements([.. List(body, isBroadcast ? "messages" : "value").Select(Json.Plain)]);
+
+    /// <summary>Each late read must have everything. The original looks only at the very last one.</summary>
+    private static CheckResult Check(History history, IReadOnlyList<HistoryEntry> reads)
+    {
+        var late = new History([.. history.Entries.Where(entry => entry.Operation is SetAdd || reads.Contains(entry))]);
+        return SetChecker.Check(late) is { Verdict: Verdict.Broken } lost ? lost : SetChecker.Check(history, SetReads.Last);
+    }
 }

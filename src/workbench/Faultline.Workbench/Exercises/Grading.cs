@@ -47,7 +47,11 @@ public static class Grading
             var report = Campaign.Run(settings, part.Seeds, seed => progress?.Invoke(part, seed), limit.Token);
             if (report.Runs.FirstOrDefault(static run => run.Verdict != Verdict.Held) is not { } failed)
                 return new PartResult(part, part.Points, null, null);
-            var reason = failed.NotHeld is [var first, ..] ? $"{first.Name}: {first.Result.Detail}" : "a run failed";
+
+            // A mistake in the protocol is the reason for whatever else has failed.
+            var first = failed.NotHeld.OrderBy(static promise => (promise.Name != "protocol", promise.Result.Verdict != Verdict.Broken))
+                .FirstOrDefault();
+            var reason = first is null ? "a run failed" : $"{first.Name}: {first.Result.Detail}";
             return new PartResult(part, 0, reason, settings with { Seed = failed.Seed });
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
