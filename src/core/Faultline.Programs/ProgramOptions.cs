@@ -17,7 +17,7 @@ public sealed record ProgramOptions(string Name)
     private static readonly string[] IncidentalFamilies =
         ["TERM", "COLORTERM", "SSH_", "XDG_SE", "DBUS_", "GPG_", "TMUX", "VTE_", "KONSOLE_", "GNOME_", "WAYLAND_", "WT_", "VSCODE_"];
 
-    /// <summary>What programs get unless they have it. All of it saves work of .NET that is in vain where one thread runs at a time.</summary>
+    /// <summary>What programs get unless they have it. It saves work of .NET that is in vain in a simulation.</summary>
     private static readonly KeyValuePair<string, string>[] Defaults =
     [
         // No debugger can attach to a traced program.

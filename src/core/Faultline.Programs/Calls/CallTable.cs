@@ -22,7 +22,7 @@ internal sealed class CallTable
         Futexes = new FutexCalls(machine);
         Signals = new SignalCalls(machine, reap);
         _clocks = new ClockCalls(machine, Signals);
-        _timers = new TimerCalls(machine, Signals);
+        _timers = new TimerCalls(machine);
         _disks = new DiskCalls(machine);
         _files = new FileCalls(machine, cycles);
         _readiness = new ReadinessCalls(machine);

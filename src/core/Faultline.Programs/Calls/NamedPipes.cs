@@ -53,7 +53,7 @@ internal sealed class NamedPipes(Machine machine)
 
     private void Announce(ProgramHost host, OpenFile end)
     {
-        machine.Notify(end);
+        end.Notify();
         foreach (var other in machine.Threads)
             other.MayGoOn |= other is { State: RunState.Blocked, Waiting: Waiting.OtherEnd } && other.Process.Host == host;
     }
@@ -97,7 +97,5 @@ internal sealed class NamedPipes(Machine machine)
             _reader.RemoveReference();
             _writer.RemoveReference();
         }
-
-        private void Notify() => Machine.Notify(this);
     }
 }

@@ -42,7 +42,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
     }
 
     /// <summary>Sends the signal of a timer, with its value.</summary>
-    public unsafe void SendTimer(ProgramProcess process, SignalTimer timer)
+    public static unsafe void SendTimer(ProgramProcess process, SignalTimer timer)
     {
         const int fromTimer = -2, size = 128;
         var information = stackalloc int[size / sizeof(int)];
@@ -56,7 +56,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
     }
 
     /// <summary>A process may have got a signal: it interrupts one of its waiting threads.</summary>
-    public void Arrive(ProgramProcess process)
+    public static void Arrive(ProgramProcess process)
     {
         foreach (var thread in process.Threads)
         {
@@ -65,7 +65,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
 
         for (var i = 0; i < process.Files.Count; i++)
         {
-            if (process.Files[i] is SignalFile file) machine.Notify(file);
+            if (process.Files[i] is SignalFile file) file.Notify();
         }
     }
 

@@ -6,8 +6,7 @@ namespace Faultline.Programs.Calls;
 
 /// <summary>Timers that send a process a signal (<c>timer_create</c>).</summary>
 /// <param name="machine">The simulation.</param>
-/// <param name="signals">Sends the signals.</param>
-internal sealed class TimerCalls(Machine machine, SignalCalls signals)
+internal sealed class TimerCalls(Machine machine)
 {
     private const int Absolute = 1;
     private const int NoSignal = 1;
@@ -58,9 +57,9 @@ internal sealed class TimerCalls(Machine machine, SignalCalls signals)
         return new SignalTimer(clock, wish.Kind == NoSignal ? 0 : wish.Signal, wish.Value, receiver);
     }
 
-    private void Fire(ProgramProcess process, SignalTimer timer)
+    private static void Fire(ProgramProcess process, SignalTimer timer)
     {
-        if (timer.Signal != 0 && !process.HasEnded) signals.SendTimer(process, timer);
+        if (timer.Signal != 0 && !process.HasEnded) SignalCalls.SendTimer(process, timer);
     }
 
     /// <summary>The kernel's <c>sigevent</c>.</summary>

@@ -103,7 +103,7 @@ internal sealed class ByteQueue(Machine machine, Route? route = null)
             if (_read == 0) break;
         }
 
-        if (wasFull && HasSpace && Writer is { } writer) machine.Notify(writer);
+        if (wasFull && HasSpace && Writer is { } writer) writer.Notify();
     }
 
     private void Deliver(ProgramMessage message, Action change)
@@ -133,7 +133,7 @@ internal sealed class ByteQueue(Machine machine, Route? route = null)
     private void Arrive(Action change)
     {
         change();
-        if (Reader is { } reader) machine.Notify(reader);
+        if (Reader is { } reader) reader.Notify();
 
         // The other host knows no such connection any more.
         else if (route is not null && !HasEnded) Back!.End(ErrorNumber.Reset);
@@ -143,7 +143,7 @@ internal sealed class ByteQueue(Machine machine, Route? route = null)
     {
         HasEnded = true;
         if (Error == 0) Error = error;
-        if (Reader is { } reader) machine.Notify(reader);
+        Reader?.Notify();
     }
 
     /// <summary>Bytes that were written at once.</summary>

@@ -22,7 +22,7 @@ internal sealed class EventCounter(Machine machine, ulong count, bool isSemaphor
         if (_count == 0) return -ErrorNumber.TryAgain;
         var taken = isSemaphore ? 1 : _count;
         _count -= taken;
-        Machine.Notify(this);
+        Notify();
         return Give(thread, memory, BitConverter.GetBytes(taken));
     }
 
@@ -33,7 +33,7 @@ internal sealed class EventCounter(Machine machine, ulong count, bool isSemaphor
         if (added == ulong.MaxValue) return -ErrorNumber.Invalid;
         if (added > MaxCount - _count) return -ErrorNumber.TryAgain;
         _count += added;
-        Machine.Notify(this);
+        Notify();
         return sizeof(ulong);
     }
 }

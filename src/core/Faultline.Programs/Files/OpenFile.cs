@@ -32,6 +32,20 @@ internal abstract class OpenFile(Machine machine)
 
     private int _references;
 
+    /// <summary>Lets everybody who waits for the file look at it again.</summary>
+    public void Notify()
+    {
+        foreach (var watcher in Watchers)
+        {
+            watcher.HasChanged = true;
+            watcher.List.Notify();
+        }
+
+        Changed?.Invoke();
+        foreach (var thread in Waiters) thread.MayGoOn |= thread is { State: RunState.Blocked, Waiting: Waiting.File };
+        Waiters.Clear();
+    }
+
     /// <summary>Adds a descriptor that refers to the file.</summary>
     public void AddReference() => _references++;
 

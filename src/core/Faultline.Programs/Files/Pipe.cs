@@ -36,7 +36,7 @@ internal sealed class PipeReader : OpenFile
     protected override void Close()
     {
         _bytes.Reader = null;
-        if (_bytes.Writer is { } writer) Machine.Notify(writer);
+        _bytes.Writer?.Notify();
     }
 }
 

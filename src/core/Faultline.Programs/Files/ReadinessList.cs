@@ -47,7 +47,7 @@ internal sealed class ReadinessList(Machine machine) : OpenFile(machine)
 
         entry!.Wanted = wanted;
         entry.HasChanged = true;
-        Machine.Notify(this);
+        Notify();
         return 0;
     }
 

@@ -34,7 +34,7 @@ internal sealed class TimerFile(Machine machine, int clock) : OpenFile(machine)
         Timer.Set(Machine, due, interval, () =>
         {
             _expirations++;
-            Machine.Notify(this);
+            Notify();
         });
     }
 

@@ -83,20 +83,6 @@ internal sealed class Machine(World world, CallLog log)
     public ProgramHost? FindHost(ProgramHost from, uint address) =>
         address == 0 || address >> 24 == 127 ? from : Hosts.Find(host => host.Address == address);
 
-    /// <summary>Lets everybody who waits for a file look at it again.</summary>
-    public void Notify(OpenFile file)
-    {
-        foreach (var watcher in file.Watchers)
-        {
-            watcher.HasChanged = true;
-            Notify(watcher.List);
-        }
-
-        file.Changed?.Invoke();
-        foreach (var thread in file.Waiters) thread.MayGoOn |= thread is { State: RunState.Blocked, Waiting: Waiting.File };
-        file.Waiters.Clear();
-    }
-
     /// <summary>Lets a thread wait.</summary>
     /// <param name="thread">The thread.</param>
     /// <param name="waiting">For what.</param>

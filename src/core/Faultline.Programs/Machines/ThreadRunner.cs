@@ -296,7 +296,7 @@ internal sealed class ThreadRunner
     }
 
     /// <summary>Threads have ended, in an order that is chance: the order of their creation counts.</summary>
-    private void End(IReadOnlyList<(ProgramThread Thread, WaitStatus Status)> ended)
+    private void End(List<(ProgramThread Thread, WaitStatus Status)> ended)
     {
         if (ended.Count == 0) return;
         foreach (var (thread, status) in ended.OrderBy(static pair => pair.Thread.Index)) End(thread, status);
@@ -331,7 +331,7 @@ internal sealed class ThreadRunner
             if (waiting.Waiting == Waiting.Child) waiting.MayGoOn = true;
         }
 
-        _calls.Signals.Arrive(parent);
+        SignalCalls.Arrive(parent);
     }
 
     /// <summary>The first thread of a process ends, and others go on. The kernel says so only when they have ended, too.</summary>

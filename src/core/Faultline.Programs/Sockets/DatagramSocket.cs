@@ -75,7 +75,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     public void Arrive(byte[] content, SocketAddress from)
     {
         _arrived.Enqueue((content, from));
-        Machine.Notify(this);
+        Notify();
     }
 
     protected override void Close() => Machine.Network.Remove(this);

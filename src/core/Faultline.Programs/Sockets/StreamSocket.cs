@@ -87,7 +87,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         if (Own.Port == 0 && Family != AddressFamily.Unix) Own = Own with { Port = Host.DrawPort() };
         _state = ConnectionState.Listening;
         Machine.Network.Add(this);
-        Machine.Notify(this);
+        Notify();
     }
 
     /// <summary>Takes the next connection.</summary>
@@ -147,7 +147,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         }
 
         _stoppedReading |= reading;
-        Machine.Notify(this);
+        Notify();
         return 0;
     }
 
@@ -187,7 +187,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         if (_state != ConnectionState.Connecting) return null;
         var end = new StreamSocket(Machine, Host, Family) { Own = Peer, Peer = Own };
         Join(this, end, new ByteQueue(Machine), new ByteQueue(Machine));
-        Machine.Notify(this);
+        Notify();
         return end;
     }
 
@@ -208,7 +208,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
     {
         if (_state != ConnectionState.Connecting) return;
         (_state, _error) = (ConnectionState.Failed, error);
-        Machine.Notify(this);
+        Notify();
     }
 
     protected override void Close()
@@ -224,7 +224,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         _incoming!.Reader = null;
         _outgoing!.Writer = null;
         if (!_stoppedWriting || error != 0) _outgoing.End(error);
-        if (_incoming.Writer is { } writer) Machine.Notify(writer);
+        _incoming.Writer?.Notify();
     }
 
     private static void Join(StreamSocket first, StreamSocket second, ByteQueue there, ByteQueue back)
@@ -253,7 +253,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
     {
         var end = new StreamSocket(Machine, Host, Family, Kind) { Own = client.Peer.As(Family), Peer = client.Own.As(Family) };
         Join(client, end, new ByteQueue(Machine, route), new ByteQueue(Machine, route?.Back));
-        Machine.Notify(client);
+        client.Notify();
         if (route is null) Offer(end);
         else Send(route, ProgramMessage.Accept, () => Offer(end), static () => { });
     }
@@ -268,7 +268,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         }
 
         _waiting.Enqueue(end);
-        Machine.Notify(this);
+        Notify();
     }
 
     /// <summary>The other host answers the request for a connection.</summary>
