@@ -29,6 +29,18 @@ public sealed class CrdtTests
         AssertConverges(static id => new MvRegister<int>(id), static (register, step) => register.Set(step));
     }
 
+    /// <summary>A text is merged as a whole, so each replica sends a copy of itself.</summary>
+    [Fact]
+    public void Texts_converge() => AssertConverges(static id => new SharedText(id), static (text, step) =>
+    {
+        Edit(text, step);
+        return SharedText.Load(text.Save(), replica: 9);
+    });
+
+    [Fact]
+    public void Changes_of_texts_converge_in_causal_order() => AssertConverges(static id => new Editor(id), static (editor, step) =>
+        editor.Type(step));
+
     [Fact]
     public void A_counter_that_adds_what_comes_twice_does_not_converge() =>
         Assert.Equal("convergence", Explore(static _ => new NaiveCounter(), static (counter, step) => counter.Add(step)).Violation?.Guarantee);
@@ -72,6 +84,30 @@ public sealed class CrdtTests
             context.Broadcast(nodes, new Delta<T>(change(State, (int)((CounterAdd)request.Operation).By)));
 
         public override void OnMessage(NodeContext context, NodeId from, Message message) => State.Merge(((Delta<T>)message).Change);
+    }
+
+    private static void Edit(SharedText text, int step)
+    {
+        if (step == 1 && text.Length > 0) text.Delete(0, 1);
+        else text.Insert(text.Length / 2, step == 0 ? "ab" : "c");
+    }
+
+    /// <summary>A text that sends its changes only. They wait at the receiver until it has those that they build on.</summary>
+    private sealed class Editor(ulong replica) : IReplicated<Editor>
+    {
+        private readonly SharedText _text = new(replica);
+        private readonly CausalDelivery<TextDelta> _delivery = new(replica);
+        private CausalMessage<TextDelta>? _change;
+
+        public Editor Type(int step)
+        {
+            Edit(_text, step);
+            return new Editor(replica) { _change = _delivery.Send(_text.TakeChanges()) };
+        }
+
+        public bool Merge(Editor other) => _delivery.Receive(other._change!).Count(ready => _text.Apply(ready.Content)) > 0;
+
+        public bool HasSameState(Editor other) => _text.HasSameState(other._text);
     }
 
     private sealed record Delta<T>(T Change) : Message;

@@ -18,7 +18,8 @@ public sealed class OtherCheckersTests
 
     /// <summary>
     /// The example <c>2pc</c> of Stateright pins the same numbers. Its messages stay in a set forever, and ours arrive once, so what counts
-    /// here is how many different states all nodes have together: they decide which messages were sent.
+    /// here is how many different states all nodes have together: they decide which messages were sent. Guarantees see them all, although
+    /// the participants are interchangeable.
     /// </summary>
     [Theory]
     [InlineData(3, 288)]
@@ -47,6 +48,7 @@ public sealed class OtherCheckersTests
 
         Assert.Null(result.Violation);
         Assert.Equal(states, seen.Count);
+        Assert.Equal([nodes], result.Interchangeable);
     }
 
     private static ExplorationResult Explore(int clients)
@@ -60,6 +62,7 @@ public sealed class OtherCheckersTests
                 CreateNode = id => id.IsClient
                     ? new SingleDecreeClient(Array.IndexOf(asking, id) + 1, servers)
                     : new SingleDecreeServer(id.Number, servers),
+                SwapsNames = false,
 
                 // Stateright ignores messages that change nothing too. A guarantee of nodes needs all other states.
                 Guarantees = [new NodeGuarantee("any", static _ => null)],

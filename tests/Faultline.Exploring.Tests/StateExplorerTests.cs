@@ -1,6 +1,5 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Nodes;
-using Faultline.Model.Operations;
 
 namespace Faultline.Exploring.Tests;
 
@@ -13,13 +12,17 @@ public sealed class StateExplorerTests
     [InlineData(3, 0, 0)]
     [InlineData(2, 1, 0)]
     [InlineData(2, 0, 1)]
-    public void It_counts_the_same_states_as_a_search_by_brute_force(int operations, int crashes, int duplicates)
+    [InlineData(1, 1, 0, Likeness.Exactly)]
+    [InlineData(1, 0, 1, Likeness.Exactly)]
+    public void It_counts_the_same_states_as_a_search_by_brute_force(
+        int operations, int crashes, int duplicates, Likeness likeness = Likeness.None)
     {
         for (var seed = 1ul; seed <= Tables; seed++)
         {
-            var (states, _, _) = BruteForce.Explore(new Table(seed), operations, crashes, duplicates);
+            var table = new Table(seed, likeness);
+            var (states, _, _) = BruteForce.Explore(table, operations, crashes, duplicates, swapsNames: likeness == Likeness.Exactly);
 
-            var result = Explore(Case(seed, operations, crashes, duplicates, mayDisagree: true) with { IsReduced = false });
+            var result = Explore(TableCase.Of(table, operations, crashes, duplicates, mayDisagree: true) with { IsReduced = false });
 
             Assert.Equal(states, result.States);
         }
@@ -31,19 +34,25 @@ public sealed class StateExplorerTests
     [InlineData(2, 1, 0, false)]
     [InlineData(2, 0, 1, false)]
     [InlineData(2, 1, 1, false)]
-    public void What_it_leaves_out_hides_no_violation(int operations, int crashes, int duplicates, bool isLarge)
+    [InlineData(1, 0, 0, true, Likeness.Exactly)]
+    [InlineData(1, 1, 0, false, Likeness.Exactly)]
+    [InlineData(1, 0, 1, false, Likeness.Nearly)]
+    public void What_it_leaves_out_hides_no_violation(
+        int operations, int crashes, int duplicates, bool isLarge, Likeness likeness = Likeness.None)
     {
         var broken = 0;
         for (var seed = 1ul; seed <= Tables; seed++)
         {
-            var (_, disagree, _) = BruteForce.Explore(new Table(seed), operations, crashes, duplicates);
+            var table = new Table(seed, likeness);
+            var (_, disagree, _) = BruteForce.Explore(table, operations, crashes, duplicates);
 
-            Assert.Equal(disagree, Explore(Case(seed, operations, crashes, duplicates) with { IsLarge = isLarge }).Violation is not null);
+            var result = Explore(TableCase.Of(table, operations, crashes, duplicates) with { IsLarge = isLarge });
 
+            Assert.Equal(disagree, result.Violation is not null);
             if (disagree) broken++;
         }
 
-        Assert.InRange(broken, Tables / 5, Tables * 4 / 5);
+        Assert.InRange(broken, Tables / 10, Tables * 4 / 5);
     }
 
     /// <summary>
@@ -54,16 +63,21 @@ public sealed class StateExplorerTests
     [InlineData(3, 0, false)]
     [InlineData(3, 0, true)]
     [InlineData(2, 1, false)]
-    public void What_it_leaves_out_hides_no_outcome(int operations, int crashes, bool isLarge)
+    [InlineData(1, 0, true, Likeness.Exactly)]
+    [InlineData(1, 1, false, Likeness.Exactly)]
+    [InlineData(1, 0, true, Likeness.Nearly)]
+    [InlineData(1, 1, false, Likeness.Nearly)]
+    public void What_it_leaves_out_hides_no_outcome(int operations, int crashes, bool isLarge, Likeness likeness = Likeness.None)
     {
         for (var seed = 1ul; seed <= Tables; seed++)
         {
-            var (_, _, ends) = BruteForce.Explore(new Table(seed), operations, crashes, duplicates: 0);
+            var table = new Table(seed, likeness);
+            var (_, _, ends) = BruteForce.Explore(table, operations, crashes, duplicates: 0);
             var seen = new HashSet<string>();
 
             // Progress is reported when an exploration begins, and the last one counts.
             StateExplorer.Explore(
-                Case(seed, operations, crashes, duplicates: 0) with
+                TableCase.Of(table, operations, crashes, duplicates: 0) with
                 {
                     IsLarge = isLarge,
                     Guarantees =
@@ -83,35 +97,38 @@ public sealed class StateExplorerTests
         }
     }
 
+    /// <summary>Whichever of two nodes decides first, the state with the other one is left out.</summary>
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_guarantee_that_tells_interchangeable_nodes_apart_is_checked_for_each_of_them(int node)
+    {
+        var broken = 0;
+        for (var seed = 1ul; seed <= Tables; seed++)
+        {
+            var small = TableCase.Of(new Table(seed, Likeness.Exactly), operations: 1, crashes: 0, duplicates: 0) with
+            {
+                Guarantees =
+                [
+                    new ObservedGuarantee("not alone", (said, _) => new CheckResult(
+                        said.Where(static one => one.Node.Number > 1).ToArray() is [var only] && only.Node == NodeId.Node(node)
+                            ? Verdict.Broken
+                            : Verdict.Held, "alone")),
+                ],
+            };
+
+            var steps = Explore(small).Violation?.Steps;
+
+            Assert.Equal(Explore(small with { SwapsNames = false }).Violation?.Steps.Count, steps?.Count);
+            if (steps is not null) broken++;
+        }
+
+        Assert.InRange(broken, Tables / 10, Tables);
+    }
+
     private static bool Contains(string[] said, string[] end) =>
         said.Zip(end).All(static node => node.First.StartsWith(node.Second, StringComparison.Ordinal));
 
     private static ExplorationResult Explore(SmallCase small) =>
         StateExplorer.Explore(small, cancellation: TestContext.Current.CancellationToken);
-
-    private static SmallCase Case(ulong seed, int operations, int crashes, int duplicates, bool mayDisagree = false)
-    {
-        var table = new Table(seed);
-        return new SmallCase
-        {
-            Hosts = [.. Enumerable.Range(1, Table.Nodes).Select(NodeId.Node)],
-            CreateNode = id => new TableNode(table, id.Number - 1),
-            Operations = Operations(operations),
-            Crashes = crashes,
-            Duplicates = duplicates,
-            Constants = [table],
-            Guarantees =
-            [
-                new ObservedGuarantee("agreement", (said, _) => !mayDisagree && said.DistinctBy(static one => one.Event.Digest).Count() > 1
-                    ? new CheckResult(Verdict.Broken, "two values")
-                    : new CheckResult(Verdict.Held, "one value")) { History = HistoryUse.None, IsLasting = true },
-            ],
-        };
-    }
-
-    private static AskedOperation[] Operations(int count) =>
-    [
-        .. Enumerable.Range(1, count).Select(static number =>
-            new AskedOperation(NodeId.Client(number), NodeId.Node(number), new Propose(0, "a"))),
-    ];
 }

@@ -19,31 +19,55 @@ internal sealed class TableNode(Table table, int self) : Node
         var (next, to, said) = table[self, _state, input];
         _state = next;
         if (said) context.Emit(new NodeEvent(NodeEventKind.Decided, Digest: (ulong)next));
-        if (to is { } receiver && input + 1 < Table.Inputs) context.Send(NodeId.Node(receiver + 1), new Numbered(input + 1));
+        foreach (var receiver in to) context.Send(NodeId.Node(receiver + 1), new Numbered(input + 1));
     }
 }
 
 internal sealed record Numbered(int Number) : Message;
 
 /// <summary>What each node does in each state with each input: its next state, who gets the next input, and whether it decides.</summary>
-internal sealed class Table(ulong seed)
+internal sealed class Table
 {
     public const int Nodes = 3, States = 3, Inputs = 4;
 
-    private readonly (int Next, int? To, bool Said)[,,] _entries = Draw(new Prng(seed));
+    private readonly (int Next, int[] To, bool Said)[,,] _entries = new (int, int[], bool)[Nodes, States, Inputs];
+    private readonly Likeness _likeness;
 
-    public (int Next, int? To, bool Said) this[int node, int state, int input] => _entries[node, state, input];
-
-    private static (int, int?, bool)[,,] Draw(Prng random)
+    public Table(ulong seed, Likeness likeness = Likeness.None)
     {
-        var entries = new (int, int?, bool)[Nodes, States, Inputs];
-        for (var i = 0; i < entries.Length; i++)
+        var random = new Prng(seed);
+        _likeness = likeness;
+        for (var i = 0; i < _entries.Length; i++)
         {
-            var node = i / (States * Inputs);
-            int? to = random.Below(3) == 0 ? null : (node + 1 + random.Below(Nodes - 1)) % Nodes;
-            entries[node, i / Inputs % States, i % Inputs] = (random.Below(States), to, random.Below(5) == 0);
+            var (node, state, input) = (i / (States * Inputs), i / Inputs % States, i % Inputs);
+            int[] to = random.Below(3) == 0 ? [] : [(node + 1 + random.Below(Nodes - 1)) % Nodes];
+            var entry = (Next: random.Below(States), To: input + 1 < Inputs ? to : [], Said: random.Below(5) == 0);
+            if (likeness != Likeness.None && node == 0 && (entry.To.Length > 0 || input == 0)) entry.To = [1, 2];
+            if (likeness != Likeness.None && node == 2)
+                entry = _entries[1, state, input] with { To = [.. _entries[1, state, input].To.Select(Swapped)] };
+            _entries[node, state, input] = entry;
         }
 
-        return entries;
+        if (likeness != Likeness.Nearly) return;
+        ref var odd = ref _entries[2, random.Below(States), 1 + random.Below(Inputs - 1)];
+        odd = random.Below(2) == 0 ? odd with { Said = !odd.Said } : odd with { Next = (odd.Next + 1) % States };
     }
+
+    public (int Next, int[] To, bool Said) this[int node, int state, int input] => _entries[node, state, input];
+
+    /// <summary>A node, with the names of the last two exchanged.</summary>
+    public static int Swapped(int node) => node == 0 ? 0 : Nodes - node;
+
+    /// <summary>The node that gets an operation.</summary>
+    public int Asked(int operation) => _likeness == Likeness.None ? operation : 0;
+}
+
+/// <summary>How much the last two nodes of a <see cref="Table"/> are alike.</summary>
+public enum Likeness
+{
+    None,
+
+    /// <summary>They differ in one entry.</summary>
+    Nearly,
+    Exactly,
 }

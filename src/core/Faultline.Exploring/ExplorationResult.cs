@@ -18,7 +18,18 @@ public sealed record ExplorationResult
     /// <summary>Whether nodes read their clocks, so that all clocks were equal and timers fired in the order of their times.</summary>
     public required bool IsTimed { get; init; }
 
-    /// <summary>A shortest run that breaks a guarantee; null if no explored run does.</summary>
+    /// <summary>
+    /// Groups of nodes that behave alike. States that differ only in which of them is which were counted once. Default: no groups.
+    /// </summary>
+    public IReadOnlyList<IReadOnlyList<NodeId>> Interchangeable { get; init; } = [];
+
+    /// <summary>
+    /// The operations that no explored run answers, for example because that needs a timer. The result says little about them. Default:
+    /// none.
+    /// </summary>
+    public IReadOnlyList<AskedOperation> Unanswered { get; init; } = [];
+
+    /// <summary>A short run that breaks a guarantee; null if no explored run does.</summary>
     public StateViolation? Violation { get; init; }
 }
 
@@ -56,6 +67,9 @@ public sealed record StateViolation(string Guarantee, string Detail, IReadOnlyLi
     /// <summary>The number of steps after which nothing fails any more, if the guarantee is broken only later; null otherwise.</summary>
     public int? FaultySteps { get; init; }
 
+    /// <summary>The path to the state in which it shows, if a <see cref="StateTree"/> was explored; null otherwise.</summary>
+    public IReadOnlyList<int>? Path { get; init; }
+
     /// <summary>The steps that then repeat forever; null if none do.</summary>
     public Range? Loop { get; init; }
 
@@ -72,7 +86,7 @@ public sealed record StateViolation(string Guarantee, string Detail, IReadOnlyLi
             if (number == FaultySteps) yield return "(from here on nothing fails)";
             if (number == Loop?.Start.Value) yield return "(these steps repeat forever)";
             var step = Steps[number];
-            if (step.Kind == ExploredStepKind.Disk || (step.Kind == ExploredStepKind.Message && step.Source == step.Host)) continue;
+            if (step.IsInner) continue;
             yield return (step with { What = step.What is { } what ? subject(what) : null }).ToString();
         }
 
@@ -118,11 +132,23 @@ public sealed record ExploredStep(ExploredStepKind Kind, NodeId Host, NodeId Sou
     /// <summary>The seed of the random numbers that the host gets.</summary>
     public ulong Seed { get; init; }
 
+    /// <summary>Whether the host is the second copy of a <see cref="Liar"/>.</summary>
+    public bool IsAtTwin { get; init; }
+
+    /// <summary>Whether the sender is the second copy of a <see cref="Liar"/>.</summary>
+    public bool IsFromTwin { get; init; }
+
+    /// <summary>Whether it happens within a node: its disk completes a request, or it gets a message from itself.</summary>
+    public bool IsInner => Kind == ExploredStepKind.Disk || (Kind == ExploredStepKind.Message && Source == Host);
+
+    private string HostName => IsAtTwin ? $"{Host} (second copy)" : Host.ToString();
+
     public override string ToString() => Kind switch
     {
-        ExploredStepKind.Message => $"{Host} gets from {Source}: {What}",
-        ExploredStepKind.Timer => $"{Host}: the timer \"{What}\" fires",
-        ExploredStepKind.Disk => $"{Host}: the disk completes a request",
+        ExploredStepKind.Message => $"{HostName} gets from {Source}{(IsFromTwin ? " (second copy)" : "")}: {What}",
+        ExploredStepKind.Timer => $"{HostName}: the timer \"{What}\" fires",
+        ExploredStepKind.Disk => $"{HostName}: the disk completes a request",
+        ExploredStepKind.Request when Source == Host => $"{Source} asks: {What}",
         ExploredStepKind.Request => $"{Source} asks {Host}: {What}",
         ExploredStepKind.Crash => $"{Host} crashes and starts again",
         _ => $"{Host} loses power, with what its disk had not made durable, and starts again",

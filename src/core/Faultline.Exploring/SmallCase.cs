@@ -51,8 +51,23 @@ public sealed record SmallCase
     /// <summary>The maximum number of steps in a run. Default: unlimited.</summary>
     public int Depth { get; init; } = int.MaxValue;
 
-    /// <summary>The maximum number of states, which limits memory: a state takes about 40 bytes. Default: 50 million.</summary>
+    /// <summary>The maximum number of states. Default: 50 million.</summary>
     public int States { get; init; } = 50_000_000;
+
+    /// <summary>
+    /// The memory for states of the system, in bytes. Further states go to temporary files. The states of single nodes, of which there are
+    /// far fewer, are always in memory. The result does not depend on it. Default: 1 GiB.
+    /// </summary>
+    public long Memory { get; init; } = 1L << 30;
+
+    /// <summary>
+    /// The number of threads; the result does not depend on it. With more than one, nodes run at the same time, so they must not change
+    /// static fields or messages. Default: 1.
+    /// </summary>
+    public int Threads { get; init; } = 1;
+
+    /// <summary>A node that lies; null for none. Default: null.</summary>
+    public Liar? Liar { get; init; }
 
     /// <summary>
     /// Whether disks, and messages of a node to itself, can take any time too. Otherwise they take none, which gives far fewer states.
@@ -62,6 +77,12 @@ public sealed record SmallCase
 
     /// <summary>Whether orders are left out that lead to the same as others. Only tests turn it off.</summary>
     internal bool IsReduced { get; init; } = true;
+
+    /// <summary>Whether nodes that behave alike count as interchangeable. Only tests turn it off.</summary>
+    internal bool SwapsNames { get; init; } = true;
+
+    /// <summary>The path in a <see cref="StateTree"/> to the state from which runs are explored; null if there is no tree.</summary>
+    internal IReadOnlyList<int>? Path { get; init; }
 
     /// <summary>
     /// Whether there are so many states that it pays to learn which messages make a difference. The explorer finds out; only tests set it.
@@ -77,9 +98,47 @@ public sealed record SmallCase
     /// <summary>Whether the system must run on from each state, which needs the times of its timers.</summary>
     internal bool HasProgress => Guarantees.Any(static guarantee => guarantee is ProgressGuarantee);
 
+    /// <summary>The number of hosts. The second copy of a liar is the last one.</summary>
+    internal int Places => Hosts.Count + (Liar is null ? 0 : 1);
+
+    /// <summary>The case with all operations that are asked: those of the calm time come first if nodes read their clocks.</summary>
+    internal SmallCase Timed(bool isTimed) => isTimed ? this with { Operations = [.. CalmOperations, .. Operations] } : this;
+
+    internal bool IsTwin(int place) => place == Hosts.Count;
+
+    internal NodeId HostAt(int place) => IsTwin(place) ? Liar!.Node : Hosts[place];
+
+    /// <summary>The place of the host that gets an operation.</summary>
+    internal int PlaceAsked(int operation) => PlaceOf(Operations[operation].Host);
+
+    /// <summary>The place that a message reaches; null if a copy of a liar sends it to a host that knows only the other copy.</summary>
+    internal int? Receiver(int sender, NodeId to)
+    {
+        var from = HostAt(sender);
+        if (from == to) return sender;
+        if (to == Liar?.Node && Liar.Towards.Contains(from)) return Hosts.Count;
+        return from == Liar?.Node && Liar.Towards.Contains(to) != IsTwin(sender) ? null : PlaceOf(to);
+    }
+
     /// <summary>Whether a guarantee depends on events of a kind.</summary>
     internal bool Observes(NodeEventKind kind) => Guarantees.OfType<ObservedGuarantee>().Any(guarantee => guarantee.Observes(kind));
+
+    private int PlaceOf(NodeId host)
+    {
+        for (var place = 0; place < Hosts.Count; place++)
+            if (Hosts[place] == host) return place;
+        throw new InvalidOperationException($"there is no host {host}");
+    }
 }
+
+/// <summary>
+/// A node that runs twice under one name and with the same keys. Some hosts talk to the first copy, and the others to the second one, so it
+/// tells each side a different story. Guarantees do not hear what it reports.
+/// </summary>
+/// <remarks>Bano et al., "Twins: BFT Systems Made Robust" (2021).</remarks>
+/// <param name="Node">The node.</param>
+/// <param name="Towards">The nodes and clients that talk to the second copy.</param>
+public sealed record Liar(NodeId Node, IReadOnlyList<NodeId> Towards);
 
 /// <summary>An operation that a client asks for.</summary>
 /// <param name="Client">The client.</param>

@@ -3,9 +3,12 @@ namespace Faultline.Exploring.Hosts;
 /// <summary>A host at one moment: its node, timers and disk. Once it is known as a state, it never
 /// changes: steps begin with a copy.</summary>
 /// <param name="id">The host.</param>
-internal sealed class ExploredHost(NodeId id)
+/// <param name="isTwin">Whether it is the second copy of a liar.</param>
+internal sealed class ExploredHost(NodeId id, bool isTwin)
 {
     public NodeId Id { get; } = id;
+
+    public bool IsTwin { get; } = isTwin;
 
     public Node Node { get; set; } = null!;
 

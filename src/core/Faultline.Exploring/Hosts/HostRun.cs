@@ -12,7 +12,8 @@ internal sealed class HostRun(
     /// <summary>Whether the node is starting: it reads its disk before anything else happens.</summary>
     private bool _isStarting;
 
-    public List<(NodeId To, Message Message)> Sent { get; } = [];
+    /// <summary>The messages to others, each with the place of its receiver.</summary>
+    public List<(int To, Message Message)> Sent { get; } = [];
 
     public List<ClientEvent> Noticed { get; } = [];
 
@@ -139,9 +140,9 @@ internal sealed class HostRun(
                     Log.Add(new Happening(HappeningKind.SentToItself));
                     _own.Enqueue((Message)effect.Payload!);
                     break;
-                case EffectKind.Send:
+                case EffectKind.Send when small.Receiver(place, effect.To) is { } receiver:
                     Log.Add(new Happening(HappeningKind.Sent));
-                    Sent.Add((effect.To, (Message)effect.Payload!));
+                    Sent.Add((receiver, (Message)effect.Payload!));
                     break;
                 case EffectKind.SetTimer when !hasTimers:
                     Log.Add(new Happening(HappeningKind.TimerSet, effect.Timer));
@@ -165,7 +166,7 @@ internal sealed class HostRun(
                     Noticed.Add(new ClientEvent(
                         ClientEventKind.Answered, (int)effect.Number - 1, effect.Outcome, effect.Payload as OperationResult));
                     break;
-                case EffectKind.Emit when small.Observes(effect.Event.Kind):
+                case EffectKind.Emit when small.Observes(effect.Event.Kind) && host.Id != small.Liar?.Node:
                     Said.Add(effect.Event);
                     break;
                 case EffectKind.Emit:

@@ -35,6 +35,9 @@ internal readonly record struct HostStep(StepKind Kind, int Number, int CrashAt 
 {
     /// <summary>Whether the host crashes.</summary>
     public bool Crashes => Kind == StepKind.Crash || CrashAt > 0;
+
+    /// <summary>Whether a message arrives.</summary>
+    public bool IsArrival => Kind is StepKind.Message or StepKind.Duplicate;
 }
 
 /// <summary>Something that happens in the course of a step, or that the node requests.</summary>

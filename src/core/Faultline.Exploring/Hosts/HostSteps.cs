@@ -1,39 +1,32 @@
 using System.Runtime.InteropServices;
-using Faultline.Exploring.Canonical;
-using Faultline.Exploring.Copies;
 
 namespace Faultline.Exploring.Hosts;
 
-/// <summary>Runs the code of nodes: each step from each state of a host once, however many states of the system contain it.</summary>
+/// <summary>Takes each step from each state of a host once, however many states of the system contain it.</summary>
 /// <remarks>
 /// A node sees its own state and one event, so the outcome of a step depends on nothing else. A system of three nodes has far more states
 /// than its nodes have together, and most of its steps are only looked up here.
 /// </remarks>
 /// <param name="small">The system.</param>
+/// <param name="times">The times that clocks have shown.</param>
 /// <param name="isTimed">Whether the order of timers follows from their times.</param>
-internal sealed class HostSteps(SmallCase small, bool isTimed)
+internal sealed class HostSteps(SmallCase small, Times times, bool isTimed) : IOutcomes
 {
-    /// <summary>The number of different random numbers with which a step is tried that draws any.</summary>
-    private const int Draws = 4;
-
     /// <summary>
     /// How many times as many states may be found by comparing orders as by exploring. A node that counts what it gets would have states
     /// without end.
     /// </summary>
     private const int MaxGrowth = 12;
 
-    /// <summary>The time that the clocks of a simulated run show at its start.</summary>
-    private static readonly long Epoch = new DateTime(2020, 1, 1, 0, 0, 0, DateTimeKind.Utc).Ticks;
+    /// <summary>The number of steps whose copies of hosts exist at once. Most of them turn out to be known.</summary>
+    private const int StepsAtOnce = 128;
 
-    private readonly StateWriter _writer = new(small.Constants);
-    private readonly GraphCopy _copies = new();
+    private readonly Workers<HostRunner> _workers = new(small.Threads, () => new HostRunner(small, isTimed));
     private readonly List<KnownHost> _hosts = [];
     private readonly Dictionary<UInt128, int> _hostNumbers = [];
     private readonly List<Packet> _packets = [];
     private readonly Dictionary<UInt128, int> _packetNumbers = [];
-    private readonly Dictionary<(int Host, HostStep Step, int Time), HostOutcome[]> _calmOutcomes = [];
-    private readonly Dictionary<NodeId, int> _places =
-        small.Hosts.Index().ToDictionary(static host => host.Item, static host => host.Index);
+    private readonly Dictionary<StepAt, HostOutcome[]> _calmOutcomes = [];
     private OutcomeTable _outcomes = new();
     private int _lastOutcome;
     private int _compared;
@@ -75,33 +68,41 @@ internal sealed class HostSteps(SmallCase small, bool isTimed)
 
     public Packet PacketOf(int packet) => _packets[packet];
 
-    /// <summary>The place of a host among all hosts.</summary>
-    public int PlaceOf(NodeId host) => _places[host];
+    /// <summary>Receives each step when it is first taken, unless the system is calm; null for nothing.</summary>
+    public List<StepAt>? News { get; set; }
+
+    private HostRunner Runner => _workers.Tools[0];
 
     /// <summary>Starts a host for the first time.</summary>
     public HostOutcome Begin(int place, out IReadOnlyList<Happening> log)
     {
-        var id = small.Hosts[place];
-        var host = new ExploredHost(id);
-        foreach (var file in small.Format(id)) host.Disk.Format(file);
-        return Run(host, place, [], draw: 0, now: 0, static run => run.Begin(), out _, out log);
+        var finished = Runner.Begin(place, HasTimers);
+        log = finished.Run.Log;
+        return OutcomeOf(finished);
     }
 
-    /// <summary>What a step of a host can lead to: several outcomes if it depends on random numbers.</summary>
-    /// <param name="host">The state of the host.</param>
-    /// <param name="step">The step.</param>
-    /// <param name="time">The number of the time.</param>
-    /// <param name="now">The time, in ticks.</param>
-    public HostOutcome[] Of(int host, in HostStep step, int time, long now)
+    /// <summary>What a step can lead to. It is taken now if it is new.</summary>
+    public HostOutcome[] Of(int host, in HostStep step, int time)
     {
-        if (IsCalm)
-        {
-            ref var calm = ref CollectionsMarshal.GetValueRefOrAddDefault(_calmOutcomes, (host, step, time), out _);
-            return calm ??= Try(host, step, now);
-        }
+        var at = new StepAt(host, step, time);
+        if (!IsCalm) return Find(at) ?? Add(at, Run(Runner, at));
+        ref var calm = ref CollectionsMarshal.GetValueRefOrAddDefault(_calmOutcomes, at, out _);
+        return calm ??= OutcomesOf(Run(Runner, at));
+    }
 
-        var key = KeyOf(host, step, time);
-        return _outcomes.Find(key) ?? _outcomes.Add(key, Try(host, step, now));
+    /// <summary>What a step can lead to; null if it was not taken yet. Several threads may ask while no step is taken.</summary>
+    public HostOutcome[]? Find(in StepAt at) => _outcomes.Find(at.Key);
+
+    /// <summary>Takes those steps that are new, on all threads. Their outcomes get numbers in the order of the steps.</summary>
+    public void TakeAll(IEnumerable<StepAt> steps)
+    {
+        foreach (var some in steps.Where(at => Find(at) is null).DistinctBy(static at => at.Key).Chunk(StepsAtOnce))
+        {
+            // A crash creates a node, which may get objects that all new nodes share and change. So only this thread runs it.
+            var runs = new List<FinishedRun>?[some.Length];
+            _workers.Do(some.Length, portion: 1, (runner, i) => runs[i] = some[i].Step.Crashes ? null : Run(runner, some[i]));
+            for (var i = 0; i < some.Length; i++) Add(some[i], runs[i] ?? Run(Runner, some[i]));
+        }
     }
 
     /// <summary>Forgets which steps were taken, and what they led to.</summary>
@@ -114,160 +115,72 @@ internal sealed class HostSteps(SmallCase small, bool isTimed)
     /// <summary>The same state of a host without its timers.</summary>
     public int WithoutTimers(int host)
     {
-        var copy = CopyOf(host);
-        HasCutTimers |= copy.Timers.Count > 0;
-        copy.Timers.Clear();
-        return NumberOf(copy, _hosts[host].Place, _hosts[host].Said);
+        HasCutTimers |= _hosts[host].Host.Timers.Count > 0;
+        return NumberOf(Runner.WithoutTimers(_hosts[host]));
     }
 
-    /// <summary>A hash of a host's memory, disk and timers that is the same at another time if all timers are as far ahead.</summary>
-    public UInt128 HashAt(int host, long now)
-    {
-        var known = _hosts[host].Host;
-        return _writer.Hash((known.Node, known.Disk, known.Timers.Select(timer => timer with { Due = timer.Due - now }).ToArray()));
-    }
-
-    private ExploredHost CopyOf(int host)
-    {
-        _copies.Clear();
-        foreach (var constant in small.Constants) _copies.Share(constant);
-        return _copies.Copy(_hosts[host].Host);
-    }
-
-    private static ulong KeyOf(int host, in HostStep step, int time)
-    {
-        var kind = step.Kind == StepKind.Duplicate ? StepKind.Message : step.Kind;
-        var crash = (2 * step.CrashAt) + (step.KeepsWrites ? 1 : 0);
-        Invariant.Holds(
-            host < 1 << 22 && step.Number < 1 << 22 && crash < 1 << 6 && time < 1 << 11,
-            $"the states of hosts, packets and times can be numbered: {host}, {step.Number}, {crash}, {time}");
-        return ((ulong)host << 42) | ((ulong)step.Number << 20) | ((ulong)time << 9) | ((ulong)crash << 3) | (ulong)kind;
-    }
-
-    private HostOutcome[] Try(int host, HostStep step, long now)
-    {
-        if (step.Kind != StepKind.Duplicate && !IsCalm) _hosts[host].Tried.Add(step);
-        var outcomes = new List<HostOutcome>();
-        var hasDrawn = true;
-        for (var draw = 0ul; hasDrawn && draw < Draws; draw++)
-        {
-            var outcome = Run(host, step, draw, now, out hasDrawn, out _);
-            if (!outcomes.Exists(other => AreSame(outcome, other))) outcomes.Add(outcome);
-        }
-
-        DependsOnDraws |= outcomes.Count > 1;
-        return [.. outcomes];
-    }
+    /// <inheritdoc cref="HostRunner.HashAt" />
+    public UInt128 HashAt(int host, long now) => Runner.HashAt(_hosts[host].Host, now);
 
     /// <summary>What happens in the course of a step that was taken before.</summary>
-    public IReadOnlyList<Happening> LogOf(int host, HostStep step, HostOutcome outcome, long now)
+    public IReadOnlyList<Happening> LogOf(int host, HostStep step, HostOutcome outcome, long now) =>
+        Runner.Take(_hosts[host], step, PacketOf(step), outcome.Draw, now, HasTimers).Run.Log;
+
+    private Packet? PacketOf(in HostStep step) => step.IsArrival ? _packets[step.Number] : null;
+
+    private List<FinishedRun> Run(HostRunner runner, in StepAt at) =>
+        runner.TakeAll(_hosts[at.Host], at.Step, PacketOf(at.Step), times[at.Time], HasTimers);
+
+    private HostOutcome[] Add(in StepAt at, List<FinishedRun> runs)
     {
-        Run(host, step, outcome.Draw, now, out _, out var log);
-        return log;
+        _hosts[at.Host].Tried.Add(at.Step.Kind == StepKind.Duplicate ? at.Step with { Kind = StepKind.Message } : at.Step);
+        News?.Add(at);
+        return _outcomes.Add(at.Key, OutcomesOf(runs));
     }
 
-    private HostOutcome Run(int host, HostStep step, ulong draw, long now, out bool hasDrawn, out IReadOnlyList<Happening> log)
+    private HostOutcome[] OutcomesOf(List<FinishedRun> runs)
     {
-        var packet = step.Kind is StepKind.Message or StepKind.Duplicate ? _packets[step.Number] : null;
-        var before = _hosts[host];
-        return Run(
-            CopyOf(host), before.Place, before.Said, draw, now, run => run.Take(step, packet), out hasDrawn, out log);
+        var outcomes = new List<HostOutcome>();
+        foreach (var outcome in runs.Select(OutcomeOf))
+            if (!outcomes.Exists(other => AreSame(outcome, other))) outcomes.Add(outcome);
+        DependsOnDraws |= outcomes.Count > 1;
+        return [.. outcomes];
     }
 
     private static bool AreSame(HostOutcome one, HostOutcome other) =>
         one.Host == other.Host && one.Finding == other.Finding && one.Sent.AsSpan().SequenceEqual(other.Sent)
         && one.Noticed.AsSpan().SequenceEqual(other.Noticed);
 
-    private HostOutcome Run(
-        ExploredHost host, int place, NodeEvent[] said, ulong draw, long now, Action<HostRun> take, out bool hasDrawn,
-        out IReadOnlyList<Happening> log)
+    private HostOutcome OutcomeOf(FinishedRun finished)
     {
-        var context = new NodeContext(host.Id, new Prng(draw)) { HasFirstDisk = true, Clock = new LocalClock(Epoch + now, now) };
-        var run = new HostRun(small, host, context, draw, place, now, isTimed, HasTimers);
-        string? finding = null;
-        var sent = Array.Empty<int>();
-#pragma warning disable CA1031 // Whatever a node throws is a finding, not a failure of the exploration.
-        try
-        {
-            take(run);
-            sent = [.. run.Sent.Select(one => NumberOf(place, one.To, one.Message))];
-        }
-        catch (Exception error)
-        {
-            finding = error is InvariantViolationException ? error.Message : $"{error.GetType().Name}: {error.Message}";
-        }
-#pragma warning restore CA1031
-
-        ReadsClock |= context.HasReadClock;
+        var run = finished.Run;
+        ReadsClock |= finished.HasReadClock;
         HasCutTimers |= run.SetsTimers;
-        log = run.Log;
-        run.RenewRandom();
-        hasDrawn = run.HasDrawn;
         return new HostOutcome
         {
             Id = ++_lastOutcome,
-            Host = NumberOf(host, place, run.Said.Count == 0 ? said : [.. said, .. run.Said]),
-            Sent = sent,
+            Host = NumberOf(finished.Host),
+            Sent = [.. finished.Sent.Select(NumberOf)],
             Noticed = [.. run.Noticed],
-            Finding = finding,
-            IsSilent = run.IsSilent && finding is null,
+            Finding = finished.Finding,
+            IsSilent = run.IsSilent && finished.Finding is null,
             DiskRequests = run.Log.Count(static one => one.Kind == HappeningKind.DiskDone),
-            Draw = draw,
+            Draw = finished.Draw,
         };
     }
 
-    private int NumberOf(ExploredHost host, int place, NodeEvent[] said)
+    private int NumberOf(KnownHost host)
     {
-        var memory = _writer.Hash(host);
-        UInt128[] heard = [.. small.Guarantees.Select((guarantee, number) => _writer.Hash((place, number, guarantee.Heard(said))))];
-        var hash = heard.Aggregate(memory, static (sum, one) => unchecked(sum + one));
-        if (_hostNumbers.TryGetValue(hash, out var known)) return known;
+        if (_hostNumbers.TryGetValue(host.Hash, out var known)) return known;
         if (IsComparing) _compared++;
-        _hosts.Add(new KnownHost(host, place, said)
-        {
-            Hash = hash,
-            Memory = memory,
-            Heard = heard,
-            FirstDue = isTimed && host.Timers.Count > 0 ? host.Timers.Min(static timer => timer.Due) : long.MaxValue,
-        });
-        return _hostNumbers[hash] = _hosts.Count - 1;
+        _hosts.Add(host);
+        return _hostNumbers[host.Hash] = _hosts.Count - 1;
     }
 
-    private int NumberOf(int from, NodeId to, Message message)
+    private int NumberOf(Packet packet)
     {
-        if (!_places.TryGetValue(to, out var target)) throw new InvalidOperationException($"there is no host {to}");
-        var hash = _writer.Hash((from, target, message));
-        if (_packetNumbers.TryGetValue(hash, out var known)) return known;
-        _packets.Add(new Packet(small.Hosts[from], target, message, hash));
-        return _packetNumbers[hash] = _packets.Count - 1;
+        if (_packetNumbers.TryGetValue(packet.Hash, out var known)) return known;
+        _packets.Add(packet);
+        return _packetNumbers[packet.Hash] = _packets.Count - 1;
     }
 }
-
-/// <summary>A state of a host.</summary>
-/// <param name="Host">The host.</param>
-/// <param name="Place">The host's place among all hosts.</param>
-/// <param name="Said">What its node has reported to observers until then, in its order.</param>
-internal sealed record KnownHost(ExploredHost Host, int Place, NodeEvent[] Said)
-{
-    /// <summary>The hash of all this.</summary>
-    public required UInt128 Hash { get; init; }
-
-    /// <summary>The hash of the host alone, which decides what it does next.</summary>
-    public required UInt128 Memory { get; init; }
-
-    /// <summary>The hash of what each guarantee has heard from the node.</summary>
-    public required UInt128[] Heard { get; init; }
-
-    /// <summary>The steps that were tried from here, in their order.</summary>
-    public List<HostStep> Tried { get; } = [];
-
-    /// <summary>When its first timer is due, in ticks; the largest number if there is none, or if times do not matter.</summary>
-    public required long FirstDue { get; init; }
-}
-
-/// <summary>A message on its way.</summary>
-/// <param name="From">The sender.</param>
-/// <param name="To">The place of the receiver.</param>
-/// <param name="Message">The message.</param>
-/// <param name="Hash">The hash of all this.</param>
-internal sealed record Packet(NodeId From, int To, Message Message, UInt128 Hash);

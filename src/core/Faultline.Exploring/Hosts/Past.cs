@@ -60,7 +60,7 @@ internal sealed class Past
             if (one.Kind == ClientEventKind.HostLost)
             {
                 for (var i = 0; i < asked.Length; i++)
-                    if (asked[i].Stage == Stage.Open && _small.Operations[i].Host == _small.Hosts[one.Number]) End(i, default, null);
+                    if (asked[i].Stage == Stage.Open && _small.PlaceAsked(i) == one.Number) End(i, default, null);
             }
             else if (one.Kind == ClientEventKind.Asked)
             {

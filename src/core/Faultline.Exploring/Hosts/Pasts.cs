@@ -2,13 +2,14 @@ using Faultline.Exploring.Canonical;
 
 namespace Faultline.Exploring.Hosts;
 
-/// <summary>All pasts of the clients that were reached, each once.</summary>
+/// <summary>All pasts of the clients that were reached, each once. Several threads may add to them: no result depends on their numbers.</summary>
 internal sealed class Pasts
 {
     private readonly StateWriter _writer = new([]);
     private readonly List<(Past Past, UInt128 Hash)> _known = [];
     private readonly Dictionary<UInt128, int> _numbers = [];
     private readonly Dictionary<(int Past, int Outcome), int> _later = [];
+    private readonly Lock _lock = new();
     private readonly bool _keepsOrder;
 
     public Pasts(SmallCase small)
@@ -21,12 +22,18 @@ internal sealed class Pasts
 
     public UInt128 HashOf(int past) => _known[past].Hash;
 
+    /// <summary>Whether a client knows the result of an operation in some past.</summary>
+    public bool IsEverAnswered(int operation) => _known.Exists(known => known.Past.IsAnswered(operation));
+
     /// <summary>The past after a step of a host.</summary>
     public int After(int past, HostOutcome outcome)
     {
         if (outcome.Noticed.Length == 0) return past;
-        if (_later.TryGetValue((past, outcome.Id), out var later)) return later;
-        return _later[(past, outcome.Id)] = Add(this[past].After(outcome.Noticed, _keepsOrder));
+        lock (_lock)
+        {
+            if (_later.TryGetValue((past, outcome.Id), out var later)) return later;
+            return _later[(past, outcome.Id)] = Add(this[past].After(outcome.Noticed, _keepsOrder));
+        }
     }
 
     private int Add(Past past)

@@ -19,31 +19,29 @@ namespace Faultline.Exploring.States;
 /// </remarks>
 /// <param name="small">The system.</param>
 /// <param name="steps">The steps of its hosts.</param>
+/// <param name="outcomes">What these steps lead to.</param>
 /// <param name="timely">The hashes of messages that arrive at their own time.</param>
-internal sealed class Absorption(SmallCase small, HostSteps steps, HashSet<UInt128> timely)
+internal sealed class Absorption(SmallCase small, HostSteps steps, IOutcomes outcomes, HashSet<UInt128> timely)
 {
     /// <summary>Added to the number of a packet that its receiver has absorbed.</summary>
     public const int Mark = 1 << 30;
 
-    private bool _isOn;
     private int _time;
-    private long _now;
 
-    /// <summary>Pairs of packets that were in flight together, and of requests (as complements) and packets.</summary>
-    private readonly HashSet<(int, int)> _met = [];
+    /// <summary>For each event, the packets that were in flight when it became possible. Operations come first, then packets.</summary>
+    private readonly List<EventSet> _met = [];
+
+    /// <summary>Whether messages are absorbed.</summary>
+    public bool IsOn { get; private set; }
 
     /// <summary>Begins, unless times matter later or each single state is checked.</summary>
     /// <param name="time">The number of the time.</param>
-    /// <param name="now">The time, in ticks.</param>
-    public void Begin(int time, long now)
+    public void Begin(int time)
     {
-        (_time, _now) = (time, now);
-        _isOn = small.IsReduced && !(steps.IsTimed && steps.HasTimers) && !small.HasInnerDelays
+        _time = time;
+        IsOn = small.IsReduced && !(steps.IsTimed && steps.HasTimers) && !small.HasInnerDelays
             && small.Guarantees.All(static one => one is ObservedGuarantee);
     }
-
-    /// <summary>Lets all messages arrive at their own time.</summary>
-    public void End() => _isOn = false;
 
     /// <summary>Lets the hosts of a state absorb what they can.</summary>
     /// <param name="hosts">The states of the hosts.</param>
@@ -51,7 +49,7 @@ internal sealed class Absorption(SmallCase small, HostSteps steps, HashSet<UInt1
     /// <param name="trail">Writes down what was absorbed; null for nothing.</param>
     public void Settle(Span<int> hosts, Span<int> packets, StepTrail? trail)
     {
-        if (!_isOn) return;
+        if (!IsOn) return;
         var hasAbsorbed = false;
         for (var i = 0; i < packets.Length; i++)
         {
@@ -78,23 +76,23 @@ internal sealed class Absorption(SmallCase small, HostSteps steps, HashSet<UInt1
     /// <param name="hasNewRequests">Whether some of these are new.</param>
     public void Meet(ReadOnlySpan<int> sent, ReadOnlySpan<int> packets, int[] requests, bool hasNewRequests)
     {
-        if (!_isOn) return;
+        if (!IsOn) return;
         foreach (var one in sent)
         {
-            foreach (var other in packets) _met.Add(Pair(one & ~Mark, other & ~Mark));
-            foreach (var request in requests) _met.Add((~request, one & ~Mark));
+            var met = MetBy(OfPacket(one & ~Mark));
+            foreach (var other in packets) met.Add(other & ~Mark);
         }
 
-        if (!hasNewRequests) return;
         foreach (var request in requests)
-            foreach (var packet in packets) _met.Add((~request, packet & ~Mark));
+            foreach (var packet in hasNewRequests ? packets : sent) MetBy(request).Add(packet & ~Mark);
     }
 
     /// <summary>Finds the absorbed messages whose time does matter, and lets them arrive at their own time from now on.</summary>
     /// <returns>Whether there are any.</returns>
-    public bool FindMistakes()
+    public bool FindMistakes(Symmetry symmetry)
     {
-        if (!_isOn) return false;
+        if (!IsOn) return false;
+        MeetImages(symmetry);
         HostStep[][] later = [.. Enumerable.Range(0, steps.Count).Select(host => steps[host].Tried.ToArray())];
         var open = new Stack<(int Host, int Packet)>();
         var known = new HashSet<(int Host, int Packet)>();
@@ -130,28 +128,45 @@ internal sealed class Absorption(SmallCase small, HostSteps steps, HashSet<UInt1
             }
         }
 
-        // Hosts may not take all of these steps again: fewer messages are absorbed now, and some steps were taken here only to compare.
-        steps.Forget();
         return timely.Count > before;
+    }
+
+    /// <summary>What has met in a state also meets in the states that were left out because they only have other names.</summary>
+    private void MeetImages(Symmetry symmetry)
+    {
+        foreach (var (one, packets) in _met.Select(static (met, one) => (one, met.Members().ToArray())).ToArray())
+        {
+            if (packets.Length == 0) continue;
+            var images = one < OfPacket(0) ? null : symmetry.ImagesOf(one - OfPacket(0));
+            foreach (var packet in packets)
+                foreach (var (renaming, image) in symmetry.ImagesOf(packet).Index())
+                    MetBy(images is null ? one : OfPacket(images[renaming])).Add(image);
+        }
     }
 
     private bool CanMeet(int packet, HostStep step) => step.Kind switch
     {
-        StepKind.Message => _met.Contains(Pair(packet, step.Number)),
-        StepKind.Request => _met.Contains((~step.Number, packet)),
+        StepKind.Message => MetBy(OfPacket(packet)).Contains(step.Number) || MetBy(OfPacket(step.Number)).Contains(packet),
+        StepKind.Request => MetBy(step.Number).Contains(packet),
         _ => true,
     };
 
-    private static (int, int) Pair(int one, int other) => (Math.Min(one, other), Math.Max(one, other));
+    private int OfPacket(int packet) => small.Operations.Count + packet;
+
+    private EventSet MetBy(int one)
+    {
+        while (_met.Count <= one) _met.Add(new EventSet());
+        return _met[one];
+    }
 
     /// <summary>The outcome of a message that a host absorbs; null if the message arrives at its own time.</summary>
     private HostOutcome? OutcomeIfAbsorbed(int host, int packet) =>
-        steps.Of(host, new HostStep(StepKind.Message, packet), _time, _now) is [{ IsSilent: true } outcome]
+        outcomes.Of(host, new HostStep(StepKind.Message, packet), _time) is [{ IsSilent: true } outcome]
         && !timely.Contains(steps.PacketOf(packet).Hash) ? outcome : null;
 
     /// <summary>The outcome of a step; null if there are several, or if an assertion fails.</summary>
     private HostOutcome? Single(int host, HostStep step) =>
-        steps.Of(host, step, _time, _now) is [{ Finding: null } outcome] ? outcome : null;
+        outcomes.Of(host, step, _time) is [{ Finding: null } outcome] ? outcome : null;
 
     private bool HaveSameTimers(int one, int other) =>
         !steps.HasTimers || steps[one].Host.Timers.SequenceEqual(steps[other].Host.Timers);

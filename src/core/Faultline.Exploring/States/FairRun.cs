@@ -49,7 +49,7 @@ internal sealed class FairRun(SmallCase small, HostSteps steps, Pasts pasts, Tim
     private (string Guarantee, string Detail)? Run(in SystemState start, int[] wanted, StepTrail? trail)
     {
         int[] numbers = [.. start.Hosts, start.Past, start.Time, 0, 0, int.MaxValue];
-        var state = new SystemState(numbers, small.Hosts.Count);
+        var state = new SystemState(numbers, small.Places);
         var passed = new List<UInt128>();
         var (last, end) = (-1, 0L);
         _flying.Clear();
@@ -74,7 +74,7 @@ internal sealed class FairRun(SmallCase small, HostSteps steps, Pasts pasts, Tim
             if (time != state.Time) moment = 0;
 
             // Random numbers vary, so that nobody makes the same choice forever.
-            var outcomes = steps.Of(state.Hosts[place], step, time, times[time]);
+            var outcomes = steps.Of(state.Hosts[place], step, time);
             var outcome = outcomes[count % outcomes.Length];
             if (outcome.Finding is { } finding) return Unanswered(waiting, finding);
             foreach (var packet in outcome.Sent) _flying.Enqueue(packet);
@@ -122,7 +122,7 @@ internal sealed class FairRun(SmallCase small, HostSteps steps, Pasts pasts, Tim
     }
 
     private (int Place, HostStep Step, int Time) Ask(int operation, int time) =>
-        (steps.PlaceOf(small.Operations[operation].Host), new HostStep(StepKind.Request, operation), time);
+        (small.PlaceAsked(operation), new HostStep(StepKind.Request, operation), time);
 
     /// <summary>Finds out whether the system has come back to where it was, apart from the time.</summary>
     private void FindLoop(in SystemState state, StepTrail trail)

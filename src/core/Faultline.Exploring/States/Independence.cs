@@ -37,16 +37,14 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
 
     private bool _isOn;
     private int _time;
-    private long _now;
 
     /// <summary>Whether anything is known and may be used.</summary>
     public bool IsKnown => _consequences.Count > 0;
 
     /// <summary>Begins at a time, which must not change any more.</summary>
     /// <param name="time">The number of the time.</param>
-    /// <param name="now">The time, in ticks.</param>
     /// <param name="first">The events that can happen at the start.</param>
-    public void Begin(int time, long now, int[] first) => (_isOn, _time, _now, _first) = (true, time, now, first);
+    public void Begin(int time, int[] first) => (_isOn, _time, _first) = (true, time, first);
 
     /// <summary>The number of an event.</summary>
     public int OfPacket(int packet) => small.Operations.Count + packet;
@@ -95,7 +93,7 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
         for (var host = 0; host < steps.Count; host++)
             foreach (var step in steps[host].Tried.ToArray())
                 if (EventOf(step) is { } one && _depending.Contains(one))
-                    foreach (var later in steps.Of(host, step, _time, _now).SelectMany(outcome => steps[outcome.Host].Tried).ToArray())
+                    foreach (var later in steps.Of(host, step, _time).SelectMany(outcome => steps[outcome.Host].Tried).ToArray())
                         if (EventOf(later) is { } other)
                         {
                             SetOf(host, one).Add(other);
@@ -107,7 +105,7 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
             hasChanged = false;
             for (var host = steps.Count - 1; host >= 0; host--)
                 foreach (var step in steps[host].Tried.ToArray())
-                    foreach (var outcome in steps.Of(host, step, _time, _now))
+                    foreach (var outcome in steps.Of(host, step, _time))
                         foreach (var (one, others) in ConflictsAt(outcome.Host))
                             if (outcome.Host != host)
                                 hasChanged |= SetOf(host, one).AddAll(others);
@@ -255,7 +253,7 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
             foreach (var step in steps[host].Tried.ToArray())
             {
                 if (EventOf(step) is not { } one) continue;
-                foreach (var outcome in steps.Of(host, step, _time, _now))
+                foreach (var outcome in steps.Of(host, step, _time))
                 {
                     foreach (var packet in outcome.Sent) next[one].Add(OfPacket(packet));
                     foreach (var group in outcome.Sent.GroupBy(static packet => packet))
@@ -282,7 +280,7 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
     private int? EventOf(HostStep step) => step switch
     {
         { Crashes: true } => null,
-        { Kind: StepKind.Message or StepKind.Duplicate } => OfPacket(step.Number),
+        { IsArrival: true } => OfPacket(step.Number),
         { Kind: StepKind.Request } => step.Number,
         _ => null,
     };
@@ -302,5 +300,5 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
 
     /// <summary>The outcome of a step; null if there are several, or if an assertion fails.</summary>
     private HostOutcome? Single(int host, HostStep step) =>
-        steps.Of(host, step, _time, _now) is [{ Finding: null } outcome] ? outcome : null;
+        steps.Of(host, step, _time) is [{ Finding: null } outcome] ? outcome : null;
 }

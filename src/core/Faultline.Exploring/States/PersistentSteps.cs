@@ -18,12 +18,11 @@ namespace Faultline.Exploring.States;
 /// timer and no duplicate.
 /// </para>
 /// </remarks>
-internal sealed class PersistentSteps(SmallCase small, HostSteps steps, Pasts pasts, Independence independence)
+internal sealed class PersistentSteps(SmallCase small, HostSteps steps, IOutcomes outcomes, Pasts pasts, Independence independence)
 {
     private readonly bool _isLasting = small.Guarantees.All(static one => one is ObservedGuarantee { IsLasting: true });
     private readonly EventSet _later = new();
     private List<int> _chosen = [], _best = [];
-    private long _now;
     private bool _isOn;
 
     /// <summary>Whether steps can be chosen.</summary>
@@ -31,18 +30,13 @@ internal sealed class PersistentSteps(SmallCase small, HostSteps steps, Pasts pa
 
     /// <summary>Begins, if nothing but messages and operations can happen.</summary>
     /// <param name="state">The first state.</param>
-    /// <param name="now">Its time, in ticks.</param>
-    public void Begin(in SystemState state, long now)
+    public void Begin(in SystemState state)
     {
-        _now = now;
         _isOn = small is { IsReduced: true, IsLarge: true, HasInnerDelays: false, Crashes: 0, Duplicates: 0, Timers: 0 } && _isLasting;
         if (!_isOn) return;
         int[] packets = [.. state.Packets];
-        independence.Begin(state.Time, now, [.. pasts[state.Past].Next, .. packets.Select(independence.OfPacket)]);
+        independence.Begin(state.Time, [.. pasts[state.Past].Next, .. packets.Select(independence.OfPacket)]);
     }
-
-    /// <summary>Explores all orders.</summary>
-    public void End() => _isOn = false;
 
     /// <summary>Chooses the packets whose arrivals are explored; none if all steps are.</summary>
     public ReadOnlySpan<int> Choose(in SystemState state)
@@ -75,7 +69,7 @@ internal sealed class PersistentSteps(SmallCase small, HostSteps steps, Pasts pa
         {
             var number = independence.OfPacket(_chosen[i]);
             if (independence.IsDepending(number) || independence.ConsequencesOf(number).Contains(number)) return false;
-            foreach (var outcome in steps.Of(host, new HostStep(StepKind.Message, _chosen[i]), state.Time, _now))
+            foreach (var outcome in outcomes.Of(host, new HostStep(StepKind.Message, _chosen[i]), state.Time))
                 if (outcome.Noticed.Length > 0)
                     return false;
             if (independence.ConflictsOf(host, number) is not { } conflicts) continue;

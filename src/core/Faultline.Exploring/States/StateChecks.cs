@@ -6,8 +6,11 @@ namespace Faultline.Exploring.States;
 /// <summary>
 /// Checks the guarantees in each state. Most states look to a guarantee like an earlier one, and it is not checked again.
 /// </summary>
-internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts, Times times)
+internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts)
 {
+    /// <summary>The name of the guarantee that no assertion of a node fails.</summary>
+    public const string Invariants = "invariants";
+
     private readonly HashSet<UInt128>[] _held = [.. small.Guarantees.Select(static _ => new HashSet<UInt128>())];
 
     /// <summary>Returns the first guarantee that a state breaks, and how; null if all hold.</summary>
@@ -53,7 +56,7 @@ internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts,
         foreach (var packet in state.Packets)
         {
             var host = state.Hosts[steps.PacketOf(packet).To];
-            foreach (var outcome in steps.Of(host, new HostStep(StepKind.Message, packet), state.Time, times[state.Time]))
+            foreach (var outcome in steps.Of(host, new HostStep(StepKind.Message, packet), state.Time))
                 if (!outcome.IsIdle(host)) return false;
         }
 
@@ -67,7 +70,7 @@ internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts,
         foreach (var number in state.Hosts)
         {
             var host = steps[number].Host;
-            nodes.Add(host.Id, host.Node);
+            if (!host.IsTwin) nodes.Add(host.Id, host.Node);
             isAtRest &= !host.Disk.IsBusy;
         }
 

@@ -12,20 +12,20 @@ internal sealed class StepTrail
     private readonly HostSteps _steps;
     private readonly HostTrail[] _hosts;
 
-    /// <summary>The messages in flight: for each packet, its sender and its number among all that the sender has sent.</summary>
-    private readonly Dictionary<int, Queue<(NodeId From, int Number)>> _packets = [];
+    /// <summary>The messages in flight: for each packet, its sender's place and its number among all that the sender has sent.</summary>
+    private readonly Dictionary<int, Queue<(int From, int Number)>> _packets = [];
 
     /// <summary>The messages that hosts have absorbed, and whether each has changed its host.</summary>
-    private readonly Dictionary<int, Stack<((NodeId From, int Number) Copy, bool HasChanged)>> _absorbed = [];
+    private readonly Dictionary<int, Stack<((int From, int Number) Copy, bool HasChanged)>> _absorbed = [];
 
     /// <summary>The messages that hosts had absorbed before they crashed, and can get again.</summary>
-    private readonly HashSet<(NodeId From, int Number)> _forgotten = [];
+    private readonly HashSet<(int From, int Number)> _forgotten = [];
     private readonly List<ExploredStep> _trail = [];
 
     public StepTrail(SmallCase small, HostSteps steps)
     {
         (_small, _steps) = (small, steps);
-        _hosts = [.. small.Hosts.Select(static _ => new HostTrail())];
+        _hosts = [.. Enumerable.Range(0, small.Places).Select(static _ => new HostTrail())];
         for (var place = 0; place < _hosts.Length; place++)
         {
             var outcome = steps.Begin(place, out var log);
@@ -34,6 +34,9 @@ internal sealed class StepTrail
     }
 
     public IReadOnlyList<ExploredStep> Steps => _trail;
+
+    /// <summary>The steps of hosts as they were added, each with the state of its host afterwards.</summary>
+    public List<(int Place, HostStep Step, int After)> Taken { get; } = [];
 
     /// <summary>The packets that arrived before a crash and once more after it, which no network would do.</summary>
     public HashSet<int> Impossible { get; } = [];
@@ -46,7 +49,8 @@ internal sealed class StepTrail
     /// <param name="now">The time, in ticks.</param>
     public void Add(int place, int host, HostStep step, HostOutcome outcome, long now)
     {
-        if (step.Kind is StepKind.Message or StepKind.Duplicate)
+        Taken.Add((place, step, outcome.Host));
+        if (step.IsArrival)
         {
             var (from, number) = step.Kind == StepKind.Message ? Take(step.Number) : OneOf(step.Number);
             Add(ExploredStepKind.Message, place, from, number, _steps.PacketOf(step.Number).Message, now, outcome.Draw);
@@ -54,7 +58,8 @@ internal sealed class StepTrail
         else if (step.Kind == StepKind.Request)
         {
             var asked = _small.Operations[step.Number];
-            Add(ExploredStepKind.Request, place, asked.Client, step.Number, asked.Operation, now, outcome.Draw);
+            Add(ExploredStepKind.Request, place, place, step.Number, asked.Operation, now, outcome.Draw);
+            _trail[^1] = _trail[^1] with { Source = asked.Client };
         }
 
         Add(place, _steps.LogOf(host, step, outcome, now), outcome, now, step.KeepsWrites);
@@ -69,6 +74,7 @@ internal sealed class StepTrail
 
         // What changes nothing is as good as lost.
         if (outcome.Host == host) return;
+        Taken.Add((place, new HostStep(StepKind.Message, packet), outcome.Host));
         Add(ExploredStepKind.Message, place, copy.From, copy.Number, _steps.PacketOf(packet).Message, now: 0, outcome.Draw);
     }
 
@@ -84,49 +90,51 @@ internal sealed class StepTrail
         }
     }
 
-    private (NodeId From, int Number) Take(int packet)
+    private (int From, int Number) Take(int packet)
     {
         var copy = _packets[packet].Dequeue();
         if (_forgotten.Contains(copy)) Impossible.Add(packet);
         return copy;
     }
 
-    private (NodeId From, int Number) OneOf(int packet) =>
+    private (int From, int Number) OneOf(int packet) =>
         _packets[packet].TryPeek(out var copy) ? copy : _absorbed[packet].Peek().Copy;
 
     private void Add(int place, IReadOnlyList<Happening> log, HostOutcome outcome, long now, bool keepsWrites = false)
     {
-        var (host, id) = (_hosts[place], _small.Hosts[place]);
+        var host = _hosts[place];
         var sent = 0;
         foreach (var (kind, what) in log)
         {
             switch (kind)
             {
+                case HappeningKind.Sent when outcome.Finding is not null:
+                    break;
                 case HappeningKind.Sent:
                     var packet = outcome.Sent[sent++];
                     if (!_packets.TryGetValue(packet, out var copies)) _packets.Add(packet, copies = []);
-                    copies.Enqueue((id, host.Sent++));
+                    copies.Enqueue((place, host.Sent++));
                     break;
                 case HappeningKind.SentToItself:
                     host.Own.Enqueue(host.Sent++);
                     break;
                 case HappeningKind.OwnArrived:
-                    Add(ExploredStepKind.Message, place, id, host.Own.Dequeue(), (Message)what!, now, outcome.Draw);
+                    Add(ExploredStepKind.Message, place, place, host.Own.Dequeue(), (Message)what!, now, outcome.Draw);
                     break;
                 case HappeningKind.TimerSet:
                     host.Timers[(TimerKey)what!] = host.TimersSet++;
                     break;
                 case HappeningKind.TimerFired:
-                    Add(ExploredStepKind.Timer, place, id, host.Timers[(TimerKey)what!], what, now, outcome.Draw);
+                    Add(ExploredStepKind.Timer, place, place, host.Timers[(TimerKey)what!], what, now, outcome.Draw);
                     break;
                 case HappeningKind.DiskAsked:
                     host.Disk.Enqueue(host.DiskAsked++);
                     break;
                 case HappeningKind.DiskDone:
-                    Add(ExploredStepKind.Disk, place, id, host.Disk.Dequeue(), null, now, outcome.Draw);
+                    Add(ExploredStepKind.Disk, place, place, host.Disk.Dequeue(), null, now, outcome.Draw);
                     break;
                 default:
-                    Add(keepsWrites ? ExploredStepKind.Crash : ExploredStepKind.PowerLoss, place, id, 0, null, now, outcome.Draw);
+                    Add(keepsWrites ? ExploredStepKind.Crash : ExploredStepKind.PowerLoss, place, place, 0, null, now, outcome.Draw);
                     Forget(place);
                     host.Own.Clear();
                     host.Disk.Clear();
@@ -135,10 +143,12 @@ internal sealed class StepTrail
         }
     }
 
-    private void Add(ExploredStepKind kind, int place, NodeId source, int number, object? what, long now, ulong seed) =>
-        _trail.Add(new ExploredStep(kind, _small.Hosts[place], source, number, what, new TimeSpan(now))
+    private void Add(ExploredStepKind kind, int place, int source, int number, object? what, long now, ulong seed) =>
+        _trail.Add(new ExploredStep(kind, _small.HostAt(place), _small.HostAt(source), number, what, new TimeSpan(now))
         {
             Seed = seed,
+            IsAtTwin = _small.IsTwin(place),
+            IsFromTwin = _small.IsTwin(source),
         });
 
     /// <summary>What a host has done so far.</summary>

@@ -10,7 +10,8 @@ namespace Faultline.Exploring.States;
 internal readonly record struct Successor(int Place, HostStep Step, HostOutcome Outcome, int Time);
 
 /// <summary>Finds all steps that a state allows.</summary>
-internal sealed class Successors(SmallCase small, HostSteps steps, Pasts pasts, Times times, PersistentSteps persistent)
+internal sealed class Successors(
+    SmallCase small, HostSteps steps, IOutcomes outcomes, Pasts pasts, Times times, PersistentSteps persistent)
 {
     /// <summary>Whether timers could have fired that were no longer allowed to.</summary>
     public bool HasCutTimers { get; private set; }
@@ -22,7 +23,7 @@ internal sealed class Successors(SmallCase small, HostSteps steps, Pasts pasts, 
         foreach (var packet in persistent.Choose(state))
         {
             var (place, step) = (steps.PacketOf(packet).To, new HostStep(StepKind.Message, packet));
-            foreach (var outcome in steps.Of(state.Hosts[place], step, state.Time, times[state.Time]))
+            foreach (var outcome in outcomes.Of(state.Hosts[place], step, state.Time))
                 found.Add(new Successor(place, step, outcome, state.Time));
         }
 
@@ -39,13 +40,13 @@ internal sealed class Successors(SmallCase small, HostSteps steps, Pasts pasts, 
                 else HasCutTimers = true;
             }
 
-            if (state.Crashes == 0 || host.Id.IsClient) continue;
+            if (state.Crashes == 0 || !CanCrash(place)) continue;
             Add(state, found, place, new HostStep(StepKind.Crash, 0));
             if (host.Disk.HasUnsyncedWrites) Add(state, found, place, new HostStep(StepKind.Crash, 0, KeepsWrites: true));
         }
 
         foreach (var operation in pasts[state.Past].Next)
-            Add(state, found, steps.PlaceOf(small.Operations[operation].Host), new HostStep(StepKind.Request, operation));
+            Add(state, found, small.PlaceAsked(operation), new HostStep(StepKind.Request, operation));
         for (var i = 0; i < state.Packets.Length; i++)
         {
             if (i > 0 && state.Packets[i] == state.Packets[i - 1]) continue;
@@ -61,25 +62,27 @@ internal sealed class Successors(SmallCase small, HostSteps steps, Pasts pasts, 
     {
         var host = state.Hosts[place];
         var time = due == long.MaxValue ? state.Time : times.NumberOf(Math.Max(times[state.Time], due));
-        foreach (var outcome in steps.Of(host, step, time, times[time]))
+        foreach (var outcome in outcomes.Of(host, step, time))
         {
             // A message that changes nothing can as well arrive later or never: whatever follows its arrival follows without it.
-            if (small.IsReduced && step.Kind is (StepKind.Message or StepKind.Duplicate) && outcome.IsIdle(host)) continue;
+            if (small.IsReduced && step.IsArrival && outcome.IsIdle(host)) continue;
             found.Add(new Successor(place, step, outcome, time));
 
             // Most random numbers decide when a timer fires. Where each state contains that, one draw has to do.
             if (small.HasProgress) break;
         }
 
-        if (state.Crashes == 0 || step.Crashes || small.HasInnerDelays || small.Hosts[place].IsClient) return;
-        var requests = steps.Of(host, step, time, times[time])[0].DiskRequests;
+        if (state.Crashes == 0 || step.Crashes || small.HasInnerDelays || !CanCrash(place)) return;
+        var requests = outcomes.Of(host, step, time) is [var first, ..] ? first.DiskRequests : 0;
         for (var request = 1; request <= requests; request++)
         {
             foreach (var keepsWrites in (ReadOnlySpan<bool>)[false, true])
-                foreach (var outcome in steps.Of(host, step with { CrashAt = request, KeepsWrites = keepsWrites }, time, times[time]))
+                foreach (var outcome in outcomes.Of(host, step with { CrashAt = request, KeepsWrites = keepsWrites }, time))
                     found.Add(new Successor(place, step with { CrashAt = request, KeepsWrites = keepsWrites }, outcome, time));
         }
     }
+
+    private bool CanCrash(int place) => !small.IsTwin(place) && !small.Hosts[place].IsClient;
 
     /// <summary>When the next timer is due.</summary>
     private long FirstDue(in SystemState state)

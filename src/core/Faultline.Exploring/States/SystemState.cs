@@ -26,32 +26,3 @@ internal readonly ref struct SystemState(ReadOnlySpan<int> numbers, int hosts)
 
     public ReadOnlySpan<int> Packets => Numbers[(hosts + Others)..];
 }
-
-/// <summary>States that wait to be explored, in the order in which they were found.</summary>
-internal sealed class StateQueue
-{
-    private int[] _numbers = new int[1 << 16];
-    private int _end;
-    private int _next;
-
-    public bool IsEmpty => _next == _end;
-
-    /// <summary>Adds a state and returns the place for its numbers.</summary>
-    public Span<int> Add(int length)
-    {
-        if (_end + length + 1 > _numbers.Length) Array.Resize(ref _numbers, (int)Math.Min(2L * _numbers.Length, Array.MaxLength));
-        _numbers[_end] = length;
-        _end += length + 1;
-        return _numbers.AsSpan(_end - length, length);
-    }
-
-    /// <summary>Removes the next state. Its numbers are valid until the queue is cleared.</summary>
-    public ReadOnlySpan<int> Take()
-    {
-        var length = _numbers[_next];
-        _next += length + 1;
-        return _numbers.AsSpan(_next - length, length);
-    }
-
-    public void Clear() => _next = _end = 0;
-}

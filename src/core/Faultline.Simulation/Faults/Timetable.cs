@@ -15,6 +15,10 @@ public sealed record HostTimetable
     /// <summary>The host.</summary>
     public required NodeId Host { get; init; }
 
+    /// <summary>Whether these are the events of the host's second copy, which a <see cref="TwinsFault"/> starts. Default: false.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Twin { get; init; }
+
     /// <summary>When messages arrive that the host sends. A message that arrives twice is listed twice.</summary>
     public IReadOnlyList<DueEvent> Messages { get; init; } = [];
 

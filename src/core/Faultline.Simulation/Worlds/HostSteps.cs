@@ -128,7 +128,7 @@ internal sealed class HostSteps
         }
 
         context.Clock = host.Clock.Read(_events.Now);
-        if (_world.Punctuality is { } punctuality) context.Random = punctuality.RandomOf(host.Id, _events.Now);
+        if (_world.Punctuality is { } punctuality) context.Random = punctuality.RandomOf(host, _events.Now);
         if (host.HasClockEffects)
             foreach (var effect in host.ClockEffects) effect.Add(EffectUnit.StepsWithWrongClock, 1);
 #pragma warning disable CA1031 // Whatever a node throws is a finding of the run, not a failure of the simulator.
@@ -265,7 +265,7 @@ internal sealed class HostSteps
         var due = _events.Now + host.Clock.ToTrue(localTicks);
         if (_world.Punctuality is { } punctuality)
         {
-            if (punctuality.NextTimer(host.Id) is not { } exact) return;
+            if (punctuality.NextTimer(host) is not { } exact) return;
             due = Math.Max(_events.Now, exact);
         }
 
@@ -287,7 +287,7 @@ internal sealed class HostSteps
         var done = request.DoneAt;
         if (_world.Punctuality is { } punctuality)
         {
-            if (punctuality.NextDiskRequest(host.Id) is not { } exact) return;
+            if (punctuality.NextDiskRequest(host) is not { } exact) return;
             done = Math.Max(_events.Now, exact);
         }
 

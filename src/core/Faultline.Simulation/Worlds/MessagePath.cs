@@ -197,7 +197,7 @@ internal sealed class MessagePath(
             return;
         }
 
-        var passage = punctuality?.NextMessage(host.Id, events.Now) ?? link.Carry(events.Now, bytes, message: message);
+        var passage = punctuality?.NextMessage(host, events.Now) ?? link.Carry(events.Now, bytes, message: message);
         trace.Mix(passage.Delay);
         if (passage.IsLost)
         {

@@ -6,13 +6,13 @@ namespace Faultline.Simulation.Worlds;
 /// <summary>Lets events happen when a timetable says so, and not when latencies and clocks do.</summary>
 internal sealed class Punctuality(Timetable timetable)
 {
-    private readonly SortedDictionary<NodeId, Counted> _hosts =
-        new(timetable.Hosts.ToDictionary(static host => host.Host, static host => new Counted(host)));
+    private readonly SortedDictionary<(NodeId Id, bool IsTwin), Counted> _hosts =
+        new(timetable.Hosts.ToDictionary(static host => (host.Host, host.Twin), static host => new Counted(host)));
 
     /// <summary>The fate of the next message that a host sends.</summary>
-    public Passage NextMessage(NodeId host, long now)
+    public Passage NextMessage(Host host, long now)
     {
-        var times = _hosts.TryGetValue(host, out var counted) ? Times(counted.Table.Messages, counted.Messages++) : [];
+        var times = Find(host) is { } counted ? Times(counted.Table.Messages, counted.Messages++) : [];
         return times switch
         {
             [] => Passage.LostBy(LossReason.Chance),
@@ -22,21 +22,21 @@ internal sealed class Punctuality(Timetable timetable)
     }
 
     /// <summary>When the next timer fires that a host sets, in ticks; null if it never does.</summary>
-    public long? NextTimer(NodeId host) =>
-        _hosts.TryGetValue(host, out var counted) && Times(counted.Table.Timers, counted.Timers++) is [var time, ..] ? time : null;
+    public long? NextTimer(Host host) =>
+        Find(host) is { } counted && Times(counted.Table.Timers, counted.Timers++) is [var time, ..] ? time : null;
 
     /// <summary>When the next request ends that a host makes to its disk, in ticks; null if it never does.</summary>
-    public long? NextDiskRequest(NodeId host) =>
-        _hosts.TryGetValue(host, out var counted) && Times(counted.Table.Disk, counted.Disk++) is [var time, ..] ? time : null;
+    public long? NextDiskRequest(Host host) =>
+        Find(host) is { } counted && Times(counted.Table.Disk, counted.Disk++) is [var time, ..] ? time : null;
 
     /// <summary>The random numbers that a host gets in an event.</summary>
-    public Prng RandomOf(NodeId host, long now)
+    public Prng RandomOf(Host host, long now)
     {
-        var seed = _hosts.TryGetValue(host, out var counted)
-            ? counted.Table.Seeds.LastOrDefault(one => one.At.Ticks <= now)?.Number ?? 0
-            : 0;
+        var seed = Find(host)?.Table.Seeds.LastOrDefault(one => one.At.Ticks <= now)?.Number ?? 0;
         return new Prng((ulong)seed);
     }
+
+    private Counted? Find(Host host) => _hosts.GetValueOrDefault((host.Id, host.IsTwin));
 
     private static long[] Times(IReadOnlyList<DueEvent> events, int number) =>
         [.. events.Where(one => one.Number == number).Select(static one => one.At.Ticks)];

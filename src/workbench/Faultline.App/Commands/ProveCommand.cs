@@ -16,7 +16,8 @@ internal static class ProveCommand
     {
         var names = string.Join(", ", SystemRegistry.All.Select(static system => system.Name));
         var system = new Argument<string>("system") { Description = $"A system ({names})" };
-        var nodes = CommandOption.Create<int?>("--nodes", "N", "Number of nodes (default: 3, or the fewest that the system runs with)");
+        var nodes = CommandOption.Create<int?>(
+            "--nodes", "N", "Number of nodes (default: 3; 4 with a liar; or the fewest that the system runs with)");
         var operations = CommandOption.Create("--operations", "N", "Number of operations of all clients together", 2);
         var clients = CommandOption.Create<int?>("--clients", "N", "Number of clients (default: one for each operation)");
         var calm = CommandOption.Create<string?>(
@@ -25,8 +26,12 @@ internal static class ProveCommand
         var timers = CommandOption.Create("--timers", "N", "Maximum number of timers that fire in a run", 0);
         var duplicates = CommandOption.Create("--duplicates", "N", "Maximum number of messages that arrive twice in a run", 0);
         var depth = CommandOption.Create<int?>("--depth", "N", "Maximum number of steps in a run (default: unlimited)");
-        var states = CommandOption.Create(
-            "--states", "N", "Maximum number of states, which limits memory: 1 million need about 100 MB", 20_000_000);
+        var liar = CommandOption.Create<string?>(
+            "--liar", "NODE", "Node that lies: it runs as two copies, and each other host talks to one of them (default: none)");
+        var states = CommandOption.Create("--states", "N", "Maximum number of states", 20_000_000);
+        var memory = CommandOption.Create("--memory", "MB", "Memory for states in MB; further ones go to temporary files", 1_024);
+        var threads = CommandOption.Create(
+            "--threads", "N", "Number of threads; the result does not depend on it (default: one per core)", Environment.ProcessorCount);
         var delays = CommandOption.Switch(
             "--inner-delays", "Let disks, and messages of a node to itself, take time too, which gives far more states");
         var progress = CommandOption.Switch(
@@ -38,7 +43,8 @@ internal static class ProveCommand
         var json = JsonOutput.Option();
         var command = new Command("prove", "Explore every run of a small case: each order of messages, timers and crashes.")
         {
-            system, nodes, operations, clients, calm, crashes, timers, duplicates, depth, states, delays, progress, seed, set, folder, json,
+            system, nodes, operations, clients, calm, crashes, timers, duplicates, liar, depth, states, memory, threads, delays, progress,
+            seed, set, folder, json,
         };
         command.SetAction((parsed, cancellation) =>
         {
@@ -53,7 +59,7 @@ internal static class ProveCommand
             {
                 Settings = RunSetup.DefaultsOf(found) with
                 {
-                    Nodes = parsed.GetValue(nodes) ?? Math.Clamp(3, found.LeastNodes, found.MostNodes),
+                    Nodes = parsed.GetValue(nodes) ?? Math.Clamp(parsed.GetValue(liar) is null ? 3 : 4, found.LeastNodes, found.MostNodes),
                     Clients = parsed.GetValue(clients) ?? asked,
                     Seed = parsed.GetValue(seed),
                     Options = options,
@@ -64,6 +70,9 @@ internal static class ProveCommand
                 Duplicates = Count(duplicates),
                 Depth = parsed.GetValue(depth) is { } most ? OptionValues.InRange(most, 1, int.MaxValue, depth.Name) : int.MaxValue,
                 States = Count(states, least: 1, most: 1_000_000_000),
+                Memory = (long)Count(memory, least: 1, most: 1_000_000) << 20,
+                Threads = Count(threads, least: 1),
+                Liar = parsed.GetValue(liar) is { } lying ? NodeOf(lying, liar.Name) : null,
                 HasInnerDelays = parsed.GetValue(delays),
                 ChecksProgress = parsed.GetValue(progress),
                 Cancellation = cancellation,
@@ -73,6 +82,9 @@ internal static class ProveCommand
         });
         return command;
     }
+
+    private static NodeId NodeOf(string text, string name) =>
+        NodeId.TryParse(text, out var node) ? node : throw new BadInputException($"{name} cannot be \"{text}\": name a node, such as n1");
 
     private static async Task<int> ProveAsync(ProofRequest request, string? named, bool json)
     {

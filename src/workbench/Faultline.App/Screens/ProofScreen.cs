@@ -48,18 +48,28 @@ internal static class ProofScreen
             table.AddRow(new Text(number == 0 ? "operations" : ""), new Text($"{asked.Client}: {asked.Operation}"));
         if (result.IsTimed) table.AddRow("begins", $"after {Duration.Format(request.Calm)} without faults");
         table.AddRow("crashes", Most(request.Crashes));
+        if (report.Liar is { } liar) table.AddRow("liar", $"{liar.Node} runs as two copies; {Sides(liar, result)}");
         table.AddRow("messages", $"any order, each lost or not, {Most(request.Duplicates)} twice");
         table.AddRow("timers", Most(request.Timers) + (result.IsTimed ? ", in the order of their times, and all clocks are equal" : ""));
         if (!request.HasInnerDelays) table.AddRow("in a node", "disks and messages to itself take no time");
         if (request.ChecksProgress)
             table.AddRow("afterwards", "from each state, messages in flight are lost, nothing else fails, and timers fire in their order");
+        foreach (var nodes in result.Interchangeable)
+            table.AddRow("symmetry", $"{string.Join(", ", nodes)} are interchangeable");
         table.AddRow("checked", string.Join(", ", report.Checked));
         if (report.NotChecked.Count > 0) table.AddRow("not checked", string.Join(", ", report.NotChecked));
         if (Unexplored(request, result.Limits) is { Length: > 0 } unexplored) table.AddRow("not explored", unexplored);
+        if (report.Verdict == Verdict.Held)
+            foreach (var asked in result.Unanswered)
+                table.AddRow(new Text("no answer"), new Text($"in any run, to {asked.Client}: {asked.Operation}"));
         table.AddRow("work", $"{Figures.Count(result.Steps)} steps tried in {report.WallTime.TotalSeconds:N1} s");
         AnsiConsole.Write(table);
         AnsiConsole.WriteLine();
     }
+
+    private static string Sides(Liar liar, ExplorationResult result) => result.Violation is null
+        ? "the other nodes are split between them in every way, and clients take turns"
+        : $"the second one talks to {string.Join(", ", liar.Towards)}";
 
     private static string Most(int count) => count == 0 ? "none" : $"at most {count}";
 

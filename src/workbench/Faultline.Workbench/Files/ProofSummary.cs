@@ -33,13 +33,19 @@ public sealed record ProofSummary
     /// <summary>The case.</summary>
     public required ProofCase Case { get; init; }
 
+    /// <summary>Groups of nodes that behave alike. States that differ only in which of them is which count once.</summary>
+    public IReadOnlyList<IReadOnlyList<string>> Interchangeable { get; init; } = [];
+
+    /// <summary>The operations that no explored run answers.</summary>
+    public IReadOnlyList<string> Unanswered { get; init; } = [];
+
     /// <summary>The guarantees that were checked in every state.</summary>
     public required IReadOnlyList<string> Checked { get; init; }
 
     /// <summary>The guarantees that were not checked.</summary>
     public required IReadOnlyList<string> NotChecked { get; init; }
 
-    /// <summary>The broken guarantee, and a shortest run that breaks it; absent if there is none.</summary>
+    /// <summary>The broken guarantee, and a short run that breaks it; absent if there is none.</summary>
     public ProofViolation? Violation { get; init; }
 
     /// <summary>The wall time in seconds.</summary>
@@ -62,8 +68,13 @@ public sealed record ProofSummary
             Depth = result.Depth,
             Bounded = [.. Names.Where(name => result.Limits.HasFlag(name.Limit)).Select(static name => name.Name)],
             Case = new ProofCase(
-                request.Settings.Nodes, [.. report.Operations.Select(static one => $"{one.Client}: {one.Operation}")], request.Crashes,
-                request.Duplicates, request.Timers, result.IsTimed),
+                request.Settings.Nodes, [.. report.Operations.Select(Words)], request.Crashes,
+                request.Duplicates, request.Timers, result.IsTimed)
+            {
+                Liar = request.Liar?.ToString(),
+            },
+            Interchangeable = [.. result.Interchangeable.Select(static nodes => nodes.Select(static node => node.ToString()).ToArray())],
+            Unanswered = [.. result.Unanswered.Select(Words)],
             Checked = report.Checked,
             NotChecked = report.NotChecked,
             Violation = result.Violation is { } violation
@@ -73,6 +84,8 @@ public sealed record ProofSummary
             WallSeconds = Math.Round(report.WallTime.TotalSeconds, 3),
         };
     }
+
+    private static string Words(AskedOperation asked) => $"{asked.Client}: {asked.Operation}";
 
     private static readonly (ExplorationLimits Limit, string Name)[] Names =
     [
@@ -89,7 +102,11 @@ public sealed record ProofSummary
 /// <param name="Timers">The maximum number of timers that fire.</param>
 /// <param name="EqualClocks">Whether nodes read their clocks, so that all clocks were equal.</param>
 public sealed record ProofCase(
-    int Nodes, IReadOnlyList<string> Operations, int Crashes, int Duplicates, int Timers, bool EqualClocks);
+    int Nodes, IReadOnlyList<string> Operations, int Crashes, int Duplicates, int Timers, bool EqualClocks)
+{
+    /// <summary>The node that lies; absent if none does.</summary>
+    public string? Liar { get; init; }
+}
 
 /// <summary>A run that breaks a guarantee.</summary>
 /// <param name="Guarantee">The name of the guarantee.</param>

@@ -20,6 +20,7 @@ internal static class ExploredGuarantees
         [Promise.Validity.Name] = ([NodeEventKind.Decided], HistoryUse.Operations),
         [Promise.PromisesKept.Name] =
             ([NodeEventKind.Promised, NodeEventKind.Accepted, NodeEventKind.Rejoined], HistoryUse.None),
+        [Promise.Accountability.Name] = ([NodeEventKind.Convicted], HistoryUse.None),
         [Promise.OneLeader.Name] = ([NodeEventKind.BecameLeader], HistoryUse.None),
     };
 

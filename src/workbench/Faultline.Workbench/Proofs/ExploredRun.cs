@@ -25,26 +25,26 @@ internal static class ExploredRun
     public static RunSetup Create(RunSetup setup, StateViolation violation, bool isTimed)
     {
         var pause = isTimed ? ShortPause : Pause;
-        var faults = new List<Fault>();
+        var faults = setup.Plan.Faults.ToList();
         var script = new List<ScriptedOperation>();
-        var hosts = new SortedDictionary<NodeId, HostEvents>();
+        var hosts = new SortedDictionary<(NodeId Id, bool IsTwin), HostEvents>();
         var now = TimeSpan.Zero;
         foreach (var step in violation.Steps)
         {
             now = step.Now > now + pause ? step.Now : now + pause;
             var due = new DueEvent(step.Number, now);
-            var seeds = Of(step.Host).Seeds;
+            var seeds = Of(step.Host, step.IsAtTwin).Seeds;
             if ((ulong)(seeds.LastOrDefault()?.Number ?? 0) != step.Seed) seeds.Add(new DueEvent((int)step.Seed, now));
             switch (step.Kind)
             {
                 case ExploredStepKind.Message:
-                    Of(step.Source).Messages.Add(due);
+                    Of(step.Source, step.IsFromTwin).Messages.Add(due);
                     break;
                 case ExploredStepKind.Timer:
-                    Of(step.Host).Timers.Add(due);
+                    Of(step.Host, step.IsAtTwin).Timers.Add(due);
                     break;
                 case ExploredStepKind.Disk:
-                    Of(step.Host).Disk.Add(due);
+                    Of(step.Host, step.IsAtTwin).Disk.Add(due);
                     break;
                 case ExploredStepKind.Request:
                     script.Add(new ScriptedOperation { Time = now, Client = step.Source, Operation = (Operation)step.What! });
@@ -62,7 +62,8 @@ internal static class ExploredRun
         [
             .. hosts.Select(static host => new HostTimetable
             {
-                Host = host.Key,
+                Host = host.Key.Id,
+                Twin = host.Key.IsTwin,
                 Messages = host.Value.Messages,
                 Timers = host.Value.Timers,
                 Disk = host.Value.Disk,
@@ -77,9 +78,9 @@ internal static class ExploredRun
             setup.System, setup.Settings with { Duration = duration }, new FaultPlan(faults) { Timetable = timetable },
             new WorkloadScript(script));
 
-        HostEvents Of(NodeId host)
+        HostEvents Of(NodeId host, bool isTwin)
         {
-            if (!hosts.TryGetValue(host, out var events)) hosts.Add(host, events = new HostEvents([], [], [], []));
+            if (!hosts.TryGetValue((host, isTwin), out var events)) hosts.Add((host, isTwin), events = new HostEvents([], [], [], []));
             return events;
         }
     }

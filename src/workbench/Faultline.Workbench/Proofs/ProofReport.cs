@@ -14,6 +14,9 @@ public sealed record ProofReport
     /// <summary>What clients ask.</summary>
     public required IReadOnlyList<AskedOperation> Operations { get; init; }
 
+    /// <summary>The liar with the split that was explored last, such as the one that breaks a guarantee; null if no node lies.</summary>
+    public Liar? Liar { get; init; }
+
     /// <summary>The names of the guarantees that were checked in every state.</summary>
     public required IReadOnlyList<string> Checked { get; init; }
 

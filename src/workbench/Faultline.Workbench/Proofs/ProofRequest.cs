@@ -1,3 +1,4 @@
+using Faultline.Exploring;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Proofs;
@@ -29,8 +30,20 @@ public sealed record ProofRequest
     /// <summary>The maximum number of steps in a run. Default: unlimited.</summary>
     public int Depth { get; init; } = int.MaxValue;
 
-    /// <summary>The maximum number of states. Default: 20 million, which need about 2 GB.</summary>
+    /// <summary>The maximum number of states. Default: 20 million.</summary>
     public int States { get; init; } = 20_000_000;
+
+    /// <inheritdoc cref="SmallCase.Memory" />
+    public long Memory { get; init; } = 1L << 30;
+
+    /// <inheritdoc cref="SmallCase.Threads" />
+    public int Threads { get; init; } = 1;
+
+    /// <summary>
+    /// A node that lies: it runs as two copies, and each way to split the other nodes between them is explored. Clients take turns.
+    /// Default: null, none.
+    /// </summary>
+    public NodeId? Liar { get; init; }
 
     /// <summary>Whether disks, and messages of a node to itself, take any time too. Default: false, they take none.</summary>
     public bool HasInnerDelays { get; init; }

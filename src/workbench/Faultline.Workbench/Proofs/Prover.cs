@@ -16,9 +16,54 @@ public static class Prover
     public static ProofReport Prove(ProofRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
-        request.Settings.RequireNodes();
         var watch = Stopwatch.StartNew();
-        var setup = RunSetup.Create(WithOneKey(request.Settings) with { Faults = "none" }, FaultPlan.Empty);
+        var liars = LiarSides.Of(request.Liar, SetupOf(request, liar: null).Hosts);
+        var report = Prove(request, liars[0], watch);
+        foreach (var liar in liars.Skip(1))
+        {
+            if (report.Verdict != Verdict.Held) break;
+            var before = report.Result;
+            var rest = request with
+            {
+                States = request.States - before.States,
+                Progress = more => request.Progress?.Invoke(before.States + more),
+            };
+            report = Prove(rest, liar, watch);
+            report = report with { Request = request, Result = Sum(before, report.Result) };
+        }
+
+        return report;
+    }
+
+    /// <summary>Describes a case without its liar, to be walked as a <see cref="StateTree"/>.</summary>
+    /// <param name="request">The case and its bounds.</param>
+    /// <returns>The case with the guarantees that a single state shows for certain. A system's own checks may need a whole run.</returns>
+    /// <exception cref="BadInputException">The case is not possible.</exception>
+    public static SmallCase CaseOf(ProofRequest request)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        var setup = SetupOf(request, liar: null);
+        var promises = setup.Promises.Where(static promise => ExploredGuarantees.CanCheck(promise) && promise is not CheckedPromise);
+        return CaseOf(setup, request) with
+        {
+            Guarantees = [.. promises.Select(promise => ExploredGuarantees.Create(promise, setup, undecided: new HashSet<string>()))],
+        };
+    }
+
+    /// <summary>The result of two cases together, the first of which has held.</summary>
+    private static ExplorationResult Sum(ExplorationResult first, ExplorationResult last) => last with
+    {
+        States = first.States + last.States,
+        Steps = first.Steps + last.Steps,
+        Depth = Math.Max(first.Depth, last.Depth),
+        Limits = first.Limits | last.Limits,
+        Interchangeable = [],
+        Unanswered = [.. first.Unanswered.Intersect(last.Unanswered)],
+    };
+
+    private static ProofReport Prove(ProofRequest request, Liar? liar, Stopwatch watch)
+    {
+        var setup = SetupOf(request, liar);
         Promise[] promises = [.. setup.Promises.Where(ExploredGuarantees.CanCheck)];
         while (true)
         {
@@ -31,6 +76,15 @@ public static class Prover
             // The check of a system's own guarantee may need the end of a run, or events of all nodes in their order.
             promises = [.. promises.Except([wrong])];
         }
+    }
+
+    private static RunSetup SetupOf(ProofRequest request, Liar? liar)
+    {
+        request.Settings.RequireNodes();
+        Fault[] faults = liar is var (node, towards)
+            ? [new TwinsFault { Start = default, End = default, Forever = true, Nodes = [node], Towards = towards }]
+            : [];
+        return RunSetup.Create(WithOneKey(request.Settings) with { Faults = "none" }, new FaultPlan(faults));
     }
 
     private static ProofReport Prove(ProofRequest request, RunSetup setup, Promise[] promises, Stopwatch watch)
@@ -50,6 +104,7 @@ public static class Prover
         {
             Request = request,
             Operations = small.Operations,
+            Liar = small.Liar,
             Checked = [.. small.Guarantees.Select(static one => one.Name).Except(undecided), "invariants"],
             NotChecked = [.. setup.Promises.Except(promises).Except(ofProgress).Select(static promise => promise.Name), .. undecided],
             Result = result,
@@ -80,6 +135,10 @@ public static class Prover
         catch (NotSupportedException error)
         {
             throw new BadInputException($"{setup.System.Name} cannot be explored: {error.Message}", error);
+        }
+        catch (IOException error)
+        {
+            throw new BadInputException($"states cannot be written to {Path.GetTempPath()}; allow more memory: {error.Message}", error);
         }
     }
 
@@ -121,6 +180,9 @@ public static class Prover
             Timers = request.Timers,
             Depth = request.Depth,
             States = request.States,
+            Memory = request.Memory,
+            Threads = request.Threads,
+            Liar = setup.Plan.Faults is [TwinsFault twins] ? new Liar(twins.Nodes[0], twins.Towards) : null,
             HasInnerDelays = request.HasInnerDelays,
             Constants = [cluster, cluster.Nodes, cluster.Clients, cluster.Options],
         };

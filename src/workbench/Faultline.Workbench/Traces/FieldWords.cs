@@ -6,11 +6,14 @@ using System.Text;
 namespace Faultline.Workbench.Traces;
 
 /// <summary>Describes a record and its fields, like its own <c>ToString</c>, but with the content of its arrays.</summary>
-internal static class FieldWords
+public static class FieldWords
 {
     /// <summary>The maximum number of elements to name: the first ones.</summary>
     private const int MaxElements = 4;
 
+    /// <summary>Describes a value.</summary>
+    /// <param name="value">The value, such as a message.</param>
+    /// <returns>The description, on one line.</returns>
     public static string Of(object value)
     {
         var words = new StringBuilder();
