@@ -182,6 +182,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             ["slider"] => page.Locator("#cut").PressAsync("ArrowRight"),
             ["why"] => page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync(),
             ["rivals", _] or ["broken"] => PlayRoundAsync(page, ignoresAccepted: done is ["broken"]),
+            ["settled", _] => SettleAsync(page),
             ["edited"] => EditBlockAsync(page),
             ["mined"] => page.GetByRole(AriaRole.Button, new() { Name = "Mine the edited block again" }).ClickAsync(),
             ["selected", _] => page.Locator(".block.kind-left").First.PressAsync("Enter"),
@@ -258,6 +259,12 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
                 await page.Locator("#next").ClickAsync();
             }
         }
+    }
+
+    private static async Task SettleAsync(IPage page)
+    {
+        await StateTreeTests.TakeAsync(page, StateTreeTests.MondayIsChosen);
+        await page.GetByRole(AriaRole.Button, new() { Name = "Only Monday" }).ClickAsync();
     }
 
     private static async Task EditBlockAsync(IPage page)

@@ -1,6 +1,6 @@
 // The block tree of a run: branches, intervals, difficulty, and what a change of the past does.
 import { did } from "./lesson.js";
-import { attempt, button, clock, make } from "./page.js";
+import { attempt, button, clock, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
 import { record, saved } from "./recording.js";
@@ -16,13 +16,6 @@ let run = null;
 let tree = null;
 let forgery = null;
 let selected = null;
-
-const svg = (name, attributes, ...content) => {
-  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
-  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
-  element.append(...content);
-  return element;
-};
 
 // ---- the run
 

@@ -7,6 +7,13 @@ export const make = (name, properties = {}, ...content) => {
   return element;
 };
 
+export const svg = (name, attributes, ...content) => {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
+  element.append(...content);
+  return element;
+};
+
 export const button = (words, action, title = "") => make("button", { type: "button", title, onclick: action }, words);
 
 export function download(content, name) {

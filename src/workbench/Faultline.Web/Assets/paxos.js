@@ -1,8 +1,9 @@
 // One round of Paxos: the server runs the real nodes, and this page shows one message after another.
 import { did } from "./lesson.js";
-import { attempt, button, fromLink, keepLink, make } from "./page.js";
+import { attempt, button, fromLink, keepLink, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
+import { pose } from "./question.js";
 import { record } from "./recording.js";
 
 const $ = selector => document.querySelector(selector);
@@ -40,26 +41,12 @@ const drop = ({ from, to, sentAt }) => play(act(next => next.losses.push({ from,
 
 function next() {
   const { question } = round.steps[at + 1] ?? {};
-  if (question && answered !== at + 1) return pose(question);
-  if (at + 1 < round.steps.length) show(at + 1);
-}
-
-function pose({ text, choices, answer, reason }) {
-  const box = $("#question");
-  const reply = make("p", { role: "status" });
-  const go = button("Go on", () => show(at + 1));
-  go.className = "main";
-  go.hidden = true;
-  box.replaceChildren(make("p", { className: "question" }, text), make("p", {}, ...choices.map(choice => button(choice, event => {
-    for (const other of event.target.parentElement.children) other.ariaPressed = String(other === event.target);
-    reply.textContent = `${choice === answer ? "Right." : `No, it must propose ${answer}.`} ${reason}`;
-    answered = at + 1;
-    go.hidden = false;
-    go.focus();
-  }))), reply, go);
-  box.hidden = false;
-  $("#next").disabled = true;
-  box.querySelector("button").focus();
+  if (question && answered !== at + 1) {
+    pose($("#question"), question, () => show(at + 1), () => { answered = at + 1; });
+    $("#next").disabled = true;
+  } else if (at + 1 < round.steps.length) {
+    show(at + 1);
+  }
 }
 
 // ---- what the page shows
@@ -107,12 +94,6 @@ function show(place) {
 // ---- the drawing: a line for each node, a column for each step, an arrow for each message
 
 const [column, row, top] = [56, 74, 30];
-const svg = (name, attributes, ...content) => {
-  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
-  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
-  element.append(...content);
-  return element;
-};
 
 function draw() {
   const width = column * (at + 1.4);

@@ -12,6 +12,7 @@ using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Runs;
 using Faultline.Web.Texts;
+using Faultline.Web.Trees;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Cap;
@@ -33,6 +34,7 @@ namespace Faultline.Web.Hosting;
 /// <summary>The server's endpoints: pages, and the data of runs for their scripts.</summary>
 internal sealed class Endpoints(SharedPage text)
 {
+    private const string IncompleteLink = "This link is incomplete: copy it again.";
     private const int MaxScenario = 1 << 20;
     private const int MaxLines = 200;
     private const int MaxSeeds = 2_000;
@@ -56,12 +58,15 @@ internal sealed class Endpoints(SharedPage text)
         app.MapGet("/run", Told(LessonPageAsync<RunPage>));
         app.MapGet("/compare", Told(LessonPageAsync<ComparePage>));
         app.MapGet("/paxos", Told(LessonPageAsync<PaxosPage>));
+        app.MapGet("/states", Told(LessonPageAsync<StatesPage>));
         app.MapGet("/blocks", Told(LessonPageAsync<BlocksPage>));
         app.MapGet("/text", Told(TextPageAsync));
         app.MapPost("/text/{node}", Json(ExchangeAsync));
         app.MapPost("/text/{node}/link", Json(LinkAsync));
         app.MapGet("/assets/{name}", Asset);
         app.MapPost("/paxos/round", Json(RoundAsync));
+        app.MapPost("/states/view", Json(TreeViewAsync));
+        app.MapPost("/states/future", Json(TreeFutureAsync));
         app.MapPost("/runs", Json(StartAsync));
         app.MapPost("/files", Json(OpenFileAsync));
         app.MapGet("/runs/{run}/frames", Told(FramesAsync));
@@ -159,10 +164,18 @@ internal sealed class Endpoints(SharedPage text)
 
     private static async Task<JsonObject> RoundAsync(HttpContext context)
     {
-        var actions = await ReadAsync(context, RoundJson.Default.RoundActions, "This link is incomplete: copy it again.")
-            .ConfigureAwait(false);
+        var actions = await ReadAsync(context, RoundJson.Default.RoundActions, IncompleteLink).ConfigureAwait(false);
         return Object(PaxosRound.Play(actions), RoundJson.Default.PaxosRound);
     }
+
+    private static async Task<JsonObject> TreeViewAsync(HttpContext context) =>
+        Object((await TreeAsync(context).ConfigureAwait(false)).View(), TreeJson.Default.TreeView);
+
+    private static async Task<JsonObject> TreeFutureAsync(HttpContext context) =>
+        Object((await TreeAsync(context).ConfigureAwait(false)).Explore(context.RequestAborted), TreeJson.Default.TreeFuture);
+
+    private static async Task<WebTree> TreeAsync(HttpContext context) =>
+        new(await ReadAsync(context, TreeJson.Default.TreePlace, IncompleteLink).ConfigureAwait(false));
 
     private static async Task<T> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type, string objection)
     {

@@ -17,9 +17,6 @@ internal sealed record PaxosRound(IReadOnlyList<RoundStep> Steps, IReadOnlyList<
     private const int MaxSteps = 150;
     private const int MaxActions = 100;
 
-    /// <summary>The value that each node proposes on request.</summary>
-    private static readonly string[] Wishes = ["Monday", "Wednesday", "Friday"];
-
     /// <summary>Plays the round. The same actions give the same round, and a later action never changes an earlier step.</summary>
     /// <exception cref="BadInputException">An action is impossible.</exception>
     public static PaxosRound Play(RoundActions actions)
@@ -28,7 +25,7 @@ internal sealed record PaxosRound(IReadOnlyList<RoundStep> Steps, IReadOnlyList<
             throw new BadInputException($"A round has at most {MaxActions} actions: start again.");
         if (actions.Proposals.Any(static one => one.Node is < 1 or > 3)) throw new BadInputException("Only n1, n2 and n3 can propose.");
         var stepper = new Stepper(SetupOf(actions));
-        var recorder = new RoundRecorder(Wishes, asks: !actions.IgnoresAccepted);
+        var recorder = new RoundRecorder(asks: !actions.IgnoresAccepted);
         while (recorder.Count <= MaxSteps && stepper.Forward()) recorder.Add(stepper);
         return recorder.Finish();
     }
@@ -38,8 +35,8 @@ internal sealed record PaxosRound(IReadOnlyList<RoundStep> Steps, IReadOnlyList<
         // Disks are so fast that what a node does about a message belongs to the same step.
         var settings = RunSetup.DefaultsOf("paxos") with
         {
-            Nodes = Wishes.Length,
-            Clients = Wishes.Length,
+            Nodes = PaxosWords.Wishes.Count,
+            Clients = PaxosWords.Wishes.Count,
             Duration = TimeSpan.FromSeconds(20),
             Faults = "none",
             Latency = LatencyDistribution.Uniform(new LatencyRange(TimeSpan.FromMilliseconds(5), TimeSpan.FromMilliseconds(25))),
@@ -54,7 +51,7 @@ internal sealed record PaxosRound(IReadOnlyList<RoundStep> Steps, IReadOnlyList<
         {
             Time = new TimeSpan(one.At),
             Client = NodeId.Client(one.Node),
-            Operation = new Propose(0, Wishes[one.Node - 1]),
+            Operation = new Propose(0, PaxosWords.Wishes[one.Node - 1]),
         })]);
         var losses = actions.Losses.OrderBy(static one => one.SentAt).Select(static one => new PartialPartitionFault
         {

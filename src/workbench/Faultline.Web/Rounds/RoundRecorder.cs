@@ -7,9 +7,8 @@ using Promise = Faultline.Systems.Paxos.Promise;
 namespace Faultline.Web.Rounds;
 
 /// <summary>Gathers the events of a round into steps: each begins with a request, a message from another node, or a new attempt.</summary>
-/// <param name="wishes">The value that each node proposes.</param>
 /// <param name="asks">Whether there are questions.</param>
-internal sealed class RoundRecorder(IReadOnlyList<string> wishes, bool asks)
+internal sealed class RoundRecorder(bool asks)
 {
     private static readonly NodeId[] Nodes = [.. Enumerable.Range(1, 3).Select(NodeId.Node)];
 
@@ -32,12 +31,12 @@ internal sealed class RoundRecorder(IReadOnlyList<string> wishes, bool asks)
 
         var step = _steps.Count - 1;
         _steps[step].AddRange(stepper.Last);
-        _acceptors[step] = [.. Nodes.Select(node => AcceptorOf(stepper.NodeOn(node)))];
+        _acceptors[step] = [.. Nodes.Select(node => PaxosWords.AcceptorOf(stepper.NodeOn(node)))];
         foreach (var entry in stepper.Last)
         {
             if (entry.Kind == TraceKind.Sent && entry.Host != entry.Peer)
             {
-                var (name, text) = (entry.What!.GetType().Name, Words((DecreeMessage)entry.What));
+                var (name, text) = (entry.What!.GetType().Name, PaxosWords.Of((DecreeMessage)entry.What));
                 _places.Add(entry.Number, _messages.Count);
                 _messages.Add(new RoundMessage(
                     entry.Host.Number, entry.Peer.Number, name, text, entry.Time.Ticks, step, Arrived: null, IsLost: false));
@@ -72,31 +71,6 @@ internal sealed class RoundRecorder(IReadOnlyList<string> wishes, bool asks)
         TraceKind.Arrived => last[0].Host != last[0].Peer,
         TraceKind.Timer => last.Any(static entry => entry is { Kind: TraceKind.Sent, What: Prepare }),
         _ => false,
-    };
-
-    private static RoundAcceptor AcceptorOf(Node? node)
-    {
-        if (!ObjectTree.TryFind(node, "instances[0].value", out var instance, out _))
-            return new RoundAcceptor(null, null, null, null);
-        var (promised, ballot) = (Find<Ballot>("acceptor.promised"), Find<Ballot>("acceptor.acceptedBallot"));
-        return new RoundAcceptor(
-            promised == Ballot.None ? null : promised.ToString(), ballot == Ballot.None ? null : ballot.ToString(),
-            Find<string?>("acceptor.acceptedValue"), Find<string?>("learner.chosen"));
-
-        T Find<T>(string path) => ObjectTree.TryFind(instance, path, out var value, out var missing)
-            ? (T)value!
-            : throw new InvalidOperationException($"a node of paxos has no {path}: {missing}");
-    }
-
-    private static string Words(DecreeMessage message) => message switch
-    {
-        Prepare prepare => $"Prepare {prepare.Ballot}",
-        Promise { AcceptedValue: { } value } promise => $"Promise {promise.Ballot}, accepted {value} in {promise.AcceptedBallot}",
-        Promise promise => $"Promise {promise.Ballot}",
-        Accept accept => $"Accept {accept.Value} in {accept.Ballot}",
-        Accepted accepted => $"Accepted {accepted.Value} in {accepted.Ballot}",
-        Nack nack => $"Refused {nack.Ballot}, promised {nack.Promised}",
-        _ => message.ToString(),
     };
 
     private static string Words(List<TraceEntry> step)
@@ -140,22 +114,8 @@ internal sealed class RoundRecorder(IReadOnlyList<string> wishes, bool asks)
         if (step[0].What is not Promise last || !proposes) return null;
         var before = _steps.Take(place).SelectMany(static entries => entries).Append(step[0]).ToList();
         string[] candidates = [.. before.Select(static entry => entry.What).OfType<Propose>().Select(static one => one.Value).Distinct()];
-        if (candidates.Length < 2) return null;
         var heard = before.Where(entry => entry.Kind == TraceKind.Arrived && entry.Host == host
-            && entry.What is Promise promise && promise.Ballot == last.Ballot).ToList();
-        var told = heard.Select(entry => ((Promise)entry.What!) is { AcceptedValue: { } value } promise
-            ? $"{entry.Peer} has accepted {value} in ballot {promise.AcceptedBallot}"
-            : $"{entry.Peer} has accepted nothing");
-        var best = heard.Select(static entry => (Promise)entry.What!).MaxBy(static promise => promise.AcceptedBallot)!;
-        var own = wishes[host.Number - 1];
-        return new RoundQuestion(
-            $"{host} wants {own} and has promises from a majority: {string.Join(", and ", told)}. Which value must it propose?",
-            candidates,
-            best.AcceptedValue ?? own,
-            best.AcceptedValue is { } accepted
-                ? $"{accepted} was accepted in ballot {best.AcceptedBallot}, so a majority may have chosen it already. "
-                    + "The value of the highest ballot goes before the proposer's own."
-                : "Any majority shares a node with this one, and none of these has accepted a value. "
-                    + $"So nothing can be chosen yet, and {host} is free.");
+            && entry.What is Promise promise && promise.Ballot == last.Ballot);
+        return PaxosWords.Question(host, candidates, [.. heard.Select(static entry => (entry.Peer, (Promise)entry.What!))]);
     }
 }
