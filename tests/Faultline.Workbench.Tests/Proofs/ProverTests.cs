@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Exploring;
+using Faultline.Model.Nodes;
 using Faultline.Model.Systems;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Proofs;
@@ -75,7 +76,6 @@ public sealed class ProverTests
     }
 
     [Theory]
-    [InlineData("kv-quorum", "register", "abd")]
     [InlineData("kv-crdt", "keys", "1")]
     [InlineData("ids", "mistake", "none")]
     public void Systems_that_read_their_clocks_hold_too(string system, string option, string value)
@@ -118,12 +118,114 @@ public sealed class ProverTests
         Assert.InRange(Prove(CaseOf("paxos", "none") with { Crashes = 1 }).Result.States, 1_000_000, 1_400_000);
 
     [Fact(Explicit = true)]
+    [Trait("size", "release")]
     public void Four_replicas_of_kv_pbft_hold_in_every_order()
     {
         var report = Prove(CaseOf("kv-pbft", "none", nodes: 4, clients: 1) with { Operations = 1 });
 
         Assert.Equal((Verdict.Held, ExplorationLimits.Timers), (report.Verdict, report.Result.Limits));
         Assert.InRange(report.Result.States, 10_000, 100_000);
+    }
+
+    /// <summary>With quorums of two, each copy of the primary finds one, and they order different requests first.</summary>
+    [Fact]
+    public void A_lying_primary_splits_replicas_whose_quorum_is_too_small_on_any_number_of_threads()
+    {
+        var report = Prove(LyingPrimary("small-quorum"));
+        var parallel = Prove(LyingPrimary("small-quorum") with { Threads = 3 });
+
+        Assert.Equal((Verdict.Broken, "agreement", true), (report.Verdict, report.Result.Violation?.Guarantee, report.IsRepeated));
+        Assert.Contains(report.Story, static step => step.Contains("from n1 (second copy): PrePrepare", StringComparison.Ordinal));
+        var again = Runner.Run(RunFile.Parse(RunFile.From(report.Run!).ToJson(), "run.json").Setup(), new RunOptions());
+        Assert.Equal(report.Run!.Report.TraceHash, again.Report.TraceHash);
+        Assert.Equal((report.Result.States, again.Report.TraceHash), (parallel.Result.States, parallel.Run!.Report.TraceHash));
+    }
+
+    [Fact(Explicit = true)]
+    public void Four_replicas_of_kv_pbft_hold_with_a_lying_primary()
+    {
+        var report = Prove(LyingPrimary("none"));
+
+        Assert.Equal((Verdict.Held, ExplorationLimits.Timers), (report.Verdict, report.Result.Limits));
+        Assert.Empty(report.Result.Unanswered);
+        Assert.InRange(report.Result.States, 5_000, 50_000);
+    }
+
+    [Fact]
+    public void A_liar_must_be_a_node_of_the_case() => Assert.Contains(
+        "n7 cannot lie", Assert.Throws<BadInputException>(() => Prove(LyingPrimary("none") with { Liar = NodeId.Node(7) })).Message);
+
+    [Fact]
+    public void Acceptors_that_no_client_asks_are_interchangeable()
+    {
+        var report = Prove(CaseOf("paxos", "none", nodes: 4, clients: 1) with { Operations = 1 });
+
+        Assert.Equal(Verdict.Held, report.Verdict);
+        Assert.Equal([[NodeId.Node(2), NodeId.Node(3), NodeId.Node(4)]], report.Result.Interchangeable);
+    }
+
+    /// <summary>Replicas gather what they write and send until a timer fires, so one timer answers no write unless by mistake.</summary>
+    [Theory(Explicit = true)]
+    [InlineData("early-answer", Verdict.Broken)]
+    [InlineData("none", Verdict.Held)]
+    public void A_write_of_abd_is_not_answered_before_a_quorum_has_it(string mistake, Verdict verdict)
+    {
+        var report = Prove(Abd(mistake, clients: 1) with { Timers = 1 });
+
+        Assert.Equal((verdict, verdict == Verdict.Broken), (report.Verdict, report.IsRepeated));
+        Assert.Equal(verdict == Verdict.Held, report.Result.Unanswered.Count > 0);
+    }
+
+    [Fact]
+    public void A_write_and_a_read_of_abd_are_answered_and_linearizable()
+    {
+        var report = Prove(Abd("none", clients: 2) with { ChecksProgress = true });
+
+        Assert.Equal((Verdict.Held, 0), (report.Verdict, report.Result.Unanswered.Count));
+        Assert.Equal(["linearizable", "progress", "invariants"], report.Checked);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Ids_with_leased_numbers_stay_unique_in_a_crash(bool checksProgress)
+    {
+        var small = CaseOf("ids", "none", nodes: 3, clients: 2, ("workers", "leased"));
+
+        var report = Prove(small with { Crashes = 1, ChecksProgress = checksProgress });
+
+        Assert.Equal((Verdict.Held, 0), (report.Verdict, report.Result.Unanswered.Count));
+        Assert.Contains("unique-ids", report.Checked);
+    }
+
+    [Theory]
+    [InlineData("trust-clock", "unique-ids")]
+    [InlineData("none", null)]
+    public void A_node_that_restarts_at_the_same_time_issues_other_ids(string mistake, string? broken) =>
+        Assert.Equal(broken, Prove(CaseOf("ids", mistake) with { Crashes = 1 }).Result.Violation?.Guarantee);
+
+    [Theory]
+    [InlineData("unsynced-accept", "agreement")]
+    [InlineData("none", null)]
+    public void A_replica_of_kv_paxos_reports_only_what_is_durable(string mistake, string? broken)
+    {
+        var small = CaseOf("kv-paxos", mistake, clients: 1) with { Operations = 1, Crashes = 1 };
+
+        var report = Prove(small with { HasInnerDelays = true, ChecksProgress = true });
+
+        Assert.Equal((broken, broken is not null), (report.Result.Violation?.Guarantee, report.IsRepeated));
+    }
+
+    [Theory(Explicit = true)]
+    [Trait("size", "release")]
+    [InlineData("kv-paxos", 3, 2, 0, 1)]
+    [InlineData("kv-paxos", 3, 3, 0, 0)]
+    [InlineData("paxos", 5, 1, 1, 0)]
+    public void Larger_cases_hold(string system, int nodes, int operations, int crashes, int timers)
+    {
+        var small = CaseOf(system, "none", nodes, clients: operations) with { Operations = operations, Crashes = crashes, Timers = timers };
+
+        Assert.Equal(Verdict.Held, Prove(small with { Threads = Environment.ProcessorCount }).Verdict);
     }
 
     [Fact]
@@ -150,6 +252,13 @@ public sealed class ProverTests
 
     private static ProofReport Prove(ProofRequest request) =>
         Prover.Prove(request with { Cancellation = TestContext.Current.CancellationToken });
+
+    private static ProofRequest LyingPrimary(string mistake) =>
+        CaseOf("kv-pbft", mistake, nodes: 4, clients: 2, ("read-share", "0")) with { Liar = NodeId.Node(1) };
+
+    /// <summary>The first client writes, and then somebody reads.</summary>
+    private static ProofRequest Abd(string mistake, int clients) =>
+        CaseOf("kv-quorum", mistake, nodes: 3, clients, ("register", "abd"), ("read-share", "60"));
 
     private static ProofRequest CaseOf(
         string system, string mistake, int nodes = 3, int clients = 2, params (string Name, string Value)[] options) => new()
