@@ -3,7 +3,7 @@ using Faultline.Exploring.Copies;
 
 namespace Faultline.Exploring.Hosts;
 
-/// <summary>Runs the code of a node on a copy of its host, and hashes the result. Each thread has its own, and it changes nothing else.</summary>
+/// <summary>Runs the code of a node on a copy of its host, and hashes the result. Each thread has its own.</summary>
 /// <param name="small">The system.</param>
 /// <param name="isTimed">Whether the order of timers follows from their times.</param>
 internal sealed class HostRunner(SmallCase small, bool isTimed)

@@ -2,7 +2,8 @@ using Faultline.Exploring.Canonical;
 
 namespace Faultline.Exploring.Hosts;
 
-/// <summary>All pasts of the clients that were reached, each once. Several threads may add to them: no result depends on their numbers.</summary>
+/// <summary>All pasts of the clients that were reached, each once.</summary>
+/// <remarks>Several threads may add to them: no result depends on their numbers.</remarks>
 internal sealed class Pasts
 {
     private readonly StateWriter _writer = new([]);

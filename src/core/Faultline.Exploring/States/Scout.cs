@@ -14,7 +14,7 @@ internal sealed class Scout : IOutcomes
     private readonly List<Successor> _found = [];
     private List<StepAt> _missing = [];
 
-    /// <summary>How many missing steps may be noted. What follows a missing step within a transition is a guess, and is not noted.</summary>
+    /// <summary>How many missing steps may be noted. What follows a missing step within a transition is only a guess.</summary>
     private int _mostMissing = int.MaxValue;
     private int[] _images = [];
 
