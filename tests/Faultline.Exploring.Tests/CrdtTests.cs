@@ -105,7 +105,8 @@ public sealed class CrdtTests
             return new Editor(replica) { _change = _delivery.Send(_text.TakeChanges()) };
         }
 
-        public bool Merge(Editor other) => _delivery.Receive(other._change!).Count(ready => _text.Apply(ready.Content)) > 0;
+        public bool Merge(Editor other) =>
+            _delivery.Receive(other._change!).Aggregate(false, (isNew, ready) => _text.Apply(ready.Content) | isNew);
 
         public bool HasSameState(Editor other) => _text.HasSameState(other._text);
     }
