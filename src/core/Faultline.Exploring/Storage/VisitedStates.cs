@@ -52,7 +52,7 @@ internal sealed class VisitedStates(long memory) : IDisposable
     {
         var choices = new List<int>();
         var buffer = new (int Parent, int Choice)[1];
-        for (; _steps.Read(state, buffer)[0] is (>= 0 and var parent, var choice); state = parent) choices.Add(choice);
+        for (; _steps.Read(state, buffer)[0].Parent >= 0; state = buffer[0].Parent) choices.Add(buffer[0].Choice);
         choices.Reverse();
         return choices;
     }

@@ -99,7 +99,8 @@ internal sealed class WebTree
         {
             chosen.UnionWith(said.Select(static one => one.Event.Text).OfType<string>());
             return new CheckResult(Verdict.Held, "any value may be chosen");
-        }) { Reads = [NodeEventKind.Decided], History = HistoryUse.None, IsLasting = true };
+        })
+        { Reads = [NodeEventKind.Decided], History = HistoryUse.None, IsLasting = true };
         var tree = new StateTree(IsPaxos ? _small with { Guarantees = [.. _small.Guarantees, watcher] } : _small);
 
         // A new tree looks at the first states of the whole case, which may not follow from this one.
