@@ -20,6 +20,7 @@ internal static class Campaign
         ["zone-file"] = static () => new ZoneTarget(),
         ["wav-file"] = static () => new WavTarget(),
         ["dns"] = static () => new DnsTarget(),
+        ["mail"] = static () => new MailTarget(),
         ["sip"] = static () => new SipTarget(),
         ["swim"] = static () => new GossipTarget("swim"),
         ["plumtree"] = static () => new GossipTarget("plumtree"),

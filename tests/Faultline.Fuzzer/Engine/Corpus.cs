@@ -14,6 +14,9 @@ internal sealed class Corpus(IReadOnlyList<(string Place, byte[][] Words)> branc
 
     public HashSet<int> Reached { get; } = [];
 
+    /// <summary>The reached branches that are worth waiting for. Over sockets these are not the nodes', which other targets reach far sooner.</summary>
+    public int Progress { get; private set; }
+
     /// <summary>The constants of the methods that were reached.</summary>
     public List<byte[]> Words { get; } = [];
 
@@ -30,7 +33,9 @@ internal sealed class Corpus(IReadOnlyList<(string Place, byte[][] Words)> branc
             if (cheapest is not null && (!isRepeatable || entry.Cost > cheapest.Cost * 3 / 4)) continue;
             if (cheapest is not null) hasReplaced |= --cheapest.Records == 0;
             (cheapest = entry).Records++;
-            if (Reached.Add(branch)) Words.AddRange(branches[branch].Words.Where(word => _knownWords.Add(Convert.ToHexString(word))));
+            if (!Reached.Add(branch)) continue;
+            Words.AddRange(branches[branch].Words.Where(word => _knownWords.Add(Convert.ToHexString(word))));
+            if (isRepeatable || branches[branch].Place.Contains("/Faultline.Serving/", StringComparison.Ordinal)) Progress++;
         }
 
         if (hasReplaced) _entries.RemoveAll(static old => old.Records == 0);

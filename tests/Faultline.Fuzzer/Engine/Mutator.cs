@@ -11,12 +11,14 @@ internal sealed class Mutator(Prng random, Corpus corpus, Packet[][] samples, in
 
     private static readonly int[] Repeats = [1, 2, 7, 62, 63, 64, 253, 255, 256, 1000, 5000];
 
+    private static readonly byte[][] Numbers =
+        [.. "-1 0 255 256 65535 65536 2147483647 2147483648 4294967295 9223372036854775807 1e99 \u0663".Split(' ').Select(Encoding.UTF8.GetBytes)];
+
     private static readonly byte[][] Extremes =
     [
         [0], [0xFF], [0x7F], [0x80], [0, 0], [0xFF, 0xFF], [0, 0, 0, 0], [0xFF, 0xFF, 0xFF, 0xFF], [0x7F, 0xFF, 0xFF, 0xFF], [0xFF, 0xFF, 0xFF, 0x7F],
         [0x80, 0, 0, 0], [0, 0, 0, 0x80], [0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0x7F], [0, 0, 0, 0, 0, 0, 0, 0x80],
-        .. new[] { "-1", "65535", "65536", "2147483647", "2147483648", "4294967295", "9223372036854775807", "1e99", "\u00E9", "\u0663", "\u2028", "\r\n" }
-            .Select(Encoding.UTF8.GetBytes),
+        [.. "\u00E9"u8], [.. "\u2028"u8], [.. "\r\n"u8], .. Numbers,
     ];
 
     public Packet[] Next()
@@ -58,7 +60,7 @@ internal sealed class Mutator(Prng random, Corpus corpus, Packet[][] samples, in
         var other = random.Pick(Any()).Bytes;
         var from = random.Below(other.Length + 1);
         var token = random.Below(3) == 0 || corpus.Words.Count == 0 ? random.Pick(Extremes) : random.Pick(corpus.Words);
-        byte[] changed = random.Below(14) switch
+        byte[] changed = random.Below(15) switch
         {
             0 => bytes[..at],
             1 => Replace(at, some, []),
@@ -70,7 +72,10 @@ internal sealed class Mutator(Prng random, Corpus corpus, Packet[][] samples, in
             8 => Replace(line.At, random.Below(2) * (line.Length + 1), LineOf(other, from)),
             9 => Replace(line.At, line.Length + 1, []),
             10 => Replace(at, 1, [(byte)random.Below(256)]),
-            11 when at < bytes.Length => Replace(at, 1, [unchecked((byte)(bytes[at] + random.Below(9) - 4))]),
+            11 when bytes.AsSpan(at).IndexOfAnyInRange((byte)'0', (byte)'9') is >= 0 and var skipped
+                && Around(bytes, at + skipped, static letter => char.IsAsciiDigit((char)letter)) is var number
+                => Replace(number.At, number.Length, random.Pick(Numbers)),
+            12 when at < bytes.Length => Replace(at, 1, [unchecked((byte)(bytes[at] + random.Below(9) - 4))]),
             _ when at < bytes.Length => Replace(at, 1, [(byte)(bytes[at] ^ (1 << random.Below(8)))]),
             _ => [.. bytes, (byte)random.Below(256)],
         };

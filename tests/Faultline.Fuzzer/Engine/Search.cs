@@ -56,7 +56,7 @@ internal sealed class Search(string name, Target target, Corpus corpus, string f
     private void Try(Packet[] input)
     {
         (_present, Inputs) = (input, Inputs + 1);
-        var (reached, allocated) = (corpus.Reached.Count, GC.GetTotalAllocatedBytes());
+        var (reached, allocated) = (corpus.Progress, GC.GetTotalAllocatedBytes());
         try
         {
             target.Run(input);
@@ -71,7 +71,7 @@ internal sealed class Search(string name, Target target, Corpus corpus, string f
             if (Findings.Add(error.GetType().Name + string.Concat(place))) Report(error.ToString());
         }
 
-        if (corpus.Reached.Count > reached) LastNews = (Inputs, Time);
+        if (corpus.Progress > reached) LastNews = (Inputs, Time);
     }
 
     private long Watch(long before)

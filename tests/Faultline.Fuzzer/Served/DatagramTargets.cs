@@ -1,8 +1,10 @@
 using System.Buffers;
-using System.Net;
+using System.Text;
+using System.Text.RegularExpressions;
 using Faultline.Fuzzer.Engine;
 using Faultline.Fuzzer.Nodes;
 using Faultline.Internet.Gossip.Wire;
+using Faultline.Model.Nodes;
 
 namespace Faultline.Fuzzer.Served;
 
@@ -31,7 +33,8 @@ internal sealed class ServedPhoneTarget : ServerTarget
 {
     private int _asked;
 
-    public override IEnumerable<Packet[]> Samples => SipTarget.Calls().SelectMany(static call => new[] { call[..Math.Min(call.Length, 2)], [call[0] with { From = 0 }, .. call[1..]] })
+    public override IEnumerable<Packet[]> Samples => SipTarget.Calls()
+        .SelectMany(static call => new[] { call[..Math.Min(call.Length, 2)], [call[0] with { From = 0 }, .. call[1..]] })
         .Select(static call => call.Select(static packet => packet with { Bytes = OnThisMachine(packet.Bytes) }).ToArray());
 
     protected override (IAsyncDisposable Server, Task Failed) Start() => Serve("phone", 2, []);
@@ -44,13 +47,13 @@ internal sealed class ServedPhoneTarget : ServerTarget
     }
 
     private static byte[] OnThisMachine(byte[] bytes) =>
-        System.Text.Encoding.UTF8.GetBytes(System.Text.RegularExpressions.Regex.Replace(System.Text.Encoding.UTF8.GetString(bytes), @"\w+\.phone\.test", "127.0.0.1"));
+        Encoding.UTF8.GetBytes(Regex.Replace(Encoding.UTF8.GetString(bytes), @"\w+\.phone\.test", "127.0.0.1"));
 }
 
 /// <summary><c>serve gossip</c> over UDP and TCP.</summary>
 internal sealed class ServedGossipTarget : ServerTarget
 {
-    private static readonly byte[] Question = Encode(new Ping(1, Model.Nodes.NodeId.Node(1)));
+    private static readonly byte[] Question = Encode(new Ping(1, NodeId.Node(1)));
 
     public override IEnumerable<Packet[]> Samples =>
         new GossipTarget("swim").Samples.Select(static input => input[^1]).SelectMany(static packet => new Packet[][] { [packet with { From = 0 }], [packet with { From = 1 }] });

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Faultline.Fuzzer.Engine;
+using Faultline.Fuzzer.Nodes;
 
 namespace Faultline.Fuzzer.Served;
 
@@ -11,15 +12,8 @@ internal sealed class ServedMailTarget : ServerTarget
 
     public override IEnumerable<Packet[]> Samples =>
     [
-        .. Enumerable.Range(0, 6).Where(static server => server != Mailboxes).Select(static server => Mail("b@d2.test", server)), Mail("b@nowhere.test", 3), Mail("b@d1.test", 0),
-        [Packet.Text("HELO [127.0.0.1]\nNOOP\nVRFY b\nHELP\nMAIL FROM:<>\nRCPT TO:<@a,@b:\"b c\"@[127.0.0.1]>\nRCPT TO:<postmaster>\nRSET\nQUIT\n")],
-        [Packet.Text("CAPA\nUSER b@d1.test\nPASS x\nSTAT\nLIST\nLIST 1\nUIDL\nUIDL 1\nTOP 1 2\nRETR 1\nDELE 1\nRSET\nDELE 1\nNOOP\nQUIT\n", to: Mailboxes)],
-    ];
-
-    public static Packet[] Mail(string recipient, int server) =>
-    [
-        Packet.Text($"EHLO a.test\nMAIL FROM:<a@d1.test> SIZE=100 BODY=8BITMIME\nRCPT TO:<{recipient}>\nDATA\n", to: server),
-        Packet.Text("Received: from a\n by b\nMessage-ID: <1@a.test>\nSubject: caf\u00E9\n\n..text\n.\n"), Packet.Text("QUIT\n"),
+        .. Enumerable.Range(0, 6).Where(static server => server != Mailboxes).Select(static server => MailTarget.Mail("b@d2.test", server)),
+        MailTarget.Mail("b@nowhere.test", 3), MailTarget.Mail("b@d1.test", 0), [MailTarget.Others], [MailTarget.Reading with { To = Mailboxes }],
     ];
 
     /// <summary>Mails go back to their senders within the life of the server.</summary>
@@ -63,7 +57,7 @@ internal sealed class RelayTarget : ServerTarget
 
     protected override void Send(Packet[] input)
     {
-        Call(ServedMailTarget.Mail("b@far.test", 0), Addresses[0]);
+        Call(MailTarget.Mail("b@far.test", 0), Addresses[0]);
         Require(_other.Poll(TimeSpan.FromMilliseconds(Wire.Patience), SelectMode.SelectRead), "the server delivers no more mail");
         while (_other.Poll(0, SelectMode.SelectRead))
         {
