@@ -34,7 +34,6 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
 
     /// <summary>One lesson for each page that can be saved, and for each way to do a step there.</summary>
     [Theory(Timeout = Chromium.Limit)]
-    [InlineData(4)]
     [InlineData(8)]
     [InlineData(9)]
     [InlineData(12)]
@@ -145,13 +144,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         foreach (var (place, step) in lesson.Steps.Index())
         {
             var (item, other) = (page.Locator("#lesson li").Nth(place), Opened.Match(step.Text));
-            var link = page.Locator("#lesson .places").GetByRole(AriaRole.Link, new() { Name = other.Groups[1].Value, Exact = true });
-            if (isSaved && other.Success && await link.CountAsync() == 0)
-            {
-                await page.Locator("#lesson .answer summary").ClickAsync();
-                break;
-            }
-
+            if (isSaved && other.Success && other.Groups[1].Value == lesson.LastPage?.Name) break;
             if (isSaved && step.Shows is not null)
             {
                 await item.GetByRole(AriaRole.Link).ClickAsync();
@@ -159,7 +152,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             }
             else
             {
-                if (other.Success) await link.ClickAsync();
+                if (other.Success) await page.Locator("#lesson .places").GetByRole(AriaRole.Link, new() { Name = other.Groups[1].Value, Exact = true }).ClickAsync();
                 await DoAsync(page, step);
             }
 

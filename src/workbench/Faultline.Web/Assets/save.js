@@ -42,8 +42,12 @@ async function pageAt(place, modules) {
   for (const sheet of page.querySelectorAll("link[rel=stylesheet]")) sheet.replaceWith(make("style", {}, await textAt(sheet.getAttribute("href"))));
   for (const link of page.querySelectorAll("a[href]")) {
     const goal = new URL(link.getAttribute("href"), place);
-    if (savable.includes(goal.pathname) && link.closest("#lesson") && !link.closest(".answer")) link.setAttribute("href", inFile(goal));
-    else link.remove();
+    if (savable.includes(goal.pathname) && link.closest("#lesson") && !link.closest(".answer")) {
+      link.setAttribute("href", inFile(goal));
+      continue;
+    }
+    for (const step of page.querySelectorAll("[data-done]")) if (step.textContent.includes(`Open "${link.textContent}"`)) step.remove();
+    link.remove();
   }
   page.querySelector("nav").replaceWith(make("header", { className: "note" }, "A recording made with Faultline. To break things yourself, run faultline web."));
   page.body.toggleAttribute("data-saved", true);
