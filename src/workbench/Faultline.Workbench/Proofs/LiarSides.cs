@@ -18,7 +18,7 @@ internal static class LiarSides
         if (liar is not { } node) return [null];
         if (!hosts.Nodes.Contains(node)) throw new BadInputException($"{node} cannot lie: name a node from n1 to {hosts.Nodes[^1]}");
         if (hosts.Nodes.Count is < 3 or > MaxNodes)
-            throw new BadInputException($"a case with a liar cannot have {hosts.Nodes.Count} nodes: give 3 to {MaxNodes}");
+            throw new BadInputException($"a case with a liar needs 3 to {MaxNodes} nodes, and this one has {hosts.Nodes.Count}");
         NodeId[] others = [.. hosts.Nodes.Where(other => other != node)];
         var clients = hosts.Clients.Where(static (_, place) => place % 2 == 1);
         return
