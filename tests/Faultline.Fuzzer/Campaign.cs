@@ -67,7 +67,8 @@ internal static class Campaign
             else if (!isReplay) Settle(search, () => File.WriteAllBytes(saved, JsonSerializer.SerializeToUtf8Bytes(corpus.Inputs)));
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{name,-13} {corpus.Reached.Count,9:N0} {search.Inputs,11:N0} {search.Time.TotalSeconds,8:0} {search.LastNews.Inputs,24:N0} {search.LastNews.Time.TotalSeconds,6:0} {search.Findings.Count,9}"));
+                $"{name,-13} {corpus.Reached.Count,9:N0} {search.Inputs,11:N0} {search.Time.TotalSeconds,8:0} "
+                + $"{search.LastNews.Inputs,24:N0} {search.LastNews.Time.TotalSeconds,6:0} {search.Findings.Count,9}"));
             reached.UnionWith(corpus.Reached);
             findings += search.Findings.Count;
         }

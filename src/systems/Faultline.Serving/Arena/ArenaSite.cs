@@ -62,7 +62,8 @@ public sealed class ArenaSite : IAsyncDisposable
 
     /// <summary>Lets the pages of another server on this machine show the game in a frame.</summary>
     /// <param name="port">The port of that server.</param>
-    public void AllowFramesOf(int port) => _pages!.Framers = FormattableString.Invariant($"http://127.0.0.1:{port} http://localhost:{port}");
+    public void AllowFramesOf(int port) =>
+        _pages!.Framers = FormattableString.Invariant($"http://127.0.0.1:{port} http://localhost:{port}");
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

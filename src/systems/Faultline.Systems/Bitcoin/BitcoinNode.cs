@@ -73,7 +73,7 @@ internal sealed class BitcoinNode : Node, IHasFacts
     }
 
     public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => _parts is not { } parts ? [] :
-        [("Chain", Figures.Count(parts.Chain.Tip.Height, "block")), ("Peers", Figures.Count(parts.Connections.All.Count()))];
+        [("Chain", Figures.Count(parts.Chain.Tip.Height, "block")), ("Peers", Figures.Count(parts.Connections.All.Count))];
 
     public override void OnStart(NodeContext context)
     {
