@@ -58,6 +58,9 @@ internal sealed class LogWorkload : MaelstromWorkload
     {
         private SortedDictionary<string, long> _next = new(names.ToDictionary(static log => log, static _ => 0L), StringComparer.Ordinal);
         private readonly HashSet<string> _committed = [];
+
+        /// <summary>Where it has left each log. Polled from the start, a log is more than the libraries of nodes take in a line.</summary>
+        private readonly Dictionary<string, long> _left = [];
         private List<LogRecord> _polled = [];
 
         public override JsonObject Begin(Operation operation)
@@ -66,7 +69,7 @@ internal sealed class LogWorkload : MaelstromWorkload
             switch (operation)
             {
                 case LogAssign { IsSubscription: true }:
-                    foreach (var log in names) _next.TryAdd(log, 0);
+                    foreach (var log in names) _next.TryAdd(log, _left.GetValueOrDefault(log));
                     return Poll();
                 case LogAssign assign:
                     return new JsonObject
@@ -113,6 +116,7 @@ internal sealed class LogWorkload : MaelstromWorkload
             if (logs.FirstOrDefault(log => _committed.Contains(log) && Json.Number(committed[log]) is null) is { } lost)
                 throw new FormatException($"it has no offset for {lost}, although this client has committed one");
             var known = _next;
+            foreach (var (log, place) in known) _left[log] = place;
             _next = new SortedDictionary<string, long>(StringComparer.Ordinal);
             foreach (var log in logs) _next[log] = known.TryGetValue(log, out var place) ? place : Json.Number(committed[log]) + 1 ?? 0;
         }
