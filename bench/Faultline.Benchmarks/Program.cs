@@ -85,7 +85,7 @@ foreach (var (name, run) in benchmarks)
 
 Console.Error.WriteLine(
     "which benchmark? give one of: echo, hour, seeds, txn, check, coins, pbft, signatures, headers, bitcoin, gervais, real, "
-    + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, all; "
-    + "or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
+    + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, "
+    + "programs, all; or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
     + "or stores MEGABYTES VALUE-BYTES");
 return BadInput;

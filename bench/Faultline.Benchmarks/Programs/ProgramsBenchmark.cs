@@ -1,9 +1,10 @@
+using System.Diagnostics;
 using Faultline.Benchmarks.Measuring;
 using Faultline.Programs;
 
 namespace Faultline.Benchmarks.Programs;
 
-/// <summary>Measures what unmodified programs cost in virtual time: three servers of etcd that nobody uses.</summary>
+/// <summary>Measures what unmodified programs cost in virtual time: three idle servers of etcd, and 25 busy nodes of a broadcast.</summary>
 internal static class ProgramsBenchmark
 {
     public const string Name = "programs";
@@ -12,6 +13,9 @@ internal static class ProgramsBenchmark
     private const double MinSpeed = 50;
     private const double MaxStart = 0.5;
     private const double MinSpeedUp = 1.8;
+    private const double MaxPython = 20;
+    private const double MaxCSharp = 10;
+    private const string Broadcast = "maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
 
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(60);
 
@@ -24,7 +28,7 @@ internal static class ProgramsBenchmark
         }
 
         Measure("true");
-        var (starts, lives, pairs) = (new List<double>(), new List<double>(), new List<double>());
+        List<double> starts = [], lives = [], pairs = [], pythons = [], cSharps = [];
         for (var round = 0; round < Rounds; round++)
         {
             var start = Measure("true");
@@ -33,16 +37,22 @@ internal static class ProgramsBenchmark
             starts.Add(start);
             lives.Add(Idle.TotalSeconds / (whole - start));
             pairs.Add(2 * whole / pair);
+            pythons.Add(MeasureBroadcast("python3", "naive_broadcast.py"));
+            cSharps.Add(MeasureBroadcast("dotnet", "NaiveBroadcast.dll"));
         }
 
         Console.WriteLine($"""
             work:       three servers of etcd elect a leader, and live for {Idle.TotalSeconds:0} virtual seconds without requests
+            broadcast:  faultline {Broadcast}
+                        with the naive nodes of samples/MaelstromNodes: 55,000 messages, from the command's start to its report
             figures:    medians of {Rounds} rounds; the start ends when each server listens for clients
             """);
         var requirements = new Requirements();
         requirements.AtLeast("virtual seconds in a second, after the start", MinSpeed, Medians.Of(lives), "0.0");
         requirements.Below("start of a seed", MaxStart, Medians.Of(starts), "s");
         requirements.AtLeast("speed-up of two seeds at once", MinSpeedUp, Medians.Of(pairs));
+        requirements.Below("broadcast in Python", MaxPython, Medians.Of(pythons), "s");
+        requirements.Below("broadcast in C#", MaxCSharp, Medians.Of(cSharps), "s");
         requirements.Print();
         return requirements.AreMet;
     }
@@ -54,6 +64,29 @@ internal static class ProgramsBenchmark
         Nodes = [.. Enumerable.Range(1, 3).Select(Server)],
         Clients = [new ProgramOptions(client) { Arguments = arguments, Environment = ProgramOptions.ShellVariables }],
     })).WallSeconds;
+
+    /// <summary>Runs the command as users do.</summary>
+    /// <returns>The real time in seconds.</returns>
+    private static double MeasureBroadcast(string language, string node)
+    {
+        var folder = Directory.CreateTempSubdirectory("faultline-");
+
+        // The command finds its libraries in this folder only by the list of this program.
+        string[] words =
+        [
+            "exec", "--depsfile", Beside("Faultline.Benchmarks.deps.json"), Beside("faultline.dll"), .. Broadcast.Split(' '),
+            "--out", folder.FullName, "--bin", language, "--", Beside(node),
+        ];
+        var watch = Stopwatch.StartNew();
+        using var command = Process.Start(new ProcessStartInfo("dotnet", words) { RedirectStandardOutput = true })!;
+        var output = command.StandardOutput.ReadToEnd();
+        command.WaitForExit();
+        var seconds = watch.Elapsed.TotalSeconds;
+        folder.Delete(recursive: true);
+        return command.ExitCode == 0 ? seconds : throw new InvalidOperationException($"the broadcast with {node} failed:\n{output}");
+
+        static string Beside(string file) => Path.Combine(AppContext.BaseDirectory, file);
+    }
 
     private static ProgramOptions Server(int number) => new("etcd")
     {
