@@ -80,7 +80,7 @@ public sealed class WireTests
     [InlineData("m: <sip:alice@pc33.atlanta.example>", "m: <>")]
     [InlineData("f: Alice <sip:alice@", "f: Alice <sip:alice b@")]
     [InlineData("<sip:bob@biloxi.example;transport=udp>", "<sip:bob @biloxi.example>")]
-    [InlineData("<sip:bob@biloxi.example;transport=udp>", ">sip:bob@biloxi.example>")]
+    [InlineData("Alice <sip:alice@atlanta.example>", ">sip:alice@atlanta.example>")]
     [InlineData("l: 4", "Record-Route: <sip:a;lr>, <sip:b c>\r\nl: 4")]
     public void Requests_with_a_mistake_can_be_answered(string right, string wrong)
     {

@@ -11,6 +11,9 @@ public sealed class RealFileTests : IDisposable
     private readonly DiskSpace _space = new();
     private readonly RealFile _file;
 
+    /// <summary>A span does not keep a large file mapped. Its content does, which a node's loop holds during the whole step.</summary>
+    private readonly List<StoredContent> _read = [];
+
     public RealFileTests() => _file = new RealFile(_folder.FullName, "log", _space);
 
     public void Dispose()
@@ -37,6 +40,8 @@ public sealed class RealFileTests : IDisposable
         _file.Write(Length - 4, "last"u8.ToArray());
 
         var content = Read();
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
 
         Assert.Equal(Length, content.Length);
         Assert.StartsWith("first", Encoding.ASCII.GetString(content[..8]), StringComparison.Ordinal);
@@ -54,6 +59,7 @@ public sealed class RealFileTests : IDisposable
 
         Assert.Equal("short"u8, Read());
         Assert.Equal("last"u8, content!.From(0).Span[^4..]);
+        GC.KeepAlive(content);
     }
 
     [Fact]
@@ -197,6 +203,7 @@ public sealed class RealFileTests : IDisposable
     private ReadOnlySpan<byte> Read()
     {
         Assert.Equal(StorageStatus.Ok, _file.Read(out var content));
+        _read.Add(content!);
         return content!.From(0).Span;
     }
 }

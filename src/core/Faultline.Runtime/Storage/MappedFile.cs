@@ -6,7 +6,8 @@ namespace Faultline.Runtime.Storage;
 /// <summary>A large file as memory that the system takes back whenever it needs it, instead of an array on the heap.</summary>
 /// <remarks>
 /// A node reads its journal once, at its start, and needs the memory for its state. The mapping ends when a garbage collection finds it
-/// unused. The file must not become shorter before that: it counts as open, so <see cref="FreedFile"/> leaves it complete.
+/// unused. The file must not become shorter before that: it counts as open, so <see cref="FreedFile"/> leaves it complete. A span
+/// alone does not count as a use: keep the content, or a memory of it, for as long as the span.
 /// </remarks>
 public sealed unsafe class MappedFile : MemoryManager<byte>
 {
