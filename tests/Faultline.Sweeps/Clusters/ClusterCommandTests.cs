@@ -113,7 +113,9 @@ public sealed class ClusterCommandTests : IDisposable
             "n1 was started elsewhere", _faultline.Run("cluster", "down", "--data", cluster.Cluster.Folder).Errors,
             StringComparison.Ordinal);
 
-        Assert.True(await cluster.LeadsAsync(NodeId.Node(1)));
+        // On a busy machine even a single node can lose its lead for a moment.
+        Assert.Equal(NodeId.Node(1), await cluster.LeaderAsync());
+        Assert.False(foreign.HasExited);
         foreign.Kill();
     }
 

@@ -116,7 +116,7 @@ internal sealed record PreparedRun(
 /// <summary>The JSON options for <c>lessons.json</c>.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true, GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(IReadOnlyList<Lesson>))]
 [JsonSerializable(typeof(OrderedDictionary<string, string>))]
 internal sealed partial class LessonJson : JsonSerializerContext;

@@ -117,7 +117,8 @@ internal sealed record RoundQuestion(string Text, IReadOnlyList<string> Choices,
 
 /// <summary>The JSON options for rounds.</summary>
 [JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true)]
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(RoundActions))]
 [JsonSerializable(typeof(PaxosRound))]
 internal sealed partial class RoundJson : JsonSerializerContext;

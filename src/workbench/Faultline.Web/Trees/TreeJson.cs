@@ -44,7 +44,8 @@ internal sealed record TreeFuture(string Text, IReadOnlyList<string>? Chosen, IR
 
 /// <summary>The JSON options for trees of states.</summary>
 [JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true)]
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(TreePlace))]
 [JsonSerializable(typeof(TreeView))]
 [JsonSerializable(typeof(TreeFuture))]
