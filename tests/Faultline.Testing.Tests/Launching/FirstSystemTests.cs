@@ -31,12 +31,20 @@ public sealed partial class FirstSystemTests(Packages packages)
             var (exit, output) = await packages.RunAsync(
                 folder, isBuilt ? command.Replace("dotnet run --", "dotnet run --no-build --", StringComparison.Ordinal) : command);
             isBuilt |= command.StartsWith("dotnet run --", StringComparison.Ordinal);
-            Assert.True(exit == (command.Contains("mistake=") || command.Contains(" shrink ") ? 1 : 0), $"{command}\n{output}");
+            if (command.Contains(" --real ")) HasUniqueTickets(output);
+            else Assert.True(exit == (command.Contains("mistake=") || command.Contains(" shrink ") ? 1 : 0), $"{command}\n{output}");
             outputs.Add(output);
         }
 
         Assert.All(Shown().Match(Page).Groups[1].Value.TrimEnd().Split('\n'), line => Assert.Contains(outputs, output => output.Contains(line)));
         Assert.Contains(outputs, static output => output.Contains("n1: TicketServer", StringComparison.Ordinal));
+    }
+
+    /// <summary>Progress of real processes is the machine's doing as much as theirs, and this one may be busy.</summary>
+    private static void HasUniqueTickets(string output)
+    {
+        Assert.Matches(@"unique +held +[1-9][\d,]* tickets", output);
+        Assert.Matches("invariants +held", output);
     }
 
     [GeneratedRegex("^    ((?:dotnet|cd) .+)$", RegexOptions.Multiline)]

@@ -47,6 +47,14 @@ public sealed class LayerTests
     }
 
     [Fact]
+    public void Only_clusters_know_real_nodes()
+    {
+        Assert.DoesNotContain("Faultline.Runtime", References("Faultline.Runs"));
+        Assert.Equal(["Faultline.Runs"], References("Faultline.Studies"));
+        Assert.Equal(["Faultline.Runtime", "Faultline.Runs"], References("Faultline.Clusters"));
+    }
+
+    [Fact]
     public void The_model_sees_nothing() => Assert.Empty(References("Faultline.Model"));
 
     /// <summary>What projects share is public. These few pairs would have to publish every wire format or column for one user.</summary>
@@ -59,7 +67,7 @@ public sealed class LayerTests
                 .Select(friend => $"{Path.GetFileNameWithoutExtension(path)} to {friend}"));
 
         Assert.Equal(
-            ["Faultline.Internet to Faultline.Serving", "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Workbench"],
+            ["Faultline.Internet to Faultline.Serving", "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Runs"],
             friends.Order(StringComparer.Ordinal));
     }
 

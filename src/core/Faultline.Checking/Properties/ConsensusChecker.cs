@@ -24,7 +24,7 @@ public static class ConsensusChecker
             if (first.TryAdd(instance, entry) || ((Chosen)first[instance].Result!).Value == value) continue;
             var before = first[instance];
             return Broken(
-                $"in instance {instance}, {Told(before)}, but {Told(entry)}",
+                $"in instance {instance}, {Describe(before)}, but {Describe(entry)}",
                 entry.Completed > before.Completed ? entry : before,
                 before,
                 entry);
@@ -50,10 +50,10 @@ public static class ConsensusChecker
         {
             count++;
             if (!proposed.TryGetValue((instance, value), out var proposal))
-                return Broken($"in instance {instance}, {Told(entry)}, which was not proposed in it", entry, entry);
+                return Broken($"in instance {instance}, {Describe(entry)}, which was not proposed in it", entry, entry);
             if (proposal.Invoked < entry.Completed) continue;
             var proposedAt = Words.Seconds(proposal.Invoked.Time);
-            return Broken($"in instance {instance}, {Told(entry)}, which was first proposed at {proposedAt}", entry, entry, proposal);
+            return Broken($"in instance {instance}, {Describe(entry)}, which was first proposed at {proposedAt}", entry, entry, proposal);
         }
 
         return new CheckResult(Verdict.Held, $"{Words.Count(count, "answer")}, all of proposed values");
@@ -67,6 +67,6 @@ public static class ConsensusChecker
     private static CheckResult Broken(string words, HistoryEntry shown, params HistoryEntry[] evidence) =>
         new(Verdict.Broken, words, evidence) { ShownAt = shown.Completed.Time };
 
-    private static string Told(HistoryEntry entry) =>
+    private static string Describe(HistoryEntry entry) =>
         $"{entry.Who} was told {((Chosen)entry.Result!).Value} at {Words.Seconds(entry.Completed.Time)}";
 }

@@ -13,6 +13,17 @@ public static class Figures
     /// <summary>A count with its noun: <c>1 fault</c>, <c>2,048 faults</c>.</summary>
     public static string Count(long count, string noun) => $"{Count(count)} {noun}{(count == 1 ? "" : "s")}";
 
+    /// <summary>Zero or more, with about three digits: <c>0.004</c>, <c>8.02</c>, <c>1,240</c>, <c>2.1e12</c>.</summary>
+    public static string Number(double number) => number switch
+    {
+        0 => "0",
+        < 0.1 => number.ToString("0.####", Invariant),
+        < 10 => number.ToString("0.##", Invariant),
+        < 100 => number.ToString("0.#", Invariant),
+        < 1e6 => number.ToString("N0", Invariant),
+        _ => number.ToString("0.##e0", Invariant),
+    };
+
     /// <summary>A number of operations, below one too: <c>1 operation</c>, <c>1,200 operations</c>, <c>0.05 operations</c>.</summary>
     public static string Rate(decimal count) => count.ToString("#,0.######", Invariant) + (count == 1 ? " operation" : " operations");
 

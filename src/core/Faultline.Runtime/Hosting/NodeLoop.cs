@@ -230,7 +230,7 @@ public sealed class NodeLoop
                 break;
             case EffectKind.Members:
                 var members = (MemberList)effect.Payload!;
-                _network.Meet(members);
+                _network.ApplyMembers(members);
                 _watch.OnMembers(hosted.Id, members);
                 break;
             default:

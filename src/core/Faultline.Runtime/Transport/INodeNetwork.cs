@@ -14,7 +14,7 @@ public interface INodeNetwork
     }
 
     /// <summary>Takes over who the members of the cluster are. Networks whose members do not change have nothing to do.</summary>
-    void Meet(MemberList members)
+    void ApplyMembers(MemberList members)
     {
     }
 }

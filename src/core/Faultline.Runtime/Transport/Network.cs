@@ -94,7 +94,7 @@ internal sealed class Network : INodeNetwork, IAsyncDisposable
     /// learn of their removal.
     /// </remarks>
     /// <param name="members">The members; an older list than the last one changes nothing.</param>
-    public void Meet(MemberList members)
+    public void ApplyMembers(MemberList members)
     {
         if (members.Version <= _membersVersion) return;
         _membersVersion = members.Version;

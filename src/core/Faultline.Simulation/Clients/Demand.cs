@@ -3,7 +3,7 @@ using Faultline.Model.Operations;
 namespace Faultline.Simulation.Clients;
 
 /// <summary>The times and contents of the operations that users want.</summary>
-internal abstract class Demand
+public abstract class Demand
 {
     /// <summary>Gets the time at which the users of a queue want their next operation.</summary>
     /// <param name="queue">The queue's number, from 0.</param>
@@ -22,7 +22,7 @@ internal abstract class Demand
 }
 
 /// <summary>Users who want operations at random times, at a given mean rate.</summary>
-internal sealed class DrawnDemand : Demand
+public sealed class DrawnDemand : Demand
 {
     private readonly Workload _workload;
     private readonly long _meanPause;

@@ -3,7 +3,7 @@ using Faultline.Model.Operations;
 namespace Faultline.Simulation.Clients;
 
 /// <summary>A system that users load, simulated or real.</summary>
-internal interface ILoadedSystem
+public interface ILoadedSystem
 {
     /// <summary>The time since the load began.</summary>
     TimeSpan Now { get; }

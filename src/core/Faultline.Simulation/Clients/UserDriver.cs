@@ -10,7 +10,7 @@ namespace Faultline.Simulation.Clients;
 /// An open load: users want operations whether or not the system keeps up. A client has one operation open at a time; further ones wait in
 /// its queue. Where too many wait, the oldest is given up unsent, and counts as failed.
 /// </remarks>
-internal sealed class UserDriver
+public sealed class UserDriver
 {
     /// <summary>A real machine wakes a little late. That is not the system's doing, and does not count as latency.</summary>
     private static readonly TimeSpan LateWakeUp = TimeSpan.FromMilliseconds(2);
@@ -40,6 +40,7 @@ internal sealed class UserDriver
         for (var client = 0; client < clients; client++) QueueOf(client).Idle.Enqueue(client);
     }
 
+    /// <summary>The operations so far.</summary>
     public History History => _history.History;
 
     /// <summary>The operations that are open, in the order of the clients.</summary>

@@ -1,7 +1,6 @@
 using System.Net;
 using Faultline.Serving.Arena;
 using Faultline.Web.Pages;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -15,7 +14,7 @@ internal sealed class ArenaEndpoint : IAsyncDisposable
     private readonly Lazy<Task<ArenaSite>> _site = new(static () => ArenaSite.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), Bots, new LinkSettings(Latency: 150, Jitter: 10, Loss: 1, Duplication: 0)));
 
-    public void Map(IEndpointRouteBuilder app) => app.MapGet("/arena", Endpoints.Told(PageAsync));
+    public void Map(IEndpointRouteBuilder app) => app.Get("/arena", PageAsync);
 
     public async ValueTask DisposeAsync()
     {
@@ -29,7 +28,7 @@ internal sealed class ArenaEndpoint : IAsyncDisposable
         site.AllowFramesOf(context.Connection.LocalPort);
         var headers = context.Response.Headers;
         headers.ContentSecurityPolicy = $"{headers.ContentSecurityPolicy}; frame-src {site.Address}";
-        await Endpoints.PageAsync<ArenaPage>(context, new ArenaPage.Content(site.Address, context.Request.Query["lesson"]))
+        await context.PageAsync<ArenaPage>(new ArenaPage.Content(site.Address, context.Request.Query["lesson"]))
             .ConfigureAwait(false);
     }
 }

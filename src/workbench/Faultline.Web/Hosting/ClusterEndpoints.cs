@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Faultline.Web.Pages;
 using Faultline.Workbench;
 using Faultline.Workbench.Clusters;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
@@ -15,9 +14,9 @@ internal sealed class ClusterEndpoints(ClusterAccess access)
 
     public void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/cluster", Endpoints.Told(static context => Endpoints.PageAsync<ClusterPage>(context)));
-        app.MapGet("/cluster/state", Endpoints.Json(StateAsync));
-        app.MapPost("/cluster/nodes/{node}/{action}", Endpoints.Json(ActAsync));
+        app.Get("/cluster", static context => context.PageAsync<ClusterPage>());
+        app.GetJson("/cluster/state", StateAsync);
+        app.PostJson("/cluster/nodes/{node}/{action}", ActAsync);
     }
 
     private async Task<JsonObject> StateAsync(HttpContext context)
@@ -37,14 +36,14 @@ internal sealed class ClusterEndpoints(ClusterAccess access)
         {
             ["system"] = view.System.Name,
             ["canServe"] = view.CanServe,
-            ["findings"] = Endpoints.Lines(view.Findings),
+            ["findings"] = Answers.Lines(view.Findings),
             ["nodes"] = new JsonArray([.. view.Nodes.Select(static node => new JsonObject
             {
                 ["name"] = node.Node.ToString(),
                 ["state"] = node.State,
                 ["index"] = node.Details?.CommitIndex ?? 0,
                 ["messages"] = node.Status?.MessagesSent ?? 0,
-                ["cut"] = Endpoints.Lines(node.Cut.Select(static other => other.ToString())),
+                ["cut"] = Answers.Lines(node.Cut.Select(static other => other.ToString())),
             })]),
         };
     }

@@ -1,0 +1,29 @@
+using Faultline.Checking.Chat;
+using Faultline.Checking.Verdicts;
+
+namespace Faultline.Workbench.Checks;
+
+/// <summary>The checks for the guarantees of a chat.</summary>
+public static class ChatChecks
+{
+    /// <summary>The promises by name, as <c>chat-hosted</c> and <c>chat-replicated</c> make them.</summary>
+    public static readonly IReadOnlyList<(string Promise, Func<History, CheckResult> Check)> All =
+    [
+        ("no-loss", ChatLossChecker.Check),
+        ("no-duplicates", ChatDuplicatesChecker.Check),
+        ("same-order", ChatOrderChecker.Check),
+    ];
+
+    /// <summary>Judges all of them.</summary>
+    public static IReadOnlyList<(string Promise, CheckResult Result)> Of(History history) =>
+        [.. All.Select(check => (check.Promise, check.Check(history)))];
+
+    /// <summary>Runs all checks together. The evidence is that of the first one that did not hold.</summary>
+    public static CheckResult Overall(History history)
+    {
+        var all = Of(history);
+        var worst = Verdicts.Worst(all.Select(static one => one.Result.Verdict));
+        var telling = all.Where(one => one.Result.Verdict == worst).ToArray();
+        return telling[0].Result with { Detail = string.Join("; ", telling.Select(static one => $"{one.Promise}: {one.Result.Detail}")) };
+    }
+}

@@ -1,0 +1,49 @@
+using System.Text.Json;
+using Faultline.Workbench.Searches;
+
+namespace Faultline.Workbench.Files;
+
+/// <summary>The runs that a search keeps for the next one.</summary>
+public sealed record CorpusFile
+{
+    /// <summary>The format version that this build writes and reads.</summary>
+    public const string CurrentFormat = "faultline-corpus-1";
+
+    /// <summary>The format version.</summary>
+    public required string Format { get; init; }
+
+    /// <summary>The runs.</summary>
+    public required IReadOnlyList<Trial> Runs { get; init; }
+
+    /// <summary>Reads the runs of earlier searches.</summary>
+    /// <param name="path">The file.</param>
+    /// <returns>The runs; empty if the file does not exist.</returns>
+    /// <exception cref="BadInputException">The file cannot be read or is not a corpus.</exception>
+    public static IReadOnlyList<Trial> Read(string path)
+    {
+        if (!File.Exists(path)) return [];
+        try
+        {
+            var file = JsonSerializer.Deserialize(InputFile.ReadText(path), RunJson.Default.CorpusFile);
+            if (file?.Format == CurrentFormat) return file.Runs;
+        }
+        catch (JsonException)
+        {
+            // The same remedy as for a file of another format.
+        }
+
+        throw new BadInputException($"{path} is not a corpus of this build: delete it, or give another folder with --corpus");
+    }
+
+    /// <summary>Writes the runs.</summary>
+    /// <param name="folder">The folder.</param>
+    /// <param name="name">The name of the file.</param>
+    /// <param name="runs">The runs.</param>
+    /// <returns>The path of the file.</returns>
+    /// <exception cref="BadInputException">The folder is not writable.</exception>
+    public static string Write(string folder, string name, IReadOnlyList<Trial> runs)
+    {
+        var file = new CorpusFile { Format = CurrentFormat, Runs = runs };
+        return new RunFolder(folder).WriteText(name, output => output.Write(JsonSerializer.Serialize(file, RunJson.Default.CorpusFile)));
+    }
+}

@@ -1,0 +1,125 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Faultline.Simulation.Clients;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Files;
+
+/// <summary>The content of <c>run.json</c>: everything that is needed to repeat a run, and its results.</summary>
+public sealed record RunFile
+{
+    /// <summary>The format version that this build writes and reads.</summary>
+    public const string CurrentFormat = "faultline-run-1";
+
+    /// <summary>The format version.</summary>
+    public required string Format { get; init; }
+
+    /// <summary>The build that recorded the run. Other builds repeat it with a different trace hash.</summary>
+    public required string Build { get; init; }
+
+    /// <summary>Whether this build recorded the run, so that the traces can be compared.</summary>
+    [JsonIgnore]
+    public bool IsOfThisBuild => Build == BuildIdentity.Of(SystemRegistry.Find(Settings.System));
+
+    /// <summary>The command that repeats the run.</summary>
+    public required string Command { get; init; }
+
+    /// <summary>The settings.</summary>
+    public required RunSettings Settings { get; init; }
+
+    /// <summary>The fault plan.</summary>
+    public required FaultPlan Plan { get; init; }
+
+    /// <summary>The scripted operations; null if they are generated from the rate and seed.</summary>
+    public IReadOnlyList<ScriptedOperation>? Operations { get; init; }
+
+    /// <summary>The number of spare nodes. Default: none, as in all runs of release 0.1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Spares { get; init; }
+
+    /// <summary>The number of events in the trace.</summary>
+    public required long Events { get; init; }
+
+    /// <summary>The results.</summary>
+    public required RunSummary Result { get; init; }
+
+    /// <summary>Creates the file of a run.</summary>
+    /// <param name="run">The run.</param>
+    /// <returns>The content.</returns>
+    public static RunFile From(CompletedRun run) => new()
+    {
+        Format = CurrentFormat,
+        Build = run.Report.Build,
+        Command = run.Report.Command,
+        Settings = run.Report.Settings,
+        Plan = run.Plan,
+        Operations = run.Setup.Script?.Operations,
+        Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
+        Events = run.Report.Events,
+        Result = RunSummary.From(run.Report),
+    };
+
+    /// <summary>Creates the run to repeat.</summary>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">The run is not possible.</exception>
+    public RunSetup Setup() => Setup(SystemRegistry.Find(Settings.System));
+
+    /// <summary>Creates the run to repeat, of a given instance of its system.</summary>
+    /// <param name="system">The system. It need not be the one in the <see cref="SystemRegistry"/>.</param>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">The run is not possible.</exception>
+    public RunSetup Setup(SystemDefinition system) => RunSetup.Create(
+        system,
+        Spares == 0 ? RunSetup.WithFixedMembers(Settings) : Settings, Plan,
+        Operations is { } operations ? new WorkloadScript(operations) : null);
+
+    /// <summary>Serializes the content.</summary>
+    /// <returns>Indented JSON with a final line break.</returns>
+    public string ToJson() => JsonSerializer.Serialize(this, RunJson.RunFileWithOwnOperations) + "\n";
+
+    /// <summary>Reads a run file of this or another build.</summary>
+    /// <param name="path">The file.</param>
+    /// <returns>The content.</returns>
+    /// <exception cref="BadInputException">The file cannot be read or is not a run file.</exception>
+    public static RunFile Read(string path) => Parse(InputFile.ReadText(path), path);
+
+    /// <summary>Parses a run file of this or another build.</summary>
+    /// <param name="text">The content.</param>
+    /// <param name="path">The name of the file, for messages.</param>
+    /// <returns>The run file.</returns>
+    /// <exception cref="BadInputException">The text is not a run file.</exception>
+    public static RunFile Parse(string text, string path)
+    {
+        // The only built-in system with operations of its own, which a shrunk run lists.
+        OwnOperations.Include(new Maelstrom.MaelstromSystem());
+        var file = Deserialize(path, text);
+        if (file.Format != CurrentFormat)
+        {
+            throw new BadInputException(
+                $"{path} has the format \"{file.Format}\", and this build reads {CurrentFormat}: run it again with this build");
+        }
+
+        return file;
+    }
+
+    private static RunFile Deserialize(string path, string text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(text, RunJson.RunFileWithOwnOperations)
+                ?? throw new BadInputException($"{path} is empty");
+        }
+        catch (JsonException error)
+        {
+            var place = error.LineNumber is { } line
+                ? $" at line {line + 1}, column {error.BytePositionInLine.GetValueOrDefault() + 1}"
+                : "";
+            throw new BadInputException($"{path} is not a run file{place}: {JsonWords.Of(error)}", error);
+        }
+        catch (NotSupportedException error)
+        {
+            throw new BadInputException($"{path} is not a run file: {error.Message}", error);
+        }
+    }
+}

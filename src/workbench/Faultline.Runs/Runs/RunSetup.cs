@@ -1,0 +1,280 @@
+using Faultline.Simulation.Clients;
+using Faultline.Simulation.Disks;
+using Faultline.Simulation.Faults;
+using Faultline.Simulation.Networks;
+using Faultline.Simulation.Worlds;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Scenarios;
+
+namespace Faultline.Workbench.Runs;
+
+/// <summary>A validated run: its settings, cluster, guarantees and fault plan.</summary>
+public sealed class RunSetup
+{
+    /// <summary>The maximum number of clients.</summary>
+    public const int MaxClients = 1_000;
+
+    /// <summary>The minimum rate in operations per second: one operation in eleven days.</summary>
+    public const decimal MinRate = 0.000001m;
+
+    /// <summary>The maximum rate in operations per second.</summary>
+    public const int MaxRate = 1_000_000;
+
+    /// <summary>The maximum number of operations. The history is kept in memory, with about 200 bytes per operation.</summary>
+    public const long MaxOperations = 10_000_000;
+
+    /// <summary>The time without faults at the start of a run.</summary>
+    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(2);
+
+    private RunSetup(RunSettings settings, SystemDefinition system, Cluster cluster, FaultPlan? plan, WorkloadScript? script)
+    {
+        (Settings, System, Cluster) = (settings, system, cluster);
+        Promises = Guarantees.Of(system, cluster, settings);
+        if (Promises.Select(Guarantees.Validate).OfType<string>().FirstOrDefault() is { } unknown) throw new BadInputException(unknown);
+        HasClientHosts = system.CreateClient(cluster, cluster.Clients[0]) is not null;
+        Hosts = HasClientHosts ? cluster : cluster with { Clients = [] };
+
+        // After the last fault there must be time to see progress, and to spare.
+        var quiet = Promises.Select(static promise => promise.Bound).DefaultIfEmpty().Max() + TimeSpan.FromSeconds(2);
+        HasDrawnPlan = plan is null;
+        if (plan is null || settings.Swarm) Kinds = KindsOf(settings, system, cluster);
+        Graph = NetworkGraph.Create(settings.Topology, Hosts, settings.Links, settings.Seed, settings.Latency);
+        Plan = plan?.Settled(settings.Seed, Hosts, Graph) ?? FaultPlan.Draw(
+            Kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts, settings.Profile?.Calm ?? Calm,
+            settings.Duration - Longer(quiet, settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
+        if (Plan.Validate(Hosts, settings.Duration, Graph) is { } objection) throw new BadInputException(objection);
+        if (system.Flood(1) is null && Plan.Faults.Any(static fault => fault is FloodFault))
+        {
+            throw new BadInputException(
+                $"{system.Name} cannot be flooded: remove {FloodFault.Name}");
+        }
+
+        IEnumerable<Fault> unexcused = system.Tolerates(cluster).LyingHashShare is null ? [] : Plan.Faults;
+        Unbound = unexcused.SelectMany(static fault => fault.Liars.Concat(fault.Withholders)).ToHashSet();
+        Script = script;
+        if (script?.Validate(cluster) is { } unasked) throw new BadInputException(unasked);
+    }
+
+    /// <summary>The settings.</summary>
+    public RunSettings Settings { get; }
+
+    /// <summary>The system.</summary>
+    public SystemDefinition System { get; }
+
+    /// <summary>The nodes and clients.</summary>
+    public Cluster Cluster { get; }
+
+    /// <summary>The hosts on the network. Clients are missing if operations go directly to the nodes.</summary>
+    public Cluster Hosts { get; }
+
+    /// <summary>The guarantees of the system, and those that the settings name besides.</summary>
+    public IReadOnlyList<Promise> Promises { get; }
+
+    /// <summary>The fault plan.</summary>
+    public FaultPlan Plan { get; private set; }
+
+    /// <summary>
+    /// The fault kinds from which the plan was generated; for a swarm, those enabled for this seed. Empty for a plan from a file.
+    /// </summary>
+    public IReadOnlyList<FaultKind> Kinds { get; } = [];
+
+    /// <summary>Whether the plan was generated from the profile and seed, so that the settings alone repeat the run.</summary>
+    public bool HasDrawnPlan { get; }
+
+    /// <summary>The scripted operations; null if they are generated from the rate and seed.</summary>
+    public WorkloadScript? Script { get; }
+
+    private bool HasClientHosts { get; }
+
+    /// <summary>
+    /// The lying nodes, for which and for whose users nothing is guaranteed; empty unless the system tolerates liars by their hash rate.
+    /// </summary>
+    internal IReadOnlySet<NodeId> Unbound { get; }
+
+    /// <summary>The network; null for a mesh.</summary>
+    internal NetworkGraph? Graph { get; }
+
+    /// <summary>Whether nodes are programs, whose state nobody can see or copy.</summary>
+    public bool HasPrograms => System is ProgramSystem || LinePrograms.Has(this);
+
+    /// <summary>The hashes that all miners compute in a second; zero for a system without proof of work.</summary>
+    public double HashesPerSecond => ProofOfWork.HashesPerSecond(System, Cluster);
+
+    /// <summary>The host that each user asks.</summary>
+    public IReadOnlyList<NodeId> UserHosts => HasClientHosts
+        ? Cluster.Clients
+        : [.. Enumerable.Range(0, Settings.Clients).Select(user => Cluster.Nodes[user % Cluster.Nodes.Count])];
+
+    /// <summary>Gets the default settings of a system.</summary>
+    /// <param name="name">The name of the system.</param>
+    /// <returns>The settings.</returns>
+    /// <exception cref="BadInputException">The system is unknown.</exception>
+    public static RunSettings DefaultsOf(string name) => DefaultsOf(SystemRegistry.Find(name));
+
+    /// <summary>Gets the default settings of a system.</summary>
+    /// <param name="system">The system.</param>
+    /// <returns>The settings.</returns>
+    public static RunSettings DefaultsOf(SystemDefinition system)
+    {
+        ArgumentNullException.ThrowIfNull(system);
+        return system is ProgramSystem programs ? Scenario.Read(programs.Path).Settings with { System = programs.Name } : new RunSettings
+        {
+            System = system.Name,
+            Nodes = system.DefaultNodes,
+            Rate = system.DefaultRate,
+            Duration = system.DefaultDuration,
+        };
+    }
+
+    /// <summary>Validates a run and generates its fault plan.</summary>
+    /// <param name="settings">The settings.</param>
+    /// <param name="plan">The fault plan; null to generate it from the profile and seed.</param>
+    /// <param name="script">The scripted operations; null to generate them from the rate and seed.</param>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">The settings are invalid.</exception>
+    public static RunSetup Create(RunSettings settings, FaultPlan? plan = null, WorkloadScript? script = null) =>
+        Create(SystemRegistry.Find(settings.System), settings, plan, script);
+
+    /// <summary>Validates a run of a given system and generates its fault plan.</summary>
+    /// <param name="system">The system. It need not be in the <see cref="SystemRegistry"/>.</param>
+    /// <param name="settings">The settings.</param>
+    /// <param name="plan">The fault plan; null to generate it from the profile and seed.</param>
+    /// <param name="script">The scripted operations; null to generate them from the rate and seed.</param>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">The settings are invalid.</exception>
+    public static RunSetup Create(SystemDefinition system, RunSettings settings, FaultPlan? plan = null, WorkloadScript? script = null)
+    {
+        OwnOperations.Include(system);
+        CheckNodes(system, settings.Nodes);
+        if ((system as ProgramSystem)?.Validate(settings, plan) is { } impossible) throw new BadInputException(impossible);
+        if (RunSettingTable.All.Select(setting => setting.Validate(settings)).OfType<string>().FirstOrDefault() is { } objection)
+            throw new BadInputException(objection);
+        var operations = (long)(settings.Duration.Ticks * settings.Rate / TimeSpan.TicksPerSecond);
+        if (operations > MaxOperations)
+        {
+            throw new BadInputException(
+                $"a run of {Duration.Format(settings.Duration)} at {settings.Rate} operations a second has {operations} operations, and "
+                + $"{MaxOperations} are possible: give a lower rate or a shorter time");
+        }
+
+        try
+        {
+            // In a network that is not a mesh, spare machines would change the topology.
+            var options = new SystemOptions(system.Options, settings.Options);
+            var spares = settings.Topology.Shape == TopologyShape.Mesh && system.SparesOption is { } name ? options.Number(name) : 0;
+            var cluster = Cluster.Create(settings.Nodes + spares, settings.Clients, options);
+            if (spares > 0) cluster = cluster with { Members = [.. cluster.Nodes.Take(settings.Nodes)] };
+            CheckFit(system, cluster);
+            return new RunSetup(settings, system, cluster, plan, script);
+        }
+        catch (ArgumentException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
+    }
+
+    /// <summary>Removes spare nodes from the settings unless they are set explicitly, so that the members do not change.</summary>
+    /// <param name="settings">The settings.</param>
+    /// <returns>The changed settings.</returns>
+    /// <exception cref="BadInputException">The system is unknown.</exception>
+    public static RunSettings WithFixedMembers(RunSettings settings) =>
+        SystemRegistry.Find(settings.System).SparesOption is { } spares && !settings.Options.ContainsKey(spares)
+            ? settings with { Options = new SortedDictionary<string, string>(settings.Options.ToDictionary()) { [spares] = "0" } }
+            : settings;
+
+    /// <summary>The same run with its faults as they were seen. They may overlap as no plan may.</summary>
+    internal RunSetup AsItHappened(IReadOnlyList<Fault> faults)
+    {
+        var happened = (RunSetup)MemberwiseClone();
+        happened.Plan = Plan with { Faults = faults };
+        return happened;
+    }
+
+    /// <summary>Gets the smallest number of nodes from 3 up with which a system goes on when one is lost.</summary>
+    /// <param name="system">The system.</param>
+    /// <returns>The number; if no number of nodes is enough, 3 or the nearest number that the system allows.</returns>
+    public static int NodesToLoseOne(SystemDefinition system)
+    {
+        ArgumentNullException.ThrowIfNull(system);
+        var least = Math.Clamp(3, system.LeastNodes, system.MostNodes);
+        for (var nodes = least; nodes <= Math.Min(least + 2, system.MostNodes); nodes++)
+            if (system.Tolerates(Cluster.Create(nodes, 1, new SystemOptions(system.Options))).LostNodes > 0)
+                return nodes;
+        return least;
+    }
+
+    /// <summary>Throws if the system does not run with the given number of nodes.</summary>
+    /// <exception cref="BadInputException">It does not.</exception>
+    public static void CheckNodes(SystemDefinition system, int nodes)
+    {
+        if (nodes >= system.LeastNodes && nodes <= system.MostNodes) return;
+        throw new BadInputException(system.LeastNodes == system.MostNodes
+            ? $"{nodes} nodes are not possible: {system.Name} has {system.LeastNodes}"
+            : $"{nodes} nodes are not possible: {system.Name} runs with {system.LeastNodes} to {system.MostNodes}");
+    }
+
+    /// <summary>Throws if options do not fit together, which a system checks when it uses them.</summary>
+    /// <exception cref="ArgumentException">They do not; the message is for the user.</exception>
+    public static void CheckFit(SystemDefinition system, Cluster cluster)
+    {
+        system.CreateNode(cluster, cluster.Nodes[0]);
+        system.CreateWorkload(cluster);
+    }
+
+    private static IReadOnlyList<FaultKind> KindsOf(RunSettings settings, SystemDefinition system, Cluster cluster)
+    {
+        if (settings.Profile?.Validate() is { } objection) throw new BadInputException($"profile {settings.Faults}: {objection}");
+        if (system is ProgramSystem) return ProgramSystem.KindsOf(settings);
+        var kinds = settings.Profile?.Rated()
+            ?? [.. FaultKinds.OfProfile(settings.Faults, system.Tolerates(cluster)).Select(kind => kind.Slower(system.FaultTimeScale))];
+        return settings.Swarm ? Simulation.Faults.Swarm.Of(kinds, settings.Seed) : kinds;
+    }
+
+    private static TimeSpan Longer(TimeSpan time, TimeSpan? other) => other > time ? other.Value : time;
+
+    /// <summary>The world at its start.</summary>
+    /// <param name="options">The options of the run.</param>
+    /// <returns>The world and its load.</returns>
+    /// <exception cref="BadInputException">Its nodes are programs, whose state nobody can enter.</exception>
+    public (World World, ClientLoad Load) Build(RunOptions options)
+    {
+        Settings.RequireNodes();
+
+        // Systems keep what the nodes of one run have in common by the cluster, and several runs of this setup can be under way.
+        var cluster = Cluster with { };
+        var world = new World(
+            new WorldOptions
+            {
+                Seed = Settings.Seed,
+                Cluster = Hosts,
+                CreateNode = id => id.IsClient ? System.CreateClient(cluster, id)! : System.CreateNode(cluster, id),
+                Format = id => System.Format(cluster, id),
+                Codec = System.Codec,
+                SignsMessages = System.SignsMessages,
+                Seal = (liar, altered) => System.Seal(cluster, liar, altered),
+                Plan = Plan,
+                Latency = Settings.Latency,
+                Topology = Settings.Topology,
+                Links = Settings.Links,
+                Bandwidth = Settings.Bandwidth,
+                Queue = Settings.Queue,
+                Convergence = Settings.Convergence,
+                FrameChecksum = Settings.FrameChecksum,
+                DiskLatency = new DiskLatency { Sync = Settings.Disk },
+                Service = Settings.Service,
+                Inbox = Settings.Inbox ?? int.MaxValue,
+                Flood = number => System.Flood(number)!,
+                CarryBytes = options.CarryBytes,
+            },
+            options.KeepFingerprints,
+            options.Expected);
+        var load = Script is { } script
+            ? new ClientLoad(world, script, UserHosts)
+            : new ClientLoad(
+                world, System.CreateWorkload(cluster), UserHosts, Settings.Seed, Settings.Rate, Settings.Duration, Settings.Bursts);
+        if (Settings.FailFast && Promises.Any(static promise => promise.Name == Promise.Linearizable.Name))
+            FirstViolation.Watch(world, load);
+        return (world, load);
+    }
+}

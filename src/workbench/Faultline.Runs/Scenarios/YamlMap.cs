@@ -1,0 +1,143 @@
+using Faultline.Simulation.Faults;
+using YamlDotNet.Core;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Scenarios;
+
+/// <summary>A mapping in a YAML file whose entries are read one by one; every error names the file, the line and the column.</summary>
+public sealed class YamlMap
+{
+    private YamlMap(string path, YamlMappingNode node) => (Path, Node) = (path, node);
+
+    /// <summary>The file.</summary>
+    public string Path { get; }
+
+    /// <summary>The mapping.</summary>
+    public YamlMappingNode Node { get; }
+
+    /// <summary>Parses a file that holds one mapping.</summary>
+    public static YamlMap Parse(string path, string text, string form)
+    {
+        var stream = Load(path, text);
+        if (stream.Documents.Count == 1 && stream.Documents[0].RootNode is YamlMappingNode root) return new YamlMap(path, root);
+        throw new BadInputException($"{path} is not {form}");
+    }
+
+    /// <summary>Parses a file that holds any number of mappings: as documents, or as a list.</summary>
+    public static IReadOnlyList<YamlMap> ParseAll(string path, string text, string form)
+    {
+        YamlNode[] nodes =
+        [
+            .. Load(path, text).Documents.Select(static document => document.RootNode)
+                .SelectMany(static root => root is YamlSequenceNode list ? list.Children : (IEnumerable<YamlNode>)[root])
+                .Where(static node => node is not YamlScalarNode { Value: null or "" }),
+        ];
+        if (nodes.Length == 0) throw new BadInputException($"{path} is empty: it must be {form}");
+        return [.. nodes.Select(node => node is YamlMappingNode map
+            ? new YamlMap(path, map)
+            : throw Bad(path, node.Start, $"this is not {form}"))];
+    }
+
+    private static YamlStream Load(string path, string text)
+    {
+        var stream = new YamlStream();
+        try
+        {
+            stream.Load(new StringReader(text));
+        }
+        catch (YamlException error) when (error.Message.StartsWith("Duplicate key", StringComparison.Ordinal))
+        {
+            throw Bad(path, error.Start, $"{text[(int)error.Start.Index..(int)error.End.Index]} is listed twice");
+        }
+        catch (YamlException error)
+        {
+            throw ObjectionToCopied(path, text) ?? Bad(path, error.Start, "is not YAML: " + error.Message.TrimEnd('.'));
+        }
+
+        return stream;
+    }
+
+    /// <summary>Another mapping of the same file.</summary>
+    public YamlMap Within(YamlMappingNode node) => new(Path, node);
+
+    /// <summary>The position of a list entry in the file.</summary>
+    internal FaultPlace PlaceOf(YamlNode entry, int number) => new(Path, entry.Start.Line, entry.Start.Column, number);
+
+    /// <summary>Complains of entries that have no meaning.</summary>
+    public void AllowOnly(params IReadOnlyList<string> names)
+    {
+        foreach (var (key, _) in Node.Children)
+            if (key is not YamlScalarNode { Value: { } name } || !names.Contains(name))
+                throw Bad(Path, key.Start, $"\"{key}\" has no meaning: there are {string.Join(", ", names)}");
+    }
+
+    /// <summary>The value of an entry; null if it is missing.</summary>
+    public YamlNode? Find(string name) => Node.Children
+        .FirstOrDefault(entry => entry.Key is YamlScalarNode { Value: { } key } && key == name).Value;
+
+    /// <summary>The text of an entry; null if it is missing.</summary>
+    public string? Text(string name)
+    {
+        if (Find(name) is not { } node) return null;
+        return node is YamlScalarNode { Value: { } text } ? text : throw Error(node, $"{name} must be a single value");
+    }
+
+    /// <summary>The text of an entry that must be there.</summary>
+    public string Needed(string name) => Text(name) ?? throw Error(Node, $"the entry {name} is missing");
+
+    /// <summary>An entry that is a mapping itself; null if it is missing.</summary>
+    public YamlMap? Map(string name) => Find(name) switch
+    {
+        null => null,
+        YamlMappingNode mapping => Within(mapping),
+        { } other => throw Error(other, $"{name} must be a mapping of names to values"),
+    };
+
+    /// <summary>The items of an entry that is a list; none if it is missing.</summary>
+    public IReadOnlyList<YamlNode> List(string name) => Find(name) switch
+    {
+        null or YamlScalarNode { Value: null or "" } => [],
+        YamlSequenceNode list => [.. list.Children],
+        { } other => throw Error(other, $"{name} must be a list"),
+    };
+
+    /// <summary>Parses an entry; returns the fallback if it is missing.</summary>
+    public T Value<T>(string name, T fallback, TryParse<T> parse, string form)
+    {
+        if (Text(name) is not { } text) return fallback;
+        return parse(text, out var value) ? value : throw Error(Find(name)!, $"{name} cannot be \"{text}\": write {form}");
+    }
+
+    /// <summary>The names and values of an entry that is a mapping itself.</summary>
+    public SortedDictionary<string, string> Texts(string name)
+    {
+        var texts = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        if (Find(name) is not { } node) return texts;
+        if (node is not YamlMappingNode mapping) throw Error(node, $"{name} must be a mapping of names to values");
+        foreach (var (key, value) in mapping.Children)
+        {
+            if (key is not YamlScalarNode { Value: { } option } || value is not YamlScalarNode { Value: { } text })
+                throw Error(key, $"{name} must be a mapping of names to single values");
+            texts[option] = text;
+        }
+
+        return texts;
+    }
+
+    /// <summary>Creates an error at the place of a node.</summary>
+    public BadInputException Error(YamlNode node, string what) => Bad(Path, node.Start, what);
+
+    /// <summary>Detects invisible or lookalike characters from copied web pages; null if there are none.</summary>
+    private static BadInputException? ObjectionToCopied(string path, string text)
+    {
+        if (text.TrimStart().StartsWith("```", StringComparison.Ordinal))
+            return new BadInputException($"{path} begins with a code fence: remove the lines with ```");
+        if (text.IndexOf('\u00A0', StringComparison.Ordinal) is not (>= 0 and var place)) return null;
+        var line = text.AsSpan(0, place).Count('\n') + 1;
+        var column = place - text.LastIndexOf('\n', place);
+        return Bad(path, new Mark(place, line, column), "this is a no-break space, as in text copied from a page: type a space");
+    }
+
+    private static BadInputException Bad(string path, Mark mark, string what) =>
+        new($"{path}, line {mark.Line}, column {mark.Column}: {what}");
+}

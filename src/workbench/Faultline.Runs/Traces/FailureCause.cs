@@ -1,0 +1,90 @@
+using Faultline.Model.Operations;
+using Faultline.Simulation.Faults;
+using Faultline.Simulation.Tracing;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Traces;
+
+/// <summary>Explains a wrong answer: who gave it, what it contradicts, and which faults caused it.</summary>
+public static class FailureCause
+{
+    private const int MaxNamed = 3;
+
+    /// <summary>Explains the first wrong read of a key.</summary>
+    /// <param name="report">
+    /// The report of the run, with its recorded moments (<see cref="RunReport.Trace"/>) and its <see cref="RunReport.Cause"/>. Without a
+    /// cause, the text says only which faults were active.
+    /// </param>
+    /// <returns>The explanation; null if no guarantee failed, or if what failed is not a read of a key.</returns>
+    public static string? Of(RunReport report)
+    {
+        ArgumentNullException.ThrowIfNull(report);
+        if (WrongRead.In(report) is not { } wrong) return null;
+        var (key, read) = (wrong.Key, wrong.Read);
+        var server = ServerOf(report.Trace, read);
+        var found = ((KvResult)read.Result!).Value;
+        var answer = found is null ? "answered that it has no value" : $"answered {new KvResult(true, found)}";
+        var text = $"{server ?? "The system"} was asked for {key} at {TimeOf(read)} and {answer}";
+        var missed = new KeyHistory(report.History.Entries.Where(entry => entry.Operation is KvOperation operation && operation.Key == key))
+            .Replacement(read);
+        if (missed is null)
+        {
+            text += $", which contradicts earlier answers ({wrong.Guarantee}).";
+        }
+        else
+        {
+            var writer = ServerOf(report.Trace, missed);
+            var acknowledged = writer is null || writer == server ? "" : $", which {writer} had acknowledged";
+            text += $". But {ChangeOf(missed)} at {TimeOf(missed)}{acknowledged}.";
+        }
+
+        return report.Cause is { } cause
+            ? $"{text} {Sentence(cause)}"
+            : text + Meanwhile(report.Faults, (missed ?? read).Invoked.Time, read.Completed.Time);
+    }
+
+    private static string Sentence(FaultCause cause) => cause switch
+    {
+        { Role: FaultRole.NotNeeded } => "This happens without faults too.",
+        { Role: FaultRole.PartOfCause, Faults: [var fault] } =>
+            $"Without {Name(fault)}, the answer is right. Other faults may play a part too.",
+        { Role: FaultRole.EachEnough } =>
+            $"Cause: {string.Join("; or ", cause.Faults.Select(Name))}. Each of them is enough; without them, the answer is right.",
+        { Faults: [var fault] } => $"Cause: {Name(fault)}. Without it, the answer is right.",
+        _ => $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. If one of them is missing, the answer is right.",
+    };
+
+    /// <summary>Says what was seen, where nothing was proven: the faults that were active between two moments.</summary>
+    private static string Meanwhile(IReadOnlyList<FaultReport> faults, TimeSpan from, TimeSpan to)
+    {
+        FaultReport[] active = [.. faults.Where(fault => !fault.IsInert && fault.Start <= to && fault.End >= from)];
+        if (active.Length == 0) return "";
+        var more = active.Length > MaxNamed ? FormattableString.Invariant($"; and {active.Length - MaxNamed:N0} more") : "";
+        return $" Active faults in that time: {string.Join("; ", active.Take(MaxNamed).Select(Name))}{more}. "
+            + "Whether they caused it is unknown.";
+    }
+
+    private static string Name(FaultReport fault) =>
+        $"{fault.Kind} of {fault.Where} from {TimeOf(fault.Start)} to {TimeOf(fault.End)}";
+
+    private static string ChangeOf(HistoryEntry write) => write.Operation switch
+    {
+        KvPut put => $"{put.Key} had been set to {new KvResult(true, put.Value)}",
+        KvCas cas => $"{cas.Key} had been set to {new KvResult(true, cas.Value)}",
+        var other => $"{((KvOperation)other).Key} had been deleted",
+    };
+
+    /// <summary>The node whose message brought the client its answer, if that was recorded.</summary>
+    private static string? ServerOf(RunTrace? trace, HistoryEntry entry)
+    {
+        if (trace?.Operations.FirstOrDefault(operation => operation.Index == entry.Invoked.Index) is not { } operation) return null;
+        var answer = operation.Items.Select(place => trace.Items[place])
+            .Where(item => item.Kind == TraceItemKind.Message && item.Peer == operation.Line && item.End <= operation.End)
+            .MaxBy(static item => item.End);
+        return answer is null ? null : trace.Lines[answer.Line];
+    }
+
+    private static string TimeOf(HistoryEntry entry) => TimeOf(entry.Completed.Time);
+
+    private static string TimeOf(TimeSpan time) => Duration.Format(TimeSpan.FromMilliseconds(Math.Floor(time.TotalMilliseconds)));
+}

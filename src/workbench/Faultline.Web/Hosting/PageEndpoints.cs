@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using Faultline.Web.Pages;
+using Faultline.Web.Rounds;
+using Faultline.Web.Trees;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Faultline.Web.Hosting;
+
+/// <summary>The pages and their scripts, and the lessons that need no run.</summary>
+internal static class PageEndpoints
+{
+    private const string IncompleteLink = "This link is incomplete: copy it again.";
+
+    public static void Map(IEndpointRouteBuilder app)
+    {
+        app.Get("/", static context => context.PageAsync<SystemsPage>());
+        app.Get("/lessons", static context => context.PageAsync<LessonsPage>());
+        app.Get("/run", LessonPageAsync<RunPage>);
+        app.Get("/compare", LessonPageAsync<ComparePage>);
+        app.Get("/paxos", LessonPageAsync<PaxosPage>);
+        app.Get("/states", LessonPageAsync<StatesPage>);
+        app.Get("/blocks", LessonPageAsync<BlocksPage>);
+        app.Get("/assets/{name}", AssetAsync);
+        app.Get("/code", static context => context.Response.WriteAsync(CodeChanges.Version));
+        app.PostJson("/paxos/round", RoundAsync);
+        app.PostJson("/states/view", TreeViewAsync);
+        app.PostJson("/states/future", TreeFutureAsync);
+    }
+
+    /// <summary>A page that shows the lesson of its address beside the stage, if there is one.</summary>
+    private static Task LessonPageAsync<TPage>(HttpContext context) where TPage : IComponent =>
+        context.PageAsync<TPage>(context.Text("lesson"));
+
+    private static async Task AssetAsync(HttpContext context)
+    {
+        var name = context.Part("name");
+        using var stream = typeof(PageEndpoints).Assembly.GetManifestResourceStream(name);
+        if (stream is null)
+        {
+            context.Response.StatusCode = StatusCodes.Status404NotFound;
+            return;
+        }
+
+        context.Response.ContentType = $"text/{(name.EndsWith(".js", StringComparison.Ordinal) ? "javascript" : "css")}; charset=utf-8";
+        await stream.CopyToAsync(context.Response.Body, context.RequestAborted).ConfigureAwait(false);
+    }
+
+    private static async Task<JsonObject> RoundAsync(HttpContext context)
+    {
+        var actions = await context.ReadAsync(RoundJson.Default.RoundActions, IncompleteLink).ConfigureAwait(false);
+        return Answers.Object(PaxosRound.Play(actions), RoundJson.Default.PaxosRound);
+    }
+
+    private static async Task<JsonObject> TreeViewAsync(HttpContext context) =>
+        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).View(), TreeJson.Default.TreeView);
+
+    private static async Task<JsonObject> TreeFutureAsync(HttpContext context) =>
+        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).Explore(context.RequestAborted), TreeJson.Default.TreeFuture);
+
+    private static async Task<WebTree> TreeAsync(HttpContext context) =>
+        new(await context.ReadAsync(TreeJson.Default.TreePlace, IncompleteLink).ConfigureAwait(false));
+}

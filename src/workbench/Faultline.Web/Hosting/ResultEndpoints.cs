@@ -1,0 +1,108 @@
+using System.Text.Json.Nodes;
+using Faultline.Reports;
+using Faultline.Web.Runs;
+using Faultline.Workbench;
+using Faultline.Workbench.Cap;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Mining;
+using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Scenarios;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Faultline.Web.Hosting;
+
+/// <summary>What a run has shown: its frames for the stage, its verdict, and its files.</summary>
+internal sealed class ResultEndpoints(RunShelf runs)
+{
+    public void Map(IEndpointRouteBuilder app)
+    {
+        app.Get("/runs/{run}/frames", FramesAsync);
+        app.GetJson("/runs/{run}/outcome", OutcomeAsync);
+        app.Get("/runs/{run}/answers", AnswersAsync);
+        app.GetJson("/runs/{run}/chat", async context => ChatJson.Of(await runs.Of(context).Outcome.ConfigureAwait(false)) ?? []);
+        app.GetJson("/runs/{run}/blocks", BlocksAsync);
+        app.GetJson("/runs/{run}/objectives", ObjectivesAsync);
+        app.Get("/runs/{run}/report.html", ReportAsync);
+        app.Get("/runs/{run}/run.json", RunFileAsync);
+        app.Get("/runs/{run}/scenario.yaml", ScenarioAsync);
+        app.Get("/runs/{run}/test.cs", TestAsync);
+    }
+
+    private async Task FramesAsync(HttpContext context)
+    {
+        var (from, until) = (context.Time("from"), context.Time("until"));
+        if (until < from || until - from > TimeSpan.FromDays(30)) throw new BadInputException("A part of a run must end after its start.");
+        var most = Math.Min(context.Number("messages") ?? 4_000, 20_000);
+        var frames = await runs.Of(context).PlayAsync(from, until, most, context.RequestAborted).ConfigureAwait(false);
+        await context.WriteJsonAsync(output => FramesJson.Write(output, frames)).ConfigureAwait(false);
+    }
+
+    private async Task<JsonObject> OutcomeAsync(HttpContext context)
+    {
+        var run = runs.Of(context);
+        return run.Outcome.IsCompleted
+            ? OutcomeJson.Of(await run.Outcome.ConfigureAwait(false))
+            : new JsonObject { ["progress"] = run.Progress };
+    }
+
+    private async Task AnswersAsync(HttpContext context)
+    {
+        var answers = ClientAnswer.From(await runs.Of(context).Outcome.ConfigureAwait(false));
+        await context.WriteJsonAsync(output => FramesJson.Write(output, answers)).ConfigureAwait(false);
+    }
+
+    private async Task<JsonObject> BlocksAsync(HttpContext context)
+    {
+        var history = await runs.Of(context).Blocks.ConfigureAwait(false);
+        var forgery = context.Number("edited") is { } edited && edited < history.Blocks.Count && context.Number("mined") is { } mined
+            ? new Forgery(edited, context.Text("text"), mined)
+            : null;
+        return BlocksJson.Of(history, forgery);
+    }
+
+    private async Task<JsonObject> ObjectivesAsync(HttpContext context)
+    {
+        const StringSplitOptions clean = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+        var choice = ObjectiveChoice.Read(context.Text("slo").Split(',', clean)).OfHistories();
+        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
+        var measured = run.With(choice, context.RequestAborted).Report.Objectives.Select(static objective => new JsonObject
+        {
+            ["name"] = objective.Report.Objective.Name,
+            ["achieved"] = ObjectiveWords.Share(objective.Report.Achieved),
+            ["spent"] = ObjectiveWords.Spent(objective.Report.BudgetSpent),
+            ["isMet"] = objective.Report.IsMet,
+            ["verdict"] = ObjectiveWords.Verdict(objective.Report.IsMet),
+            ["spentBy"] = objective.Spenders is [var first, ..] ? ObjectiveWords.Spender(first, objective.Report.BudgetSpent) : null,
+        });
+        return new JsonObject { ["objectives"] = new JsonArray([.. measured]) };
+    }
+
+    private async Task ReportAsync(HttpContext context)
+    {
+        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
+        context.Response.ContentType = "text/html; charset=utf-8";
+        var output = new StreamWriter(context.Response.Body, leaveOpen: true);
+        await using (output.ConfigureAwait(false))
+            await HtmlReport.RenderAsync(run.Report, output, context.RequestAborted).ConfigureAwait(false);
+    }
+
+    private async Task RunFileAsync(HttpContext context)
+    {
+        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
+        await context.FileAsync("run.json", RunFile.From(run).ToJson()).ConfigureAwait(false);
+    }
+
+    private async Task ScenarioAsync(HttpContext context)
+    {
+        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
+        var text = ScenarioWriter.Write(run.Setup, run.Report.Verdict, TestSource.Summary);
+        await context.FileAsync($"{Path.GetFileNameWithoutExtension(run.Setup.System.Name)}.yaml", text).ConfigureAwait(false);
+    }
+
+    private async Task TestAsync(HttpContext context)
+    {
+        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
+        await context.FileAsync("FoundByHand.cs", TestSource.Of(run)).ConfigureAwait(false);
+    }
+}

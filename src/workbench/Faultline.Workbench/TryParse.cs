@@ -1,4 +1,0 @@
-namespace Faultline.Workbench;
-
-/// <summary>Reads a value from text.</summary>
-internal delegate bool TryParse<T>(string text, out T value);
