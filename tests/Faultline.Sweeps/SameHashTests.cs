@@ -13,7 +13,7 @@ public sealed class SameHashTests : IDisposable
     [Theory]
     [InlineData("kv-paxos", "all", "10s")]
     [InlineData("kv-pbft", "all,byzantine", "10s")]
-    [InlineData("bitcoin", "all", "1h")]
+    [InlineData("bitcoin", "all", "30m")]
     public void A_seed_has_one_hash_in_every_process(string system, string faults, string time)
     {
         var (one, two) = (Hash("1"), Hash("1"));

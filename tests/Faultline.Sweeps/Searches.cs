@@ -9,12 +9,14 @@ namespace Faultline.Sweeps;
 public sealed class Searches
 {
     [Theory]
-    [InlineData("kv-paxos", "all", 60)]
-    [InlineData("kv-pbft", "all,byzantine", 40)]
-    [InlineData("streams", "all", 20)]
-    [InlineData("chat-replicated", "all", 20)]
-    public void Sound_systems_hold(string system, string faults, int runs)
+    [InlineData("kv-paxos", "all", 200)]
+    [InlineData("kv-pbft", "all,byzantine", 100)]
+    [InlineData("streams", "all", 60)]
+    [InlineData("chat-replicated", "all", 60)]
+    public void Sound_systems_hold(string system, string faults, ulong all)
     {
+        var runs = (int)Sweep.Sampled(all);
+
         var report = Search(Sweep.Of(system) with { Faults = faults }, runs);
 
         Assert.True(report.Findings.Count == 0, string.Join('\n', report.Findings));
@@ -25,7 +27,7 @@ public sealed class Searches
     [Fact]
     public void Leaders_of_a_sound_system_decide_as_soon_as_they_can()
     {
-        var report = Search(Sweep.Of("kv-pbft") with { Faults = "partition,crash" }, 60, TimeSpan.FromMilliseconds(300));
+        var report = Search(Sweep.Of("kv-pbft") with { Faults = "partition,crash" }, (int)Sweep.Sampled(150), TimeSpan.FromMilliseconds(300));
 
         Assert.True(report.Findings.Count == 0, string.Join('\n', report.Findings));
     }

@@ -27,8 +27,8 @@ public sealed class RulesTests
     public void A_suspicion_grows_with_the_logarithm_of_the_number_of_members(int members, int expected)
     {
         Assert.Equal(expected, SwimRules.ScaledByMembers(members, Second).TotalMilliseconds, 1.0);
-        Assert.Equal(4 * SwimRules.ScaledByMembers(members, Second), SwimRules.LeastSuspicion(members, Second, factor: 4));
-        Assert.Equal(24 * SwimRules.ScaledByMembers(members, Second), SwimRules.MostSuspicion(SwimRules.LeastSuspicion(members, Second, factor: 4)));
+        Assert.Equal(4 * SwimRules.ScaledByMembers(members, Second), SwimRules.ShortestSuspicion(members, Second, factor: 4));
+        Assert.Equal(24 * SwimRules.ScaledByMembers(members, Second), SwimRules.LongestSuspicion(SwimRules.ShortestSuspicion(members, Second, factor: 4)));
     }
 
     /// <summary>The comments of memberlist say log(N + 1), but mean the decimal logarithm, rounded up.</summary>

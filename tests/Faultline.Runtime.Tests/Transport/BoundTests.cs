@@ -74,7 +74,7 @@ public sealed class BoundTests
     [Fact]
     public async Task Who_sends_more_than_a_loop_takes_waits()
     {
-        await using var server = new Server(static options => options with { MostWaiting = 100 });
+        await using var server = new Server(static options => options with { MaxWaiting = 100 });
         using var blocked = new ManualResetEventSlim();
         server.Loop.Call(blocked.Wait);
         using var stream = await server.GreetAsync();

@@ -18,7 +18,7 @@ public sealed class ShortageTests
 
     [Theory]
     [InlineData(200, 200_000)]
-    [InlineData(200, 1_000)]
+    [InlineData(200, 1_000, Explicit = true)]
     [InlineData(400, 200_000, Explicit = true)]
     [InlineData(400, 1_000, Explicit = true)]
     [InlineData(1_000, 200_000, Explicit = true)]

@@ -27,8 +27,10 @@ internal static class Sweep
         settings, new CampaignSeeds(1, seeds) { KeepGoing = keepGoing }, cancellation: TestContext.Current.CancellationToken);
 
     /// <summary>Checks that all seeds, or those of a sample, keep every guarantee.</summary>
-    public static CampaignReport Holds(RunSettings settings, ulong seeds) =>
-        HoldsInAll(settings, Math.Min(seeds, Math.Max(Fewest, seeds / Sample)));
+    public static CampaignReport Holds(RunSettings settings, ulong seeds) => HoldsInAll(settings, Sampled(seeds));
+
+    /// <summary>The number of seeds or runs that there is time for.</summary>
+    public static ulong Sampled(ulong all) => Math.Min(all, Math.Max(Fewest, all / Sample));
 
     /// <summary>
     /// Checks that all seeds keep every guarantee, without sampling, because the test needs this many for its other checks.

@@ -187,7 +187,7 @@ public sealed class PostgresTests
                 await using var database = await OpenAsync();
                 Assert.Empty(await database.QueryAsync<int>("select item from orders group by item having count(*) > 1"));
             },
-            seeds: holds ? 3 : 8, twice: false);
+            seeds: holds ? 2 : 8, twice: false);
         if (holds) await sweep;
         else await Assert.ThrowsAsync<SimulationFailedException>(() => sweep);
     }

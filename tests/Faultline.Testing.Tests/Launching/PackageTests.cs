@@ -31,7 +31,7 @@ public sealed partial class PackageTests(Packages packages)
 
     [Theory(Explicit = true)]
     [InlineData("mstest", "[TestMethod]", "Assert.AreEqual(\"11\", $1);")]
-    [InlineData("nunit", "[Test]", "Assert.That($1, Is.EqualTo(\"11\"));")]
+    [InlineData("nunit", "[Test]", "Assert.That($1, Is.EqualTo(\"11\"));", Traits = ["size", "release"])]
     public async Task Other_frameworks_find_the_same_in_other_processes_and_in_their_own(string framework, string attribute, string assertion)
     {
         var test = Assertion().Replace(Code[1].Replace("[Fact]", attribute, StringComparison.Ordinal), assertion);

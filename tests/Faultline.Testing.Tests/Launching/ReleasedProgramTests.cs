@@ -2,14 +2,9 @@ using Faultline.Testing.Tests.Docs;
 
 namespace Faultline.Testing.Tests.Launching;
 
-/// <summary>
-/// A program that was written for the packages of the first release. Slow, because it builds packages, and the program twice.
-/// </summary>
+/// <summary>Programs that were written for released packages. Slow, because it builds packages, and each program twice.</summary>
 public sealed class ReleasedProgramTests(Packages packages)
 {
-    /// <summary>The packages of the first release, if they are beside the checkout.</summary>
-    private static readonly string? Released = Checkout.FindBeside("shared/released/19d495c/packages");
-
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
@@ -19,34 +14,45 @@ public sealed class ReleasedProgramTests(Packages packages)
             <Nullable>enable</Nullable>
           </PropertyGroup>
           <ItemGroup>
-            <PackageReference Include="Faultline.Testing" Version="0.1.0" />
+            <PackageReference Include="PACKAGE" Version="0.1.0" />
             <PackageReference Include="MemoryPack" Version="1.21.4" />
           </ItemGroup>
         </Project>
         """;
 
-    [Fact(Explicit = true)]
-    public async Task It_does_the_same_with_the_packages_of_today()
+    [Theory(Explicit = true)]
+    [InlineData("19d495c", "Faultline.Testing", "Program.cs")]
+    [InlineData("d1922c2", "Faultline.Workbench", "Workbench.cs")]
+    public async Task It_does_the_same_with_the_packages_of_today_compiled_again_or_not(string release, string package, string program)
     {
-        Assert.SkipWhen(Released is null, "the packages of the first release are not beside this checkout");
+        var released = Checkout.FindBeside($"shared/released/{release}/packages");
+        Assert.SkipWhen(released is null, $"the packages of {release} are not beside this checkout");
         var folder = await packages.PackAsync([Packages.Pack]);
+        var (then, now) = (Path.Combine(folder, release, "then"), Path.Combine(folder, release, "now"));
 
         // Both have the same version.
-        var then = await RunAsync(Path.Combine(folder, "then"), Released, ("NUGET_PACKAGES", Path.Combine(folder, "then", "nuget")));
-        var now = await RunAsync(Path.Combine(folder, "now"), Path.Combine(folder, "packages"));
+        await BuildAsync(then, package, program, released, ("NUGET_PACKAGES", Path.Combine(then, "nuget")));
+        await BuildAsync(now, package, program, Path.Combine(folder, "packages"));
+        var expected = await RunAsync(then);
 
-        Assert.Equal(then, now);
-        Assert.Contains("Broken", now, StringComparison.Ordinal);
+        Assert.Contains("Broken", expected, StringComparison.Ordinal);
+        Assert.Equal(expected, await RunAsync(now));
+        File.Copy(Path.Combine(then, "out", "Released.dll"), Path.Combine(now, "out", "Released.dll"), overwrite: true);
+        Assert.Equal(expected, await RunAsync(now));
     }
 
-    private async Task<string> RunAsync(string project, string source, params (string Name, string Value)[] variables)
+    private async Task BuildAsync(string project, string package, string program, string source, params (string Name, string Value)[] variables)
     {
         Directory.CreateDirectory(project);
-        File.WriteAllText(Path.Combine(project, "Released.csproj"), Project);
-        File.Copy(Path.Combine(Checkout.Root, "tests", "Programs", "Released", "Program.cs"), Path.Combine(project, "Program.cs"));
+        File.WriteAllText(Path.Combine(project, "Released.csproj"), Project.Replace("PACKAGE", package, StringComparison.Ordinal));
+        File.Copy(Path.Combine(Checkout.Root, "tests", "Programs", "Released", program), Path.Combine(project, "Program.cs"));
         var (built, output) = await packages.RunAsync(
             project, $"dotnet build -o out \"-p:RestoreAdditionalProjectSources={source}\"", variables);
         Assert.True(built == 0, output);
+    }
+
+    private async Task<string> RunAsync(string project)
+    {
         var written = await packages.SucceedAsync(project, "dotnet out/Released.dll");
 
         // A slow machine gets news of the progress.

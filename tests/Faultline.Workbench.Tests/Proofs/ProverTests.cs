@@ -114,6 +114,7 @@ public sealed class ProverTests
 
     /// <summary>What was learned while more messages were absorbed must not keep others from being absorbed.</summary>
     [Fact(Explicit = true)]
+    [Trait("size", "release")]
     public void Paxos_with_a_crash_has_few_states() =>
         Assert.InRange(Prove(CaseOf("paxos", "none") with { Crashes = 1 }).Result.States, 1_000_000, 1_400_000);
 

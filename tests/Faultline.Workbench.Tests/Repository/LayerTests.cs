@@ -54,6 +54,18 @@ public sealed class LayerTests
         Assert.Equal(["Faultline.Runtime", "Faultline.Runs"], References("Faultline.Clusters"));
     }
 
+    [Theory]
+    [MemberData(nameof(Projects))]
+    public void A_project_says_what_it_may_use(string project)
+    {
+        var paragraphs = File.ReadAllText(Path.Combine(Path.GetDirectoryName(PathOf(project))!, "README.md")).ReplaceLineEndings("\n").Split("\n\n");
+        var sentence = Assert.Single(paragraphs, static text => text.StartsWith("Of Faultline, it may use ", StringComparison.Ordinal));
+
+        Assert.Equal(
+            References(project).Order(StringComparer.Ordinal),
+            sentence.Split('`').Where(static (_, place) => place % 2 == 1).Select(static name => "Faultline." + name));
+    }
+
     [Fact]
     public void The_model_sees_nothing() => Assert.Empty(References("Faultline.Model"));
 

@@ -269,7 +269,7 @@ internal sealed class Network : INodeNetwork, IAsyncDisposable
         _loop!.Deliver(envelopes);
 
         // Backpressure: if the loop falls behind, the connection is not read, which delays all senders on it.
-        while (_loop.Waiting > _options.MostWaiting) await Task.Delay(1).ConfigureAwait(false);
+        while (_loop.Waiting > _options.MaxWaiting) await Task.Delay(1).ConfigureAwait(false);
         return used;
     }
 

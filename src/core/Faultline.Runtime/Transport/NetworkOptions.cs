@@ -44,5 +44,5 @@ internal sealed record NetworkOptions
     public int MaxConnections { get; init; } = 4096;
 
     /// <summary>The number of messages waiting for the loop above which connections are no longer read.</summary>
-    public int MostWaiting { get; init; } = 100_000;
+    public int MaxWaiting { get; init; } = 100_000;
 }

@@ -18,9 +18,13 @@ namespace Faultline.Systems.BlockChain;
 public sealed record MerkleProof(int Index, int Count, IReadOnlyList<Hash256> Siblings)
 {
     /// <summary>The maximum number of transactions.</summary>
-    public const int MostLeaves = 1 << 17;
+    public const int MaxLeaves = 1 << 17;
 
-    /// <summary>The maximum number of siblings: one for each row above <see cref="MostLeaves"/> leaves.</summary>
+    /// <inheritdoc cref="MaxLeaves"/>
+    [Obsolete("Use MaxLeaves.")]
+    public const int MostLeaves = MaxLeaves;
+
+    /// <summary>The maximum number of siblings: one for each row above <see cref="MaxLeaves"/> leaves.</summary>
     private const int MaxSiblings = 17;
 
     /// <summary>The index is out of range, or the list is empty or too long.</summary>
@@ -67,7 +71,7 @@ public sealed record MerkleProof(int Index, int Count, IReadOnlyList<Hash256> Si
     /// <returns>Null if the proof is valid, else the reason why not.</returns>
     public Rejection? Verify(Hash256 root, Hash256 leaf)
     {
-        if (Count is < 1 or > MostLeaves || Index < 0 || Index >= Count) return BadPlace;
+        if (Count is < 1 or > MaxLeaves || Index < 0 || Index >= Count) return BadPlace;
         var (node, used) = (leaf, 0);
         for (var (place, length) = (Index, Count); length > 1; (place, length) = (place / 2, (length + 1) / 2))
         {
@@ -111,7 +115,7 @@ public sealed record MerkleProof(int Index, int Count, IReadOnlyList<Hash256> Si
     {
         proof = null;
         var input = new WireReader(bytes);
-        var (index, count) = ((int)input.ReadCompactSize(MostLeaves), (int)input.ReadCompactSize(MostLeaves));
+        var (index, count) = ((int)input.ReadCompactSize(MaxLeaves), (int)input.ReadCompactSize(MaxLeaves));
         var siblings = new Hash256[input.ReadCount(Hash256.Size, MaxSiblings)];
         foreach (ref var sibling in siblings.AsSpan()) sibling = input.ReadHash();
         if (input.End() is { } why) return why;

@@ -136,7 +136,7 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     }
 
     /// <summary>The progress of the replica of this view that lags behind most, according to recent messages.</summary>
-    private long LeastExecuted(NodeContext context)
+    private long LowestExecuted(NodeContext context)
     {
         var least = state.Executed;
         foreach (var (at, status) in _heard)
@@ -150,7 +150,7 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
         // If a new view has proposed batches again, replicas that executed them in an earlier view need each other's votes as well: without
         // these, they would send no commits to a replica that lags behind.
         var needed = Math.Min(status.Executed, state.Executed);
-        if (LeastExecuted(context) is var least && least < state.Beginning?.Last) needed = Math.Min(needed, least);
+        if (LowestExecuted(context) is var least && least < state.Beginning?.Last) needed = Math.Min(needed, least);
         var known = Math.Max(needed, state.Log.Low);
         var last = Math.Min(known + MaxSlots, state.Log.High);
         var bytes = 0L;

@@ -51,11 +51,11 @@ public sealed class ScaleTests
     [Theory]
     [InlineData(CollectionKind.Set, true)]
     [InlineData(CollectionKind.Queue, false)]
-    [InlineData(CollectionKind.Set, false, Explicit = true)]
-    [InlineData(CollectionKind.Queue, true, Explicit = true)]
-    [InlineData(CollectionKind.Stack, false, Explicit = true)]
+    [InlineData(CollectionKind.Set, false, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(CollectionKind.Queue, true, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(CollectionKind.Stack, false, Explicit = true, Traits = ["size", "release"])]
     [InlineData(CollectionKind.Stack, true, Explicit = true)]
-    [InlineData(CollectionKind.PriorityQueue, false, Explicit = true)]
+    [InlineData(CollectionKind.PriorityQueue, false, Explicit = true, Traits = ["size", "release"])]
     [InlineData(CollectionKind.PriorityQueue, true, Explicit = true)]
     public void A_long_history_of_a_collection_is_decided_at_once(CollectionKind kind, bool isBroken)
     {

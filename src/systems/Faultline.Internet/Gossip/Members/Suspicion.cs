@@ -18,8 +18,8 @@ internal sealed class Suspicion
     {
         _accusers = [by];
         Since = since;
-        _least = SwimRules.LeastSuspicion(members, settings.Period, settings.SuspicionFactor);
-        _most = SwimRules.MostSuspicion(_least);
+        _least = SwimRules.ShortestSuspicion(members, settings.Period, settings.SuspicionFactor);
+        _most = SwimRules.LongestSuspicion(_least);
         _expected = waits ? SwimRules.ConfirmationsFrom(members, settings.SuspicionFactor) : 0;
     }
 

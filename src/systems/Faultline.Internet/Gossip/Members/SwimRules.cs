@@ -19,10 +19,10 @@ internal static class SwimRules
     /// <param name="members">The number of members.</param>
     /// <param name="period">The time between two probes.</param>
     /// <param name="factor">The number of periods that a small network waits.</param>
-    public static TimeSpan LeastSuspicion(int members, TimeSpan period, int factor) => factor * ScaledByMembers(members, period);
+    public static TimeSpan ShortestSuspicion(int members, TimeSpan period, int factor) => factor * ScaledByMembers(members, period);
 
     /// <summary>The time that a suspect has without any confirmation, for the shortest time.</summary>
-    public static TimeSpan MostSuspicion(TimeSpan least) => MaxOverMin * least;
+    public static TimeSpan LongestSuspicion(TimeSpan least) => MaxOverMin * least;
 
     /// <summary>The number of expected confirmations: none if there are too few members.</summary>
     public static int ConfirmationsFrom(int members, int factor) => Math.Max(0, members - 2 < factor - 2 ? 0 : factor - 2);
