@@ -55,6 +55,27 @@ public sealed class StateExplorerTests
         Assert.InRange(broken, Tables / 10, Tables * 4 / 5);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_run_that_breaks_a_guarantee_is_as_short_as_without_any_reduction(bool isLarge)
+    {
+        var broken = 0;
+        for (var seed = 1ul; seed <= Tables; seed++)
+        {
+            var small = TableCase.Of(new Table(seed, Likeness.None), operations: 3, crashes: 0, duplicates: 0);
+            if (Explore(small with { IsReduced = false, SwapsNames = false }).Violation is not { } shortest) continue;
+
+            var found = Explore(small with { IsLarge = isLarge }).Violation!;
+
+            Assert.True(found.IsShortest);
+            Assert.Equal(shortest.Steps.Count(static step => !step.IsInner), found.Steps.Count(static step => !step.IsInner));
+            broken++;
+        }
+
+        Assert.InRange(broken, Tables / 10, Tables);
+    }
+
     /// <summary>
     /// Whatever nodes can have reported when a run ends, they have reported in a run that is explored. They may have reported more in it,
     /// because a message that comes too early to matter counts as one that comes later.

@@ -61,6 +61,12 @@ public sealed record StateViolation(string Guarantee, string Detail, IReadOnlyLi
 {
     private const int MaxStepsWithoutFaults = 50;
 
+    /// <summary>Whether no run with fewer steps breaks a guarantee. Otherwise there were too many to try them all.</summary>
+    public bool IsShortest { get; init; }
+
+    /// <summary>The seeds of the random numbers with which hosts start, where these are not 0.</summary>
+    public IReadOnlyList<(NodeId Host, bool IsTwin, ulong Seed)> FirstSeeds { get; init; } = [];
+
     /// <summary>The number of steps in the time without faults, before runs are explored.</summary>
     public int CalmSteps { get; init; }
 

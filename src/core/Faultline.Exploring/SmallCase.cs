@@ -78,6 +78,9 @@ public sealed record SmallCase
     /// <summary>Whether orders are left out that lead to the same as others. Only tests turn it off.</summary>
     internal bool IsReduced { get; init; } = true;
 
+    /// <summary>Whether each message is a step of its own, in every order, so that the first run to a state is the shortest.</summary>
+    internal bool HasAllOrders { get; init; }
+
     /// <summary>Whether nodes that behave alike count as interchangeable. Only tests turn it off.</summary>
     internal bool SwapsNames { get; init; } = true;
 

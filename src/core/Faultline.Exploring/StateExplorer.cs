@@ -69,15 +69,30 @@ public sealed class StateExplorer
             var isLast = small.IsLarge && most == allowed;
             var isUnfinished = result.Limits.HasFlag(ExplorationLimits.States);
             if (isUnfinished && (isLast || cancellation.IsCancellationRequested)) return result;
-            if (result.Violation is not null && search.IsPossible) return result;
+            if (search.Failure is { IsPossible: true } failure)
+                return result with { Violation = search.LeavesOut ? Shorten(failure, cancellation) : Shortest(failure.Violation) };
             var hasLearned = Learn(search);
             if (search.IsVoid) return null;
-            if (hasLearned || !search.IsPossible) continue;
+            if (hasLearned || search.Failure is not null) continue;
             if (!isUnfinished) return result;
             (small, most) = most < allowed
                 ? (small, (int)Math.Min((long)Growth * most, allowed))
                 : (small with { IsLarge = true }, Math.Min(FirstStates, small.States));
         }
+    }
+
+    private static StateViolation Shortest(StateViolation violation) => violation with { IsShortest = true };
+
+    /// <summary>Leaves out what a run does not need, and then searches all orders for a shorter one, unless these are too many.</summary>
+    private StateViolation Shorten(FailingRun failure, CancellationToken cancellation)
+    {
+        var run = failure.WithoutNeedlessSteps();
+        if (run.Length == 0) return Shortest(run.Violation);
+        using var search = new Search(_small with { HasAllOrders = true, Depth = run.Length - 1, States = FewStates }, _known);
+        var shorter = search.Run(progress: null, cancellation);
+        return search.IsVoid || shorter.Limits.HasFlag(ExplorationLimits.States)
+            ? run.Violation
+            : Shortest(shorter.Violation ?? run.Violation);
     }
 
     /// <summary>Compares orders of the steps that hosts have taken.</summary>

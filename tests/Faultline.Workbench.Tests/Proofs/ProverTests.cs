@@ -86,6 +86,19 @@ public sealed class ProverTests
         Assert.InRange(report.Result.States, 10, 50_000);
     }
 
+    /// <summary>Random ids rely on no two nodes, and no two lives of one, drawing the same numbers.</summary>
+    [Theory]
+    [InlineData("uuid4", "none", Verdict.Held)]
+    [InlineData("ulid", "none", Verdict.Held)]
+    [InlineData("uuid4", "clock-seed", Verdict.Broken)]
+    public void Nodes_draw_random_numbers_of_their_own(string kind, string mistake, Verdict verdict)
+    {
+        var report = Prove(CaseOf("ids", mistake, nodes: 3, clients: 2, ("kind", kind)) with { Crashes = 2 });
+
+        Assert.Equal((verdict, verdict == Verdict.Broken), (report.Verdict, report.IsRepeated));
+        Assert.True(report.Result.Limits.HasFlag(ExplorationLimits.RandomNumbers));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -17,22 +17,17 @@ internal sealed class HostRunner(SmallCase small, bool isTimed)
     private readonly StateWriter _writer = new(small.Constants);
     private readonly GraphCopy _copies = new();
 
-    /// <summary>Starts a host for the first time.</summary>
-    public FinishedRun Begin(int place, bool hasTimers)
+    /// <summary>Starts a host for the first time: once, or with several draws if it uses random numbers.</summary>
+    public List<FinishedRun> Begin(int place, bool hasTimers) => WithDraws(mayKeep: true, cause: (ulong)place, draw =>
     {
         var host = new ExploredHost(small.HostAt(place), small.IsTwin(place));
         foreach (var file in small.Format(host.Id)) host.Disk.Format(file);
-        return Run(host, place, [], draw: 0, now: 0, hasTimers, static run => run.Begin());
-    }
+        return Run(host, place, [], draw, now: 0, hasTimers, static run => run.Begin());
+    });
 
     /// <summary>Takes a step once, or with several draws if it uses random numbers.</summary>
-    public List<FinishedRun> TakeAll(KnownHost host, HostStep step, Packet? packet, long now, bool hasTimers)
-    {
-        List<FinishedRun> runs = [];
-        do runs.Add(Take(host, step, packet, (ulong)runs.Count, now, hasTimers));
-        while (runs[^1].Run.HasDrawn && runs.Count < Draws);
-        return runs;
-    }
+    public List<FinishedRun> TakeAll(KnownHost host, HostStep step, Packet? packet, long now, bool hasTimers, bool keepsGenerator) =>
+        WithDraws(step.Crashes && keepsGenerator, CauseOf(host, step, packet), draw => Take(host, step, packet, draw, now, hasTimers));
 
     /// <summary>Takes a step with one draw.</summary>
     public FinishedRun Take(KnownHost host, HostStep step, Packet? packet, ulong draw, long now, bool hasTimers) =>
@@ -49,6 +44,34 @@ internal sealed class HostRunner(SmallCase small, bool isTimed)
     /// <summary>A hash of a host's memory, disk and timers that is the same at another time if all timers are as far ahead.</summary>
     public UInt128 HashAt(ExploredHost host, long now) =>
         _writer.Hash((host.Node, host.Disk, host.Timers.Select(timer => timer with { Due = timer.Due - now }).ToArray()));
+
+    /// <summary>
+    /// Tells a step from others. A message or a request is the same step in every state, so that its orders can be compared; timers and
+    /// crashes come again and again.
+    /// </summary>
+    private static ulong CauseOf(KnownHost host, in HostStep step, Packet? packet) =>
+        step.Kind == StepKind.Request && !step.Crashes ? StableHash.Mix(StableHash.Start, (ulong)step.Number)
+        : unchecked((ulong)(packet is not null && !step.Crashes ? packet.Hash : host.Hash));
+
+    /// <summary>Tries a step with the first seeds, which all steps share, so that nodes which behave alike stay alike.</summary>
+    /// <remarks>
+    /// If each of these gives another id, key or the like, the node may rely on nobody else drawing the same. The step then gets seeds of
+    /// its own. So does a node that keeps its generator at its start, to draw from it later.
+    /// </remarks>
+    private List<FinishedRun> WithDraws(bool mayKeep, ulong cause, Func<ulong, FinishedRun> take)
+    {
+        var first = take(0);
+        if (!first.Run.HasDrawn)
+            return mayKeep && take(1).Host.Hash != first.Host.Hash ? [take(OwnSeed(0)) with { KeepsGenerator = true }] : [first];
+        List<FinishedRun> runs = [first, .. Enumerable.Range(1, Draws - 1).Select(draw => take((ulong)draw))];
+        return runs.DistinctBy(HashWithoutTimers).Count() < Draws ? runs : [.. Enumerable.Range(0, Draws).Select(OwnSeed).Select(take)];
+
+        // A timetable holds 31 bits of a seed.
+        ulong OwnSeed(int draw) => new Prng(StableHash.Mix(cause, (ulong)draw)).NextUInt64() >> 33;
+    }
+
+    private UInt128 HashWithoutTimers(FinishedRun run) =>
+        _writer.Hash((run.Host.Host.Node, run.Host.Host.Disk, run.Sent.Select(static packet => packet.Message).ToArray(), run.Run.Noticed));
 
     private ExploredHost CopyOf(KnownHost host)
     {
@@ -101,4 +124,8 @@ internal sealed class HostRunner(SmallCase small, bool isTimed)
 /// <param name="Finding">The assertion that failed; null if none did.</param>
 /// <param name="Draw">The number of the random numbers that it got.</param>
 /// <param name="HasReadClock">Whether the node has read its clock.</param>
-internal sealed record FinishedRun(HostRun Run, KnownHost Host, Packet[] Sent, string? Finding, ulong Draw, bool HasReadClock);
+internal sealed record FinishedRun(HostRun Run, KnownHost Host, Packet[] Sent, string? Finding, ulong Draw, bool HasReadClock)
+{
+    /// <summary>Whether the node has kept its generator of random numbers, so that later steps depend on the draw.</summary>
+    public bool KeepsGenerator { get; init; }
+}

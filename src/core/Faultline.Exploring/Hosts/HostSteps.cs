@@ -27,6 +27,7 @@ internal sealed class HostSteps(SmallCase small, Times times, bool isTimed) : IO
     private readonly List<Packet> _packets = [];
     private readonly Dictionary<UInt128, int> _packetNumbers = [];
     private readonly Dictionary<StepAt, HostOutcome[]> _calmOutcomes = [];
+    private readonly bool[] _keepsGenerator = new bool[small.Places];
     private OutcomeTable _outcomes = new();
     private int _lastOutcome;
     private int _compared;
@@ -76,9 +77,11 @@ internal sealed class HostSteps(SmallCase small, Times times, bool isTimed) : IO
     /// <summary>Starts a host for the first time.</summary>
     public HostOutcome Begin(int place, out IReadOnlyList<Happening> log)
     {
-        var finished = Runner.Begin(place, HasTimers);
-        log = finished.Run.Log;
-        return OutcomeOf(finished);
+        var runs = Runner.Begin(place, HasTimers);
+        _keepsGenerator[place] = runs[0].KeepsGenerator;
+        DependsOnDraws |= runs[0].KeepsGenerator || runs.Exists(other => other.Host.Hash != runs[0].Host.Hash);
+        log = runs[0].Run.Log;
+        return OutcomeOf(runs[0]);
     }
 
     /// <summary>What a step can lead to. It is taken now if it is new.</summary>
@@ -129,7 +132,7 @@ internal sealed class HostSteps(SmallCase small, Times times, bool isTimed) : IO
     private Packet? PacketOf(in HostStep step) => step.IsArrival ? _packets[step.Number] : null;
 
     private List<FinishedRun> Run(HostRunner runner, in StepAt at) =>
-        runner.TakeAll(_hosts[at.Host], at.Step, PacketOf(at.Step), times[at.Time], HasTimers);
+        runner.TakeAll(_hosts[at.Host], at.Step, PacketOf(at.Step), times[at.Time], HasTimers, _keepsGenerator[_hosts[at.Host].Place]);
 
     private HostOutcome[] Add(in StepAt at, List<FinishedRun> runs)
     {

@@ -39,7 +39,7 @@ internal sealed class Absorption(SmallCase small, HostSteps steps, IOutcomes out
     public void Begin(int time)
     {
         _time = time;
-        IsOn = small.IsReduced && !(steps.IsTimed && steps.HasTimers) && !small.HasInnerDelays
+        IsOn = small is { IsReduced: true, HasAllOrders: false, HasInnerDelays: false } && !(steps.IsTimed && steps.HasTimers)
             && small.Guarantees.All(static one => one is ObservedGuarantee);
     }
 
@@ -74,7 +74,7 @@ internal sealed class Absorption(SmallCase small, HostSteps steps, IOutcomes out
     /// <param name="packets">All packets in flight, and those that were absorbed.</param>
     /// <param name="requests">The operations that clients can ask.</param>
     /// <param name="hasNewRequests">Whether some of these are new.</param>
-    public void Meet(ReadOnlySpan<int> sent, ReadOnlySpan<int> packets, int[] requests, bool hasNewRequests)
+    public void NoteInFlight(ReadOnlySpan<int> sent, ReadOnlySpan<int> packets, int[] requests, bool hasNewRequests)
     {
         if (!IsOn) return;
         foreach (var one in sent)

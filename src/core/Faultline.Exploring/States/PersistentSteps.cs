@@ -32,7 +32,9 @@ internal sealed class PersistentSteps(SmallCase small, HostSteps steps, IOutcome
     /// <param name="state">The first state.</param>
     public void Begin(in SystemState state)
     {
-        _isOn = small is { IsReduced: true, IsLarge: true, HasInnerDelays: false, Crashes: 0, Duplicates: 0, Timers: 0 } && _isLasting;
+        _isOn = _isLasting
+            && small is { IsReduced: true, HasAllOrders: false, IsLarge: true, HasInnerDelays: false }
+            && small is { Crashes: 0, Duplicates: 0, Timers: 0 };
         if (!_isOn) return;
         int[] packets = [.. state.Packets];
         independence.Begin(state.Time, [.. pasts[state.Past].Next, .. packets.Select(independence.OfPacket)]);

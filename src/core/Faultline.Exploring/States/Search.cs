@@ -38,8 +38,11 @@ internal sealed class Search : IDisposable
         (_queue, _next) = (new StateQueue(small.Memory / 8), new StateQueue(small.Memory / 8));
     }
 
-    /// <summary>Whether the run that breaks a guarantee can happen, and is no artefact of <see cref="States.Absorption"/>.</summary>
-    public bool IsPossible { get; private set; } = true;
+    /// <summary>The run that breaks a guarantee; null if none was found.</summary>
+    public FailingRun? Failure { get; private set; }
+
+    /// <summary>Whether orders are left out, so that shorter runs may lead to the same states.</summary>
+    public bool LeavesOut => _transitions.LeavesOut;
 
     /// <summary>Whether a state has broken a guarantee only under other names, so that the guarantee tells nodes apart.</summary>
     public bool NamesMatter { get; private set; }
@@ -105,7 +108,7 @@ internal sealed class Search : IDisposable
         _scouts = new Workers<Scout>(_small.Threads, () => new Scout(_small, _known, _visited, opening.Numbers));
         _visited.TryAdd(_scouts.Tools[0].HashOf(state), parent: -1, choice: 0);
         _queue.Add(state.Numbers);
-        Absorption.Meet(state.Packets, state.Packets, _known.Pasts[state.Past].Next, hasNewRequests: true);
+        Absorption.NoteInFlight(state.Packets, state.Packets, _known.Pasts[state.Past].Next, hasNewRequests: true);
         return opening.Finding is { } finding ? Violation(StateChecks.Invariants, finding, [])
             : Check(state) is var (name, detail) ? Violation(name, detail, []) : null;
     }
@@ -145,7 +148,7 @@ internal sealed class Search : IDisposable
             if (arrival.Length == 0 || !_visited.TryAdd(arrival.Hash, number, choice)) continue;
             var after = new SystemState(expansion.StateOf(arrival), _small.Places);
             _next.Add(after.Numbers);
-            Absorption.Meet(expansion.SentBefore(arrival), after.Packets, _known.Pasts[after.Past].Next, after.Past != past);
+            Absorption.NoteInFlight(expansion.SentBefore(arrival), after.Packets, _known.Pasts[after.Past].Next, after.Past != past);
             if (Check(after) is var (name, detail)) return Violation(name, detail, Choices(choice));
             if (_fair.Check(after) is var (later, how)) return Violation(later, how, Choices(choice), isLater: true);
         }
@@ -168,31 +171,9 @@ internal sealed class Search : IDisposable
         return null;
     }
 
-    /// <summary>Repeats the steps that led to a state. A guarantee is broken then, or later if the system runs on without faults.</summary>
     private StateViolation Violation(string guarantee, string detail, int[] choices, bool isLater = false)
     {
-        var opening = new Opening(_small, _known, isRecorded: true);
-        var (trail, transitions) = (opening.Trail!, new Transitions(_small, _known, _steps));
-        var opened = trail.Taken.Count;
-        var state = transitions.Reduce(opening.Numbers, trail);
-        var found = new List<Successor>();
-        foreach (var choice in choices)
-        {
-            transitions.Successors.Of(state, found);
-            int[] numbers = [.. transitions.After(state, found[choice], trail).Numbers];
-            state = new SystemState(numbers, _small.Places);
-        }
-
-        foreach (var packet in trail.Impossible) _known.Timely.Add(_steps.PacketOf(packet).Hash);
-        IsPossible = trail.Impossible.Count == 0;
-        var violation = new StateViolation(guarantee, detail, trail.Steps)
-        {
-            CalmSteps = opening.CalmSteps,
-            Path = IsPossible && _small.Path is { } path ? [.. path, .. new Opening(_small, _known).Repeat(trail.Taken[opened..])] : null,
-        };
-        if (!isLater) return violation;
-        var faulty = trail.Steps.Count;
-        _fair.Check(state, trail);
-        return violation with { FaultySteps = faulty, Loop = _fair.Loop };
+        Failure = new FailingRun(_small, _known, new Breach(guarantee, detail, isLater), choices);
+        return Failure.Violation;
     }
 }

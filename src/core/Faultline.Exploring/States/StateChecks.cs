@@ -20,7 +20,7 @@ internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts)
         {
             var wrong = small.Guarantees[i] switch
             {
-                ObservedGuarantee observed when _held[i].Add(SeenBy(observed, i, state)) => Check(observed, state),
+                ObservedGuarantee observed => CheckOnce(observed, i, state),
                 NodeGuarantee ofNodes => Check(ofNodes, state),
                 _ => null,
             };
@@ -28,6 +28,15 @@ internal sealed class StateChecks(SmallCase small, HostSteps steps, Pasts pasts)
         }
 
         return null;
+    }
+
+    private string? CheckOnce(ObservedGuarantee guarantee, int number, in SystemState state)
+    {
+        var seen = SeenBy(guarantee, number, state);
+        if (_held[number].Contains(seen)) return null;
+        var wrong = Check(guarantee, state);
+        if (wrong is null) _held[number].Add(seen);
+        return wrong;
     }
 
     /// <summary>A hash of everything in a state that a guarantee depends on.</summary>

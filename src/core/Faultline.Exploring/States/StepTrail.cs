@@ -29,11 +29,15 @@ internal sealed class StepTrail
         for (var place = 0; place < _hosts.Length; place++)
         {
             var outcome = steps.Begin(place, out var log);
+            if (outcome.Draw != 0) FirstSeeds.Add((small.HostAt(place), small.IsTwin(place), outcome.Draw));
             Add(place, log, outcome, now: 0);
         }
     }
 
     public IReadOnlyList<ExploredStep> Steps => _trail;
+
+    /// <inheritdoc cref="StateViolation.FirstSeeds" />
+    public List<(NodeId Host, bool IsTwin, ulong Seed)> FirstSeeds { get; } = [];
 
     /// <summary>The steps of hosts as they were added, each with the state of its host afterwards.</summary>
     public List<(int Place, HostStep Step, int After)> Taken { get; } = [];

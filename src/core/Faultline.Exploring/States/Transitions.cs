@@ -31,6 +31,9 @@ internal sealed class Transitions
 
     public Absorption Absorption { get; }
 
+    /// <summary>Whether orders are left out.</summary>
+    public bool LeavesOut => Absorption.IsOn || _persistent.IsOn;
+
     /// <summary>The packets that were sent on the way to the last state.</summary>
     public ReadOnlySpan<int> Sent => CollectionsMarshal.AsSpan(_sent);
 

@@ -29,7 +29,7 @@ internal static class ProofScreen
     {
         AnsiConsole.MarkupLineInterpolated($"[bold]{violation.Guarantee}[/]: {report.Detail}");
         AnsiConsole.WriteLine();
-        AnsiConsole.MarkupLine("[grey]a short run that breaks it:[/]");
+        AnsiConsole.MarkupLine($"[grey]{(violation.IsShortest ? "the shortest" : "a short")} run that breaks it:[/]");
         foreach (var step in report.Story) Console.Out.WriteLine("  " + step);
         AnsiConsole.WriteLine();
         if (!report.IsRepeated) AnsiConsole.MarkupLine("[yellow]note[/]: the simulator did not repeat this violation in the run file");

@@ -29,6 +29,7 @@ internal static class ExploredRun
         var script = new List<ScriptedOperation>();
         var hosts = new SortedDictionary<(NodeId Id, bool IsTwin), HostEvents>();
         var now = TimeSpan.Zero;
+        foreach (var (host, isTwin, seed) in violation.FirstSeeds) Of(host, isTwin).Seeds.Add(new DueEvent((int)seed, now));
         foreach (var step in violation.Steps)
         {
             now = step.Now > now + pause ? step.Now : now + pause;
