@@ -81,9 +81,15 @@ public sealed class CausalContext
     {
         ArgumentNullException.ThrowIfNull(other);
         if (ReferenceEquals(this, other)) return true;
+
+        // Both vectors are in the order of their replicas.
+        var place = 0;
         foreach (var dot in other._vector)
-            if (LastOf(_vector, dot.Replica) < dot.Number)
-                return false;
+        {
+            while (place < _vector.Length && _vector[place].Replica < dot.Replica) place++;
+            if (place == _vector.Length || _vector[place].Replica != dot.Replica || _vector[place].Number < dot.Number) return false;
+        }
+
         foreach (var dot in other._cloud)
             if (!Contains(dot))
                 return false;
@@ -112,9 +118,7 @@ public sealed class CausalContext
         ArgumentNullException.ThrowIfNull(other);
         if (Includes(other)) return this;
         if (other.Includes(this)) return other;
-        var vector = new List<Dot>(_vector);
-        foreach (var dot in other._vector) Raise(vector, dot);
-        return Compact(vector, [.. _cloud, .. other._cloud]);
+        return Compact(Merge(_vector, other._vector), [.. _cloud, .. other._cloud]);
     }
 
     /// <summary>Gets the next change by a replica, which no context of the replica has had yet.</summary>
@@ -175,6 +179,22 @@ public sealed class CausalContext
         }
 
         return new CausalContext([.. vector], [.. rest]);
+    }
+
+    /// <summary>The higher number of each replica of two vectors.</summary>
+    private static List<Dot> Merge(Dot[] one, Dot[] other)
+    {
+        var all = new List<Dot>(Math.Max(one.Length, other.Length) + 1);
+        var place = 0;
+        foreach (var dot in other)
+        {
+            while (place < one.Length && one[place].Replica < dot.Replica) all.Add(one[place++]);
+            var isInBoth = place < one.Length && one[place].Replica == dot.Replica;
+            all.Add(isInBoth ? dot with { Number = Math.Max(dot.Number, one[place++].Number) } : dot);
+        }
+
+        all.AddRange(one.AsSpan(place));
+        return all;
     }
 
     private static void Raise(List<Dot> vector, Dot dot)

@@ -9,7 +9,7 @@ namespace Faultline.Checking.Decisions;
 /// </param>
 public sealed class IntegrityChecker(int window = 1 << 18) : INodeEventChecker
 {
-    private readonly SortedDictionary<int, FirstSayings> _decisionsOfNode = [];
+    private readonly Dictionary<int, FirstSayings> _decisionsOfNode = [];
     private readonly Finding _finding = new();
     private long _decided;
 

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -20,31 +21,15 @@ public static class HistoryJson
     /// <param name="output">The writer.</param>
     public static void Write(History history, TextWriter output)
     {
-        var events = new List<(HistoryMoment At, HistoryEntry Entry, bool Completion)>(2 * history.Entries.Count);
-        foreach (var entry in history.Entries)
-        {
-            events.Add((entry.Invoked, entry, false));
-            if (entry.Completed < HistoryMoment.Never) events.Add((entry.Completed, entry, true));
-        }
+        foreach (var part in HistoryLines.Of(history)) output.Write(Encoding.UTF8.GetString(part.Span));
+    }
 
-        events.Sort(static (left, right) => left.At.CompareTo(right.At));
-        var lines = LinesWith(HistoryJsonContext.Default.Options);
-        foreach (var (at, entry, completion) in events)
-        {
-            var line = new HistoryLine
-            {
-                Index = at.Index,
-                Time = Seconds(at.Time),
-                Process = entry.Process,
-                Type = completion ? NameOf(entry.Outcome) : "invoke",
-                Scheduled = !completion && entry.Scheduled != entry.Invoked.Time ? Seconds(entry.Scheduled) : null,
-                Op = completion ? null : entry.Operation,
-                Result = completion ? entry.Result : null,
-                Reason = completion ? entry.Reason : null,
-            };
-            output.Write(JsonSerializer.Serialize(line, lines));
-            output.Write('\n');
-        }
+    /// <summary>Writes a history as UTF-8.</summary>
+    /// <param name="history">The history.</param>
+    /// <param name="output">The stream. It is not closed.</param>
+    public static void Write(History history, Stream output)
+    {
+        foreach (var part in HistoryLines.Of(history)) output.Write(part.Span);
     }
 
     /// <summary>Reads a history.</summary>
@@ -57,7 +42,7 @@ public static class HistoryJson
     public static History Read(TextScanner input)
     {
         var assembler = new HistoryAssembler();
-        var lines = LinesWith(ReadingOptions());
+        var lines = (JsonTypeInfo<HistoryLine>)OperationTypes.Extend(ReadingOptions()).GetTypeInfo(typeof(HistoryLine));
         var operations = new Recent<Operation>();
         var results = new Recent<OperationResult>();
         for (var number = 1; input.TryReadLine(out var text); number++)
@@ -104,9 +89,6 @@ public static class HistoryJson
         }
     }
 
-    private static JsonTypeInfo<HistoryLine> LinesWith(JsonSerializerOptions options) =>
-        (JsonTypeInfo<HistoryLine>)OperationTypes.Extend(options).GetTypeInfo(typeof(HistoryLine));
-
     /// <summary>The options for reading, which reject null where an operation or result needs a text or a list.</summary>
     private static JsonSerializerOptions ReadingOptions() => new(HistoryJsonContext.Default.Options)
     {
@@ -133,13 +115,6 @@ public static class HistoryJson
         };
     }
 
-    private static string NameOf(OperationOutcome outcome) => outcome switch
-    {
-        OperationOutcome.Ok => "ok",
-        OperationOutcome.Fail => "fail",
-        _ => "info",
-    };
-
     private static OperationOutcome OutcomeOf(string type, int number) => type switch
     {
         "ok" => OperationOutcome.Ok,
@@ -147,8 +122,6 @@ public static class HistoryJson
         "info" => OperationOutcome.Info,
         _ => throw new HistoryFormatException(number, $"type \"{type}\" is not invoke, ok, fail or info"),
     };
-
-    private static decimal Seconds(TimeSpan time) => time.Ticks / (decimal)TimeSpan.TicksPerSecond;
 
     private static TimeSpan FromSeconds(decimal seconds, int number)
     {

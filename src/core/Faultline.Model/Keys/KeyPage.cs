@@ -25,7 +25,7 @@ internal sealed class KeyPage(int generation)
     public KeyValuePair<string, KeyEntry> this[int place] => new(_keys[place], _entries[place]);
 
     /// <summary>The index of a key; if it is missing, the complement of the index where it would be.</summary>
-    public int Find(string key) => Array.BinarySearch(_keys, 0, Count, key, StringComparer.Ordinal);
+    public int Find(string key) => _keys.AsSpan(0, Count).BinarySearch(new Ordinal(key));
 
     /// <summary>The entry of the key at an index, to be replaced.</summary>
     public ref KeyEntry Entry(int place) => ref _entries[place];
@@ -80,5 +80,11 @@ internal sealed class KeyPage(int generation)
         var length = Math.Min(Math.Max(2 * _keys.Length, count), Max);
         Array.Resize(ref _keys, length);
         Array.Resize(ref _entries, length);
+    }
+
+    /// <summary>Compares without a call through an interface.</summary>
+    private readonly struct Ordinal(string key) : IComparable<string>
+    {
+        public int CompareTo(string? other) => string.CompareOrdinal(key, other);
     }
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
-using MemoryPack;
 
 namespace Faultline.Model.Messages;
 
@@ -40,8 +39,7 @@ public abstract class MessageCodec
     {
         public override bool Knows(Message message) => message is TFamily;
 
-        public override void Encode(Message message, ArrayBufferWriter<byte> output) =>
-            MemoryPackSerializer.Serialize(output, (TFamily)message);
+        public override void Encode(Message message, ArrayBufferWriter<byte> output) => PackedBytes.Write((TFamily)message, output);
 
         public override bool TryDecode(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out Message? message)
         {

@@ -62,7 +62,7 @@ public sealed class NodeContext(NodeId self, Prng random)
     /// <summary>Removes all effects. The host calls it after performing them.</summary>
     public void Clear()
     {
-        _effects.AsSpan(0, _count).Clear();
+        foreach (ref var effect in _effects.AsSpan(0, _count)) effect = default;
         _count = 0;
     }
 

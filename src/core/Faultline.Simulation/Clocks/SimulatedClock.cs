@@ -44,5 +44,12 @@ internal sealed class SimulatedClock
     public void Jump(long ticks) => _offset += ticks;
 
     private static long Scale(long value, long numerator, long denominator) =>
-        numerator == denominator ? value : (long)((Int128)value * numerator / denominator);
+        numerator == denominator ? value : ScaleInParts(value, numerator, denominator);
+
+    /// <summary>The product of value and numerator could be too large for 64 bits, and dividing 128 is slow.</summary>
+    private static long ScaleInParts(long value, long numerator, long denominator)
+    {
+        var (whole, rest) = Math.DivRem(value, denominator);
+        return (whole * numerator) + (rest * numerator / denominator);
+    }
 }

@@ -239,6 +239,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Makes the first new names durable, and takes the others back.</summary>
     private void KeepNames(int count)
     {
+        if (_newNames.Count == 0) return;
         for (var i = _newNames.Count - 1; i >= count; i--)
         {
             var (from, to, file, _, former) = _newNames[i];

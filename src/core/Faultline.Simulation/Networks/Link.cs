@@ -25,9 +25,13 @@ internal sealed class Link(LatencyDistribution latency, Prng random)
     /// <param name="mayCopy">Whether it may be copied: in a loop, copies of copies would fill the world.</param>
     /// <param name="message">The message, for faults that look at its type.</param>
     /// <returns>The fate.</returns>
-    public Passage Carry(long now, int bytes, bool mayCopy = true, Message? message = null)
+    public Passage Carry(long now, int bytes, bool mayCopy = true, Message? message = null) =>
+        Queues.Count == 0 && Impairments.Count == 0
+            ? new Passage(latency.Draw(Random), CopyDelay: -1)
+            : CarryPastObstacles(now, bytes, mayCopy, message);
+
+    private Passage CarryPastObstacles(long now, int bytes, bool mayCopy, Message? message)
     {
-        if (Queues.Count == 0 && Impairments.Count == 0) return new Passage(latency.Draw(Random), CopyDelay: -1);
         var onTheLink = now;
         foreach (var queue in Queues)
         {

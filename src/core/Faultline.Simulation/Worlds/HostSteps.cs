@@ -147,12 +147,14 @@ internal sealed class HostSteps
         }
         catch (Exception error)
         {
-            _world.Find(host.Id, item, $"{error.GetType().Name}: {error.Message}{Environment.NewLine}{error.StackTrace}");
+            _world.Find(host.Id, item, Describe(error));
         }
 #pragma warning restore CA1031
 
         return true;
     }
+
+    private static string Describe(Exception error) => $"{error.GetType().Name}: {error.Message}{Environment.NewLine}{error.StackTrace}";
 
     private void Start(Host host)
     {
@@ -199,7 +201,7 @@ internal sealed class HostSteps
                 node.OnRequest(context, new ClientRequest(item.Number, (Operation)item.Payload!));
                 break;
             default:
-                throw new InvalidOperationException($"a host does not handle {item.Kind}");
+                throw new InvalidOperationException("a host does not handle " + item.Kind);
         }
     }
 
@@ -220,10 +222,7 @@ internal sealed class HostSteps
                     host.Timers.Remove(effect.Timer);
                     break;
                 case EffectKind.Write:
-                    _trace.Mix(effect.File.Digest);
-                    _trace.Mix(effect.Number);
-                    _trace.Mix(StableHash.Of(effect.Bytes.Span));
-                    host.Disk.Write(effect.File, effect.Number, effect.Bytes);
+                    Write(host, effect.File, effect.Number, effect.Bytes);
                     break;
                 case EffectKind.Sync:
                 case EffectKind.Read:
@@ -234,23 +233,13 @@ internal sealed class HostSteps
                     Answer(host, effect);
                     break;
                 case EffectKind.Emit:
-                    if (effect.Event.Kind != NodeEventKind.Hint)
-                    {
-                        _trace.Mix((long)effect.Event.Kind);
-                        _trace.Mix(effect.Event.Index);
-                        _trace.Mix(effect.Event.Digest);
-                    }
-
-                    if (host.IsTwin) break;
-                    if (_observers.Want(TraceKind.Said))
-                        _observers.Tell(TraceKind.Said, host.Id, number: effect.Event.Index, what: effect.Event);
-                    _observers.Said(host.Id, effect.Event);
+                    Emit(host, effect.Event);
                     break;
                 case EffectKind.Members:
                     // Here every host reaches every other, member or not.
                     break;
                 default:
-                    throw new InvalidOperationException($"unknown effect {effect.Kind}");
+                    throw new InvalidOperationException("unknown effect " + effect.Kind);
             }
         }
 
@@ -276,6 +265,14 @@ internal sealed class HostSteps
         item.Number = setting.Number;
         item.Timer = timer;
         item.Digest = timer.Kind.Digest;
+    }
+
+    private void Write(Host host, StorageFile file, long offset, ReadOnlyMemory<byte> bytes)
+    {
+        _trace.Mix(file.Digest);
+        _trace.Mix(offset);
+        _trace.Mix(StableHash.Of(bytes.Span));
+        host.Disk.Write(file, offset, bytes);
     }
 
     private void AskDisk(Host host, in Effect effect)
@@ -309,6 +306,20 @@ internal sealed class HostSteps
                 result = lie.Answer(result);
         _observers.Tell(TraceKind.Answered, host.Id, number: effect.Number, what: result ?? effect.Payload);
         _observers.Completed(effect.Number, effect.Outcome, result, effect.Payload as string);
+    }
+
+    private void Emit(Host host, in NodeEvent said)
+    {
+        if (said.Kind != NodeEventKind.Hint)
+        {
+            _trace.Mix((long)said.Kind);
+            _trace.Mix(said.Index);
+            _trace.Mix(said.Digest);
+        }
+
+        if (host.IsTwin) return;
+        if (_observers.Want(TraceKind.Said)) _observers.Tell(TraceKind.Said, host.Id, number: said.Index, what: said);
+        _observers.Said(host.Id, said);
     }
 
     private static void LosePowerAtWrite(Host host)

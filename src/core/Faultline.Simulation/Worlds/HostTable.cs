@@ -54,7 +54,7 @@ internal sealed class HostTable
     public int PlaceOf(NodeId id)
     {
         var place = Find(id);
-        return place >= 0 ? place : throw new InvalidOperationException($"there is no {id} in this world");
+        return place >= 0 ? place : throw new InvalidOperationException("there is no " + id + " in this world");
     }
 
     /// <summary>Puts the files on a host's disk that a new node starts with.</summary>

@@ -317,13 +317,16 @@ public sealed class World
         }
         catch (InvariantViolationException violation)
         {
-            Find(default, item, $"the simulator breaks a rule of its own: {violation.Message}");
+            Find(default, item, "the simulator breaks a rule of its own: " + violation.Message);
         }
 
-        if (_eventsAtOnce > _mostAtOnce)
-            Find(default, item, $"{_mostAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
+        if (_eventsAtOnce > _mostAtOnce) FindLivelock(item);
         EndEvent(item);
     }
+
+    /// <remarks>A method of its own: the space for formatting a text would be cleared in every step.</remarks>
+    private void FindLivelock(in WorldEvent item) =>
+        Find(default, item, $"{_mostAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
 
     /// <summary>Handles an event that no host handles.</summary>
     private void Happen(in WorldEvent item)

@@ -128,9 +128,16 @@ public sealed class FrameFile(StorageFile file, StorageFile? second = null)
         Invariant.Holds(_frames > 0, $"a damaged file is replaced before anything is appended: {_file} was not");
         var bytes = Frame.Write(_epoch, _frames, DurableFrames, payload);
         _frames++;
-        KeepUntilDurable(new Write(++Appended, _offset, bytes));
+        var write = new Write(++Appended, _offset, bytes);
+        KeepUntilDurable(write);
         _offset += bytes.Length;
-        if (_replacement is null && Trouble == StorageStatus.Ok) WriteOut(context);
+        if (_replacement is null && Trouble == StorageStatus.Ok)
+        {
+            // Behind a slow disk many frames wait, and usually all of them are written.
+            if (_written == Appended - 1) WriteOut(context, write);
+            else WriteOut(context);
+        }
+
         Continue(context);
         return Appended;
     }
@@ -271,12 +278,16 @@ public sealed class FrameFile(StorageFile file, StorageFile? second = null)
 
     private void WriteOut(NodeContext context)
     {
+        if (_written >= Appended) return;
         foreach (var write in _notDurable)
-        {
-            if (write.Position <= _written) continue;
-            context.Write(_file, write.Offset, write.Bytes);
-            _written = write.Position;
-        }
+            if (write.Position > _written)
+                WriteOut(context, write);
+    }
+
+    private void WriteOut(NodeContext context, in Write write)
+    {
+        context.Write(_file, write.Offset, write.Bytes);
+        _written = write.Position;
     }
 
     private void Continue(NodeContext context)

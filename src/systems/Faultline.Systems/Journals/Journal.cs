@@ -74,7 +74,7 @@ public sealed class Journal<[DynamicallyAccessedMembers(DynamicallyAccessedMembe
     public long AppendPart(NodeContext context, TRecord record)
     {
         _payload.ResetWrittenCount();
-        MemoryPackSerializer.Serialize(_payload, record);
+        PackedBytes.Write(record, _payload);
         return _frames.Append(context, _payload.WrittenSpan);
     }
 

@@ -188,7 +188,8 @@ internal sealed class Replica : Node, IHasFacts
     /// <summary>
     /// Whether memory is short. A quarter of the budget is reserved for data that cannot be refused: chosen values, and a snapshot.
     /// </summary>
-    private bool IsShortOfMemory(NodeContext context) => MemoryInUse > context.MemoryBudget - (context.MemoryBudget / 4);
+    private bool IsShortOfMemory(NodeContext context) =>
+        context.MemoryBudget < long.MaxValue && MemoryInUse > context.MemoryBudget - (context.MemoryBudget / 4);
 
     private void Recover(NodeContext context, Recovered<JournalRecord> recovered)
     {

@@ -14,7 +14,7 @@ namespace Faultline.Systems.Sessions;
 internal sealed class SessionTable<TResult>(int capacity)
     where TResult : class
 {
-    private readonly SortedDictionary<long, LinkedListNode<Session<TResult>>> _sessions = [];
+    private readonly Dictionary<long, LinkedListNode<Session<TResult>>> _sessions = [];
 
     /// <summary>The same sessions, first the one that was not used for longest.</summary>
     private readonly LinkedList<Session<TResult>> _byUse = new();
@@ -40,7 +40,7 @@ internal sealed class SessionTable<TResult>(int capacity)
     public void Record(long session, long sequence, TResult result, long now) =>
         Use(new Session<TResult>(session, sequence, result, now));
 
-    public Session<TResult>[] Save() => [.. _sessions.Values.Select(static place => place.Value)];
+    public Session<TResult>[] Save() => [.. _byUse.OrderBy(static session => session.Id)];
 
     public void Load(IEnumerable<Session<TResult>> sessions)
     {

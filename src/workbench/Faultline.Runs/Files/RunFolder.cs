@@ -50,7 +50,7 @@ public sealed class RunFolder(string path)
     public void Write(CompletedRun run)
     {
         Write(TraceName, stream => stream.Write(MemoryMarshal.AsBytes(run.Fingerprints.AsSpan())));
-        WriteText(HistoryName, output => HistoryJson.Write(run.Report.History, output));
+        Write(HistoryName, stream => HistoryJson.Write(run.Report.History, stream));
         WriteText(RunName, output => output.Write(RunFile.From(run).ToJson()));
         foreach (var (host, log) in run.Logs) WriteText(host + ".log", output => output.Write(log));
         if (run.Report.Evidence.Count > 0) WriteText(EvidenceName, output => output.Write(string.Join('\n', run.Report.Evidence) + "\n"));
