@@ -17,6 +17,7 @@ using Faultline.Benchmarks.Real;
 using Faultline.Benchmarks.Searches;
 using Faultline.Benchmarks.Seeds;
 using Faultline.Benchmarks.Signatures;
+using Faultline.Benchmarks.Speed;
 using Faultline.Benchmarks.Stepping;
 using Faultline.Benchmarks.Testing;
 using Faultline.Benchmarks.Texts;
@@ -53,6 +54,9 @@ if (args is [FindingBenchmark.Name, var results, .. var minutes])
     return FindingBenchmark.Run(results, TimeSpan.FromMinutes(limit)) ? Met : Missed;
 }
 
+if (args is [SpeedBenchmark.Name, var builds, .. var rest] && rest is [] or ["--only-build"])
+    return SpeedBenchmark.Run(builds, onlyBuilds: rest.Length > 0) ? Met : Missed;
+
 if (args is [StoresBenchmark.Name, var megabytes, var valueBytes])
 {
     Console.WriteLine($"{StoresBenchmark.Name}: {Machine.Description}, {Machine.Load}");
@@ -87,5 +91,5 @@ Console.Error.WriteLine(
     "which benchmark? give one of: echo, hour, seeds, txn, check, coins, pbft, signatures, headers, bitcoin, gervais, real, "
     + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, "
     + "programs, all; or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
-    + "or stores MEGABYTES VALUE-BYTES");
+    + "or stores MEGABYTES VALUE-BYTES; or speed FOLDER [--only-build], which keeps its two builds in FOLDER");
 return BadInput;

@@ -12,29 +12,51 @@ namespace Faultline.App;
 public static class FaultlineApp
 {
     /// <summary>The commands as the help groups them. The first group is all that a new user sees.</summary>
-    private static readonly (string Title, (string Name, Func<Command> Create)[] Commands)[] Groups =
+    private static readonly CommandGroup[] Groups =
     [
-        ("Start here",
+        new("Start here",
         [
-            ("web", WebCommand.Create), ("run", RunCommand.Create), ("shrink", ShrinkCommand.Create), ("step", StepCommand.Create),
-            ("list", ListCommand.Create),
+            new("web", WebCommand.Help, WebCommand.Create),
+            new("run", RunCommand.Help, RunCommand.Create),
+            new("shrink", ShrinkCommand.Help, ShrinkCommand.Create),
+            new("step", StepCommand.Help, StepCommand.Create),
+            new("list", ListCommand.Help, ListCommand.Create),
         ]),
-        ("Simulate",
+        new("Simulate",
         [
-            ("search", SearchCommand.Create), ("prove", ProveCommand.Create), ("replay", ReplayCommand.Create),
-            ("trace", TraceCommand.Create), ("order", OrderCommand.Create), ("load", LoadCommand.Create),
-            ("compare", CompareCommand.Create), ("cap", CapCommand.Create), ("recovery", RecoveryCommand.Create),
-            ("netcode", NetcodeCommand.Create),
+            new("search", SearchCommand.Help, SearchCommand.Create),
+            new("prove", ProveCommand.Help, ProveCommand.Create),
+            new("replay", ReplayCommand.Help, ReplayCommand.Create),
+            new("trace", TraceCommand.Help, TraceCommand.Create),
+            new("order", OrderCommand.Help, OrderCommand.Create),
+            new("load", LoadCommand.Help, LoadCommand.Create),
+            new("compare", CompareCommand.Help, CompareCommand.Create),
+            new("cap", CapCommand.Help, CapCommand.Create),
+            new("recovery", RecoveryCommand.Help, RecoveryCommand.Create),
+            new("netcode", NetcodeCommand.Help, NetcodeCommand.Create),
         ]),
-        ("Test programs in any language",
+        new("Test programs in any language",
         [
-            ("doctor", DoctorCommand.Create), ("maelstrom", MaelstromCommand.Create), ("grade", GradeCommand.Create),
+            new("doctor", DoctorCommand.Help, DoctorCommand.Create),
+            new("maelstrom", MaelstromCommand.Help, MaelstromCommand.Create),
+            new("grade", GradeCommand.Help, GradeCommand.Create),
         ]),
-        ("Check recorded data", [("check", CheckCommand.Create), ("slo", SloCommand.Create), ("verify", VerifyCommand.Create)]),
-        ("Run for real",
+        new("Check recorded data",
         [
-            ("cluster", ClusterCommand.Create), ("node", NodeCommand.Create), ("keys", KeysCommand.Create), ("kv", KvCommand.Create),
-            ("serve", ServeCommand.Create), ("arena", ArenaCommand.Create), ("ids", IdsCommand.Create), ("mine", MineCommand.Create),
+            new("check", CheckCommand.Help, CheckCommand.Create),
+            new("slo", SloCommand.Help, SloCommand.Create),
+            new("verify", VerifyCommand.Help, VerifyCommand.Create),
+        ]),
+        new("Run for real",
+        [
+            new("cluster", ClusterCommand.Help, ClusterCommand.Create),
+            new("node", NodeCommand.Help, NodeCommand.Create),
+            new("keys", KeysCommand.Help, KeysCommand.Create),
+            new("kv", KvCommand.Help, KvCommand.Create),
+            new("serve", ServeCommand.Help, ServeCommand.Create),
+            new("arena", ArenaCommand.Help, ArenaCommand.Create),
+            new("ids", IdsCommand.Help, IdsCommand.Create),
+            new("mine", MineCommand.Help, MineCommand.Create),
         ]),
     ];
 
@@ -67,14 +89,15 @@ public static class FaultlineApp
 
         // Creating every command takes longer than a short command itself, so only the one that runs is created.
         var all = Groups.SelectMany(static group => group.Commands).ToList();
-        var named = all.FindIndex(command => args.Length > 0 && command.Name == args[0]);
+        var named = all.Find(command => args.Length > 0 && command.Name == args[0]);
+        var isHelp = args is [] or ["--help" or "-h" or "-?"];
         if (ProgramCommand.IsMeant(args)) root.Add(ProgramCommand.Create());
-        else foreach (var (_, create) in named < 0 ? all : all[named..(named + 1)]) root.Add(create());
-        if (named < 0)
+        else if (named is not null) root.Add(named.Create());
+        else foreach (var command in all) root.Add(isHelp ? new Command(command.Name, command.Help) : command.Create());
+        if (named is null)
         {
             foreach (var command in others) root.Add(command);
-            var groups = Groups.Select(static group => (group.Title, group.Commands.Select(static one => one.Name)));
-            RootHelp.AddTo(root, groups, isFirstLook: args.Length == 0);
+            RootHelp.AddTo(root, Groups, isFirstLook: args.Length == 0);
         }
 
         return CommandProgram.RunAsync(root, args);

@@ -12,14 +12,13 @@ internal sealed class RootHelp : SynchronousCommandLineAction
     private readonly List<(string Title, List<Command> Commands)> _groups = [];
     private readonly bool _isFirstLook;
 
-    private RootHelp(
-        Command root, SynchronousCommandLineAction usual, IEnumerable<(string Title, IEnumerable<string> Names)> groups, bool isFirstLook)
+    private RootHelp(Command root, SynchronousCommandLineAction usual, CommandGroup[] groups, bool isFirstLook)
     {
         (_usual, _isFirstLook) = (usual, isFirstLook);
         var left = root.Subcommands.ToList();
-        foreach (var (title, names) in groups)
+        foreach (var (title, listed) in groups)
         {
-            var commands = names.Select(name => left.Find(command => command.Name == name)).OfType<Command>().ToList();
+            var commands = listed.Select(one => left.Find(command => command.Name == one.Name)).OfType<Command>().ToList();
             left.RemoveAll(commands.Contains);
             _groups.Add((title, commands));
         }
@@ -28,7 +27,7 @@ internal sealed class RootHelp : SynchronousCommandLineAction
     }
 
     /// <summary>Replaces the help of the program. Its commands keep theirs.</summary>
-    public static void AddTo(Command root, IEnumerable<(string Title, IEnumerable<string> Names)> groups, bool isFirstLook)
+    public static void AddTo(Command root, CommandGroup[] groups, bool isFirstLook)
     {
         var option = root.Options.OfType<HelpOption>().Single();
         option.Action = new RootHelp(root, (SynchronousCommandLineAction)option.Action!, groups, isFirstLook);

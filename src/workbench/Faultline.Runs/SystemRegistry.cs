@@ -28,8 +28,11 @@ public static class SystemRegistry
     public static IReadOnlyList<(SystemDefinition System, string Install)> Installed =>
         [.. InstalledSystems.Names.Select(InstalledSystems.Find).Select(static system => ((SystemDefinition)system!, system!.Install!))];
 
-    /// <summary>Runs programs of users, so that lists of ready systems do not have it.</summary>
-    private static MaelstromSystem Maelstrom { get; } = new();
+    /// <summary>What lists show of <see cref="Installed"/>, which is much quicker to read.</summary>
+    public static IReadOnlyList<InstalledSummary> InstalledSummaries => [.. InstalledSystems.Names.Select(InstalledSystems.Summarize)];
+
+    /// <summary>Runs programs of users, so that lists of ready systems do not have it. It is loaded only if needed.</summary>
+    private static SystemDefinition Maelstrom => LazyInitializer.EnsureInitialized(ref field, static () => new MaelstromSystem());
 
     private static IEnumerable<SystemDefinition> BuiltIn => SystemCatalog.All.Concat(InternetCatalog.All);
 
@@ -68,6 +71,6 @@ public static class SystemRegistry
     /// <exception cref="BadInputException">The system is unknown; the message lists the known ones.</exception>
     public static SystemDefinition Find(string name) => Scenario.IsFile(name)
         ? ProgramSystem.Read(name)
-        : All.Append(Maelstrom).FirstOrDefault(system => system.Name == name) ?? InstalledSystems.Find(name)
+        : All.FirstOrDefault(system => system.Name == name) ?? (name == Maelstrom.Name ? Maelstrom : InstalledSystems.Find(name))
             ?? throw new BadInputException($"there is no system \"{name}\": there are {string.Join(", ", Names)}");
 }

@@ -24,6 +24,11 @@ public sealed class InstalledSystemTests : IDisposable
     }
 
     [Fact]
+    public void Lists_show_of_installed_systems_what_their_files_say() => Assert.Equal(
+        SystemRegistry.Installed.Select(static one => new InstalledSummary(one.System.Name, one.System.Summary, one.Install)),
+        SystemRegistry.InstalledSummaries);
+
+    [Fact]
     public void A_missing_program_is_one_sentence_with_the_remedy()
     {
         SkipWhereImpossible();

@@ -15,6 +15,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline arena</c>: a shooter over a bad network, to be played in the browser.</summary>
 internal static class ArenaCommand
 {
+    public const string Help = "Play a shooter over a bad network in the browser, against bots and other people.";
+
     private const int DefaultBots = 4;
     private const int DefaultRemoteBots = 8;
     private const int MaxBots = 16;
@@ -41,7 +43,7 @@ internal static class ArenaCommand
             "--udp", "PORT", "Port on which other programs can play over UDP, 0 for any free one (default: none)");
         var replay = CommandOption.Create<string?>(
             "--replay", "FILE", "Show a recorded game instead: the run.json of `faultline run arena`");
-        var command = new ServiceCommand("arena", "Play a shooter over a bad network in the browser, against bots and other people.")
+        var command = new ServiceCommand("arena", Help)
         {
             port, listen, bots, latency, jitter, loss, duplicates, udp, replay, CreateBots(),
         };

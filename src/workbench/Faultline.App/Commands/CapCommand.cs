@@ -9,6 +9,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline cap</c>: compares what users get from several systems during the same partition.</summary>
 internal static class CapCommand
 {
+    public const string Help = "Measure availability and consistency of several systems through the same partition.";
+
     private static readonly Argument<string[]> Systems = new("systems")
     {
         Description = "Systems with options, such as kv-paxos kv-quorum:r=1,w=1 "
@@ -31,7 +33,7 @@ internal static class CapCommand
 
     public static Command Create()
     {
-        var command = new Command("cap", "Measure availability and consistency of several systems through the same partition.")
+        var command = new Command("cap", Help)
         {
             Systems, Nodes, Clients, Rate, For, Seed,
         };

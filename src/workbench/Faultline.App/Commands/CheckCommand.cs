@@ -12,7 +12,7 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline check</c>: checks a recorded history of any system.</summary>
 internal static class CheckCommand
 {
-    private const string Examples = """
+    public const string Help = """
         Check a recorded history for consistency.
 
         Examples:
@@ -51,7 +51,7 @@ internal static class CheckCommand
             "--threads", "N", "Number of threads; the answer does not depend on it (default: one per core)", Environment.ProcessorCount);
         var html = CommandOption.Create<string?>("--html", "FILE", "Write the result as a web page, with the operations on a time line");
         var json = JsonOutput.Option();
-        var command = new Command("check", Examples) { path, model, consistency, initial, format, timeLimit, threads, html, json };
+        var command = new Command("check", Help) { path, model, consistency, initial, format, timeLimit, threads, html, json };
         command.SetAction((parsed, cancellation) => CheckAsync(
             parsed.GetValue(path)!,
             new CheckRequest("")

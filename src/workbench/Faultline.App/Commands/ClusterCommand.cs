@@ -13,13 +13,15 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline cluster</c>: a real cluster on this machine, one process a node.</summary>
 internal static class ClusterCommand
 {
+    public const string Help = "Run a real cluster on this machine: one process per node, mutual TLS, real disks.";
+
     public const string DefaultFolder = "faultline-cluster";
 
     private static readonly Option<string> Data = DataOption();
 
     public static Command Create()
     {
-        var command = new Command("cluster", "Run a real cluster on this machine: one process per node, mutual TLS, real disks.")
+        var command = new Command("cluster", Help)
         {
             CreateUp(), CreateStatus(), CreateDown(),
             CreateSignal("kill", "Kill nodes with SIGKILL, as a crash would.", "killed", static (cluster, nodes) => cluster.Kill(nodes)),

@@ -12,6 +12,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline compare</c>: the same work and the same faults on several systems.</summary>
 internal static class CompareCommand
 {
+    public const string Help = "Run several systems under the same load and faults, and recommend when to use which.";
+
     private static readonly Argument<string[]> Systems = new("systems")
     {
         Description = "Two to five key-value systems, such as kv-central kv-paxos, or files that name programs",
@@ -63,7 +65,7 @@ internal static class CompareCommand
 
     public static Command Create()
     {
-        var command = new Command("compare", "Run several systems under the same load and faults, and recommend when to use which.")
+        var command = new Command("compare", Help)
         {
             Systems, Program, Set, Faults, Nodes, Clients, Rate, For, Seeds, Final, Attacker, Slo, Quick,
         };

@@ -7,9 +7,11 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline doctor</c>: whether this machine can run unmodified programs.</summary>
 internal static class DoctorCommand
 {
+    public const string Help = "Check whether this machine can run any Linux program in the simulator, and what to change.";
+
     public static Command Create()
     {
-        var command = new Command("doctor", "Check whether this machine can run any Linux program in the simulator, and what to change.");
+        var command = new Command("doctor", Help);
         command.SetAction(static _ => Examine());
         return command;
     }

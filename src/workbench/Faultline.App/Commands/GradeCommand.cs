@@ -13,6 +13,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline grade</c>: marks a solution of an exercise, and shows the smallest run that it fails.</summary>
 internal static class GradeCommand
 {
+    public const string Help = "Mark a solution of an exercise: nodes that speak Maelstrom's protocol.";
+
     private static readonly TimeSpan TimeToShrink = TimeSpan.FromSeconds(30);
 
     public static Command Create()
@@ -30,7 +32,7 @@ internal static class GradeCommand
         var guess = CommandOption.Create<string?>("--guess", "FAULT", "For a puzzle: name the kind of fault behind it, and see the cause");
         var json = JsonOutput.Option();
         var arguments = NodeProgram.Arguments();
-        var command = new Command("grade", "Mark a solution of an exercise: nodes that speak Maelstrom's protocol.")
+        var command = new Command("grade", Help)
         {
             file, program, realTime, folder, guess, json, arguments,
         };

@@ -11,6 +11,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline ids</c>: makes ids, explains one, or gets them from a real cluster.</summary>
 internal static class IdsCommand
 {
+    public const string Help = "Print unique ids, one per line, or explain one.";
+
     private const int Clients = 16;
 
     private static readonly SortedDictionary<string, SnowflakeLayout> Layouts = new(StringComparer.Ordinal)
@@ -44,7 +46,7 @@ internal static class IdsCommand
             "--epoch", "DATE", "Start of the time in snowflake ids, such as 2020-01-01 (default: the layout's)");
         var data = CommandOption.Create<string?>(
             "--data", "DIR", "Get the ids from the cluster in this folder (start one with `faultline cluster up ids`)");
-        var command = new Command("ids", "Print unique ids, one per line, or explain one.")
+        var command = new Command("ids", Help)
         {
             kind, count, parse, worker, layout, epoch, data,
         };

@@ -8,11 +8,13 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline keys</c>: a private authority, and certificates for mutual TLS.</summary>
 internal static class KeysCommand
 {
+    public const string Help =
+        "Manage the certificates of a cluster: a private authority, and one certificate for each node, client and operator.";
+
     private const int MaxDays = 36_500;
     private const int MaxLetters = 32;
 
-    public static Command Create() => new(
-        "keys", "Manage the certificates of a cluster: a private authority, and one certificate for each node, client and operator.")
+    public static Command Create() => new("keys", Help)
     {
         CreateInit(), CreateAdd(), CreateRenew(),
     };

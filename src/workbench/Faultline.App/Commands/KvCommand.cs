@@ -13,6 +13,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline kv</c>: the keys of a real cluster.</summary>
 internal static class KvCommand
 {
+    public const string Help = "Read and write keys of a real cluster.";
+
     /// <summary>The option of the cluster's folder. All commands share it, because <see cref="AskAsync"/> reads it.</summary>
     public static Option<string> Data { get; } = ClusterCommand.DataOption();
 
@@ -22,7 +24,7 @@ internal static class KvCommand
     public static Option<long> Revision { get; } = CommandOption.Create<long>(
         "--revision", "N", "Read at this older revision (default: the latest)");
 
-    public static Command Create() => new("kv", "Read and write keys of a real cluster.")
+    public static Command Create() => new("kv", Help)
     {
         CreateGet(), CreatePut(), CreateCas(), CreateDelete(), KvListCommand.Create(), CreateTransaction(), KvWatchCommand.Create(),
         KvLeaseCommand.Create(), KvLockCommand.Create(),

@@ -7,6 +7,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline list</c>: lists what can be run, and the faults that can be injected.</summary>
 internal static class ListCommand
 {
+    public const string Help = "List systems and kinds of fault, or the guarantees and options of one system.";
+
     public static Command Create()
     {
         var system = new Argument<string?>("system")
@@ -14,7 +16,7 @@ internal static class ListCommand
             Description = "Show the guarantees and options of this system",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var command = new Command("list", "List systems and kinds of fault, or the guarantees and options of one system.")
+        var command = new Command("list", Help)
         {
             system,
         };

@@ -14,7 +14,7 @@ internal static class LoadCommand
     private const string PageName = "load.html";
     private const string JsonName = "load.json";
 
-    private const string Help = """
+    public const string Help = """
         Simulate a system at several rates, and report throughput and latency at each.
 
         It takes the options of `faultline run`. To load a running cluster, use `faultline cluster load`.

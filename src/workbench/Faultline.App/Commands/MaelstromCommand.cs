@@ -16,6 +16,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline maelstrom test</c>: takes the words of Maelstrom's command, and runs its nodes in virtual time.</summary>
 internal sealed class MaelstromCommand
 {
+    public const string Help = "Run nodes in any language that speak Maelstrom's protocol, in virtual time.";
+
     public const string Name = "maelstrom";
 
     /// <summary>The exit code of the original for a command line or a program that cannot be used.</summary>
@@ -121,7 +123,7 @@ internal sealed class MaelstromCommand
     }
 
     public static Command Create() =>
-        new(Name, "Run nodes in any language that speak Maelstrom's protocol, in virtual time.") { new MaelstromCommand().Test() };
+        new(Name, Help) { new MaelstromCommand().Test() };
 
     private Command Test()
     {

@@ -12,6 +12,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline mine</c>: real proof of work on a header.</summary>
 internal static class MineCommand
 {
+    public const string Help = "Mine a block header on all cores and report the hash rate.";
+
     private const int MaxZeros = 224;
 
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdefABCDEF");
@@ -26,7 +28,7 @@ internal static class MineCommand
         var duration = CommandOption.Create<string?>("--for", "TIME", "Time limit, such as 10s (default: until a block is found)");
         var threads = CommandOption.Create<int>(
             "--threads", "N", "Number of threads; the result does not depend on it (default: one per core)", Environment.ProcessorCount);
-        var command = new Command("mine", "Mine a block header on all cores and report the hash rate.")
+        var command = new Command("mine", Help)
         {
             header, bits, zeros, duration, threads,
         };

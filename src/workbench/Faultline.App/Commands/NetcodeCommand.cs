@@ -7,7 +7,7 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline netcode</c>: shows the effect of each technique of a shooter's netcode.</summary>
 internal static class NetcodeCommand
 {
-    private const string Help = """
+    public const string Help = """
         Play a shooter over a bad network with each technique on and off, and with cheats.
 
         Examples:

@@ -10,12 +10,13 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline order</c>: shows the order of a run's events by each kind of clock.</summary>
 internal static class OrderCommand
 {
+    public const string Help = "Count the pairs of events in a run that its wall clocks put in the wrong order.";
+
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, or its folder");
         var (from, until) = WindowOptions.Create();
-        var command = new Command(
-            "order", "Count the pairs of events in a run that its wall clocks put in the wrong order.") { path, from, until };
+        var command = new Command("order", Help) { path, from, until };
         command.SetAction((parsed, cancellation) =>
         {
             var window = WindowOptions.Read(parsed, from, until);

@@ -10,6 +10,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline prove</c>: explores every run of a small case.</summary>
 internal static class ProveCommand
 {
+    public const string Help = "Explore every run of a small case: each order of messages, timers and crashes.";
+
     private const int MaxCount = 1_000;
 
     public static Command Create()
@@ -41,7 +43,7 @@ internal static class ProveCommand
         var folder = CommandOption.Create<string?>(
             "--out", "DIR", "Folder for the run that breaks a guarantee (default: faultline-out/SYSTEM-proof)");
         var json = JsonOutput.Option();
-        var command = new Command("prove", "Explore every run of a small case: each order of messages, timers and crashes.")
+        var command = new Command("prove", Help)
         {
             system, nodes, operations, clients, calm, crashes, timers, duplicates, liar, depth, states, memory, threads, delays, progress,
             seed, set, folder, json,

@@ -10,7 +10,7 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline recovery</c>: compares the costs and benefits of recovery strategies.</summary>
 internal static class RecoveryCommand
 {
-    private const string Help = """
+    public const string Help = """
         Fail the serving machine under several recovery strategies: data lost, time until users are served, and costs.
 
         Examples:

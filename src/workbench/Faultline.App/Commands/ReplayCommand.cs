@@ -9,11 +9,13 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline replay</c>: repeats a run from its file and compares every event.</summary>
 internal static class ReplayCommand
 {
+    public const string Help = "Repeat a run from its run.json, and fail if the trace differs.";
+
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, or their folder");
         var json = JsonOutput.Option();
-        var command = new Command("replay", "Repeat a run from its run.json, and fail if the trace differs.") { path, json };
+        var command = new Command("replay", Help) { path, json };
         command.SetAction((parsed, cancellation) =>
             Task.FromResult(Replay(parsed.GetValue(path)!, parsed.GetValue(json), cancellation)));
         return command;

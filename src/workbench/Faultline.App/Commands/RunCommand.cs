@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using Faultline.App.Screens;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
@@ -14,10 +13,12 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline run</c>: one run, or the same run with many seeds.</summary>
 internal static class RunCommand
 {
+    public const string Help = "Run a system under load and faults, check its guarantees, and write a report.";
+
     public static Command Create()
     {
         var options = new RunArguments();
-        var command = new Command("run", "Run a system under load and faults, check its guarantees, and write a report.");
+        var command = new Command("run", Help);
         options.AddTo(command);
         if (SystemRegistry.Own is [var own, ..]) options.MakeSystemOptional($"Default: {own.Name}.");
         var real = CommandOption.Switch(
@@ -52,13 +53,11 @@ internal static class RunCommand
 
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
-        var watch = Stopwatch.StartNew();
-        var run = Simulate(request, setup, cancellation);
+        Rehearsal.Begin();
+        var run = Waited.For(Simulate(request, setup, cancellation));
         var folder = request.Folder(run);
         await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);
-
-        // What the user has waited: for the simulation, its checks and its files.
-        run = run with { Report = run.Report with { WallTime = watch.Elapsed } };
+        run = Waited.For(run);
         if (!request.Json) RunScreen.Show(run, folder);
         var shrunk = request.Shrink && run.Report.Verdict is Verdict.Broken or Verdict.Exceeded
             ? await ShrinkAsync(request, run, folder, cancellation).ConfigureAwait(false)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Faultline.App.Screens;
 using Faultline.Reports;
 using Faultline.Workbench.Files;
@@ -31,6 +32,8 @@ internal static class RunFiles
     private static CompletedRun Explain(CompletedRun run, CancellationToken cancellation)
     {
         using var line = new ProgressLine();
-        return TraceRecorder.Explain(run, new RunOptions { Progress = line.Show, Cancellation = cancellation });
+        var watch = Stopwatch.StartNew();
+        var explained = TraceRecorder.Explain(run, new RunOptions { Progress = line.Show, Cancellation = cancellation });
+        return explained with { Report = explained.Report with { WallTime = run.Report.WallTime + watch.Elapsed } };
     }
 }

@@ -13,6 +13,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline search</c>: looks for runs that break a guarantee, and learns from each run.</summary>
 internal static class SearchCommand
 {
+    public const string Help = "Search for runs that break a guarantee: vary what has reached new behaviour.";
+
     public static Command Create()
     {
         var what = new RunArguments();
@@ -28,7 +30,7 @@ internal static class SearchCommand
             Path.Combine("faultline-out", "corpus"));
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
-        var command = new Command("search", "Search for runs that break a guarantee: vary what has reached new behaviour.");
+        var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--program", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
         foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo]) command.Add(option);

@@ -10,6 +10,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline serve</c>: a system that other programs use over its real protocol.</summary>
 internal static class ServeCommand
 {
+    public const string Help = "Serve a system to other programs over its real protocol, on this machine.";
+
     public static Command Create()
     {
         var system = new Argument<string>("system") { Description = $"System to serve ({Names})" };
@@ -24,7 +26,7 @@ internal static class ServeCommand
         var nodes = CommandOption.Create<int?>("--nodes", "N", "Number of nodes (default: the system's own)");
         var set = CommandOption.Create<string[]>(
             "--set", "NAME=VALUE", "Set an option of the system; may be repeated (see `faultline list SYSTEM`)", []);
-        var command = new ServiceCommand("serve", "Serve a system to other programs over its real protocol, on this machine.")
+        var command = new ServiceCommand("serve", Help)
         {
             system, files, port, listen, nodes, set,
         };

@@ -10,6 +10,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline shrink</c>: makes a run that broke a promise as small as it can be.</summary>
 internal static class ShrinkCommand
 {
+    public const string Help = "Find the smallest run that still fails in the same way, and save it.";
+
     /// <summary>The folder of a shrunk run, inside the one of the run that it was made from.</summary>
     private const string FolderName = "shrunk";
 
@@ -22,7 +24,7 @@ internal static class ShrinkCommand
         var tries = CommandOption.Create<int?>("--tries", "N", "Maximum number of runs to try (default: 20000)");
         var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for the smallest run (default: shrunk, beside the run.json)");
         var json = JsonOutput.Option();
-        var command = new Command("shrink", "Find the smallest run that still fails in the same way, and save it.")
+        var command = new Command("shrink", Help)
         {
             path, promise, timeLimit, tries, folder, json,
         };

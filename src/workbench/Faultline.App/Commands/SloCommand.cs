@@ -14,7 +14,7 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline slo</c>: objectives of recorded histories, and of others' systems.</summary>
 internal static class SloCommand
 {
-    private const string Help = """
+    public const string Help = """
         Measure service level objectives, and write them for other tools.
 
         Examples:

@@ -11,13 +11,14 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline step</c>: a debugger for a run, forwards and backwards.</summary>
 internal static class StepCommand
 {
+    public const string Help = "Step through a run event by event, forwards and backwards, and inspect nodes, disks and the network.";
+
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, or its folder");
         var commands = CommandOption.Create<string?>(
             "--do", "COMMANDS", "Commands to run instead of prompting, separated by semicolons, such as \"violation; state n1; pending\"");
-        const string summary = "Step through a run event by event, forwards and backwards, and inspect nodes, disks and the network.";
-        var command = new Command("step", summary)
+        var command = new Command("step", Help)
         {
             path, commands,
         };

@@ -11,6 +11,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline trace</c>: repeats a run and writes everything that happened in it for other programs.</summary>
 internal static class TraceCommand
 {
+    public const string Help = "Repeat a run and export its messages, steps, disk requests and faults to a trace viewer.";
+
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, or its folder");
@@ -19,7 +21,7 @@ internal static class TraceCommand
                 + " (default: perfetto)", TraceExport.Formats[0].Name);
         var (from, until) = WindowOptions.Create();
         var output = CommandOption.Create<string?>("--out", "FILE", "File to write (default: beside run.json)");
-        var command = new Command("trace", "Repeat a run and export its messages, steps, disk requests and faults to a trace viewer.")
+        var command = new Command("trace", Help)
         {
             path, format, from, until, output,
         };

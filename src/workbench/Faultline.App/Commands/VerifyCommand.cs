@@ -10,11 +10,12 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline verify</c>: verifies evidence against lying nodes offline, from the file alone.</summary>
 internal static class VerifyCommand
 {
+    public const string Help = "Verify, offline, proof that a node signed contradictory messages.";
+
     public static Command Create()
     {
         var path = new Argument<string>("file") { Description = $"Evidence, such as the {RunFolder.EvidenceName} of a run" };
-        const string summary = "Verify, offline, proof that a node signed contradictory messages.";
-        var command = new Command("verify", summary) { path };
+        var command = new Command("verify", Help) { path };
         command.SetAction(parsed => Verify(parsed.GetValue(path)!));
         return command;
     }

@@ -9,6 +9,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline web</c>: the workbench in the browser.</summary>
 internal static class WebCommand
 {
+    public const string Help = "Run systems, inject faults and step through time in the browser.";
+
     public static Command Create()
     {
         var port = CommandOption.Create<int>("--port", "PORT", "Port on 127.0.0.1 (default: any free port)");
@@ -19,7 +21,7 @@ internal static class WebCommand
         };
         var quiet = CommandOption.Switch("--no-open", "Print the address without opening a browser");
         var data = ClusterCommand.DataOption();
-        var command = new ServiceCommand("web", "Run systems, inject faults and step through time in the browser.")
+        var command = new ServiceCommand("web", Help)
         {
             link, port, data, quiet,
         };

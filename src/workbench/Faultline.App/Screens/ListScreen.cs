@@ -13,10 +13,10 @@ internal static class ListScreen
         foreach (var system in SystemRegistry.All) systems.Add(system.Name, $"{system.Summary} ({system.Source})");
         systems.Write();
 
-        if (SystemRegistry.Installed is { Count: > 0 } installed)
+        if (SystemRegistry.InstalledSummaries is { Count: > 0 } installed)
         {
             var programs = new PlainTable("installed system", "what it is", "to install it");
-            foreach (var (system, install) in installed) programs.Add(system.Name, system.Summary, install);
+            foreach (var (name, summary, install) in installed) programs.Add(name, summary, install);
             programs.Write();
         }
 

@@ -1,0 +1,33 @@
+using Faultline.App.Screens;
+using Faultline.Reports;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Traces;
+using Spectre.Console;
+
+namespace Faultline.App.Commands;
+
+/// <summary>Does everything that follows a run for a tiny one, on another core, and discards it.</summary>
+/// <remarks>
+/// Checks, files and reports use thousands of generic methods that .NET compiles at their first call, which takes about a second. This way
+/// that happens while the user's run is simulated. The two runs share nothing.
+/// </remarks>
+internal static class Rehearsal
+{
+    /// <summary>Begins it, if there is a second core. Nobody waits for its end.</summary>
+    public static void Begin()
+    {
+        if (Environment.ProcessorCount > 1) _ = Task.Run(PerformAsync);
+    }
+
+    private static async Task PerformAsync()
+    {
+        var settings = RunSetup.DefaultsOf("kv-central") with { Duration = TimeSpan.FromSeconds(30), Rate = 1 };
+        var run = Runner.Run(RunSetup.Create(settings), new RunOptions { KeepFingerprints = true });
+        HistoryJson.Write(run.Report.History, Stream.Null);
+        _ = RunFile.From(run).ToJson();
+        await HtmlReport.RenderAsync(TraceRecorder.Explain(run, new RunOptions()).Report, TextWriter.Null).ConfigureAwait(false);
+        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(TextWriter.Null) });
+        console.Write(Words.Table("guarantee", "verdict").AddRow(new Text(""), new Markup(Words.Verdict(run.Report.Verdict))));
+    }
+}
