@@ -27,7 +27,7 @@ public static class Invariant
     }
 
     [DoesNotReturn]
-    private static void Fail(string message) => throw new InvariantViolationException(message);
+    private static void Fail(StringBuilder message) => throw new InvariantViolationException(message.ToString());
 }
 
 /// <summary>Thrown when a node detects a violation of its own invariants, which is a bug in its code.</summary>
@@ -56,7 +56,7 @@ public sealed class InvariantViolationException : Exception
 [InterpolatedStringHandler]
 public ref struct InvariantMessage
 {
-    // One reference, so that an assertion that holds costs a comparison and no stack space worth clearing.
+    // One reference, and every member is inlined: so it lives in a register, and an assertion that holds costs a comparison.
     private readonly StringBuilder? _text;
 
     /// <summary>Called by the compiler.</summary>
@@ -73,12 +73,17 @@ public ref struct InvariantMessage
 
     /// <summary>Called by the compiler.</summary>
     /// <param name="text">A literal part.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void AppendLiteral(string text) => _text!.Append(text);
 
     /// <summary>Called by the compiler.</summary>
     /// <typeparam name="T">The value's type.</typeparam>
     /// <param name="value">A value.</param>
-    public void AppendFormatted<T>(T value) => _text!.Append(CultureInfo.InvariantCulture, $"{value}");
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void AppendFormatted<T>(T value) => Append(_text!, value);
 
-    internal readonly string Text => _text!.ToString();
+    internal readonly StringBuilder Text => _text!;
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void Append<T>(StringBuilder text, T value) => text.Append(CultureInfo.InvariantCulture, $"{value}");
 }
