@@ -11,7 +11,7 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline node</c>: one node of a real cluster, as a service would run it.</summary>
 public static class NodeCommand
 {
-    public const string Help = """
+    internal const string Help = """
         Run one node of a real cluster until it is stopped by SIGTERM, Ctrl+C or an operator.
 
         Example of a configuration file:

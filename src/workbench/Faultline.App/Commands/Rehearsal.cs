@@ -14,10 +14,12 @@ namespace Faultline.App.Commands;
 /// </remarks>
 internal static class Rehearsal
 {
-    /// <summary>Begins it, if there is a second core. Nobody waits for its end.</summary>
+    private static Task? _begun;
+
+    /// <summary>Begins it once, if there is a second core. Nobody waits for its end.</summary>
     public static void Begin()
     {
-        if (Environment.ProcessorCount > 1) _ = Task.Run(PerformAsync);
+        if (Environment.ProcessorCount > 1) _begun ??= Task.Run(PerformAsync);
     }
 
     private static async Task PerformAsync()
