@@ -37,6 +37,25 @@ public sealed class HistoryJsonTests
     }
 
     [Fact]
+    public void A_long_history_is_written_to_streams_and_writers_letter_for_letter()
+    {
+        var text = string.Concat(Enumerable.Range(0, 3_000).Select(static number => $$$"""
+            {"index":{{{4 * number}}},"time":{{{1_000 * number}}},"process":0,"type":"invoke","op":{"f":"get","key":"k"}}
+            {"index":{{{(4 * number) + 1}}},"time":{{{1_000 * number}}}.0000001,"process":1,"type":"invoke","scheduled":0,"op":{"f":"get","key":"k"}}
+            {"index":{{{(4 * number) + 2}}},"time":{{{1_000 * number}}}.25,"process":1,"type":"fail","reason":"\u003Cnone\u003E"}
+            {"index":{{{(4 * number) + 3}}},"time":{{{1_000 * number}}}.9999999,"process":0,"type":"ok","result":{"f":"kv","applied":true}}
+
+            """));
+        var history = HistoryJson.Read(new StringReader(text));
+        using var stream = new MemoryStream();
+
+        HistoryJson.Write(history, stream);
+
+        Assert.Equal(text, System.Text.Encoding.UTF8.GetString(stream.ToArray()));
+        Assert.Equal(text, Written(history));
+    }
+
+    [Fact]
     public void A_transfer_is_the_same_after_it_was_written_and_read()
     {
         const string text = """

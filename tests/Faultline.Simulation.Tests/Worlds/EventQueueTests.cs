@@ -5,8 +5,12 @@ namespace Faultline.Simulation.Tests.Worlds;
 
 public sealed class EventQueueTests
 {
-    [Fact]
-    public void Events_leave_in_the_order_of_their_times_and_equals_in_the_order_in_which_they_came()
+    [Theory]
+    [InlineData(20)]
+    [InlineData(2_000)]
+    [InlineData(65_550)]
+    [InlineData(1_000_000)]
+    public void Events_leave_in_the_order_of_their_times_and_equals_in_the_order_in_which_they_came(int longestDelay)
     {
         var random = new Prng(1);
         var queue = new EventQueue();
@@ -15,11 +19,11 @@ public sealed class EventQueueTests
 
         for (var number = 0L; number < 50_000; number++)
         {
-            // Grows to a few thousand events, shrinks to none, and grows again, with few distinct times, so that many are equal.
+            // Grows to a few thousand events, shrinks to none, and grows again. With short delays many times are equal; long ones go around the wheel and beyond.
             var pushes = expected.Count == 0 || random.Below(100) < (number / 10_000 % 2 == 0 ? 70 : 30);
             if (pushes)
             {
-                var time = now + random.Below(20);
+                var time = now + (random.Below(4) == 0 ? longestDelay : random.Below(longestDelay));
                 queue.Push(time).Number = number;
                 var place = expected.FindLastIndex(entry => entry.Time <= time) + 1;
                 expected.Insert(place, (time, number));
@@ -28,11 +32,12 @@ public sealed class EventQueueTests
             {
                 Assert.Equal(expected[0].Time, queue.NextTime);
                 Assert.Equal(expected[0].Number, queue.Pop().Number);
-                now = expected[0].Time;
+                queue.Now = now = expected[0].Time;
                 expected.RemoveAt(0);
             }
 
             Assert.Equal(expected.Count, queue.Count);
+            if (number % 5_000 == 999) Assert.Equal(expected, queue.InOrder().Select(static entry => (entry.Time, entry.Event.Number)));
         }
     }
 

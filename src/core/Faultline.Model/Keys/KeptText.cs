@@ -22,7 +22,7 @@ internal readonly struct KeptText
     public bool Exists => _text is not null;
 
     /// <summary>Whether it is so long that it is not a string here.</summary>
-    public bool IsLong => _text is Array;
+    public bool IsLong => _text is not (null or string);
 
     /// <summary>The length in characters; 0 without a text.</summary>
     public int Length => _text switch
@@ -33,14 +33,15 @@ internal readonly struct KeptText
     };
 
     /// <summary>The memory that the characters use, in bytes.</summary>
-    public int Bytes => _text is byte[] ascii ? ascii.Length : 2 * Length;
+    public int Bytes => IsLong && _text is byte[] ascii ? ascii.Length : 2 * Length;
 
     /// <summary>The text, which is made anew if it is long; null if there is none.</summary>
     public override string? ToString() => _text switch
     {
+        null => null,
+        string text => text,
         byte[] ascii => Encoding.ASCII.GetString(ascii),
-        char[] units => new string(units),
-        _ => (string?)_text,
+        _ => new string((char[])_text),
     };
 
     /// <summary>Whether both are the very same text in memory, whatever it says.</summary>

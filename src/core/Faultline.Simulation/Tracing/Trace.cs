@@ -12,6 +12,8 @@ public sealed class Trace
     /// <summary>The maximum number of fingerprints (32 MiB). Later events still change the hash.</summary>
     public const int MostFingerprints = 1 << 24;
 
+    private const int ManyFingerprints = 1 << 19;
+
     private readonly ushort[]? _expected;
     private ushort[] _fingerprints = [];
     private ulong _hash = StableHash.Start;
@@ -66,7 +68,7 @@ public sealed class Trace
         var number = Events++;
         if (Keeps && number < MostFingerprints)
         {
-            if (number == _fingerprints.Length) Array.Resize(ref _fingerprints, 2 * _fingerprints.Length);
+            if (number == _fingerprints.Length) MakeRoom();
             _fingerprints[number] = fingerprint;
         }
 
@@ -74,5 +76,14 @@ public sealed class Trace
         if (number < _expected.Length && _expected[number] == fingerprint) return false;
         DivergedAt = number;
         return true;
+    }
+
+    /// <summary>Each large array costs a collection of the whole heap, so there is only one. Its unused part costs no memory.</summary>
+    private void MakeRoom()
+    {
+        var length = _fingerprints.Length < ManyFingerprints ? 2 * _fingerprints.Length : MostFingerprints;
+        var larger = GC.AllocateUninitializedArray<ushort>(length);
+        _fingerprints.CopyTo(larger, 0);
+        _fingerprints = larger;
     }
 }

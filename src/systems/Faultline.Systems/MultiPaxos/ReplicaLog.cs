@@ -42,7 +42,7 @@ internal sealed class ReplicaLog
         Invariant.Holds(_entries.Count > 0 || Bytes == 0, $"the size of the log is the sum of its slots: {Bytes} bytes without any");
     }
 
-    public LogEntry? Find(long slot) => _entries.GetValueOrDefault(slot);
+    public LogEntry? Find(long slot) => _entries.TryGetValue(slot, out var entry) ? entry : null;
 
     /// <summary>Sets the value that was accepted for a slot beyond the commit index.</summary>
     /// <param name="entry">The slot, the ballot and the value.</param>

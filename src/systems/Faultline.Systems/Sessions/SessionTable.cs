@@ -35,7 +35,7 @@ internal sealed class SessionTable<TResult>(int capacity)
     }
 
     /// <summary>The session, or null if it was never opened or is evicted.</summary>
-    public Session<TResult>? Find(long session) => _sessions.GetValueOrDefault(session)?.Value;
+    public Session<TResult>? Find(long session) => _sessions.TryGetValue(session, out var place) ? place.Value : null;
 
     public void Record(long session, long sequence, TResult result, long now) =>
         Use(new Session<TResult>(session, sequence, result, now));

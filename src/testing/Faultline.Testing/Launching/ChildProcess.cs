@@ -35,6 +35,9 @@ internal sealed class ChildProcess : IDisposable
     {
         (_process, _echo) = (process, echo);
         _errors = ReadErrorsAsync();
+
+        // Reading a result is slow the first time, and until the process has one there is nothing else to do.
+        _ = Task.Run(static () => SeedResult.Parse(new SeedResult(0, 0, Error: null).ToLine(), out _));
     }
 
     /// <summary>Whether it can take another order: not after its end, and not while code still runs in it.</summary>

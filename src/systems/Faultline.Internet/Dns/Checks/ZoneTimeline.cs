@@ -7,6 +7,9 @@ internal sealed class ZoneTimeline(DnsWorld world)
 {
     private readonly GeneratedZones _zones = (GeneratedZones)world.Source;
     private readonly Dictionary<ulong, SortedDictionary<NodeId, List<(TimeSpan Time, long Version)>>> _served = [];
+
+    /// <summary>The highest of those versions, by the digest of the zone.</summary>
+    private readonly Dictionary<ulong, long> _newest = [];
     private readonly Dictionary<int, List<int>> _changes = [];
     private readonly Dictionary<int, int> _known = [];
 
@@ -16,6 +19,7 @@ internal sealed class ZoneTimeline(DnsWorld world)
         if (!_served.TryGetValue(nodeEvent.Digest, out var zone)) _served.Add(nodeEvent.Digest, zone = []);
         if (!zone.TryGetValue(node, out var versions)) zone.Add(node, versions = []);
         versions.Add((time, nodeEvent.Index));
+        _newest[nodeEvent.Digest] = Math.Max(nodeEvent.Index, _newest.GetValueOrDefault(nodeEvent.Digest, long.MinValue));
     }
 
     /// <summary>Whether a host had the address of a change.</summary>
@@ -43,9 +47,7 @@ internal sealed class ZoneTimeline(DnsWorld world)
     private List<int> ChangesOf(int host)
     {
         var zone = host % _zones.Origins.Count;
-        var newest = _served.TryGetValue(DigestOf(host), out var served)
-            ? (int)served.Values.Max(static versions => versions.Max(static version => version.Version)) - 1
-            : 0;
+        var newest = _newest.TryGetValue(DigestOf(host), out var version) ? (int)version - 1 : 0;
         for (var change = _known.GetValueOrDefault(zone) + 1; change <= newest; change++)
         {
             var changed = _zones.HostOfChange(zone, change);
