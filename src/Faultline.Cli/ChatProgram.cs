@@ -1,14 +1,12 @@
 using System.CommandLine;
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Reflection;
-using System.Runtime.InteropServices;
 using Faultline.App;
+using Faultline.App.Commands;
 
 namespace Faultline.Cli;
 
 /// <summary>The chat is a program of its own, <c>faultline-chat</c>, which runs the commands below.</summary>
-internal static partial class ChatProgram
+internal static class ChatProgram
 {
     private const string Name = "faultline-chat";
     private const string Project = "Faultline.Chat.Cli";
@@ -28,29 +26,12 @@ internal static partial class ChatProgram
     /// <summary>The commands as they stand in the help.</summary>
     public static IEnumerable<Command> Listed() => Commands.Select(static command => new Command(command.Name, command.Summary));
 
-    /// <summary>
-    /// Runs a command of the chat. Where the system can do that, this process becomes the chat's, so
-    /// that signals reach it.
-    /// </summary>
+    /// <summary>Runs a command of the chat.</summary>
     /// <param name="args">The command, with its arguments.</param>
     /// <returns>The exit code.</returns>
     public static int Run(string[] args)
     {
-        string[] command = [.. Find(), .. args];
-        if (!OperatingSystem.IsWindows())
-        {
-            // Returns only if there is no such program.
-            _ = Execute(command[0], [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0]);
-        }
-        else if (StartOrNull(command) is { } process)
-        {
-            using (process)
-            {
-                process.WaitForExit();
-                return process.ExitCode;
-            }
-        }
-
+        if (Self.Become([.. Find(), .. args]) is { } code) return code;
         Console.Error.WriteLine(
             $"`faultline {args[0]}` needs the tool {Name}: install it with `dotnet tool install --global Faultline.Chat.Cli`");
         return ExitCode.BadInput;
@@ -72,20 +53,4 @@ internal static partial class ChatProgram
         var configuration = typeof(ChatProgram).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
         return ["dotnet", "run", "-c", configuration, "--project", project, "--"];
     }
-
-    private static Process? StartOrNull(string[] command)
-    {
-        try
-        {
-            return Process.Start(command[0], command[1..]);
-        }
-        catch (Win32Exception)
-        {
-            return null;
-        }
-    }
-
-    [LibraryImport("libc", EntryPoint = "execvp", StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int Execute(string program, nint[] arguments);
 }

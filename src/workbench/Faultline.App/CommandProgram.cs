@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Faultline.App.Commands;
 using Faultline.App.Screens;
+using Faultline.Jobs;
 using Faultline.Runtime;
 using Faultline.Workbench;
 using Faultline.Workbench.Runs;
@@ -62,7 +63,7 @@ public static class CommandProgram
         Console.Error.WriteLine(SystemdJournal.IsStandardError ? SystemdJournal.AsError(text) : text);
 
     /// <summary>A separate method, so that short commands do not load the runtime of real nodes.</summary>
-    private static bool IsBadInput(Exception error) => error is BadInputException or SetupException;
+    private static bool IsBadInput(Exception error) => error is BadInputException or SetupException or FarmException;
 
     private static string ErrorText(ParseResult parsed)
     {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Commands;
+using Faultline.Jobs;
 using Faultline.Workbench;
 using Faultline.Workbench.Runs;
 
@@ -34,6 +35,13 @@ public static class FaultlineApp
             new("cap", CapCommand.Help, CapCommand.Create),
             new("recovery", RecoveryCommand.Help, RecoveryCommand.Create),
             new("netcode", NetcodeCommand.Help, NetcodeCommand.Create),
+        ]),
+        new("Use many machines",
+        [
+            Farm("coordinator", "Distribute campaigns to workers, and keep their results."),
+            Farm("worker", "Perform the runs of a coordinator's campaigns on this machine."),
+            Farm("campaigns", "List a coordinator's workers, campaigns and findings."),
+            new("bisect", BisectCommand.Help, BisectCommand.Create),
         ]),
         new("Test programs in any language",
         [
@@ -83,6 +91,7 @@ public static class FaultlineApp
     /// <returns>The exit code, as for <see cref="RunAsync"/>.</returns>
     public static Task<int> RunToolAsync(string[] args, IEnumerable<Command> others)
     {
+        if (args is [JobHost.Argument] or ["coordinator" or "worker" or "campaigns", ..]) return Task.FromResult(FarmCommands.Run(args));
         var root = new RootCommand("Faultline: build a distributed system, break it, check its guarantees, and see why they fail.");
 
         args = LoadCommand.Moved(args);
@@ -102,4 +111,7 @@ public static class FaultlineApp
 
         return CommandProgram.RunAsync(root, args);
     }
+
+    /// <summary>A command of <c>faultline-farm</c>, which has its options and its help.</summary>
+    private static ListedCommand Farm(string name, string help) => new(name, help, () => new Command(name, help));
 }

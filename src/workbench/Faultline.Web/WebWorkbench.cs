@@ -92,6 +92,7 @@ public sealed class WebWorkbench : IAsyncDisposable
         new StepEndpoints(runs).Map(app);
         new TextEndpoints(text).Map(app);
         new ClusterEndpoints(cluster).Map(app);
+        new CampaignEndpoints().Map(app);
         var arena = new ArenaEndpoint();
         arena.Map(app);
         try

@@ -32,15 +32,6 @@ public interface ITrialSource<T>
 /// <typeparam name="T">The data that repeats a run.</typeparam>
 public sealed class SearchCourse<T>(ITrialSource<T> source, IEnumerable<T> first, Prng random)
 {
-    /// <summary>After the first run, one run out of this many is ordinary.</summary>
-    private const int OrdinaryShare = 16;
-
-    /// <summary>The number of runs kept before the first variation.</summary>
-    private const int FirstRuns = 8;
-
-    /// <summary>After that, one run out of this many varies one that was kept.</summary>
-    private const int VariedShare = 4;
-
     private readonly Queue<T> _next = new(first);
     private readonly Corpus<T> _corpus = new();
     private int _begun;
@@ -64,14 +55,9 @@ public sealed class SearchCourse<T>(ITrialSource<T> source, IEnumerable<T> first
     public void Try(T trial) => _next.Enqueue(trial);
 
     /// <summary>Chooses the next run.</summary>
-    public T Next()
-    {
-        if (_next.TryDequeue(out var trial)) return trial;
-        if (_begun++ == 0 || random.Below(OrdinaryShare) == 0) return source.Ordinary();
-        return _corpus.Count < FirstRuns || random.Below(VariedShare) > 0
-            ? source.Fresh()
-            : source.Vary(_corpus.Pick(random), _corpus.Pick(random));
-    }
+    public T Next() => _next.TryDequeue(out var trial)
+        ? trial
+        : TrialChoice.Next(source, _begun++ == 0, _corpus.Count, () => _corpus.Pick(random), random);
 
     /// <summary>Learns from a run.</summary>
     /// <param name="trial">The run.</param>

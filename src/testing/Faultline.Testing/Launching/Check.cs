@@ -42,10 +42,11 @@ internal sealed class Check
     private async Task SearchAsync(SearchBounds limits)
     {
         var corpus = new ServiceCorpus(Path.Combine(FailureFolder.Create(_body, _test, "corpus"), "runs.txt"));
-        var search = new ServiceSearch(_quiet, limits, corpus.Read());
-        var finding = await search.RunAsync().ConfigureAwait(false);
-        corpus.Write(search.Kept);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"corpus: {search.Kept.Count:N0} runs in {corpus.Path}"));
+        var (finding, kept) = _settings.On is { } host
+            ? await ServiceFarm.SearchAsync(host, _body, _test, limits, corpus.Read(), _cancellation).ConfigureAwait(false)
+            : await SearchHereAsync(limits, corpus.Read()).ConfigureAwait(false);
+        corpus.Write(kept);
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"corpus: {kept.Count:N0} runs in {corpus.Path}"));
         if (finding is not { } found) return;
         if (found.Result is { IsSkip: true, Error: { } skip }) throw new SimulationFailedException(skip);
         var (seed, plan) = found.Trial;
@@ -54,6 +55,13 @@ internal sealed class Check
         throw new SimulationFailedException(
             $"seed {seed} failed after other runs in one process, but passes in a process of its own: the cause is state that earlier runs "
             + $"left in static fields, or a source of nondeterminism. The failure: {found.Result.Error}");
+    }
+
+    private async Task<(ServiceSearch.Finding?, IReadOnlyList<ServiceTrial>)> SearchHereAsync(
+        SearchBounds limits, IReadOnlyList<ServiceTrial> first)
+    {
+        var search = new ServiceSearch(_quiet, limits, first);
+        return (await search.RunAsync().ConfigureAwait(false), search.Kept);
     }
 
     private async Task SweepAsync()

@@ -3,11 +3,13 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
+using Faultline.Jobs;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Files;
 using Faultline.Testing.Interposition;
 using Faultline.Testing.Networks.Sockets;
 using Faultline.Testing.Recording;
+using Faultline.Testing.Searches;
 
 namespace Faultline.Testing.Launching;
 
@@ -20,6 +22,7 @@ internal static class Child
 {
     public static int Main(string[] arguments)
     {
+        if (arguments is [JobHost.Argument, .. var words]) return ServiceFarm.Serve(SimulationBody.Parse(words));
         HashSeeds.Fix();
         ProcessClocks.Take();
         ProcessRandomness.Take();

@@ -43,6 +43,9 @@ internal sealed record LaunchSettings
     /// <summary>The limits of a search; null to run seeds one after another.</summary>
     public SearchBounds? Search { get; init; }
 
+    /// <summary>The coordinator whose workers perform a search; null for this machine.</summary>
+    public string? On { get; init; }
+
     /// <summary>Whether to show the output of the code at once.</summary>
     public bool Echo { get; init; }
 
@@ -90,6 +93,7 @@ internal sealed record LaunchSettings
             Echo = Value("FAULTLINE_SEED") is not null || Flag("FAULTLINE_TRACE") || Flag("FAULTLINE_WAIT"),
             Plan = Value("FAULTLINE_PLAN") is { } path ? ReadPlan(path) : null,
             Search = named is null && !isDebugged ? search : null,
+            On = Value("FAULTLINE_ON"),
             Shrinking = Value("FAULTLINE_SHRINK") is { } time ? ReadTime(time) : TimeSpan.FromSeconds(30),
         };
         if (settings.Inline && (from != to || settings.Search is not null))

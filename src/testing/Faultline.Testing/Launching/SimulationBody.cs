@@ -21,7 +21,7 @@ internal sealed record SimulationBody(string Assembly, string Type, int Token, G
     public bool IsLambda => Type.Contains("+<", StringComparison.Ordinal);
 
     /// <summary>The folder with the test's program; empty if it is none that another process could run.</summary>
-    public string Folder { get; private init; } = "";
+    public string Folder { get; init; } = "";
 
     /// <summary>The captured variables, serialized by <see cref="CapturedValues"/>; empty if there is no closure.</summary>
     public string Captured { get; private init; } = "";

@@ -45,8 +45,21 @@ internal sealed record TestProgram(string Dotnet, IReadOnlyList<string> Argument
                 $"there is no {launcher}: a test with simulations must run from its output folder, not as a single file");
         }
 
+        var name = NameOf(body);
+        var arguments = new List<string> { "exec", "--runtimeconfig", Configuration(folder, name) };
+        var dependencies = Path.Combine(folder, name + ".deps.json");
+        if (File.Exists(dependencies)) arguments.AddRange(["--depsfile", dependencies]);
+        return new TestProgram(FindDotnet(), [.. arguments, launcher, .. body.ToArguments()]);
+    }
+
+    /// <summary>The name of the program whose configuration and dependencies a body needs.</summary>
+    /// <exception cref="InvalidOperationException">There is none; the message is for the user.</exception>
+    public static string NameOf(SimulationBody body)
+    {
+        var folder = body.Folder;
+
         // The body may be in a library of the test's program, and under some runners the program is theirs.
-        var name = new[] { body.Assembly, Assembly.GetEntryAssembly()?.GetName().Name }
+        return new[] { body.Assembly, Assembly.GetEntryAssembly()?.GetName().Name }
             .FirstOrDefault(name => name is not null && File.Exists(Path.Combine(folder, name + Suffix)))
             ?? Directory.GetFiles(folder, "*" + Suffix).Order(StringComparer.Ordinal)
                 .Select(static path => Path.GetFileName(path)[..^Suffix.Length])
@@ -54,10 +67,6 @@ internal sealed record TestProgram(string Dotnet, IReadOnlyList<string> Argument
             ?? throw new InvalidOperationException(
                 $"there is no {body.Assembly}{Suffix} in {folder}: build the test's project as a program "
                 + "(one with Microsoft.NET.Test.Sdk is)");
-        var arguments = new List<string> { "exec", "--runtimeconfig", Configuration(folder, name) };
-        var dependencies = Path.Combine(folder, name + ".deps.json");
-        if (File.Exists(dependencies)) arguments.AddRange(["--depsfile", dependencies]);
-        return new TestProgram(FindDotnet(), [.. arguments, launcher, .. body.ToArguments()]);
     }
 
     /// <summary>The configuration of the test's own program, with the settings added.</summary>

@@ -13,10 +13,11 @@ internal sealed class ServiceCorpus(string path)
     /// <summary>Reads the runs. Lines that another build has written and this one cannot read are left out.</summary>
     public IReadOnlyList<ServiceTrial> Read() => File.Exists(path) ? [.. File.ReadLines(path).Select(Parse).OfType<ServiceTrial>()] : [];
 
-    public void Write(IReadOnlyList<ServiceTrial> runs) => File.WriteAllLines(
-        path, runs.Select(static run => string.Create(CultureInfo.InvariantCulture, $"{run.Seed} {PlanWords.Json(run.Plan!)}")));
+    public void Write(IReadOnlyList<ServiceTrial> runs) => File.WriteAllLines(path, runs.Select(LineOf));
 
-    private static ServiceTrial? Parse(string line)
+    public static string LineOf(ServiceTrial run) => string.Create(CultureInfo.InvariantCulture, $"{run.Seed} {PlanWords.Json(run.Plan!)}");
+
+    public static ServiceTrial? Parse(string line)
     {
         var parts = line.Split(' ', 2);
         if (parts is not [var number, var plan] || !ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))

@@ -9,9 +9,9 @@ namespace Faultline.Testing.Searches;
 internal sealed class ServiceSearch
 {
     /// <summary>The number of runs after which a process is replaced, because it grows with each.</summary>
-    private const int MaxRuns = 64;
+    public const int MaxRuns = 64;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
     private readonly Processes _processes;
     private readonly SearchBounds _limits;
@@ -29,9 +29,7 @@ internal sealed class ServiceSearch
     public ServiceSearch(Processes processes, SearchBounds limits, IReadOnlyList<ServiceTrial> first)
     {
         (_processes, _limits) = (processes, limits);
-
-        // Each search continues from the results of the last one, instead of repeating its runs.
-        var seed = first.Aggregate(1UL, static (hash, trial) => StableHash.Mix(hash, trial.Seed));
+        var seed = SeedOf(first);
         _trials = new ServiceTrials(Prng.Stream(seed, "trials"));
         _course = new SearchCourse<ServiceTrial>(_trials, first, Prng.Stream(seed, "search"));
     }
@@ -48,6 +46,15 @@ internal sealed class ServiceSearch
     /// <param name="Trial">The data that repeats it.</param>
     /// <param name="Result">The result.</param>
     internal sealed record Finding(ServiceTrial Trial, SeedResult Result);
+
+    /// <summary>Each search continues from the results of the last one, instead of repeating its runs.</summary>
+    public static ulong SeedOf(IEnumerable<ServiceTrial> first) =>
+        first.Aggregate(1UL, static (hash, trial) => StableHash.Mix(hash, trial.Seed));
+
+    /// <summary>The line that shows the progress of a search.</summary>
+    public static string ProgressOf(TimeSpan elapsed, int runs, int behaviors, int lastNew) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"searched for {elapsed.TotalSeconds:N0} s: {runs:N0} runs, {behaviors:N0} behaviours, the last new one in run {lastNew:N0}");
 
     /// <summary>Searches until a run fails, or it has reached its limits.</summary>
     /// <returns>The run; null if none has failed.</returns>
@@ -73,9 +80,7 @@ internal sealed class ServiceSearch
                     child = null;
                 }
 
-                var plan = trial.Plan is { } faults ? PlanWords.Json(faults) : null;
-                var order = new RunOrder(trial.Seed, trial.Seed) { Plan = plan, Searches = true };
-                (child, var result) = await _processes.RunAsync(child, order, stop.Token).ConfigureAwait(false);
+                (child, var result) = await _processes.RunAsync(child, trial.Order, stop.Token).ConfigureAwait(false);
                 Learn(trial, result);
                 if (result.Error is not null) await stop.CancelAsync().ConfigureAwait(false);
             }
@@ -128,10 +133,7 @@ internal sealed class ServiceSearch
         }
     }
 
-    private void Tell() => Console.WriteLine(string.Create(
-        CultureInfo.InvariantCulture,
-        $"searched for {_watch.Elapsed.TotalSeconds:N0} s: {_course.Runs:N0} runs, {_course.Behaviors:N0} behaviours, "
-        + $"the last new one in run {_course.LastNew:N0}"));
+    private void Tell() => Console.WriteLine(ProgressOf(_watch.Elapsed, _course.Runs, _course.Behaviors, _course.LastNew));
 }
 
 /// <summary>The limits of a search.</summary>

@@ -1,13 +1,18 @@
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
+using Faultline.Testing.Launching;
 
 namespace Faultline.Testing.Searches;
 
 /// <summary>A run of a test that a search tries or keeps.</summary>
 /// <param name="Seed">The seed.</param>
 /// <param name="Plan">The faults; null for those that the seed draws.</param>
-internal sealed record ServiceTrial(ulong Seed, FaultPlan? Plan);
+internal sealed record ServiceTrial(ulong Seed, FaultPlan? Plan)
+{
+    /// <summary>The request to a child process that performs it for a search.</summary>
+    public RunOrder Order => new(Seed, Seed) { Plan = Plan is null ? null : PlanWords.Json(Plan), Searches = true };
+}
 
 /// <summary>Makes the runs of a test that a search tries: their seeds, and with <see cref="FaultVariation"/> their faults.</summary>
 /// <remarks>

@@ -27,6 +27,7 @@ internal static class RunCommand
             "--require-expected", "With a scenario file: exit with 0 if the verdict is the expected one, and with 1 otherwise");
         var (slo, required) = (ObjectiveOptions.Slo(), ObjectiveOptions.RequireSlo());
         foreach (var option in (Option[])[slo, required, real, expected]) command.Add(option);
+        var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
             var request = options.Read(parsed) with
@@ -40,6 +41,11 @@ internal static class RunCommand
                 throw new BadInputException("--require-slo needs an objective: add --slo 99.9%, or `slo: 99.9%` to the scenario");
             if (request is { RequiresExpected: true, Scenario: null })
                 throw new BadInputException("--require-expected needs a scenario file, whose entry `expect` names the expected verdict");
+            var on = farm.Read(parsed);
+            if ((on is not null || farm.IsNightly(parsed)) && (request.Seeds is null || parsed.GetValue(real)))
+                throw new BadInputException("--on and --nightly are for many simulated runs: add --seeds 1..1000, without --real");
+            if (farm.IsNightly(parsed)) return Nightly.RunAsync(parsed, request.Seeds, cancellation);
+            if (on is not null) return RunSeeds(request, request.Seeds!, on, cancellation);
             return parsed.GetValue(real) ? RealRun.RunAsync(request, cancellation) : RunAsync(request, cancellation);
         });
         return command;
@@ -48,7 +54,7 @@ internal static class RunCommand
     /// <summary>Simulates what the user asked for, and shows the result.</summary>
     /// <returns>The exit code.</returns>
     public static Task<int> RunAsync(RunRequest request, CancellationToken cancellation) => request.Seeds is { } seeds
-        ? RunSeeds(request, seeds, cancellation)
+        ? RunSeeds(request, seeds, farm: null, cancellation)
         : RunOnce(request, RunSetup.Create(request.Settings, request.Plan), cancellation);
 
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
@@ -90,7 +96,7 @@ internal static class RunCommand
         return ShrinkSummary.Create(shrunk, place);
     }
 
-    private static async Task<int> RunSeeds(RunRequest request, CampaignSeeds seeds, CancellationToken cancellation)
+    private static async Task<int> RunSeeds(RunRequest request, CampaignSeeds seeds, FarmChoice? farm, CancellationToken cancellation)
     {
         if (request.Plan is not null)
         {
@@ -101,8 +107,11 @@ internal static class RunCommand
         CampaignReport report;
         using (var line = new ProgressLine())
         {
-            report = Campaign.Run(
-                request.Settings, seeds with { Objectives = request.Objectives }, seed => line.Show(seed, seeds.Count), cancellation);
+            seeds = seeds with { Objectives = request.Objectives };
+            void Show(SeedReport seed) => line.Show(seed, seeds.Count);
+            report = farm is null
+                ? Campaign.Run(request.Settings, seeds, Show, cancellation)
+                : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation);
         }
 
         RunFolder? folder = null;
@@ -112,6 +121,7 @@ internal static class RunCommand
             // The finding is worth a report of its own: run that seed once more, and keep everything.
             var settings = seeds.SettingsOf(SystemRegistry.Find(request.Settings.System), request.Settings, found.Seed);
             var run = Simulate(request, RunSetup.Create(settings), cancellation);
+            if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
             folder = request.Folder(run);
             await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);
             if (!request.Json) RunScreen.Show(run, folder);

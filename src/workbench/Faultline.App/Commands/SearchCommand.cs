@@ -2,6 +2,7 @@ using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
+using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
@@ -34,6 +35,7 @@ internal static class SearchCommand
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--program", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
         foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo]) command.Add(option);
+        var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
             var request = what.Read(parsed);
@@ -48,12 +50,15 @@ internal static class SearchCommand
                 Objectives = ObjectiveOptions.Read(parsed, slo),
                 Cancellation = cancellation,
             };
-            return SearchAsync(request, options, parsed.GetValue(corpus)!);
+            var on = farm.Read(parsed);
+            return farm.IsNightly(parsed)
+                ? Nightly.RunAsync(parsed, seeds: null, cancellation)
+                : SearchAsync(request, options, parsed.GetValue(corpus)!, on);
         });
         return command;
     }
 
-    private static async Task<int> SearchAsync(RunRequest request, SearchOptions options, string corpus)
+    private static async Task<int> SearchAsync(RunRequest request, SearchOptions options, string corpus, FarmChoice? farm)
     {
         var system = SystemRegistry.Find(request.Settings.System);
         var file = system.Name + ".json";
@@ -61,18 +66,15 @@ internal static class SearchCommand
         SearchReport report;
         using (var line = new ProgressLine())
         {
-            report = BugSearch.Run(system, settings, options with
-            {
-                Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))],
-                Progress = line.Show,
-            });
+            var all = options with { Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))], Progress = line.Show };
+            report = farm is null ? BugSearch.Run(system, settings, all) : FarmSearch.Run(farm, system, settings, all);
         }
 
         var kept = CorpusFile.Write(corpus, file, report.Corpus);
         var files = new List<string>();
         if (!request.Json) SearchScreen.Show(system.Name, report, kept);
         foreach (var finding in report.Findings)
-            files.Add(await WriteAsync(request, finding, options, number: files.Count + 1).ConfigureAwait(false));
+            files.Add(await WriteAsync(request, finding, options, files.Count + 1, farm is not null).ConfigureAwait(false));
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));
         if (report.Findings.Count > 0) return ExitCode.Broken;
         return options.Cancellation.IsCancellationRequested ? ExitCode.Stopped : ExitCode.Held;
@@ -88,10 +90,13 @@ internal static class SearchCommand
     }
 
     /// <summary>Repeats a finding, writes it as any run, and makes it small.</summary>
-    private static async Task<string> WriteAsync(RunRequest request, SearchFinding finding, SearchOptions options, int number)
+    private static async Task<string> WriteAsync(
+        RunRequest request, SearchFinding finding, SearchOptions options, int number, bool isRemote)
     {
         var setup = RunSetup.Create(finding.Trial.Settings, finding.Trial.Plan);
         var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true }).With(options.Objectives);
+        if (isRemote && run.Report.Verdict != Verdict.Broken && run.Report.Promises.Any(promise => promise.Name == finding.Guarantee))
+            FarmOptions.NoteDifference(setup.Settings.Seed);
         var folder = request.Out is { } named && number > 1 ? new RunFolder($"{named}-{number}") : request.Folder(run);
         await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
         if (run.Report.Verdict == Verdict.Broken && !options.Cancellation.IsCancellationRequested)

@@ -1,9 +1,12 @@
+using System.ComponentModel;
+using System.Diagnostics;
 using System.Reflection;
+using System.Runtime.InteropServices;
 
 namespace Faultline.App.Commands;
 
 /// <summary>Describes how this program was started.</summary>
-public static class Self
+public static partial class Self
 {
     /// <summary>The command that starts this program, without its arguments.</summary>
     public static IReadOnlyList<string> Command
@@ -38,4 +41,31 @@ public static class Self
             return Command.Count > 1 ? $"dotnet {file}" : file;
         }
     }
+
+    /// <summary>Runs another program in place of this one. On Unix this process becomes it, so that signals reach it.</summary>
+    /// <param name="command">The program with its arguments.</param>
+    /// <returns>The exit code; null if there is no such program.</returns>
+    public static int? Become(string[] command)
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            _ = Execute(command[0], [.. command.Select(Marshal.StringToCoTaskMemUTF8), 0]);
+            return null;
+        }
+
+        try
+        {
+            using var process = Process.Start(command[0], command[1..]);
+            process.WaitForExit();
+            return process.ExitCode;
+        }
+        catch (Win32Exception)
+        {
+            return null;
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "execvp", StringMarshalling = StringMarshalling.Utf8)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int Execute(string program, nint[] arguments);
 }

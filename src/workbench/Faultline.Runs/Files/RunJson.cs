@@ -22,6 +22,7 @@ namespace Faultline.Workbench.Files;
     ])]
 [JsonSerializable(typeof(RunFile))]
 [JsonSerializable(typeof(CorpusFile))]
+[JsonSerializable(typeof(Campaigns.FarmOrder))]
 internal sealed partial class RunJson : JsonSerializerContext
 {
     private static RunJson? _readable;

@@ -12,6 +12,9 @@ namespace Faultline.Workbench.Searches;
 /// </remarks>
 public static class BugSearch
 {
+    /// <summary>A few histories are hard to check. In that time the search tries many other runs.</summary>
+    private static readonly SearchLimits Limits = SearchLimits.Default with { Steps = 1_000_000 };
+
     /// <summary>Searches until a guarantee fails or the time is over.</summary>
     /// <param name="system">The system. It need not be in the <see cref="SystemRegistry"/>.</param>
     /// <param name="settings">
@@ -28,12 +31,24 @@ public static class BugSearch
         return work.Report();
     }
 
+    /// <summary>Performs a run, and records its behavior.</summary>
+    internal static CompletedRun Observe(SystemDefinition system, Trial trial, RunFeatures features, CancellationToken cancellation)
+    {
+        var setup = RunSetup.Create(system, trial.Settings, trial.Plan);
+        var run = Runner.Run(setup, new RunOptions { Observer = features, CheckLimits = Limits, Cancellation = cancellation });
+        foreach (var (host, log) in run.Logs)
+            foreach (var line in log.Split('\n'))
+                features.Hear(host, line);
+        return run;
+    }
+
+    /// <summary>A search that continues another one does not start with the same runs again.</summary>
+    internal static ulong SeedOf(SearchOptions options) =>
+        options.Corpus.Aggregate(options.Seed, static (hash, trial) => StableHash.Mix(hash, trial.Settings.Seed));
+
     /// <summary>The state shared by the threads of a search.</summary>
     private sealed class Work
     {
-        /// <summary>A few histories are hard to check. In that time the search tries many other runs.</summary>
-        private static readonly SearchLimits Limits = SearchLimits.Default with { Steps = 1_000_000 };
-
         private readonly SystemDefinition _system;
         private readonly SearchOptions _options;
         private readonly TrialSource _source;
@@ -47,9 +62,7 @@ public static class BugSearch
         public Work(SystemDefinition system, RunSettings settings, SearchOptions options)
         {
             (_system, _options) = (system, options);
-
-            // A search that continues another one does not start with the same runs again.
-            var seed = options.Corpus.Aggregate(options.Seed, static (hash, trial) => StableHash.Mix(hash, trial.Settings.Seed));
+            var seed = SeedOf(options);
             _source = new TrialSource(system, settings, Prng.Stream(seed, "trials"));
             _course = new SearchCourse<Trial>(
                 _source,
@@ -65,17 +78,7 @@ public static class BugSearch
                 features.Clear();
                 try
                 {
-                    var setup = RunSetup.Create(_system, trial.Settings, trial.Plan);
-                    var run = Runner.Run(setup, new RunOptions
-                    {
-                        Observer = features,
-                        CheckLimits = Limits,
-                        Cancellation = _options.Cancellation,
-                    });
-                    foreach (var (host, log) in run.Logs)
-                        foreach (var line in log.Split('\n'))
-                            features.Hear(host, line);
-                    Learn(trial, features, run);
+                    Learn(trial, features, Observe(_system, trial, features, _options.Cancellation));
                 }
                 catch (BadInputException)
                 {

@@ -1,0 +1,42 @@
+using System.CommandLine;
+using System.Diagnostics;
+using Faultline.Workbench.Campaigns;
+
+namespace Faultline.App.Commands;
+
+/// <summary><c>--nightly</c>: runs a command now and every night, each time with the build that is on the disk then.</summary>
+internal static class Nightly
+{
+    private static readonly TimeSpan Start = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1.5);
+
+    /// <param name="parsed">The command.</param>
+    /// <param name="seeds">The seeds of the first night; each later one takes as many new ones. Null for a search.</param>
+    /// <param name="cancellation">Stops it.</param>
+    public static async Task<int> RunAsync(ParseResult parsed, CampaignSeeds? seeds, CancellationToken cancellation)
+    {
+        string[] command = [.. Self.Command, .. FarmOptions.WordsWithout(parsed, "--nightly", "--seeds")];
+        for (var isFirst = true; ; isFirst = false)
+        {
+            using var process = Process.Start(command[0], [.. command[1..], .. seeds is null ? [] : (string[])["--seeds", $"{seeds}"]]);
+            try
+            {
+                await process.WaitForExitAsync(cancellation).ConfigureAwait(false);
+            }
+            finally
+            {
+                // Ctrl-C has reached it too, and it needs a moment to stop its campaign.
+                if (!process.WaitForExit(Grace)) process.Kill();
+            }
+
+            if (process.ExitCode == ExitCode.BadInput && isFirst) return ExitCode.BadInput;
+
+            // Seeds that have not run, because the coordinator was down for example, are tried again.
+            if (seeds is not null && process.ExitCode != ExitCode.BadInput) seeds = new(seeds.Last + 1, seeds.Last + (ulong)seeds.Count);
+            var next = (DateTime.Now - Start).Date.AddDays(1) + Start;
+            var what = seeds is null ? "the search continues" : $"seeds {seeds} run";
+            await Console.Error.WriteLineAsync($"note: {what} on {next:yyyy-MM-dd} at {next:HH:mm}").ConfigureAwait(false);
+            await Task.Delay(next - DateTime.Now, cancellation).ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+using System.Net.Sockets;
+using Microsoft.Extensions.Hosting;
+using Npgsql;
+using StackExchange.Redis;
+
+namespace Faultline.Farm.Coordinating;
+
+/// <summary>The providers of Orleans that keep the coordinator's membership and state.</summary>
+internal static class Stores
+{
+    public const string Memory = "memory";
+
+    /// <summary>Chooses the providers for the value of <c>--store</c>.</summary>
+    /// <exception cref="FarmException">The value is invalid, or the server cannot be reached.</exception>
+    public static async Task<Action<ISiloBuilder>> OpenAsync(string store)
+    {
+        if (store == Memory) return static silo => silo.UseDevelopmentClustering(Wire.Silo).AddMemoryGrainStorageAsDefault();
+        return (Uri.TryCreate(store, UriKind.Absolute, out var url) ? url : null) switch
+        {
+            { Scheme: "redis" or "rediss", Host.Length: > 0 } => await OpenRedisAsync(url!),
+            { Scheme: "postgres" or "postgresql", Host.Length: > 0 } => await OpenPostgresAsync(url!),
+            _ => throw new FarmException("--store is not a known store: write memory, redis://HOST:PORT or postgres://USER@HOST/DATABASE"),
+        };
+    }
+
+    /// <summary>The only silo keeps its membership in memory. The versions of the rows protect them from a second coordinator.</summary>
+    private static async Task<Action<ISiloBuilder>> OpenPostgresAsync(Uri url)
+    {
+        var (user, password) = UserOf(url);
+        var settings = new NpgsqlConnectionStringBuilder
+        {
+            Host = url.IdnHost,
+            Port = url.IsDefaultPort ? NpgsqlConnection.DefaultPort : url.Port,
+            Username = user,
+            Password = password,
+            Database = Uri.UnescapeDataString(url.AbsolutePath.TrimStart('/')),
+            GssEncryptionMode = GssEncryptionMode.Disable,
+        };
+        try
+        {
+            using var script = new StreamReader(typeof(Stores).Assembly.GetManifestResourceStream("PostgreSQL.sql")!);
+            await using var database = NpgsqlDataSource.Create(settings);
+            await using var setup = database.CreateCommand(await script.ReadToEndAsync());
+            await setup.ExecuteNonQueryAsync();
+        }
+        catch (Exception error) when (error is NpgsqlException or SocketException)
+        {
+            throw new FarmException($"PostgreSQL at {url.Authority} cannot be used ({Wire.Reason(error)}): correct --store", error);
+        }
+
+        return silo => silo.UseDevelopmentClustering(Wire.Silo).AddAdoNetGrainStorageAsDefault(storage =>
+        {
+            (storage.Invariant, storage.ConnectionString) = ("Npgsql", settings.ConnectionString);
+            storage.DeleteStateOnClear = true;
+        });
+    }
+
+    private static async Task<Action<ISiloBuilder>> OpenRedisAsync(Uri url)
+    {
+        var (user, password) = UserOf(url);
+        var options = new ConfigurationOptions
+        {
+            EndPoints = { { url.IdnHost, url.IsDefaultPort ? 6379 : url.Port } },
+            Ssl = url.Scheme == "rediss",
+            User = user,
+            Password = password,
+        };
+        try
+        {
+            await (await ConnectionMultiplexer.ConnectAsync(options)).DisposeAsync();
+        }
+        catch (RedisException error)
+        {
+            throw new FarmException(
+                $"Redis at {url.Authority} cannot be used: start it, or correct the address and password in --store", error);
+        }
+
+        return silo => silo.UseRedisClustering(redis => redis.ConfigurationOptions = options).AddRedisGrainStorageAsDefault(redis =>
+        {
+            redis.ConfigurationOptions = options;
+            redis.DeleteStateOnClear = true;
+        });
+    }
+
+    private static (string? User, string? Password) UserOf(Uri url)
+    {
+        string?[] parts = [.. url.UserInfo.Split(':', 2).Select(static part => part.Length > 0 ? Uri.UnescapeDataString(part) : null)];
+        return (parts[0], parts.ElementAtOrDefault(1));
+    }
+}

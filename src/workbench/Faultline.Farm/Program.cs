@@ -1,0 +1,3 @@
+using Faultline.Farm;
+
+return await FarmCommands.RunAsync(args);

@@ -1,0 +1,126 @@
+using System.Reflection;
+using Faultline.Jobs;
+using Faultline.Programs;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Searches;
+
+namespace Faultline.Workbench.Campaigns;
+
+/// <summary>The farm of machines that performs a campaign or a search. This program is sent to its workers.</summary>
+/// <param name="Host">The coordinator, as <c>HOST</c> or <c>HOST:PORT</c>.</param>
+/// <param name="Title">The name of the campaign. Campaigns with the same title share a history.</param>
+public sealed record FarmChoice(string Host, string Title)
+{
+    /// <summary>The folder of the keys. Default: null, for the variable <c>FAULTLINE_KEYS</c> or else <c>keys</c>.</summary>
+    public string? Keys { get; init; }
+
+    /// <summary>Called with each sentence for the user while the campaign continues; null for none.</summary>
+    public Action<string>? Note { get; init; }
+
+    /// <summary>Performs runs on a worker. The program must call this if its only argument is <see cref="JobHost.Argument"/>.</summary>
+    /// <returns>The exit code.</returns>
+    public static int Serve() => JobHost.Serve(static text =>
+    {
+        var order = FarmOrder.Parse(text);
+        if (order.Settings.HasPrograms)
+        {
+            // A single variable more can change a run of programs.
+            foreach (string name in Environment.GetEnvironmentVariables().Keys) Environment.SetEnvironmentVariable(name, null);
+            foreach (var (name, value) in order.Variables) Environment.SetEnvironmentVariable(name, value);
+        }
+
+        var system = SystemRegistry.Find(order.Settings.System);
+        RunSetup.Create(system, order.Settings);
+        return order.IsSearch ? new FarmSearch.Runner(system, order) : new FarmSeeds.Runner(system, order);
+    });
+
+    /// <summary>The build of a system on this machine, with the installed programs that it starts.</summary>
+    internal static string BuildOf(SystemDefinition system, RunSettings settings)
+    {
+        var names = new List<string> { BuildIdentity.Of(system) };
+        if (system is not ProgramSystem written) return names[0];
+        var options = new SystemOptions(system.Options, settings.Options);
+        var programs = written.With(options);
+        var started = programs.Nodes.Concat(programs.Clients);
+        if (options.Values.TryGetValue(ProgramSystem.ProgramOption, out var named))
+            started = started.Append(programs.Nodes[0] with { Name = named });
+        try
+        {
+            foreach (var file in started.Select(static program => program.FindFile()).Distinct())
+                names.Add($"{file} {StableHash.Of(File.ReadAllBytes(file)):x16}");
+        }
+        catch (ProgramException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
+
+        return string.Join(", ", names);
+    }
+
+    /// <summary>Sends this program with an order, and follows the campaign to its end.</summary>
+    /// <exception cref="FarmException">The farm cannot be used.</exception>
+    internal (Tally Tally, IReadOnlyList<Lesson> Lessons) Run(
+        SystemDefinition system, FarmOrder order, (int Runs, TimeSpan? Time, bool KeepGoing) limits, Action<JobLine> progress,
+        CancellationToken cancellation)
+    {
+        var job = Pack(system, order) with { Runs = limits.Runs, TimeLimit = limits.Time, KeepGoing = limits.KeepGoing };
+        using var link = new FarmLink(Host, Keys);
+        return link.Run(job, Tell, cancellation);
+
+        void Tell(JobLine line)
+        {
+            if (line.Note is { } note) Note?.Invoke(note);
+            else progress(line);
+        }
+    }
+
+    private Job Pack(SystemDefinition system, FarmOrder order)
+    {
+        if (Assembly.GetEntryAssembly()?.Location is not { Length: > 0 } program)
+            throw new BadInputException("--on sends this program to the workers, and cannot send a single file: use `dotnet build`");
+        if (system is Maelstrom.MaelstromSystem)
+            throw new BadInputException("--on cannot send nodes that speak Maelstrom's protocol: leave it out");
+        var folder = Path.GetDirectoryName(program)!;
+        var files = JobFile.In(folder, Job.ProgramFolder).ToList();
+        var (start, mountAt) = ($"{Job.ProgramFolder}/{Path.GetFileName(program)}", default(string));
+        if (system is ProgramSystem programs)
+        {
+            order = order with { Variables = ProgramOptions.ShellVariables };
+            if (Scenario.IsFile(system.Name))
+            {
+                order = order with { Settings = order.Settings with { System = Path.GetFullPath(programs.Path) } };
+                mountAt = Path.GetDirectoryName(order.Settings.System)!;
+            }
+            else
+            {
+                // The clients of an installed system lie beside this program.
+                (start, mountAt, files) = (program, folder, []);
+            }
+
+            files.AddRange(JobFile.In(mountAt, Job.MountedFolder));
+        }
+
+        var objectives = order.Objectives.ToArray();
+        foreach (var (number, words) in order.Objectives.Index().Where(static objective => Scenario.IsFile(objective.Item)))
+        {
+            objectives[number] = $"objective-{number}.yaml";
+            files.Add(new JobFile(objectives[number], Path.GetFullPath(words)));
+        }
+
+        return new Job
+        {
+            Format = Job.CurrentFormat,
+            Title = Title,
+            Build = BuildOf(system, order.Settings),
+            Arguments = [start, JobHost.Argument],
+            Files = files,
+            Order = (order with { Objectives = objectives }).ToJson(),
+            Runs = 0,
+            IsSearch = order.IsSearch,
+            MountAt = mountAt,
+        };
+    }
+}

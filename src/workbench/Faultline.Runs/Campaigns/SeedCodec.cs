@@ -1,0 +1,97 @@
+using Faultline.Checking.Verdicts;
+using Faultline.Measurement.Objectives;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Campaigns;
+
+/// <summary>The report of a seed in a few hundred bytes. Only the same build reads them.</summary>
+/// <remarks>The decoder adds up the effects of faults: kept for each seed, those of a million seeds would take gigabytes.</remarks>
+internal sealed class SeedCodec
+{
+    private static readonly EffectUnit[] Units = Enum.GetValues<EffectUnit>();
+    private static readonly string[] Kinds = [.. FaultKinds.All.Select(static kind => kind.Name)];
+
+    private readonly (int Count, int Inert, FaultEffect Effect)[] _sums = [.. Kinds.Select(static _ => (0, 0, new FaultEffect()))];
+
+    public static byte[] Encode(SeedReport report)
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        void Numbers(params ReadOnlySpan<long> numbers)
+        {
+            foreach (var number in numbers) writer.Write7BitEncodedInt64(number);
+        }
+
+        void Each<T>(IReadOnlyList<T>? items, Action<T> write)
+        {
+            writer.Write7BitEncodedInt(items is null ? 0 : items.Count + 1);
+            foreach (var item in items ?? []) write(item);
+        }
+
+        writer.Write(report.Seed);
+        Numbers((int)report.Verdict);
+        writer.Write(report.TraceHash);
+        Each(report.NotHeld, promise =>
+        {
+            writer.Write(promise.Name);
+            writer.Write(promise.Statement);
+            Numbers((int)promise.Result.Verdict);
+            writer.Write(promise.Result.Detail);
+        });
+        Numbers(report.Ok, report.Failed, report.Unknown, report.Messages, report.VirtualTime.Ticks);
+        writer.Write(report.NotCovered ?? "");
+        Each(report.Swarm, writer.Write);
+        Each(report.Objectives, objective =>
+        {
+            writer.Write(objective.Good);
+            writer.Write(objective.All);
+            writer.Write(objective.BudgetSpent ?? double.NaN);
+            Each(objective.Latencies?.Answered, answered => Numbers(answered.Latency.Ticks, answered.Count));
+            if (objective.Latencies is { } latencies) Numbers(latencies.NotAnswered);
+        });
+        Each([.. report.FaultKinds.Where(static kind => Kinds.Contains(kind.Kind))], kind =>
+        {
+            Numbers(Array.IndexOf(Kinds, kind.Kind), kind.Count, kind.Inert);
+            Each(Array.FindAll(Units, unit => kind.Amounts[unit] != 0), unit => Numbers((int)unit, kind.Amounts[unit]));
+        });
+        return bytes.ToArray();
+    }
+
+    public SeedReport Decode(byte[] bytes)
+    {
+        using var reader = new BinaryReader(new MemoryStream(bytes));
+        long Long() => reader.Read7BitEncodedInt64();
+        int Int() => reader.Read7BitEncodedInt();
+        T[]? Each<T>(Func<T> read) => Int() is var count and > 0 ? [.. Enumerable.Range(1, count - 1).Select(_ => read())] : null;
+        PromiseReport Promise() => new(reader.ReadString(), reader.ReadString(), new CheckResult((Verdict)Int(), reader.ReadString()));
+        SeedObjective Objective() => new(
+            reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble() is var spent and not double.NaN ? spent : null,
+            Each(() => (new TimeSpan(Long()), Long())) is { } answered ? new LatencyCounts(answered, Long()) : null);
+
+        var report = new SeedReport(
+            reader.ReadUInt64(), (Verdict)Int(), reader.ReadString(), Each(Promise)!,
+            Long(), Long(), Long(), Long(), new TimeSpan(Long()), [])
+        {
+            NotCovered = reader.ReadString() is { Length: > 0 } faults ? faults : null,
+            Swarm = Each(reader.ReadString),
+            Objectives = Each(Objective)!,
+        };
+        for (var kinds = Int() - 1; kinds > 0; kinds--)
+        {
+            ref var sum = ref _sums[Int()];
+            sum.Count += Int();
+            sum.Inert += Int();
+            for (var units = Int() - 1; units > 0; units--) sum.Effect.Add((EffectUnit)Int(), Long());
+        }
+
+        return report;
+    }
+
+    /// <summary>The effects of the faults in all decoded reports, as in <see cref="CampaignReport.FaultKinds"/>.</summary>
+    public IReadOnlyList<FaultKindReport> FaultSums() =>
+    [
+        .. Kinds.Zip(_sums, static (kind, sum) => FaultKindReport.Create(kind, sum.Count, sum.Inert, sum.Effect))
+            .Where(static report => report.Count > 0),
+    ];
+}
