@@ -13,8 +13,9 @@ public static class StableHash
     public static ulong Mix(ulong hash, ulong value)
     {
         // One round of wyhash: the halves of a 128-bit product, folded.
-        var high = Math.BigMul(hash ^ 0xA0761D6478BD642F, value ^ 0xE7037ED1A0B428DB, out var low);
-        return unchecked(high ^ low ^ (hash * 0x9FB21C651E98DF25));
+        // The low half is multiplied again, because BigMul hands it over through memory, which is slower.
+        var (left, right) = (hash ^ 0xA0761D6478BD642F, value ^ 0xE7037ED1A0B428DB);
+        return unchecked(Math.BigMul(left, right, out _) ^ (left * right) ^ (hash * 0x9FB21C651E98DF25));
     }
 
     /// <summary>Computes the hash of bytes (XXH3, 64 bits).</summary>

@@ -5,11 +5,15 @@ namespace Faultline.Simulation.Networks;
 /// <summary>One direction between two ends, with its own random numbers, so that traffic elsewhere does not change its fate.</summary>
 internal sealed class Link(LatencyDistribution latency, Prng random)
 {
+    // Most links never have any of these, and each object that a message looks at costs time.
+    private List<LinkImpairment>? _impairments;
+    private List<LinkQueue>? _queues;
+
     /// <summary>The effects of all current faults, in the order in which they began.</summary>
-    public List<LinkImpairment> Impairments { get; } = [];
+    public List<LinkImpairment> Impairments => _impairments ??= [];
 
     /// <summary>The queues in front of the link; none if its bandwidth is unlimited.</summary>
-    public List<LinkQueue> Queues { get; } = [];
+    public List<LinkQueue> Queues => _queues ??= [];
 
     public Prng Random { get; } = random;
 
@@ -26,7 +30,7 @@ internal sealed class Link(LatencyDistribution latency, Prng random)
     /// <param name="message">The message, for faults that look at its type.</param>
     /// <returns>The fate.</returns>
     public Passage Carry(long now, int bytes, bool mayCopy = true, Message? message = null) =>
-        Queues.Count == 0 && Impairments.Count == 0
+        _queues is not { Count: > 0 } && _impairments is not { Count: > 0 }
             ? new Passage(latency.Draw(Random), CopyDelay: -1)
             : CarryPastObstacles(now, bytes, mayCopy, message);
 

@@ -49,8 +49,8 @@ internal sealed class EventWheel
         else
         {
             _rings[slot] = (key, slot);
-            _used[spoke / WordBits] |= 1UL << (spoke % WordBits);
-            _usedWords |= 1UL << (spoke / WordBits);
+            _used[WordOf(spoke)] |= 1UL << spoke;
+            _usedWords |= 1UL << WordOf(spoke);
         }
 
         _last[spoke] = slot;
@@ -70,20 +70,23 @@ internal sealed class EventWheel
             return;
         }
 
-        if ((_used[spoke / WordBits] &= ~(1UL << (spoke % WordBits))) == 0) _usedWords &= ~(1UL << (spoke / WordBits));
+        if ((_used[WordOf(spoke)] &= ~(1UL << spoke)) == 0) _usedWords &= ~(1UL << WordOf(spoke));
         First = _usedWords == 0 ? EventKey.None : _rings[_rings[_last[UsedAfter(spoke)]].Next].Key;
     }
 
     private static int SpokeOf(EventKey key) => (int)((key.Time >> TickBits) & (Spokes - 1));
 
-    private bool IsUsed(int spoke) => (_used[spoke / WordBits] >> (spoke % WordBits) & 1) != 0;
+    /// <summary>The word of <see cref="_used"/> with a spoke's bit. Shifting by a spoke counts only its place in that word.</summary>
+    private static int WordOf(int spoke) => spoke >> 6;
+
+    private bool IsUsed(int spoke) => ((_used[WordOf(spoke)] >> spoke) & 1) != 0;
 
     /// <summary>The next spoke around the wheel that is in use. There must be one.</summary>
     private int UsedAfter(int spoke)
     {
-        var word = spoke / WordBits;
-        if (_used[word] >> (spoke % WordBits) is not 0 and var later) return spoke + BitOperations.TrailingZeroCount(later);
-        word = (word + 1 + BitOperations.TrailingZeroCount(BitOperations.RotateRight(_usedWords, word + 1))) % WordBits;
+        var word = WordOf(spoke);
+        if (_used[word] >> spoke is not 0 and var later) return spoke + BitOperations.TrailingZeroCount(later);
+        word = (word + 1 + BitOperations.TrailingZeroCount(BitOperations.RotateRight(_usedWords, word + 1))) & (WordBits - 1);
         return (word * WordBits) + BitOperations.TrailingZeroCount(_used[word]);
     }
 
