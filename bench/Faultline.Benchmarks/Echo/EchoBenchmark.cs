@@ -13,7 +13,7 @@ internal static class EchoBenchmark
     private const int Depth = Nodes * Window;
     private const int Rounds = 9;
     private const long Messages = 2_000_000;
-    private const double MinRatio = 0.4;
+    private const double MinRatio = 0.8;
 
     public static bool Run()
     {

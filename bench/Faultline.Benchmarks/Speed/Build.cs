@@ -67,7 +67,7 @@ internal sealed record Build(string Folder)
         Console.Error.WriteLine($"building {commit} in {Folder}, which takes a few minutes");
         if (Directory.Exists(Folder)) Directory.Delete(Folder, recursive: true);
         var source = Directory.CreateDirectory(Path.Combine(Folder, "source")).FullName;
-        Run(repository, "git", "archive", "--output", Path.Combine(Folder, "source.tar"), commit);
+        Run(repository, "git", "archive", "--output", source + ".tar", commit);
         Run(source, "tar", "-xf", "../source.tar");
         Run(source, "dotnet", "pack", "src/Faultline.Cli", "-c", "Release", "-o", "../packages");
         Run(source, "dotnet", "tool", "install", "Faultline.Cli", "--tool-path", "../tool", "--source", "../packages");
@@ -80,5 +80,6 @@ internal sealed record Build(string Folder)
         File.WriteAllText(Path.Combine(test, "Program.cs"), TestProgram);
         Run(test, "dotnet", "build", "-o", "out");
         Directory.Delete(source, recursive: true);
+        File.Delete(source + ".tar");
     }
 }

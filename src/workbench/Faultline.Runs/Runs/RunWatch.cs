@@ -15,7 +15,9 @@ internal sealed class RunWatch : WorldObserver
     private readonly List<NodeEventReport> _events = [];
     private readonly List<string> _evidence = [];
 
-    private readonly IReadOnlySet<NodeId> _unbound;
+    /// <summary>The nodes for which nothing is guaranteed; null if there are none.</summary>
+    private readonly IReadOnlySet<NodeId>? _unbound;
+
     private readonly INodeEventChecker[] _watching;
 
     private readonly ClockWatch _clocks = new();
@@ -25,7 +27,7 @@ internal sealed class RunWatch : WorldObserver
 
     public RunWatch(RunSetup setup)
     {
-        _unbound = setup.Unbound;
+        _unbound = setup.Unbound.Count > 0 ? setup.Unbound : null;
         Checkers = [.. setup.Promises.Select(promise => (promise, Guarantees.Watch(promise, setup)))];
         _watching = [.. Checkers.Select(static watch => watch.Checker).OfType<INodeEventChecker>()];
     }
@@ -55,7 +57,7 @@ internal sealed class RunWatch : WorldObserver
 
     public override void OnNodeEvent(TimeSpan time, NodeId node, in NodeEvent nodeEvent)
     {
-        if (!_unbound.Contains(node))
+        if (_unbound?.Contains(node) != true)
             foreach (var checker in _watching)
                 checker.Observe(node, time, nodeEvent);
         if (nodeEvent.Kind == NodeEventKind.MembersChanged) _fewestVoters = Math.Min(_fewestVoters, (int)nodeEvent.Digest);
