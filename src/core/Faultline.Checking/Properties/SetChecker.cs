@@ -34,17 +34,16 @@ public static class SetChecker
     {
         ArgumentNullException.ThrowIfNull(history);
         var elements = new OrderedDictionary<string, Element>(StringComparer.Ordinal);
-        var reads = new List<(HistoryEntry Entry, HashSet<string> Values)>();
+        var reads = new List<HistoryEntry>();
         foreach (var entry in history.Entries)
         {
-            if (entry is { Operation: SetRead, Outcome: OperationOutcome.Ok, Result: Elements found })
-                reads.Add((entry, found.Values.ToHashSet(StringComparer.Ordinal)));
+            if (entry is { Operation: SetRead, Outcome: OperationOutcome.Ok, Result: Elements }) reads.Add(entry);
             if (entry.Outcome == OperationOutcome.Fail) continue;
             if (entry.Operation is SetAdd add) Of(add.Value).Add(entry);
             else if (entry.Operation is SetRemove remove) Of(remove.Value).Remove(entry);
         }
 
-        foreach (var (read, values) in reads)
+        foreach (var (number, read) in reads.Index())
         {
             // In the order of the read, so that the message is deterministic.
             foreach (var value in ((Elements)read.Result!).Values)
@@ -56,16 +55,19 @@ public static class SetChecker
                     var since = Words.Seconds(tried.Invoked.Time);
                     return Broken($"{Named(read)} found {value}, which no client tried to add before {since}", read, tried);
                 }
+
+                element.Finders.Add(number);
             }
         }
 
         var (lost, stale, neverRead, added, known) = (new List<Missing>(), new List<Missing>(), 0L, 0L, 0L);
-        var ended = reads.Index().OrderBy(static read => read.Item.Entry.Completed).Select(static read => read.Index).ToArray();
+        var ended = reads.Index().OrderBy(static read => read.Item.Completed).Select(static read => read.Index).ToArray();
         var isFound = new bool[reads.Count];
         foreach (var (value, element) in elements)
         {
-            for (var i = 0; i < isFound.Length; i++) isFound[i] = reads[i].Values.Contains(value);
-            var wasRead = isFound.Contains(true);
+            Array.Clear(isFound);
+            foreach (var number in element.Finders) isFound[number] = true;
+            var wasRead = element.Finders.Count > 0;
             if (element.Added.Count > 0) added++;
             else if (!wasRead) continue;
             known++;
@@ -74,9 +76,9 @@ public static class SetChecker
             HistoryEntry? finder = null;
             for (var i = 0; i < isFound.Length; i++)
             {
-                var read = reads[i].Entry;
-                for (; next < ended.Length && reads[ended[next]].Entry.Completed < read.Invoked; next++)
-                    if (isFound[ended[next]] && !(reads[ended[next]].Entry.Invoked < finder?.Invoked)) finder = reads[ended[next]].Entry;
+                var read = reads[i];
+                for (; next < ended.Length && reads[ended[next]].Completed < read.Invoked; next++)
+                    if (isFound[ended[next]] && !(reads[ended[next]].Invoked < finder?.Invoked)) finder = reads[ended[next]];
                 if (element.ProofFor(read, finder) is not { } proof) continue;
                 (wasRead, isThere) = (true, isFound[i]);
                 if (!isThere) missing = missing is { } first ? first with { LastRead = read } : new Missing(value, proof, read, read);
@@ -149,6 +151,9 @@ public static class SetChecker
         /// <summary>The acknowledged additions.</summary>
         public List<HistoryEntry> Added { get; } = [];
 
+        /// <summary>The numbers of the reads that found it.</summary>
+        public List<int> Finders { get; } = [];
+
         public void Add(HistoryEntry entry)
         {
             Tried ??= entry;
@@ -173,7 +178,9 @@ public static class SetChecker
                 if (end > removed) removed = end;
             }
 
-            return Added.Find(add => add.Completed < read.Invoked && add.Invoked > removed) ?? (finder?.Invoked > removed ? finder : null);
+            foreach (var add in Added)
+                if (add.Completed < read.Invoked && add.Invoked > removed) return add;
+            return finder?.Invoked > removed ? finder : null;
         }
     }
 }

@@ -22,32 +22,28 @@ internal static class StableLatency
     /// <summary>Gets the time of each value that is there for good, in ascending order.</summary>
     public static IReadOnlyList<TimeSpan> Measure(History history)
     {
-        var known = new OrderedDictionary<string, TimeSpan>(StringComparer.Ordinal);
-        var reads = new List<(TimeSpan Time, HashSet<string> Values)>();
-        foreach (var entry in history.Entries.Where(static entry => entry.Outcome == OperationOutcome.Ok))
-        {
+        var known = new OrderedDictionary<string, KnownValue>(StringComparer.Ordinal);
+        var answered = history.Entries.Where(static entry => entry.Outcome == OperationOutcome.Ok).ToList();
+        foreach (var entry in answered)
             if (entry.Operation is SetAdd add) Know(add.Value, entry.Completed.Time);
-            if (entry.Result is not Elements found) continue;
-            reads.Add((entry.Invoked.Time, found.Values.ToHashSet(StringComparer.Ordinal)));
-            foreach (var value in found.Values) Know(value, entry.Completed.Time);
+        var reads = answered.Where(static entry => entry.Result is Elements).OrderByDescending(static read => read.Invoked.Time).ToList();
+        foreach (var (number, read) in reads.Index())
+        {
+            foreach (var value in ((Elements)read.Result!).Values.Select(value => Know(value, read.Completed.Time)))
+                if (value.LastReads == number) value.LastReads++;
         }
 
-        reads.Sort(static (one, other) => other.Time.CompareTo(one.Time));
-        var latencies = new List<TimeSpan>();
-        foreach (var (value, time) in known)
-        {
-            var absent = reads.FindIndex(read => !read.Values.Contains(value));
-            if (absent == 0 || reads.Count == 0) continue;
-            var missed = absent < 0 ? TimeSpan.Zero : reads[absent].Time;
-            latencies.Add(missed > time ? missed - time : TimeSpan.Zero);
-        }
+        return [.. known.Values.Where(static value => value.LastReads > 0).Select(LatencyOf).Order()];
 
-        latencies.Sort();
-        return latencies;
+        TimeSpan LatencyOf(KnownValue value) => value.LastReads < reads.Count && reads[value.LastReads].Invoked.Time > value.Since
+            ? reads[value.LastReads].Invoked.Time - value.Since
+            : TimeSpan.Zero;
 
-        void Know(string value, TimeSpan time)
+        KnownValue Know(string text, TimeSpan time)
         {
-            if (!known.TryGetValue(value, out var first) || time < first) known[value] = time;
+            if (!known.TryGetValue(text, out var value)) known.Add(text, value = new KnownValue());
+            if (time < value.Since) value.Since = time;
+            return value;
         }
     }
 
@@ -66,4 +62,13 @@ internal static class StableLatency
     }
 
     private static string Words(TimeSpan time) => FormattableString.Invariant($"{time.TotalMilliseconds:0} ms");
+
+    private sealed class KnownValue
+    {
+        /// <summary>When somebody first knew it.</summary>
+        public TimeSpan Since { get; set; } = TimeSpan.MaxValue;
+
+        /// <summary>How many of the last reads have all found it.</summary>
+        public int LastReads { get; set; }
+    }
 }
