@@ -14,12 +14,15 @@ namespace Faultline.App.Commands;
 /// </remarks>
 internal static class Rehearsal
 {
+    /// <summary>Runs up to this length are over before a rehearsal would be.</summary>
+    private static readonly TimeSpan Short = TimeSpan.FromMinutes(1);
+
     private static Task? _begun;
 
-    /// <summary>Begins it once, if there is a second core. Nobody waits for its end.</summary>
-    public static void Begin()
+    /// <summary>Begins it once, if there is a second core and the run is long enough. Nobody waits for its end.</summary>
+    public static void Begin(RunSetup setup)
     {
-        if (Environment.ProcessorCount > 1) _begun ??= Task.Run(PerformAsync);
+        if (Environment.ProcessorCount > 1 && setup.Settings.Duration > Short) _begun ??= Task.Run(PerformAsync);
     }
 
     private static async Task PerformAsync()

@@ -59,7 +59,7 @@ internal static class RunCommand
 
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
-        Rehearsal.Begin();
+        Rehearsal.Begin(setup);
         var run = Waited.For(Simulate(request, setup, cancellation));
         var folder = request.Folder(run);
         await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);
