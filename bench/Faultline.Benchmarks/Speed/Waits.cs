@@ -53,10 +53,15 @@ internal sealed partial class Waits : IDisposable
         }
     }
 
-    /// <summary>The peak working set of a program, in MiB.</summary>
-    public double Peak(string program, string arguments) => double.Parse(
-        Build.Run(_folder, "sh", ["-c", "/usr/bin/time -f %M \"$@\" 2>&1 >/dev/null", "sh", program, .. Words(arguments)]).Trim().Split('\n')[^1],
-        CultureInfo.InvariantCulture) * 1024 / Units.Mebibyte;
+    /// <summary>The peak working set of a program in MiB, whatever its exit code.</summary>
+    public double Peak(string program, string arguments)
+    {
+        var result = Path.Combine(_folder, "peak");
+        using var process = Start("/usr/bin/time", ["--format", "%M", "--output", result, program, .. Words(arguments)]);
+        process.StandardOutput.ReadToEnd();
+        process.WaitForExit();
+        return double.Parse(File.ReadLines(result).Last(), CultureInfo.InvariantCulture) * 1024 / Units.Mebibyte;
+    }
 
     /// <summary>The first number after some words in the output of a benchmark, whether or not that has met its requirements.</summary>
     public double Figure(string benchmarks, string name, string words)
