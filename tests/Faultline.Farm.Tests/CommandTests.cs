@@ -84,13 +84,14 @@ public sealed class CommandTests : IDisposable
     public void A_campaign_outlives_its_coordinator(string kind)
     {
         var store = kind switch { "redis" => _lab.Redis(), "postgres" => Postgres(), _ => kind };
-        string[] run = [.. Lab.Tool, "run", "paxos", "--seeds", "1..300", "--for", "10s", "--json"];
+        string[] run = [.. Lab.Tool, "run", "paxos", "--seeds", "1..2000", "--for", "10s", "--json"];
         var coordinator = _lab.Coordinator("--store", store);
         var command = _lab.Start([.. run, "--on", _lab.Host]).Says("waiting for workers");
         var worker = _lab.Worker();
         Lab.Until(() => Counted() > 0, () => worker.Output);
         _lab.Start("kill", "-STOP", $"{worker.Id}").Succeeds();
         var before = Counted();
+        Assert.InRange(before, 1, 1_999);
 
         coordinator.Kill();
         _lab.Coordinator("--store", store);

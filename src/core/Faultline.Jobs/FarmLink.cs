@@ -61,6 +61,7 @@ public sealed class FarmLink : IDisposable
     public void Dispose()
     {
         _process.Kill();
+        _process.WaitForExit();
         _process.Dispose();
     }
 

@@ -74,8 +74,9 @@ internal static class Wire
         };
     }
 
-    /// <summary>The first sentence of the innermost exception.</summary>
-    public static string Reason(Exception error) => error.GetBaseException().Message.Split('\n')[0].Split(". ")[0].TrimEnd('.');
+    /// <summary>The first sentence of the innermost exception. The provider for Redis only quotes it in its own message.</summary>
+    public static string Reason(Exception error) =>
+        error.GetBaseException().Message.Split('\n')[0].Split("Exception: ")[^1].Split(". ")[0].TrimEnd('.');
 
     private sealed class NoLifetime : IHostLifetime
     {
