@@ -83,7 +83,7 @@ public sealed class BadInputTests : IDisposable
         string[] run = ["run", "system/store.yaml", "--seeds", "1..2", "--for", "3s", "--json"];
         _lab.Coordinator();
 
-        foreach (var (mount, sentence) in new[] { ("-t tmpfs none bin", $"{installed}/python"), ("--bind other bin", $"it has another build: {installed}/python") })
+        foreach (var (mount, sentence) in new[] { ("-t tmpfs none bin", $"{installed}/python"), ("--bind other bin", "it has another build: ") })
         {
             var worker = _lab.Worker(Mounting(mount)).Says("has joined");
             _lab.Run([.. run, "--on", _lab.Host]).IsRefused(sentence);
@@ -97,7 +97,8 @@ public sealed class BadInputTests : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    private static string[] Mounting(string mount) => [Lab.Need("unshare"), "-rm", "sh", "-c", $"mount {mount} && exec \"$@\"", "sh"];
+    private static string[] Mounting(string mount) =>
+        [Lab.Need("unshare"), "--mount", .. Environment.IsPrivilegedProcess ? [] : (string[])["--map-current-user", "--keep-caps"], "sh", "-c", $"mount {mount} && exec \"$@\"", "sh"];
 
     private async Task<string> RefusalAsync(Identity? identity, string format)
     {

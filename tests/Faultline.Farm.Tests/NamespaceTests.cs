@@ -6,6 +6,8 @@ namespace Faultline.Farm.Tests;
 /// <summary>Each worker has a network namespace. Workers are killed, cut off and added, and the coordinator is killed and restarted.</summary>
 public sealed class NamespaceTests : IDisposable
 {
+    private static string? _alone;
+
     private readonly Lab _lab = new() { Host = "10.0.0.1:7400" };
     private readonly List<Started> _workers = [];
 
@@ -16,19 +18,19 @@ public sealed class NamespaceTests : IDisposable
     [InlineData(8)]
     public void Seeds_have_the_result_of_one_machine(int workers)
     {
-        string[] run = ["run", "kv-async", "--seeds", "1..1500", "--for", "20s", "--rate", "20", "--check", "linearizable", "--keep-going", "--json"];
+        string[] run = ["run", "kv-async", "--seeds", "1..2500", "--for", "20s", "--rate", "20", "--check", "linearizable", "--keep-going", "--json"];
 
         var disturbed = Disturb(workers, run);
 
-        Assert.Equal(1500, (int)JsonNode.Parse(disturbed)!["runs"]!);
-        Assert.Equal(_lab.Run(run).Json, disturbed);
+        Assert.Equal(2500, (int)JsonNode.Parse(disturbed)!["runs"]!);
+        Assert.Equal(_alone ??= _lab.Run(run).Json, disturbed);
     }
 
     [Fact(Explicit = true)]
     [Trait("size", "release")]
     public void A_search_has_the_same_result_and_corpus_as_with_one_undisturbed_worker()
     {
-        string[] search = ["search", "paxos", "--runs", "1000", "--for", "10s", "--time-limit", "1h", "--json"];
+        string[] search = ["search", "paxos", "--runs", "2000", "--for", "10s", "--time-limit", "1h", "--json"];
 
         var disturbed = Disturb(workers: 8, search);
         foreach (var worker in _workers.SkipLast(1)) worker.Kill();
