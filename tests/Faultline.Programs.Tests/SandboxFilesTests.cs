@@ -48,6 +48,14 @@ public sealed class SandboxFilesTests
         Assert.Equal('4', Guid.Parse(first[^2]).ToString()[14]);
     }
 
+    /// <summary>The real numbers grow with each other sandbox, and a longer line once gave a program in Go another run.</summary>
+    [Fact]
+    public void Mounts_have_numbers_of_their_own() =>
+        Assert.Equal(["1 2 0:1 / /", "3 1 0:2"], Shell("head -n 1 /proc/self/mountinfo | cut -d ' ' -f -5; sed -n 2p /proc/self/mountinfo | cut -d ' ' -f -3"));
+
+    [Fact]
+    public void Programs_are_in_no_control_group_of_the_terminal() => Assert.Equal(["/"], Shell("cut -d : -f 3 /proc/self/cgroup | sort -u"));
+
     /// <summary>A program that root starts could else set the real clock, write to disks, and change the kernel.</summary>
     [Fact]
     public void Programs_cannot_reach_the_real_machine()

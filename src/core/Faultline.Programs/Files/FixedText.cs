@@ -17,7 +17,7 @@ internal static partial class FixedText
         "/proc/pressure/memory", "/proc/sys/fs/file-nr", "/proc/sys/fs/inode-nr", "/proc/sys/fs/dentry-state", RandomId,
     ];
 
-    private static readonly string[] OfProcesses = ["/stat", "/statm", "/status", "/sched", "/schedstat"];
+    private static readonly string[] OfProcesses = ["/stat", "/statm", "/status", "/sched", "/schedstat", "/mountinfo", "/cgroup"];
 
     /// <summary>Gets whether a path names such a file.</summary>
     public static bool IsNeededFor(string path) => OfTheMachine.Contains(path)
@@ -39,6 +39,8 @@ internal static partial class FixedText
     private static string Fix(Machine machine, string path, string content)
     {
         if (path == RandomId) return $"{Version4(machine.RandomBytes(16))}\n";
+        if (path.EndsWith("/mountinfo", StringComparison.Ordinal)) return Renumber(content);
+        if (path.EndsWith("/cgroup", StringComparison.Ordinal)) return Group().Replace(content, ":/");
         if (path.EndsWith("/status", StringComparison.Ordinal))
             return Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
         if (!path.EndsWith("/stat", StringComparison.Ordinal) || path == "/proc/stat")
@@ -51,11 +53,36 @@ internal static partial class FixedText
         return content[..name] + string.Join(' ', fields);
     }
 
+    /// <summary>
+    /// The kernel numbers mounts and their devices for the whole machine, so they depend on what else runs. Go, Java and .NET programs read
+    /// them to find the limits of their container.
+    /// </summary>
+    private static string Renumber(string content)
+    {
+        var (mounts, devices) = (new List<string>(), new List<string>());
+        return MountNumbers().Replace(content, line => FormattableString.Invariant(
+            $"{NumberOf(line.Groups[1], mounts)} {NumberOf(line.Groups[2], mounts)} 0:{NumberOf(line.Groups[3], devices)}"));
+
+        static int NumberOf(Group real, List<string> known)
+        {
+            if (!known.Contains(real.Value)) known.Add(real.Value);
+            return known.IndexOf(real.Value) + 1;
+        }
+    }
+
     private static Guid Version4(byte[] bytes)
     {
         (bytes[6], bytes[8]) = ((byte)((bytes[6] & 0x0f) | 0x40), (byte)((bytes[8] & 0x3f) | 0x80));
         return new Guid(bytes, bigEndian: true);
     }
+
+    /// <summary>A mount, its parent and its device.</summary>
+    [GeneratedRegex("(?m)^([0-9]+) ([0-9]+) ([0-9]+:[0-9]+)")]
+    private static partial Regex MountNumbers();
+
+    /// <summary>The control group of a process, which has another name in each terminal.</summary>
+    [GeneratedRegex(":/.*")]
+    private static partial Regex Group();
 
     /// <summary>Spaces that put numbers of different lengths below each other.</summary>
     [GeneratedRegex(" +")]
