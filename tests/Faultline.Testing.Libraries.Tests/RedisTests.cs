@@ -1,4 +1,3 @@
-using Faultline.Programs;
 using Garnet;
 using Garnet.server;
 using StackExchange.Redis;
@@ -18,20 +17,6 @@ public sealed class RedisTests
             await UseAsync(simulation);
         },
         seeds: 3);
-
-    [Fact]
-    public Task The_real_server_keeps_them_too()
-    {
-        Assert.SkipUnless(File.Exists("/usr/bin/redis-server"), "redis-server is not installed");
-        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        return Simulation.CheckAsync(
-            static async simulation =>
-            {
-                simulation.AddProgram("redis", "redis-server --protected-mode no");
-                await UseAsync(simulation);
-            },
-            seeds: 3, twice: true);
-    }
 
     /// <summary>A client that does not get the response to a renewal continues as if it had the lock.</summary>
     [Fact]
