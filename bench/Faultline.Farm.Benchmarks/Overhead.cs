@@ -29,6 +29,7 @@ internal static class Overhead
         var here = Measure(command);
         Console.WriteLine($"threads: {here.Wall:N1} s, {here.Processor:N1} s of processor time");
         Console.WriteLine($"farm:    {there.Wall:N1} s, {runs:N1} s of processor time in the sent program, and {own:N1} s in all others");
+        Console.WriteLine($"         of those, {there.Processor:N1} s in the command and its link");
         Console.WriteLine(
             $"overhead: {(there.Wall / here.Wall) - 1:P1} by the clock, {((runs + own) / here.Processor) - 1:P1} in processor time; "
             + $"the farm's own processes take {own / runs:P1} of the time of the runs");

@@ -21,6 +21,9 @@ public sealed class FarmLink : IDisposable
             {
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
+
+                // The link mostly waits. Optimizing its code would take more processor time than it saves.
+                Environment = { ["DOTNET_TC_CallCounting"] = "0" },
             })!;
         }
         catch (Win32Exception error)

@@ -46,7 +46,7 @@ internal static class Coordinator
                 streams.ConfigurePartitioning(1);
                 streams.ConfigureStreamPubSub(StreamPubSubType.ImplicitOnly);
                 streams.ConfigurePullingAgent(static agent =>
-                    agent.Configure(static options => options.GetQueueMsgsTimerPeriod = TimeSpan.FromMilliseconds(500)));
+                    agent.Configure(static options => options.GetQueueMsgsTimerPeriod = TimeSpan.FromSeconds(1)));
             });
             silo.AddIncomingGrainCallFilter(new StoreGuard(say).InvokeAsync);
             if (keys is not null) silo.UseTls(tls => Wire.Secure(tls, keys, static peer => peer == Identity.Operator, static _ => { }));

@@ -5,7 +5,7 @@ internal static class Pace
 {
     private const int CallsPerSecond = 500;
 
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(1);
 
     /// <summary>Gets the time between two calls of one kind by a worker.</summary>
     public static TimeSpan Of(int workers) => TimeSpan.FromSeconds(Math.Max(Shortest.TotalSeconds, workers / (double)CallsPerSecond));

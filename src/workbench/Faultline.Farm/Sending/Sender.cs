@@ -8,7 +8,8 @@ namespace Faultline.Farm.Sending;
 /// <param name="tell">Gets each message for the program.</param>
 internal sealed class Sender(Connection coordinator, Action<JobLine> tell)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    /// <summary>Results are stored only once in this time.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     /// <summary>Workers that are there have called within this time.</summary>
     private static readonly TimeSpan Roll = TimeSpan.FromSeconds(3);
