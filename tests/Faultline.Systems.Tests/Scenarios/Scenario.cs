@@ -93,7 +93,7 @@ internal sealed class Scenario : WorldObserver
     {
         World.RunUntil(_setup.Settings.Duration);
         var terms = new CheckTerms(SearchLimits.Default, TestContext.Current.CancellationToken);
-        var reports = PromiseChecks.Check(_setup, Runner.EndOf(World), _load.History, _watch, excess: null, static _ => { }, terms);
+        var reports = GuaranteeChecks.Check(_setup, Runner.EndOf(World), _load.History, _watch, excess: null, static _ => { }, terms);
 
         Assert.All(reports, static report => Assert.True(report.Result.Verdict == Verdict.Held, $"{report.Name}: {report.Result.Detail}"));
     }

@@ -24,13 +24,13 @@ public sealed class ChatHosted : SystemDefinition
     public override IReadOnlyList<SystemOption> Options { get; } =
     [
         .. Admission.Options, .. ChatLimits.Options, .. ChatWorkload.Options,
-        new("mistake", "none", "plant a bug, to see the checks find it", "none", Unsynced, RepeatedRetry, ChatPromises.SortedByTime),
+        new("mistake", "none", "plant a bug, to see the checks find it", "none", Unsynced, RepeatedRetry, ChatGuarantees.SortedByTime),
     ];
 
     public override MessageCodec Codec { get; } = MessageCodec.For<ClientMessage>();
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-        [.. ChatPromises.All, Promise.Progress(TimeSpan.FromSeconds(10))];
+        [.. ChatGuarantees.All, Promise.Progress(TimeSpan.FromSeconds(10))];
 
     public override IReadOnlyList<InitialFile> Format(Cluster cluster, NodeId self) => self.IsClient ? [] : DurableStore.Format;
 
@@ -41,7 +41,7 @@ public sealed class ChatHosted : SystemDefinition
         var machine = new ChatMachine(DurableStore.SessionCapacity, ChatLimits.From(cluster.Options))
         {
             ForgetsRetries = mistake == RepeatedRetry,
-            SortsByTime = mistake == ChatPromises.SortedByTime,
+            SortsByTime = mistake == ChatGuarantees.SortedByTime,
         };
         return new CentralServer(cluster, new DurableStore(machine) { AnswersBeforeSync = mistake == Unsynced });
     }

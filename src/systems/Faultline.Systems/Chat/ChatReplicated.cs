@@ -20,7 +20,7 @@ public sealed class ChatReplicated : SystemDefinition
     public override IReadOnlyList<SystemOption> Options { get; } =
     [
         .. ReplicaSettings.Options, .. ChatLimits.Options, .. ChatWorkload.Options,
-        ReplicaSettings.MistakeOption(ChatPromises.SortedByTime),
+        ReplicaSettings.MistakeOption(ChatGuarantees.SortedByTime),
     ];
 
     public override IReadOnlyDictionary<string, string> RealDefaults => ReplicatedSystem.RealDefaultsOfLog;
@@ -30,7 +30,7 @@ public sealed class ChatReplicated : SystemDefinition
     public override MessageCodec Codec => _log.Codec;
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-        [.. ChatPromises.All, Promise.Agreement, Promise.Integrity, Promise.PromisesKept, Promise.Progress(TimeSpan.FromSeconds(10))];
+        [.. ChatGuarantees.All, Promise.Agreement, Promise.Integrity, Promise.PromisesKept, Promise.Progress(TimeSpan.FromSeconds(10))];
 
     public override FaultTolerance Tolerates(Cluster cluster) => _log.Tolerates(cluster);
 
@@ -57,7 +57,7 @@ public sealed class ChatReplicated : SystemDefinition
         return new Replica(cluster, settings, new ChatMachine(settings.SessionCapacity, ChatLimits.From(cluster.Options))
         {
             ForgetsRetries = settings.Mistake == Mistake.RepeatedRetry,
-            SortsByTime = cluster.Options["mistake"] == ChatPromises.SortedByTime,
+            SortsByTime = cluster.Options["mistake"] == ChatGuarantees.SortedByTime,
         });
     }
 

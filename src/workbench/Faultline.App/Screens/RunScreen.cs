@@ -46,7 +46,7 @@ internal static class RunScreen
         if (report.NotCovered is { } notCovered) AnsiConsole.MarkupLineInterpolated($"{notCovered}");
         if (report.Attack is { } attack) AnsiConsole.MarkupLineInterpolated($"[bold]attack[/]: {attack}");
         AnsiConsole.WriteLine();
-        ShowPromises(report);
+        ShowGuarantees(report);
         foreach (var promise in report.Promises) ShowEvidence(promise.Name, promise.Result);
         ShowClocks(report);
         ShowService(report);
@@ -84,7 +84,7 @@ internal static class RunScreen
         _ => run.Report.Settings.Faults,
     };
 
-    private static void ShowPromises(RunReport report)
+    private static void ShowGuarantees(RunReport report)
     {
         var table = Words.Table("guarantee", "verdict", "finding");
         foreach (var promise in report.Promises)

@@ -140,7 +140,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
     /// <inheritdoc />
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-        [.. With(cluster.Options).Guarantees.Select(name => ClientPromise.Create(name, Model, Initial))];
+        [.. With(cluster.Options).Guarantees.Select(name => ClientGuarantee.Create(name, Model, Initial))];
 
     /// <inheritdoc />
     public override Node CreateNode(Cluster cluster, NodeId self) => new NoNode();

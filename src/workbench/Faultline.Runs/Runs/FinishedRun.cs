@@ -40,14 +40,14 @@ internal sealed record FinishedRun
     {
         var (settings, faults) = (Setup.Settings, Setup.Plan.Faults);
         var excess = Coverage.Of(Setup.System, Watch.AtItsSmallest(Setup.Cluster), faults, Effects);
-        var promises = PromiseChecks.Check(Setup, End, History, Watch, excess, stage, terms);
+        var promises = GuaranteeChecks.Check(Setup, End, History, Watch, excess, stage, terms);
         return new RunReport
         {
             Settings = settings,
             ScriptedOperations = Setup.Script?.Operations.Count,
             SystemSummary = Setup.System.Summary,
             SystemSource = Setup.System.Source,
-            Verdict = PromiseChecks.Overall(promises),
+            Verdict = GuaranteeChecks.Overall(promises),
             NotCovered = excess?.Sentence,
             Attack = Watch.AttackIn(Setup),
             Swarm = settings.Swarm ? [.. Setup.Kinds.Select(static kind => kind.Name)] : null,

@@ -4,7 +4,7 @@ using Faultline.Workbench.Checks;
 namespace Faultline.Workbench.Runs;
 
 /// <summary>Checks a run against its system's guarantees.</summary>
-internal static class PromiseChecks
+internal static class GuaranteeChecks
 {
     private const string Invariants = "invariants";
 

@@ -6,7 +6,7 @@ using Faultline.Workbench.Checks;
 namespace Faultline.Workbench.Programs;
 
 /// <summary>A guarantee that is checked on what the clients of a system of programs have printed, as <c>faultline check</c> does.</summary>
-internal static class ClientPromise
+internal static class ClientGuarantee
 {
     /// <summary>Creates the guarantee.</summary>
     /// <param name="name">The name of a <see cref="Consistency"/>.</param>
