@@ -137,7 +137,7 @@ public sealed class ProverTests
     {
         var report = Prove(CaseOf("kv-pbft", "none", nodes: 4, clients: 1) with { Operations = 1 });
 
-        Assert.Equal((Verdict.Held, ExplorationLimits.Timers), (report.Verdict, report.Result.Limits));
+        Assert.Equal((Verdict.Held, ExplorationLimits.Timers | ExplorationLimits.RandomNumbers), (report.Verdict, report.Result.Limits));
         Assert.InRange(report.Result.States, 10_000, 100_000);
     }
 
@@ -160,7 +160,7 @@ public sealed class ProverTests
     {
         var report = Prove(LyingPrimary("none"));
 
-        Assert.Equal((Verdict.Held, ExplorationLimits.Timers), (report.Verdict, report.Result.Limits));
+        Assert.Equal((Verdict.Held, ExplorationLimits.Timers | ExplorationLimits.RandomNumbers), (report.Verdict, report.Result.Limits));
         Assert.Empty(report.Result.Unanswered);
         Assert.InRange(report.Result.States, 5_000, 50_000);
     }
