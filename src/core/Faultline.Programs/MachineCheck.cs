@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Code;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs;
@@ -26,8 +27,7 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
             return TracerThread.Run(static () =>
             {
                 using var sandbox = new Sandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []);
-                sandbox.Start("/bin/sh", ["sh"], [], "/", memory: 0);
-                return new MachineCheck(null, sandbox.ShowsCycleCounter());
+                return new MachineCheck(null, ProcessorReadings.ShowsCounter(sandbox.Start("/bin/sh", ["sh"], [], "/", memory: 0)));
             });
         }
         catch (ProgramException error)

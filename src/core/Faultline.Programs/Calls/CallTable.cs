@@ -1,3 +1,4 @@
+using Faultline.Programs.Code;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 
@@ -15,16 +16,16 @@ internal sealed class CallTable
 
     /// <summary>Creates the table.</summary>
     /// <param name="machine">The simulation.</param>
-    /// <param name="cycles">Replaces readings of the cycle counter in new code.</param>
+    /// <param name="readings">Replaces what new code would ask the processor.</param>
     /// <param name="reap">Called for a process that has been killed.</param>
-    public CallTable(Machine machine, CycleCounter cycles, Action<ProgramProcess> reap)
+    public CallTable(Machine machine, ProcessorReadings readings, Action<ProgramProcess> reap)
     {
         Futexes = new FutexCalls(machine);
         Signals = new SignalCalls(machine, reap);
         _clocks = new ClockCalls(machine, Signals);
         _timers = new TimerCalls(machine);
         _disks = new DiskCalls(machine);
-        _files = new FileCalls(machine, cycles);
+        _files = new FileCalls(machine, readings);
         _readiness = new ReadinessCalls(machine);
         _sockets = new SocketCalls(machine);
     }

@@ -1,3 +1,4 @@
+using Faultline.Programs.Code;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
@@ -7,8 +8,8 @@ namespace Faultline.Programs.Calls;
 
 /// <summary>Calls that open, read, write and close. Files on disk pass; what is simulated is answered.</summary>
 /// <param name="machine">The simulation.</param>
-/// <param name="cycles">Replaces readings of the cycle counter in new code.</param>
-internal sealed class FileCalls(Machine machine, CycleCounter cycles)
+/// <param name="readings">Replaces what new code would ask the processor.</param>
+internal sealed class FileCalls(Machine machine, ProcessorReadings readings)
 {
     private const int NonblockingFlag = 0x800;
     private const int KeptOnStart = 4;
@@ -86,10 +87,11 @@ internal sealed class FileCalls(Machine machine, CycleCounter cycles)
 
     private Answer MapCode(ProgramThread thread)
     {
+        var isOwn = ProcessorReadings.IsForOwnCode(thread.Tracee.Registers);
         var address = thread.RunInKernel();
-        if (address <= 0 || thread.Int(4) < 0) return Machines.Answer.Done;
-        using var file = SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fd/{thread.Int(4)}")), SandboxFiles.PathOnly);
-        cycles.Replace(thread.Tracee, new Block((ulong)address, thread.Arguments[1]), file, thread.Arguments[5]);
+        if (address <= 0 || isOwn) return Machines.Answer.Done;
+        var path = new FileInfo(thread.Tracee.ProcessFile(Invariant($"fd/{thread.Int(4)}"))).LinkTarget ?? "";
+        readings.Replace(thread, new Block((ulong)address, thread.Arguments[1]), path, thread.Arguments[5]);
         return Machines.Answer.Done;
     }
 

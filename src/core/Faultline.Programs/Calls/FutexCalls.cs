@@ -1,5 +1,5 @@
-using System.Globalization;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -121,20 +121,10 @@ internal sealed class FutexCalls(Machine machine)
     /// <summary>Processes can share memory: then the place in the file counts, not the address.</summary>
     private static FutexKey KeyOf(ProgramThread thread, ulong address, bool isPrivate)
     {
-        if (isPrivate) return new FutexKey(thread.Process.Memory, address);
-        foreach (var line in File.ReadLines(thread.Tracee.ProcessFile("maps")))
-        {
-            var fields = line.Split(' ', 6);
-            var border = fields[0].IndexOf('-', StringComparison.Ordinal);
-            var (start, end) = (Number(fields[0][..border]), Number(fields[0][(border + 1)..]));
-            if (address < start || address >= end) continue;
-            if (fields[1][3] != 's') break;
-            return new FutexKey(StableHash.Of(fields[3] + fields[4]) | (1UL << 63), Number(fields[2]) + address - start);
-        }
-
-        return new FutexKey(thread.Process.Memory, address);
-
-        static ulong Number(string text) => ulong.Parse(text, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+        var region = isPrivate ? null : MemoryRegion.Of(thread.Tracee).FirstOrDefault(region => region.Contains(address));
+        return region is { IsShared: true }
+            ? new FutexKey(StableHash.Of(region.File) | (1UL << 63), region.Offset + address - region.Memory.Address)
+            : new FutexKey(thread.Process.Memory, address);
     }
 
     /// <summary>A thread at a futex.</summary>

@@ -11,7 +11,8 @@ namespace Faultline.Programs.Files;
 /// thread's turn, and of many writes in a row only the last one counts. Not followed: memory maps, and the time at which the kernel changed
 /// what it knows about a file (<c>ctime</c>), which nobody can set.
 /// </remarks>
-internal sealed class FileTimes
+/// <param name="machine">The simulation.</param>
+internal sealed class FileTimes(Machine machine)
 {
     private const int Creates = 0x40;
     private const int Truncates = 0x200;
@@ -43,9 +44,6 @@ internal sealed class FileTimes
         [SystemCall.SetFileTimesAt] = [(0, 1)],
         [SystemCall.SetFileTimesExactly] = [(0, 1)],
     };
-
-    /// <summary>When the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
-    private readonly long _begun = DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 1;
 
     /// <summary>What the thread that runs, or ran last, has written.</summary>
     private FileChange? _written;
@@ -112,7 +110,7 @@ internal sealed class FileTimes
         using var file = change.Path is { } path
             ? thread.Process.Host.Sandbox.Files.Open(path, SandboxFiles.PathOnly | SandboxFiles.FollowsNoLink)
             : SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fd/{change.Descriptor}")), SandboxFiles.PathOnly);
-        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < _begun) return;
+        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < machine.RealStart) return;
         var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(change.Date), TimeValue.Nanoseconds(change.Date) };
         byte none = 0;
         _ = Libc.Call(SystemCall.SetFileTimesExactly, file.DangerousGetHandle(), (long)&none, (long)times, Itself);

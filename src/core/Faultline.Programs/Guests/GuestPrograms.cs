@@ -29,7 +29,6 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     private readonly Machine _machine;
     private readonly SortedDictionary<NodeId, HostProgram> _programs = [];
     private readonly SortedDictionary<NodeId, Action<int>> _waiting = [];
-    private Watchdog? _watchdog;
     private ThreadRunner? _runner;
     private long _nextTurn = Never;
 
@@ -48,12 +47,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
             Guests = this,
             Epoch = (SimulatedClock.Epoch - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
         };
-        _tracer.Do(() =>
-        {
-            TracerProcessor.KeepOne();
-            _watchdog = new Watchdog(CancellationToken.None);
-            _runner = new ThreadRunner(_machine, _watchdog);
-        });
+        _tracer.Do(() => _runner = new ThreadRunner(_machine, CancellationToken.None));
         world.Observe(this);
     }
 
@@ -130,15 +124,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     /// <summary>Ends all programs.</summary>
     public void Dispose()
     {
-        _tracer.Do(() =>
-        {
-            _watchdog?.Dispose();
-            foreach (var program in _programs.Values)
-            {
-                program.Host.Unsynced?.Dispose();
-                program.Host.Sandbox.Dispose();
-            }
-        });
+        _tracer.Do(_runner!.Dispose);
         _tracer.Dispose();
     }
 
@@ -199,18 +185,8 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     private static IPEndPoint ToEndPoint(SocketAddress address) =>
         new(BinaryPrimitives.ReverseEndianness(address.Ip), address.Port);
 
-    private HostProgram Create(NodeId id, ProgramOptions program, string names)
-    {
-        var file = program.FindFile();
-        var sandbox = new Sandbox(
-            program.HostName ?? id.ToString(), names, ProgramHost.FileSpace, program.NeedsTemporaryFiles(file), program.LikelyFolders);
-        var host = new ProgramHost(_machine, _world.Hosts[id], sandbox)
-        {
-            Unsynced = new UnsyncedFiles(sandbox.Files, _world.Random($"power loss {id}")),
-        };
-        _machine.Hosts.Add(host);
-        return new HostProgram(_machine, _runner!, host, program, file, _output);
-    }
+    private HostProgram Create(NodeId id, ProgramOptions program, string names) =>
+        new(_machine, _runner!, new ProgramHost(_machine, id, program, names, losesPower: true), _output);
 
     /// <summary>Does something to programs, after which they may go on.</summary>
     private void Do(Action action)

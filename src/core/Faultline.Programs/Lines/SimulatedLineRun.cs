@@ -15,8 +15,7 @@ internal sealed class SimulatedLineRun : LineRun
     private readonly TracerThread _tracer = new();
     private readonly Action<ProgramOutput> _output;
     private readonly CancellationToken _cancellation;
-    private readonly Dictionary<NodeId, LineProgram> _programs = [];
-    private Watchdog? _watchdog;
+    private readonly Dictionary<NodeId, ProgramHost> _hosts = [];
     private ThreadRunner _runner = null!;
 
     /// <summary>Prepares a host for each node.</summary>
@@ -54,46 +53,33 @@ internal sealed class SimulatedLineRun : LineRun
     /// <inheritdoc/>
     public override void OnDown(TimeSpan time, NodeId node)
     {
-        if (_programs.TryGetValue(node, out var program)) _tracer.Do(() => _runner.Kill(program.Host));
+        if (_hosts.TryGetValue(node, out var host)) _tracer.Do(() => _runner.Kill(host));
     }
 
     private protected override void Start(NodeId id, LineNode node)
     {
         var (input, output) = (new ByteQueue(_machine), new LineBuffer());
         node.Connect(line => input.Send(Encoding.UTF8.GetBytes(line + "\n")), output);
-        _machine.After(0, () => Start(_programs[id], node, input, output));
+        _machine.After(0, () => Start(_hosts[id], node, input, output));
     }
 
     private protected override void End()
     {
-        _tracer.Do(() =>
-        {
-            _watchdog?.Dispose();
-            foreach (var program in _programs.Values) program.Host.Sandbox.Dispose();
-        });
+        _tracer.Do(_runner.Dispose);
         _tracer.Dispose();
     }
 
     private void Prepare(ILinePrograms system, Cluster cluster)
     {
-        _watchdog = new Watchdog(_cancellation);
-        _runner = new ThreadRunner(_machine, _watchdog);
-        TracerProcessor.KeepOne();
+        _runner = new ThreadRunner(_machine, _cancellation);
         foreach (var id in cluster.Nodes)
-        {
-            var options = system.ProgramOf(cluster, id);
-            var path = options.FindFile();
-            var sandbox = new Sandbox(id.ToString(), names: "", FileSpace, options.NeedsTemporaryFiles(path), options.LikelyFolders);
-            var host = new ProgramHost(_machine, World.Hosts[id], sandbox);
-            _machine.Hosts.Add(host);
-            _programs.Add(id, new LineProgram(host, options, path));
-        }
+            _hosts.Add(id, new ProgramHost(_machine, id, system.ProgramOf(cluster, id), names: "", losesPower: false, FileSpace));
     }
 
-    private void Start(LineProgram program, LineNode node, ByteQueue input, LineBuffer output)
+    private void Start(ProgramHost host, LineNode node, ByteQueue input, LineBuffer output)
     {
         // The node may have crashed meanwhile.
-        var id = program.Host.Host.Id;
+        var id = host.Host.Id;
         if (World.NodeOn(id) != node) return;
         var errors = new ErrorLines(line => Tell(context => node.OnStackTrace(context, line)));
         var files = new DescriptorTable
@@ -106,12 +92,9 @@ internal sealed class SimulatedLineRun : LineRun
                 _output(new ProgramOutput(TimeSpan.FromTicks(_machine.Now / Machine.Tick), id, IsError: true, content));
             }),
         };
-        var process = _runner.Start(program.Host, program.Options, program.Path, files);
+        var process = _runner.Start(host, files);
         process.Ended = () => Tell(context => node.OnEnd(context, new LineProgramEnd(process.ExitCode, output.Rest, errors.Last)));
 
         void Tell(Action<NodeContext> act) => _machine.After(0, () => Step(id, node, act));
     }
-
-    /// <summary>The program of a node.</summary>
-    private sealed record LineProgram(ProgramHost Host, ProgramOptions Options, string Path);
 }

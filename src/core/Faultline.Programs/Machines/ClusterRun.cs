@@ -1,5 +1,3 @@
-using Faultline.Programs.Files;
-using Faultline.Programs.Tracing;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Worlds;
 
@@ -14,9 +12,7 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
     private readonly CancellationToken _cancellation;
     private readonly World _world;
     private readonly Machine _machine;
-    private readonly Watchdog _watchdog;
     private readonly ThreadRunner _runner;
-    private readonly List<Sandbox> _sandboxes = [];
     private readonly Dictionary<NodeId, HostProgram> _programs = [];
     private readonly HostProgram[] _nodes;
     private readonly HostProgram[] _clients;
@@ -29,7 +25,6 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
         (_cluster, _cancellation) = (cluster, cancellation);
         var hosts = cluster.Hosts;
         (NodeId Id, ProgramOptions Program)[] all = [.. hosts.Nodes.Zip(cluster.Nodes), .. hosts.Clients.Zip(cluster.Clients)];
-        string[] files = [.. all.Select(static host => host.Program.FindFile())];
         _world = new World(new WorldOptions
         {
             Seed = cluster.Seed,
@@ -42,25 +37,15 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
         _world.Observe(this);
         if (cluster.Observer is { } observer) _world.Observe(observer);
         _machine = new Machine(_world, new CallLog(cluster.Calls));
-        _watchdog = new Watchdog(cancellation);
-        _runner = new ThreadRunner(_machine, _watchdog);
-        TracerProcessor.KeepOne();
+        _runner = new ThreadRunner(_machine, cancellation);
         try
         {
             var names = HostNames(all);
-            for (var i = 0; i < all.Length; i++)
+            foreach (var (id, program) in all)
             {
-                var (id, program) = all[i];
-                var name = program.HostName ?? id.ToString();
-                var sandbox = new Sandbox(name, names, ProgramHost.FileSpace, program.NeedsTemporaryFiles(files[i]), program.LikelyFolders);
-                _sandboxes.Add(sandbox);
                 var losesPower = cluster.Plan.Faults.Any(fault => fault is PowerLossFault power && power.Nodes.Contains(id));
-                var host = new ProgramHost(_machine, _world.Hosts[id], sandbox)
-                {
-                    Unsynced = losesPower ? new UnsyncedFiles(sandbox.Files, _world.Random($"power loss {id}")) : null,
-                };
-                _machine.Hosts.Add(host);
-                _programs.Add(id, new HostProgram(_machine, _runner, host, program, files[i], cluster.Output));
+                var host = new ProgramHost(_machine, id, program, names, losesPower);
+                _programs.Add(id, new HostProgram(_machine, _runner, host, cluster.Output));
             }
         }
         catch
@@ -104,12 +89,7 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
         }
     }
 
-    public void Dispose()
-    {
-        _watchdog.Dispose();
-        foreach (var host in _machine.Hosts) host.Unsynced?.Dispose();
-        foreach (var sandbox in _sandboxes) sandbox.Dispose();
-    }
+    public void Dispose() => _runner.Dispose();
 
     /// <summary>Outages count when they end, and the run can end before.</summary>
     private void CountPresentOutages()

@@ -8,13 +8,10 @@ namespace Faultline.Programs.Machines;
 /// <param name="machine">The simulation.</param>
 /// <param name="runner">Runs its threads.</param>
 /// <param name="host">Its host.</param>
-/// <param name="options">The program.</param>
-/// <param name="path">Its file.</param>
 /// <param name="output">Takes what it writes.</param>
-internal sealed class HostProgram(
-    Machine machine, ThreadRunner runner, ProgramHost host, ProgramOptions options, string path, Action<ProgramOutput> output)
+internal sealed class HostProgram(Machine machine, ThreadRunner runner, ProgramHost host, Action<ProgramOutput> output)
 {
-    private readonly byte[] _readyText = Encoding.UTF8.GetBytes(options.ReadyText ?? "");
+    private readonly byte[] _readyText = Encoding.UTF8.GetBytes(host.Program.ReadyText ?? "");
     private ProgramProcess? _process;
     private bool _hasSaidReady;
 
@@ -28,18 +25,18 @@ internal sealed class HostProgram(
     /// <summary>Gets whether others can use it. One that has ended well has done its work.</summary>
     public bool IsReady => Exit is { ExitCode: 0 } || (_process is { HasEnded: false } && (_readyText.Length > 0
         ? _hasSaidReady
-        : machine.Network.IsListening(Host, options.ReadyPort)));
+        : machine.Network.IsListening(Host, Host.Program.ReadyPort)));
 
     /// <summary>Starts the program.</summary>
     public void Start()
     {
         var files = new DescriptorTable
         {
-            [0] = new StandardInput(machine, options.Input),
+            [0] = new StandardInput(machine, Host.Program.Input),
             [1] = new StandardOutput(machine, content => Write(content, isError: false)),
             [2] = new StandardOutput(machine, content => Write(content, isError: true)),
         };
-        _process = runner.Start(Host, options, path, files);
+        _process = runner.Start(Host, files);
     }
 
     /// <summary>Asks the program to end.</summary>

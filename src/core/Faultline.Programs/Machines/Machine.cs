@@ -39,6 +39,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets the date on which the run begins for its programs, in nanoseconds since 1970.</summary>
     public long Epoch { get; init; } = new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero).ToUnixTimeSeconds() * Second;
 
+    /// <summary>Gets when the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
+    public long RealStart { get; } = DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 1;
+
     /// <summary>Gets what connects the programs with the other code of their world; null if there is none.</summary>
     public GuestPrograms? Guests { get; init; }
 

@@ -7,34 +7,54 @@ using Faultline.Simulation.Worlds;
 namespace Faultline.Programs.Machines;
 
 /// <summary>A simulated computer on which programs run.</summary>
-/// <param name="machine">The simulation.</param>
-/// <param name="host">The same host in the simulated world, whose faults strike it.</param>
-/// <param name="sandbox">Where its processes are.</param>
-internal sealed class ProgramHost(Machine machine, Host host, Sandbox sandbox)
+internal sealed class ProgramHost : IDisposable
 {
-    /// <summary>The space in MiB for files that the programs of a host change.</summary>
-    public const int FileSpace = 4096;
-
+    private const int FileSpace = 4096;
     private const int FirstPort = 32_768;
     private const int LastPort = 60_999;
 
+    private readonly Machine _machine;
     private int _port = FirstPort;
 
+    /// <summary>Adds a host to a simulation.</summary>
+    /// <param name="machine">The simulation.</param>
+    /// <param name="id">The same host in the simulated world, whose faults strike it.</param>
+    /// <param name="program">What will run on it.</param>
+    /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
+    /// <param name="losesPower">Whether to follow what a power loss would take back.</param>
+    /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
+    /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
+    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesPower, int fileSpace = FileSpace)
+    {
+        (_machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
+        Address = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(id).GetAddressBytes());
+        Clock = new HostClock(machine, Host);
+        Sandbox = new Sandbox(
+            program.HostName ?? id.ToString(), names, fileSpace, program.NeedsTemporaryFiles(ProgramFile), program.LikelyFolders);
+        Unsynced = losesPower ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
+        machine.Hosts.Add(this);
+    }
+
     /// <summary>Gets the host in the simulated world.</summary>
-    public Host Host { get; } = host;
+    public Host Host { get; }
+
+    public ProgramOptions Program { get; }
+
+    /// <summary>Gets the full path of the program.</summary>
+    public string ProgramFile { get; }
 
     /// <summary>Gets its IPv4 address, the first byte highest.</summary>
-    public uint Address { get; } = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(host.Id).GetAddressBytes());
+    public uint Address { get; }
 
-    public Sandbox Sandbox { get; } = sandbox;
+    public Sandbox Sandbox { get; }
 
-    public HostClock Clock { get; } = new(machine, host);
+    public HostClock Clock { get; }
 
     /// <summary>Gets what a power loss takes back; null if none is planned.</summary>
-    public UnsyncedFiles? Unsynced { get; init; }
+    public UnsyncedFiles? Unsynced { get; }
 
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
-    public bool IsPaused => Host.PausedUntil > machine.Now / Machine.Tick;
+    public bool IsPaused => Host.PausedUntil > _machine.Now / Machine.Tick;
 
     /// <summary>Gets the next port for a program that does not care.</summary>
     public int DrawPort() => _port = _port == LastPort ? FirstPort : _port + 1;
@@ -47,4 +67,10 @@ internal sealed class ProgramHost(Machine machine, Host host, Sandbox sandbox)
 
     /// <summary>A thread that could run has to wait for the end of a pause.</summary>
     public void CountDelay() => Host.PauseEffect?.Add(EffectUnit.StepsDelayed, 1);
+
+    public void Dispose()
+    {
+        Unsynced?.Dispose();
+        Sandbox.Dispose();
+    }
 }

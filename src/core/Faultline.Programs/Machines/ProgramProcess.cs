@@ -37,6 +37,12 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets where its program reads the time; null until the program has begun.</summary>
     public ClockPage? ClockPage { get; set; }
 
+    /// <summary>Gets or sets whether it has code whose readings of the cycle counter cannot be replaced, so that they must fail.</summary>
+    public bool NeedsTrap { get; set; }
+
+    /// <summary>Gets or sets whether .NET runs in it, whose compiler never writes such readings.</summary>
+    public bool IsDotNet { get; set; }
+
     /// <summary>Gets or sets the parent's thread that waits because this process uses its memory.</summary>
     public ProgramThread? Lender { get; set; }
 

@@ -68,6 +68,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets whether the thread's next step can end other threads of its process, or itself.</summary>
     public bool MayEndOthers { get; set; }
 
+    /// <summary>Gets or sets whether its readings of the cycle counter fail.</summary>
+    public bool HasTrap { get; set; }
+
     /// <summary>Gets or sets whether this is the first thread of a process, and has ended before others.</summary>
     public bool IsZombie { get; set; }
 
@@ -112,19 +115,8 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Answers the present call.</summary>
     public void Complete(long result)
     {
-        Tracee.Registers.Rax = (ulong)result;
-        Tracee.Registers.Call = ulong.MaxValue;
-        Tracee.WriteRegisters();
+        Tracee.Skip(result);
         GoOn();
-    }
-
-    /// <summary>Lets the thread make its present call again.</summary>
-    public void PrepareRepeat()
-    {
-        Tracee.Registers.Rip -= 2;
-        Tracee.Registers.Rax = (ulong)Call;
-        Tracee.Registers.Call = ulong.MaxValue;
-        Tracee.WriteRegisters();
     }
 
     private void UpdateRunnable()

@@ -1,11 +1,12 @@
 using Faultline.Programs.Calls;
+using Faultline.Programs.Code;
 using Faultline.Programs.Files;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
 
 /// <summary>Lets one thread run until it stops, and deals with the reason.</summary>
-internal sealed class ThreadRunner
+internal sealed class ThreadRunner : IDisposable
 {
     private const int CloneMemory = 0x100;
     private const int CloneFiles = 0x400;
@@ -20,33 +21,35 @@ internal sealed class ThreadRunner
     private const long CallTime = Machine.Microsecond;
 
     private readonly Machine _machine;
-    private readonly CycleCounter _cycles = new();
+    private readonly ProcessorReadings _readings;
     private readonly Watchdog _watchdog;
     private readonly CallTable _calls;
-    private readonly FileTimes _times = new();
+    private readonly FileTimes _times;
     private readonly LoopDetector _loops;
     private ulong _memories;
 
-    /// <summary>Creates the runner.</summary>
+    /// <summary>Makes the present thread the tracer of a simulation.</summary>
     /// <param name="machine">The simulation.</param>
-    /// <param name="watchdog">Wakes the tracer where a thread runs for long.</param>
-    public ThreadRunner(Machine machine, Watchdog watchdog)
+    /// <param name="cancellation">Ends the run.</param>
+    public ThreadRunner(Machine machine, CancellationToken cancellation)
     {
-        (_machine, _watchdog) = (machine, watchdog);
-        _calls = new CallTable(machine, _cycles, Reap);
+        (_machine, _watchdog) = (machine, new Watchdog(cancellation));
+        TracerProcessor.KeepOne();
+        _readings = new ProcessorReadings(machine);
+        _times = new FileTimes(machine);
+        _calls = new CallTable(machine, _readings, Reap);
         _loops = new LoopDetector(machine);
     }
 
     /// <summary>Gets the names of programs whose run may not repeat.</summary>
     public IReadOnlyCollection<string> Unrepeatable => _loops.Unrepeatable;
 
-    /// <summary>Starts a program.</summary>
-    /// <param name="host">Its host.</param>
-    /// <param name="options">Its arguments, variables and folder.</param>
-    /// <param name="path">Its file.</param>
+    /// <summary>Starts the program of a host.</summary>
+    /// <param name="host">The host.</param>
     /// <param name="files">Its standard files.</param>
-    public ProgramProcess Start(ProgramHost host, ProgramOptions options, string path, DescriptorTable files)
+    public ProgramProcess Start(ProgramHost host, DescriptorTable files)
     {
+        var (options, path) = (host.Program, host.ProgramFile);
         var tracee = host.Sandbox.Start(path, [options.Name, .. options.Arguments], options.Variables(), options.Folder, options.Memory);
         var process = new ProgramProcess(_machine, host, tracee.Id, tracee.ReadOwnNumber("NSpid:"), null, files)
         {
@@ -64,7 +67,7 @@ internal sealed class ThreadRunner
         thread.MayGoOn = false;
         if (thread.Waiting == Waiting.Child)
         {
-            thread.PrepareRepeat();
+            thread.Tracee.PrepareRepeat(thread.Call);
             thread.GoOn();
         }
         else
@@ -136,6 +139,13 @@ internal sealed class ThreadRunner
         Reap(threads);
     }
 
+    /// <summary>Ends all programs, and removes their files.</summary>
+    public void Dispose()
+    {
+        _watchdog.Dispose();
+        foreach (var host in _machine.Hosts) host.Dispose();
+    }
+
     /// <summary>Waits until a process that has been killed has ended.</summary>
     private void Reap(ProgramProcess process) => Reap(process.Threads);
 
@@ -164,6 +174,10 @@ internal sealed class ThreadRunner
         switch (status.Event)
         {
             case TraceEvent.Call:
+                thread.Tracee.ReadRegisters();
+
+                // Neither takes virtual time.
+                if (ProcessorReadings.TrySetTrap(thread) || thread.Tracee.Registers.Call == SystemCall.Protect) return false;
                 BeginCall(thread);
                 return true;
             case TraceEvent.Clone or TraceEvent.Fork or TraceEvent.VFork:
@@ -178,16 +192,7 @@ internal sealed class ThreadRunner
         }
 
         if (status.Signal == Signals.Wake) return false;
-        if (status.Signal is Signals.Illegal or Signals.Segmentation)
-        {
-            thread.Tracee.ReadRegisters();
-            if (_cycles.TryAnswer(thread.Tracee, (_machine.Now + 100) * 2))
-            {
-                _machine.Now += 100;
-                return true;
-            }
-        }
-
+        if (status.Signal is Signals.Illegal or Signals.Segmentation && _readings.TryAnswer(thread.Tracee)) return true;
         _machine.Log.Add(_machine.Now, thread.Index, LogEvent.Signal, status.Signal);
         thread.Signal = status.Signal;
         return true;
@@ -195,7 +200,6 @@ internal sealed class ThreadRunner
 
     private void BeginCall(ProgramThread thread)
     {
-        thread.Tracee.ReadRegisters();
         ref var registers = ref thread.Tracee.Registers;
         (thread.Call, thread.Arguments) = ((int)registers.Call, registers.Arguments);
         _times.BeforeCall(thread);
@@ -373,11 +377,14 @@ internal sealed class ThreadRunner
             {
                 Name = process.Name,
                 ClockPage = process.ClockPage,
+                NeedsTrap = process.NeedsTrap,
+                IsDotNet = process.IsDotNet,
                 Memory = (flags & CloneMemory) != 0 ? process.Memory : ++_memories,
             };
         }
 
         var thread = AddThread(tracee, process);
+        thread.HasTrap = creator.HasTrap;
         if (isProcess) process.Leader = thread;
         if ((flags & CloneClearAddress) != 0) thread.ClearedAddress = creator.Arguments[3];
         _machine.Log.Add(_machine.Now, creator.Index, LogEvent.Thread, process.OwnId);
@@ -393,7 +400,7 @@ internal sealed class ThreadRunner
     {
         var process = thread.Process;
         process.Memory = ++_memories;
-        _cycles.Hide(thread.Tracee);
+        _readings.Begin(thread);
         thread.Tracee.ReadRegisters();
 
         // Above the arguments and variables is what the kernel tells a program.

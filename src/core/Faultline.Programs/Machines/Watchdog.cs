@@ -26,7 +26,7 @@ internal sealed unsafe class Watchdog : IDisposable
     private readonly long _tracer = Libc.Call(CurrentThread);
     private readonly Thread _thread;
     private readonly Stopwatch _time = new();
-    private volatile bool _isOver;
+    private readonly ManualResetEventSlim _end = new(initialState: false, spinCount: 0);
     private volatile bool _isWatching;
     private TimeSpan _next;
     private TimeSpan? _begun;
@@ -57,8 +57,9 @@ internal sealed unsafe class Watchdog : IDisposable
 
     public void Dispose()
     {
-        _isOver = true;
+        _end.Set();
         _thread.Join();
+        _end.Dispose();
     }
 
     /// <summary>The handler need not do anything, so any function of the C library that takes a number will do.</summary>
@@ -77,9 +78,8 @@ internal sealed unsafe class Watchdog : IDisposable
 
     private void Wake()
     {
-        while (!_isOver)
+        while (!_end.Wait(Tick))
         {
-            Thread.Sleep(Tick);
             if (_isWatching) _ = Libc.Call(SignalThread, Environment.ProcessId, _tracer, Signals.Wake);
         }
     }

@@ -68,8 +68,8 @@ internal static class CallFilter
         // New code can read the processor's cycle counter.
         code.AddRange(
         [
-            new(JumpIfEqual, 0, 3, SystemCall.Map), new(Load, 0, 0, ThirdArgument), new(JumpIfAnySet, 0, 1, Executable),
-            new(Return, 0, 0, Trace), new(Return, 0, 0, Allow),
+            new(JumpIfEqual, 1, 0, SystemCall.Protect), new(JumpIfEqual, 0, 3, SystemCall.Map), new(Load, 0, 0, ThirdArgument),
+            new(JumpIfAnySet, 0, 1, Executable), new(Return, 0, 0, Trace), new(Return, 0, 0, Allow),
         ]);
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }

@@ -9,6 +9,12 @@ internal struct Registers
     /// <summary>The number of bytes of the kernel's structure.</summary>
     public const int Size = 27 * sizeof(ulong);
 
+    /// <summary>Where that structure has <see cref="Rax"/>.</summary>
+    public const int PlaceOfRax = 10 * sizeof(ulong);
+
+    /// <summary>Where that structure has <see cref="Call"/>.</summary>
+    public const int PlaceOfCall = 15 * sizeof(ulong);
+
     public ulong R15;
     public ulong R14;
     public ulong R13;
@@ -57,6 +63,19 @@ internal struct Registers
 
         set => (Rdi, Rsi, Rdx, R10, R8, R9) = (value[0], value[1], value[2], value[3], value[4], value[5]);
     }
+
+    /// <summary>The places of the registers in this structure, in the order in which instructions number them.</summary>
+    private static ReadOnlySpan<byte> Places => [10, 11, 12, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0];
+
+    /// <summary>Sets a register as an instruction does: four bytes clear the rest of it, and two leave it.</summary>
+    /// <param name="number">Its number in instructions.</param>
+    /// <param name="value">Its lowest bytes.</param>
+    public void Set(int number, ReadOnlySpan<byte> value)
+    {
+        var register = MemoryMarshal.AsBytes(new Span<Registers>(ref this)).Slice(Places[number] * sizeof(ulong), sizeof(ulong));
+        if (value.Length == sizeof(uint)) register.Clear();
+        value.CopyTo(register);
+    }
 }
 
 /// <summary>The arguments of a system call.</summary>
@@ -64,4 +83,12 @@ internal struct Registers
 internal struct CallArguments
 {
     private ulong _first;
+
+    /// <summary>Gets arguments of which the rest is zero.</summary>
+    public static CallArguments Of(ReadOnlySpan<long> values)
+    {
+        var arguments = default(CallArguments);
+        MemoryMarshal.Cast<long, ulong>(values).CopyTo(arguments);
+        return arguments;
+    }
 }

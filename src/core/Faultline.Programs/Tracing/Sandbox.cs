@@ -155,15 +155,6 @@ internal sealed unsafe class Sandbox : IDisposable
     /// <summary>Changes the names of hosts that programs find.</summary>
     public void WriteNames(string names) => WriteFile("/etc/hosts", OwnNames + names);
 
-    /// <summary>Finds out whether the processor answers readings of its cycle counter, where the simulation should.</summary>
-    public bool ShowsCycleCounter()
-    {
-        var process = Fork(_first);
-        CycleCounter.SetFailing(process, fails: true);
-        process.WriteCode(process.Registers.Rip, CycleReadings.Plain);
-        return process.RunInstruction().Signal != Signals.Segmentation;
-    }
-
     /// <summary>Ends every program in the sandbox.</summary>
     public void Dispose()
     {

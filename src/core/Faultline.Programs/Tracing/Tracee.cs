@@ -14,6 +14,8 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>The registers, as last read.</summary>
     public Registers Registers;
 
+    private const int SetWord = 4;
+    private const int SetRegister = 6;
     private const int Continue = 7;
     private const int Step = 9;
     private const int GetRegisters = 12;
@@ -102,6 +104,22 @@ internal sealed unsafe class Tracee(int id)
         fixed (Registers* registers = &Registers) Order(SetRegisters, null, registers);
     }
 
+    /// <summary>Answers the system call at which the thread is, instead of the kernel.</summary>
+    public void Skip(long result)
+    {
+        // Two registers cost less than all.
+        (Registers.Rax, Registers.Call) = ((ulong)result, ulong.MaxValue);
+        Order(SetRegister, (void*)Registers.PlaceOfRax, (void*)Registers.Rax);
+        Order(SetRegister, (void*)Registers.PlaceOfCall, (void*)Registers.Call);
+    }
+
+    /// <summary>Lets the thread make a system call again, at whose beginning or end it is.</summary>
+    public void PrepareRepeat(int call)
+    {
+        (Registers.Rip, Registers.Rax, Registers.Call) = (Registers.Rip - 2, (ulong)call, ulong.MaxValue);
+        WriteRegisters();
+    }
+
     /// <summary>Gets the number of the thread or process that this one has created.</summary>
     public int ReadMessage()
     {
@@ -134,25 +152,45 @@ internal sealed unsafe class Tracee(int id)
     {
         ReadRegisters();
         var saved = Registers;
+
+        // Mostly the thread stands behind such an instruction already.
         Span<byte> code = stackalloc byte[2];
-        Read(saved.Rip, code);
-        WriteCode(saved.Rip, [0x0f, 0x05]);
+        var hasInstruction = Read(saved.Rip - 2, code) == 2 && code is [0x0f, 0x05];
+        if (hasInstruction)
+        {
+            Registers.Rip -= 2;
+        }
+        else
+        {
+            Read(saved.Rip, code);
+            WriteCode(saved.Rip, [0x0f, 0x05]);
+        }
+
         Registers.Call = ulong.MaxValue;
         Registers.Rax = (ulong)call;
-        var values = default(CallArguments);
-        for (var i = 0; i < arguments.Length; i++) values[i] = (ulong)arguments[i];
-        Registers.Arguments = values;
+        Registers.Arguments = CallArguments.Of(arguments);
         WriteRegisters();
         if (!FinishCall(out _) || !FinishCall(out _)) throw new ProgramException("a program ended while it was being set up");
         var result = (long)Registers.Rax;
 
         // A new program has its own code and registers.
         if (call == SystemCall.Execute && result == 0) return result;
-        WriteCode(saved.Rip, code);
+        if (!hasInstruction) WriteCode(saved.Rip, code);
         Registers = saved;
         Registers.Call = ulong.MaxValue;
         WriteRegisters();
         return result;
+    }
+
+    /// <summary>Makes the thread execute a system call of the tracer's, and then once more the one at whose beginning it is.</summary>
+    public void InjectBeforeCall(int call, params ReadOnlySpan<long> arguments)
+    {
+        var saved = Registers;
+        (Registers.Call, Registers.Arguments) = ((ulong)call, CallArguments.Of(arguments));
+        WriteRegisters();
+        if (!FinishCall(out _)) return;
+        Registers = saved;
+        PrepareRepeat((int)saved.Call);
     }
 
     /// <summary>Reads memory.</summary>
@@ -244,8 +282,12 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>Writes memory that the program itself may only read or execute.</summary>
     public void WriteCode(ulong address, ReadOnlySpan<byte> code)
     {
-        using var memory = File.OpenHandle(ProcessFile("mem"), FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
-        RandomAccess.Write(memory, code, (long)address);
+        // The kernel takes whole words.
+        var start = address & ~7UL;
+        var words = new ulong[((int)(address - start) + code.Length + 7) / 8];
+        Read(start, MemoryMarshal.AsBytes(words.AsSpan()));
+        code.CopyTo(MemoryMarshal.AsBytes(words.AsSpan())[(int)(address - start)..]);
+        for (var i = 0; i < words.Length; i++) Order(SetWord, (void*)(start + (8 * (ulong)i)), (void*)words[i]);
     }
 
     /// <summary>Gets a number from the kernel's description of the thread, as its own program sees it.</summary>

@@ -1,0 +1,83 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace Faultline.Programs.Code;
+
+/// <summary>Says where the file of a program or library (ELF) has its code and its functions. All places are positions in the file.</summary>
+/// <remarks>Functions come from the table for unwinding the stack, which even files without symbols have.</remarks>
+internal sealed class CodeLayout
+{
+    private const int Loaded = 1;
+    private const int Unwinding = 0x6474e550;
+    private const int Executable = 4;
+
+    /// <summary>The beginning of the table as every linker writes it: its version, and that its numbers have four bytes.</summary>
+    private const int UsualTable = 0x3b031b01;
+
+    private readonly SafeFileHandle _file;
+    private readonly Segment[] _segments = [];
+    private readonly Section[] _sections = [];
+
+    /// <summary>Reads the headers of a file. Of other formats it knows nothing.</summary>
+    /// <param name="file">The file, which must stay open.</param>
+    public CodeLayout(SafeFileHandle file)
+    {
+        _file = file;
+        var head = Read<byte>(0, 4096).AsSpan();
+        IsDotNet = head.StartsWith("MZ"u8);
+        if (!head.StartsWith("\u007fELF\u0002"u8)) return;
+
+        // Go's linker puts a note of its own (kind 4, owner "Go") at the beginning of a program.
+        IsGo = head.IndexOf("\u0004\0\0\0Go\0\0"u8) >= 0;
+        _segments = Read<Segment>(BitConverter.ToInt64(head[32..]), BitConverter.ToUInt16(head[56..]));
+        _sections = Read<Section>(BitConverter.ToInt64(head[40..]), BitConverter.ToUInt16(head[60..]));
+    }
+
+    /// <summary>Gets whether this is an assembly of .NET that was compiled ahead of time.</summary>
+    public bool IsDotNet { get; }
+
+    /// <summary>Gets whether this is a program in Go, whose own functions are not in the table.</summary>
+    public bool IsGo { get; }
+
+    /// <summary>Gets whether there can be code at a place. Some linkers put constants into the same part of memory.</summary>
+    public bool MayBeCode(long place) => _sections.Length == 0
+        || Array.Exists(_sections, section => (section.Flags & Executable) != 0 && (ulong)(place - section.Place) < section.Size);
+
+    /// <summary>Finds the beginning of the function at a place; null if the file does not say.</summary>
+    public long? FunctionAt(long place)
+    {
+        var code = Array.Find(_segments, segment => segment.Kind == Loaded && (ulong)(place - segment.Place) < segment.Size);
+        var table = Array.Find(_segments, static segment => segment.Kind == Unwinding);
+        if (code.Size == 0 || table.Size == 0 || Read<int>(table.Place, 3) is not [UsualTable, _, var count]) return null;
+
+        // Each entry has the addresses of a function and of its description, from the beginning of the table.
+        var wanted = place - code.Place + code.Address - table.Address;
+        int[]? found = null;
+        for (long low = 0, high = count; low < high;)
+        {
+            var middle = (low + high) / 2;
+            var entry = Read<int>(table.Place + 12 + (8 * middle), 2);
+            if (entry[0] <= wanted) (found, low) = (entry, middle + 1);
+            else high = middle;
+        }
+
+        if (found is not [var start, var description]) return null;
+        var range = Read<int>(table.Place + description + 8, 2);
+        return description + 8 + range[0] == start && wanted - start < range[1] ? place - (wanted - start) : null;
+    }
+
+    /// <summary>Reads values; zeros where the file has none.</summary>
+    private T[] Read<T>(long place, int count)
+        where T : unmanaged
+    {
+        var values = new T[count];
+        if (place >= 0 && place < RandomAccess.GetLength(_file)) RandomAccess.Read(_file, MemoryMarshal.AsBytes(values.AsSpan()), place);
+        return values;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Size = 56)]
+    private readonly record struct Segment(int Kind, int Rights, long Place, long Address, long PhysicalAddress, ulong Size);
+
+    [StructLayout(LayoutKind.Sequential, Size = 64)]
+    private readonly record struct Section(int Name, int Kind, long Flags, long Address, long Place, ulong Size);
+}

@@ -1,0 +1,131 @@
+using System.Collections.Concurrent;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Code;
+
+/// <summary>Programs that ask the processor for its cycle counter or for a random number get the virtual time, or one from the seed.</summary>
+/// <remarks>
+/// <para>These instructions are found in the code of programs and libraries, and made invalid.</para>
+/// <para>
+/// For code that a program generates itself, and for code in doubt, Linux can make readings of the counter fail. In a virtual machine
+/// that can double the cost of each stop, so only the processes that have such code ask for it. Some virtual machines ignore it.
+/// </para>
+/// </remarks>
+/// <param name="machine">The simulation.</param>
+internal sealed class ProcessorReadings(Machine machine)
+{
+    private const int CounterMode = 26;
+    private const int Works = 1;
+    private const int Fails = 2;
+
+    private const int Writable = 2;
+    private const int SharedOrAnonymous = 0x21;
+
+    /// <summary>A random number comes with the carry flag, and without the other flags of arithmetic.</summary>
+    private const ulong Carry = 1;
+    private const ulong ArithmeticFlags = 0x8d5;
+
+    /// <summary>Each installed file is searched only once.</summary>
+    private static readonly ConcurrentDictionary<FilePart, CodeSearch> Known = [];
+
+    /// <summary>Finds out whether the processor answers readings of its cycle counter, where the simulation should.</summary>
+    /// <param name="process">A process that is of no use afterwards.</param>
+    public static bool ShowsCounter(Tracee process)
+    {
+        process.Inject(SystemCall.ProcessControl, CounterMode, Fails);
+        process.WriteCode(process.Registers.Rip, [0x0f, 0x31]);
+        return process.RunInstruction().Signal != Signals.Segmentation;
+    }
+
+    /// <summary>Replaces the readings in a program that has just begun.</summary>
+    public void Begin(ProgramThread thread)
+    {
+        var process = thread.Process;
+        (process.NeedsTrap, process.IsDotNet) = (false, false);
+        foreach (var region in MemoryRegion.Of(thread.Tracee).Where(static region => region.IsCode && region.Path is not ['[', 'v', ..]))
+            Replace(thread, region.Memory, region.Path, region.Offset);
+        if (process.NeedsTrap == thread.HasTrap) return;
+        thread.Tracee.Inject(SystemCall.ProcessControl, CounterMode, process.NeedsTrap ? Fails : Works);
+        thread.HasTrap = process.NeedsTrap;
+    }
+
+    /// <summary>Replaces the readings in code that has just been mapped.</summary>
+    /// <param name="thread">A thread of the program.</param>
+    /// <param name="code">The code in its memory.</param>
+    /// <param name="path">The file from which the code comes, as the kernel names it to the tracer.</param>
+    /// <param name="offset">The place of the code in that file.</param>
+    public void Replace(ProgramThread thread, Block code, string path, ulong offset)
+    {
+        thread.Process.IsDotNet |= path.EndsWith("/libcoreclr.so", StringComparison.Ordinal);
+        var search = Search(thread, code, path, offset);
+        thread.Process.NeedsTrap |= search.IsInDoubt;
+        foreach (var (at, reading) in search.Found) thread.Tracee.WriteCode(code.Address + (ulong)at + 1, [reading.Mark]);
+    }
+
+    /// <summary>Gets whether the call at which a thread has stopped makes room for code that the program generates itself.</summary>
+    public static bool IsForOwnCode(in Registers call) => call.Call == SystemCall.Protect
+        || (call.Call == SystemCall.Map && ((call.Rdx & Writable) != 0 || (call.R10 & SharedOrAnonymous) != 0));
+
+    /// <summary>Makes readings of the counter fail in a thread that has stopped at a call, if its process has come to need that.</summary>
+    /// <returns>Whether the thread will make its call again.</returns>
+    public static bool TrySetTrap(ProgramThread thread)
+    {
+        thread.Process.NeedsTrap |= !thread.Process.IsDotNet && IsForOwnCode(thread.Tracee.Registers);
+        if (thread.HasTrap || !thread.Process.NeedsTrap) return false;
+        thread.Tracee.InjectBeforeCall(SystemCall.ProcessControl, CounterMode, Fails);
+        return thread.HasTrap = true;
+    }
+
+    /// <summary>Answers a reading that has stopped a thread.</summary>
+    /// <returns>Whether that was the reason for its stop.</returns>
+    public bool TryAnswer(Tracee thread)
+    {
+        thread.ReadRegisters();
+        ref var registers = ref thread.Registers;
+        Span<byte> code = stackalloc byte[Instruction.MaxLength];
+        thread.Read(registers.Rip, code);
+        var count = code.IndexOfAnyExcept(OperandPrefixes);
+        if (count < 0 || (Reading.MarkedAt(code[count..]) ?? Reading.At(code[count..])) is not { } reading) return false;
+        machine.Now += 100;
+        if (reading == Reading.Random)
+        {
+            var prefixes = new Prefixes(code[..count]);
+            registers.Set(prefixes.RegisterOf(code[count + 2]), machine.RandomBytes(prefixes.Width));
+            registers.Flags = (registers.Flags & ~ArithmeticFlags) | Carry;
+        }
+        else
+        {
+            var cycles = (ulong)machine.Now * 2;
+            (registers.Rax, registers.Rdx) = ((uint)cycles, cycles >> 32);
+            if (reading == Reading.CyclesAndProcessor) registers.Rcx = 0;
+        }
+
+        registers.Rip += (ulong)(count + reading.Length);
+        thread.WriteRegisters();
+        return true;
+    }
+
+    private static ReadOnlySpan<byte> OperandPrefixes => [0x66, 0x41, 0x48, 0x49];
+
+    private CodeSearch Search(ProgramThread thread, Block code, string path, ulong offset)
+    {
+        var files = thread.Process.Host.Sandbox.Files;
+        using var file = SandboxFiles.IsOnDisk(path) ? files.Open(path[Sandbox.Root.Length..], SandboxFiles.ReadOnly) : null;
+
+        // What a run has created can change without a trace, through a memory map.
+        return file is not null && SandboxFiles.StateOf(file) is { } state && state.Touched.Seconds < machine.RealStart
+            ? Known.GetOrAdd(new FilePart(state.Number, state.Size, state.Touched, offset, code.Length), _ => Read())
+            : Read();
+
+        CodeSearch Read()
+        {
+            var bytes = GC.AllocateUninitializedArray<byte>((int)Math.Min(code.Length, (ulong)Array.MaxLength));
+            var length = thread.Tracee.Read(code.Address, bytes);
+            return new CodeSearch(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
+        }
+    }
+
+    /// <summary>A part of one version of a file. Its disk says nothing: each sandbox has others.</summary>
+    private sealed record FilePart(ulong Number, long Size, (long Seconds, long Nanoseconds) Touched, ulong Offset, ulong Length);
+}
