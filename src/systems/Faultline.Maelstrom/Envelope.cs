@@ -24,7 +24,7 @@ public sealed partial record Envelope(
 
     /// <summary>Gets the line that the receiver reads.</summary>
     /// <param name="id">The number of the message among those that the receiver gets.</param>
-    internal string Line(long id) => $$"""{"id":{{id}},"src":{{Json.Text(From)}},"dest":{{Json.Text(To)}},"body":{{Content}}}""";
+    internal string Line(long id) => $$"""{"id":{{id}},"src":"{{Json.Escape(From)}}","dest":"{{Json.Escape(To)}}","body":{{Content}}}""";
 
     /// <summary>Gets the body.</summary>
     internal JsonObject Body() => (JsonObject)JsonNode.Parse(Content)!;
@@ -38,9 +38,18 @@ internal static class Json
     /// <summary>Writes a value.</summary>
     public static string Text(JsonNode? value) => value?.ToJsonString(Options) ?? "null";
 
+    /// <summary>Gets a text as it stands between quotes.</summary>
+    public static string Escape(string text) => JsonEncodedText.Encode(text, Options.Encoder).Value;
+
     /// <summary>Gets a value as operations have it: a text stays what it is, and all else is JSON.</summary>
-    public static string Plain(JsonNode? value) =>
-        value is JsonValue text && text.TryGetValue<string>(out var plain) ? plain : value?.ToJsonString(Options) ?? "null";
+    public static string Plain(JsonNode? value) => value switch
+    {
+        JsonValue text when text.TryGetValue<string>(out var plain) => plain,
+
+        // Answers have thousands of numbers, and each writer costs more than its number.
+        JsonValue read when read.TryGetValue<JsonElement>(out var element) => element.GetRawText(),
+        _ => Text(value),
+    };
 
     /// <summary>Gets a whole number; null if the value is none.</summary>
     public static long? Number(JsonNode? value) =>

@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Code;
 
-/// <summary>Says where the file of a program or library (ELF) has its code and its functions. All places are positions in the file.</summary>
+/// <summary>Says at which places the file of a program or library (ELF) has its code and its functions.</summary>
 /// <remarks>Functions come from the table for unwinding the stack, which even files without symbols have.</remarks>
 internal sealed class CodeLayout
 {

@@ -4,7 +4,7 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Code;
 
-/// <summary>Programs that ask the processor for its cycle counter or for a random number get the virtual time, or one from the seed.</summary>
+/// <summary>Programs get the virtual time for the processor's cycle counter, and its random numbers from the seed.</summary>
 /// <remarks>
 /// <para>These instructions are found in the code of programs and libraries, and made invalid.</para>
 /// <para>

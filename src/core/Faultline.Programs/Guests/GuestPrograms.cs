@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Net;
-using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
