@@ -21,9 +21,8 @@ internal static class DatabasesBenchmark
     /// <summary>Runs each test once.</summary>
     public static void Measure(Requirements requirements)
     {
-        // A user's tests do not have the settings of eng/Tiering.props. These are the defaults of .NET, in hexadecimal.
+        // A user's tests do not have the settings of eng/Tiering.props. This is the default of .NET, in hexadecimal.
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "64");
-        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "1e");
         Console.WriteLine($"tests:    {Seeds} seeds on {Environment.ProcessorCount} processors, with the start of their processes");
         Console.WriteLine($"          a shop has {Purchases.Count} purchases in each seed, through three services or with Entity Framework");
         Add("shop without a database", 4, Purchases.InMemoryAsync);

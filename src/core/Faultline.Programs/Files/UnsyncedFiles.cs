@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
@@ -15,7 +16,6 @@ namespace Faultline.Programs.Files;
 /// <param name="random">Chooses what survives.</param>
 internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposable
 {
-
     private const int Truncates = 0x200;
     private const int Appends = 0x400;
     private const int SyncsEachWrite = 0x1000;
@@ -31,13 +31,13 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
             case SystemCall.Write or SystemCall.WriteBlocks or SystemCall.WriteAt or SystemCall.WriteBlocksAt:
                 Write(thread);
                 break;
-            case SystemCall.Truncate when Find(thread) is { } file:
+            case SystemCall.Truncate when Find(thread, InformationOf(thread)) is { } file:
                 file.Change(thread.Arguments[1], long.MaxValue);
                 break;
             case SystemCall.TruncateAtPath:
                 Find(files.Open(thread.ReadPath(0, null), SandboxFiles.ReadWrite))?.Change(thread.Arguments[1], long.MaxValue);
                 break;
-            case SystemCall.Allocate when Find(thread) is { } file:
+            case SystemCall.Allocate when Find(thread, InformationOf(thread)) is { } file:
                 file.Change(0, 0);
                 break;
             case SystemCall.Create:
@@ -54,8 +54,7 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
                 Add(thread.ReadPath(1, 0), thread.ReadPath(3, 2));
                 break;
             case SystemCall.Sync or SystemCall.SyncContent:
-                var synced = FileInformation.Of(thread.Tracee.ProcessFile($"fdinfo/{thread.Int(0)}")).Number;
-                _files.FindAll(file => file.Number == synced).ForEach(Forget);
+                if (Known(InformationOf(thread)) is { } synced) Forget(synced);
                 ForgetRenames();
                 break;
             case SystemCall.SyncAll or SystemCall.SyncDisk:
@@ -86,9 +85,8 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
 
     private void Write(ProgramThread thread)
     {
-        if (Find(thread) is not { } file) return;
-        var information = FileInformation.Of(thread.Tracee.ProcessFile($"fdinfo/{thread.Int(0)}"));
-        if ((information.Flags & SyncsEachWrite) != 0) return;
+        if (InformationOf(thread) is not { } information || (information.Flags & SyncsEachWrite) != 0) return;
+        if (Find(thread, information) is not { } file) return;
         var isOfBlocks = thread.Call is SystemCall.WriteBlocks or SystemCall.WriteBlocksAt;
         var length = isOfBlocks
             ? thread.ReadBlocks(thread.Arguments[1], thread.Arguments[2]).Sum(static block => (long)block.Length)
@@ -99,15 +97,22 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
         file.Change((ulong)place, length);
     }
 
+    /// <summary>Describes the file behind the first argument of a call; null if it is simulated or not open.</summary>
+    private static FileInformation? InformationOf(ProgramThread thread) => thread.Process.Files[thread.Int(0)] is null
+        ? FileInformation.Of(thread.Tracee.ProcessFile(string.Create(CultureInfo.InvariantCulture, $"fdinfo/{thread.Int(0)}")))
+        : null;
+
+    private ChangedFile? Known(FileInformation? information) => _files.Find(file => file.Id == information?.Id);
+
     /// <summary>Finds the file behind the first argument of a call; null if it is simulated or the kernel's.</summary>
-    private ChangedFile? Find(ProgramThread thread)
+    private ChangedFile? Find(ProgramThread thread, FileInformation? information)
     {
-        if (thread.Process.Files[thread.Int(0)] is not null) return null;
+        if (information is null) return null;
         var link = thread.Tracee.ProcessFile(string.Create(CultureInfo.InvariantCulture, $"fd/{thread.Int(0)}"));
-        return File.Exists(link) ? Find(SandboxFiles.OpenLink(link, SandboxFiles.ReadWrite)) : null;
+        return Known(information) ?? Find(SandboxFiles.OpenLink(link, SandboxFiles.ReadWrite), information);
     }
 
-    private ChangedFile? Find(SafeFileHandle? handle)
+    private ChangedFile? Find(SafeFileHandle? handle, FileInformation? information = null)
     {
         if (handle is null) return null;
         if (!SandboxFiles.IsOnDisk(new FileInfo(Own(handle, "fd")).LinkTarget!))
@@ -116,9 +121,9 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
             return null;
         }
 
-        var number = FileInformation.Of(Own(handle, "fdinfo")).Number;
-        var known = _files.Find(file => file.Number == number);
-        if (known is null) _files.Add(known = new ChangedFile(number, handle));
+        information ??= FileInformation.Of(Own(handle, "fdinfo"))!;
+        var known = Known(information);
+        if (known is null) _files.Add(known = new ChangedFile(information.Id, handle));
         else handle.Dispose();
         return known;
     }
@@ -155,9 +160,9 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     }
 
     /// <summary>A file with changes.</summary>
-    private sealed class ChangedFile(long number, SafeFileHandle handle)
+    private sealed class ChangedFile(FileId id, SafeFileHandle handle)
     {
-        public long Number { get; } = number;
+        public FileId Id { get; } = id;
 
         public SafeFileHandle Handle { get; } = handle;
 
@@ -223,16 +228,24 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
         public string Path => $"{Own(Folder, "fd")}/{Name}";
     }
 
+    /// <summary>A file system, and the number of a file in it.</summary>
+    private readonly record struct FileId(long Mount, long Number);
+
     /// <summary>What the kernel says of an open file.</summary>
-    private readonly record struct FileInformation(long Position, int Flags, long Number)
+    private sealed record FileInformation(long Position, long Flags, FileId Id)
     {
-        public static FileInformation Of(string path)
+        /// <summary>Reads it, with few system calls because each write of a program needs it.</summary>
+        /// <returns>Null if the file is not open.</returns>
+        public static FileInformation? Of(string path)
         {
-            var fields = File.ReadLines(path).Select(static line => line.Split(":\t")).Where(static parts => parts.Length == 2)
-                .ToDictionary(static parts => parts[0], static parts => parts[1].Trim());
-            return new FileInformation(
-                long.Parse(fields["pos"], CultureInfo.InvariantCulture), Convert.ToInt32(fields["flags"], 8),
-                long.Parse(fields["ino"], CultureInfo.InvariantCulture));
+            using var file = SandboxFiles.OpenLink(path, SandboxFiles.ReadOnly);
+            if (file is null) return null;
+            Span<byte> bytes = stackalloc byte[256];
+
+            // The first lines are pos, flags, mnt_id and ino.
+            var words = Encoding.ASCII.GetString(bytes[..RandomAccess.Read(file, bytes, 0)]).Split('\t', '\n');
+            long Number(int line, int radix = 10) => Convert.ToInt64(words[(2 * line) + 1], radix);
+            return new FileInformation(Number(0), Number(1, radix: 8), new FileId(Number(2), Number(3)));
         }
     }
 }

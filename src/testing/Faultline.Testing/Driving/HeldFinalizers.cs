@@ -19,6 +19,9 @@ internal sealed class HeldFinalizers : IDisposable
     /// <summary>The maximum time in milliseconds for one work item.</summary>
     private const int Patience = 5_000;
 
+    /// <summary>The number of collections before the last run.</summary>
+    private static int _collections;
+
     private readonly ManualResetEvent _isHeld = new(false);
     private readonly ManualResetEvent _isOver = new(false);
     private readonly ManualResetEvent _isFree = new(false);
@@ -27,13 +30,17 @@ internal sealed class HeldFinalizers : IDisposable
     public HeldFinalizers()
     {
         Leave();
-        var generation = 0;
+        var (generation, older) = (0, GC.CollectionCount(1));
         do
         {
             GC.Collect(generation);
             generation = GC.MaxGeneration;
         }
         while (!_isHeld.WaitOne(Look));
+
+        // That may have found older garbage, whose finalizers came first.
+        if (GC.CollectionCount(1) != older) AwaitRest();
+        _collections = GC.CollectionCount(0);
     }
 
     public void Dispose()
@@ -52,8 +59,16 @@ internal sealed class HeldFinalizers : IDisposable
     /// </remarks>
     public static bool RunAll()
     {
-        GC.Collect();
+        // Objects of the run are in the oldest generation only after two collections, and to search that takes a tenth of a short run.
+        GC.Collect(GC.CollectionCount(0) - _collections < GC.MaxGeneration ? 1 : GC.MaxGeneration);
         GC.WaitForPendingFinalizers();
+        return AwaitRest();
+    }
+
+    /// <summary>Waits until the thread pool has no work.</summary>
+    /// <returns>Whether it has come to rest.</returns>
+    private static bool AwaitRest()
+    {
         for (var i = 0; i < MaxLooks; i++)
         {
             var looked = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);

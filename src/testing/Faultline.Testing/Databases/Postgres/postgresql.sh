@@ -6,6 +6,10 @@ listen_addresses = '*'
 unix_socket_directories = ''
 max_connections = 200
 shared_buffers = 16MB
+# Each start fills the tables of locks. They have room for as many as with the default of 100 connections.
+max_locks_per_transaction = 32
+max_pred_locks_per_transaction = 32
+max_pred_locks_per_relation = 32
 timezone = 'UTC'
 log_timezone = 'UTC'
 autovacuum = off
