@@ -104,13 +104,18 @@ public sealed class PostgresStoreTests
     private static async Task<string> SellAsync(string id, IDocumentSession session)
     {
         var stream = new Guid("00000000-0000-0000-0000-000000000001");
-        session.Store(new Sale(id));
+
+        // Marten numbers it from a sequence in the database, with a call that blocks.
+        session.Store(new Sale());
         session.Events.Append(stream, new Sold(id));
         await session.SaveChangesAsync();
         return $"{await session.Query<Sale>().CountAsync()} documents, {(await session.Events.FetchStreamAsync(stream)).Count} events";
     }
 
-    public sealed record Sale(string Id);
+    public sealed class Sale
+    {
+        public int Id { get; set; }
+    }
 
     public sealed record Sold(string Sale);
 
