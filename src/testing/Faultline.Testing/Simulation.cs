@@ -72,6 +72,9 @@ public sealed partial class Simulation
     /// <summary>Gets the last log lines of all hosts.</summary>
     public SimulationLog Log { get; }
 
+    /// <summary>The seed, for streams of random numbers. Unlike that of the options, reading it does not count as a use.</summary>
+    internal ulong Seed => _launch.Seed;
+
     internal World World => _world ?? Create();
 
     /// <summary>The processes whose code has recorded effects that were not performed yet.</summary>
@@ -193,11 +196,14 @@ public sealed partial class Simulation
 
         _driver.Start(() =>
         {
+            SeedUse.PrepareThread();
+
             // The body reads clocks before it adds anything to the world.
             ProcessClocks.Show(World.FirstClock);
-            _randomness = Prng.Stream(Options.Seed, "process").NextUInt64();
+            _randomness = Prng.Stream(Seed, "process").NextUInt64();
             ProcessRandomness.Begin(_randomness);
             _order.Begin(_randomness, Options.Interleave);
+            if (_launch.WatchesSeed) SeedUse.Begin();
             _body = RunToTheEndAsync(body);
         });
         return _driver.Ended;
@@ -246,15 +252,14 @@ public sealed partial class Simulation
             [.. _hosts.Keys.Where(static id => !id.IsClient)], [.. _hosts.Keys.Where(static id => id.IsClient).OrderDescending()],
             new SystemOptions([]));
         LinkSettings[] links = [.. _links.Values];
-        var graph = NetworkGraph.Create(Options.Topology, cluster, links, Options.Seed, Options.Latency);
-        Plan = Options.Plan ?? PossibleOf(_launch.Plan, cluster, graph) ?? FaultPlan.Draw(
-            ForeignFaults.RemoveFrom(Options.Faults), Options.Seed, cluster, TimeSpan.Zero, Options.FaultsUntil, graph: graph);
+        var graph = NetworkGraph.Create(Options.Topology, cluster, links, Seed, Options.Latency);
+        Plan = Options.Plan ?? PossibleOf(_launch.Plan, cluster, graph) ?? DrawPlan(cluster, graph);
         Plan = new FaultPlan([.. Plan.Faults.Select(AtOnce)]);
         if ((Plan.Validate(cluster, graph: graph) ?? ForeignFaults.ObjectionTo(Plan)) is { } objection)
             throw new ArgumentException(objection);
         _world = new World(new WorldOptions
         {
-            Seed = Options.Seed,
+            Seed = Seed,
             Cluster = cluster,
             CreateNode = id => new HostProcess(this, _hosts[id]),
             Codec = Networks.Packet.Codec,
@@ -277,6 +282,22 @@ public sealed partial class Simulation
         Turn = null;
         _launch.Begun?.Invoke(this);
         return _world;
+    }
+
+    private FaultPlan DrawPlan(Cluster cluster, NetworkGraph? graph)
+    {
+        if (Options.Faults.Count == 0) return FaultPlan.Empty;
+        var drawn = FaultPlan.Draw(
+            ForeignFaults.RemoveFrom(Options.Faults), Seed, cluster, TimeSpan.Zero, Options.FaultsUntil, graph: graph);
+        return new FaultPlan([.. drawn.Faults.Select(AtOnce).SelectMany(Certain).OrderBy(static fault => fault.Start)]);
+    }
+
+    /// <summary>Many services write nothing, so a power loss waits for a write only during the first half of its time.</summary>
+    private static Fault[] Certain(Fault fault)
+    {
+        if (fault is not PowerLossFault { AtWrite: true } power) return [fault];
+        var middle = power.Start + TimeSpan.FromTicks((power.End - power.Start).Ticks / 2);
+        return [power with { End = middle }, power with { Start = middle, AtWrite = false }];
     }
 
     /// <summary>The faults of a search that can happen with the hosts and links of this seed.</summary>

@@ -1,6 +1,7 @@
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
+using Faultline.Testing.Driving;
 using Faultline.Testing.Networks;
 
 namespace Faultline.Testing;
@@ -9,7 +10,15 @@ namespace Faultline.Testing;
 public sealed record SimulationOptions
 {
     /// <summary>Gets the seed of all random numbers. Default: 1.</summary>
-    public ulong Seed { get; init; } = 1;
+    public ulong Seed
+    {
+        get
+        {
+            SeedUse.Note();
+            return field;
+        }
+        init;
+    } = 1;
 
     /// <summary>Gets the maximum virtual time of a run; longer runs fail. Default: 1 hour.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromHours(1);

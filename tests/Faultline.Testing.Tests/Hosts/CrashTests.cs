@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Faultline.Simulation.Faults;
 using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Tests.Hosts;
@@ -66,6 +67,23 @@ public sealed class CrashTests
             Assert.False(sessions[0].ReadAsync(new byte[1]).AsTask().IsCompleted);
         },
         seeds: 4);
+
+    [Fact]
+    public Task Each_drawn_power_loss_strikes_a_host_that_writes_nothing() => Simulation.CheckAsync(
+        static async simulation =>
+        {
+            var host = simulation.AddHost("host", static _ => Task.CompletedTask);
+            simulation.UseFaults("power-loss");
+            simulation.Begin();
+            foreach (var fault in simulation.Plan.Faults.OfType<PowerLossFault>())
+            {
+                // A loss that waits for a write is followed by one that does not.
+                var end = fault.AtWrite ? fault.End + TimeSpan.FromTicks(1) : fault.End - TimeSpan.FromTicks(1);
+                await simulation.Delay(end - simulation.Now);
+                Assert.False(host.IsUp, $"{fault}");
+            }
+        },
+        seeds: 10);
 
     [Fact]
     public Task What_is_refused_changes_nothing() => Simulation.CheckAsync(

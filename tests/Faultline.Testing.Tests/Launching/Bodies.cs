@@ -8,6 +8,8 @@ namespace Faultline.Testing.Tests.Launching;
 /// <summary>Tests for <see cref="LauncherTests"/> to run in a separate program.</summary>
 public sealed class Bodies
 {
+    private static int _runs;
+
     [Fact(Explicit = true)]
     public Task Says_its_seed() => Simulation.CheckAsync(
         static async simulation =>
@@ -89,6 +91,27 @@ public sealed class Bodies
             if (host.Starts > 2) throw new InvalidOperationException($"started {host.Starts} times");
         },
         seeds: 3);
+
+    [Fact(Explicit = true)]
+    public Task Fails_as_the_third_seed_of_a_process() => Simulation.CheckAsync(
+        static async simulation =>
+        {
+            await simulation.Delay(TimeSpan.FromSeconds(1));
+            if (++_runs == 3 && simulation.Options.Seed > 3) throw new InvalidOperationException("planted");
+            await simulation.Delay(TimeSpan.FromSeconds(simulation.Options.Seed));
+        },
+        seeds: 12);
+
+    [Fact(Explicit = true)]
+    public Task Fails_after_a_crash_or_another_run() => Simulation.CheckAsync(
+        static async simulation =>
+        {
+            var host = simulation.AddHost("victim", static _ => Task.CompletedTask);
+            simulation.UseFaults("crash,clock", until: TimeSpan.FromMinutes(3));
+            await simulation.Delay(TimeSpan.FromMinutes(3));
+            if (++_runs > 1 || host.Starts > 2) throw new InvalidOperationException("planted");
+        },
+        seeds: 1);
 
     [Fact(Explicit = true)]
     public Task Ends_before_any_fault() => Simulation.CheckAsync(

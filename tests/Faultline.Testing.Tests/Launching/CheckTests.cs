@@ -182,7 +182,7 @@ public sealed class CheckTests
         var failure = await FailureAsync(
             static async simulation =>
             {
-                await simulation.Delay(TimeSpan.FromSeconds(1));
+                await simulation.Delay(TimeSpan.FromSeconds(simulation.Options.Seed));
                 if (++_kept == 3) throw new InvalidOperationException("kept too much");
             },
             seeds: 4);
@@ -199,7 +199,7 @@ public sealed class CheckTests
         static async simulation =>
         {
             simulation.Options = simulation.Options with { ProcessPerSeed = true };
-            await simulation.Delay(TimeSpan.FromSeconds(1));
+            await simulation.Delay(TimeSpan.FromSeconds(simulation.Options.Seed));
             Assert.Equal(1, ++_kept);
         },
         seeds: 2);

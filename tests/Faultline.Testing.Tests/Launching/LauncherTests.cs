@@ -187,6 +187,22 @@ public sealed class LauncherTests
         Assert.Contains("a pear is 4\n", output, StringComparison.Ordinal);
     }
 
+    [Theory(Explicit = true)]
+    [InlineData(nameof(Bodies.Fails_as_the_third_seed_of_a_process), "FAULTLINE_SEEDS=7..9 ")]
+    [InlineData(nameof(Bodies.Fails_after_a_crash_or_another_run), "the command has all faults")]
+    public async Task The_printed_command_repeats_a_failure_from_static_fields_with_other_processors(string test, string words)
+    {
+        var (_, failure) = await RunAsync(test, ("DOTNET_PROCESSOR_COUNT", "2"));
+        var variables = Regex.Matches(failure.Split("To repeat it:\n")[1].Split('\n')[0], "(FAULTLINE_[A-Z]+)=(?:'(?<v>[^']*)'|(?<v>[^ ]+))")
+            .Select(static match => (match.Groups[1].Value, match.Groups["v"].Value));
+
+        var (_, again) = await RunAsync(test, [.. variables, ("FAULTLINE_SHRINK", "0"), ("DOTNET_PROCESSOR_COUNT", "8")]);
+
+        Assert.Contains(words, failure, StringComparison.Ordinal);
+        Assert.Contains(Regex.Match(failure, "seed [0-9]+ failed after .*planted").Value, again, StringComparison.Ordinal);
+        Assert.Contains("planted", again, StringComparison.Ordinal);
+    }
+
     private static string HashIn(string output) => output.Split("the hash is ")[1].Split('\n')[0].Trim();
 
     private static Task<(int Code, string Output)> RunAsync(string test, params (string Name, string Value)[] variables) =>

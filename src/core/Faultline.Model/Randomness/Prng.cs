@@ -19,13 +19,23 @@ public sealed class Prng
         _s3 = SplitMix64(ref seed);
     }
 
+    /// <summary>Receives each new stream, in a process with one run at a time that wants to know whether its seed matters.</summary>
+    internal static Action<Prng>? StreamCreated { get; set; }
+
+    /// <summary>A part of the state that changes with each draw.</summary>
+    internal ulong State => _s0;
+
     /// <summary>Creates an independent stream of random numbers for one purpose.</summary>
     /// <param name="seed">The run's seed.</param>
     /// <param name="name">The purpose of the stream, such as <c>network</c>.</param>
     /// <param name="number">Distinguishes streams with the same name.</param>
     /// <returns>The new stream.</returns>
-    public static Prng Stream(ulong seed, string name, long number = 0) =>
-        new(StableHash.Mix(StableHash.Mix(StableHash.Of(name), unchecked((ulong)number)), seed));
+    public static Prng Stream(ulong seed, string name, long number = 0)
+    {
+        var stream = new Prng(StableHash.Mix(StableHash.Mix(StableHash.Of(name), unchecked((ulong)number)), seed));
+        StreamCreated?.Invoke(stream);
+        return stream;
+    }
 
     /// <summary>Gets the next 64 random bits.</summary>
     /// <returns>A uniformly distributed number.</returns>

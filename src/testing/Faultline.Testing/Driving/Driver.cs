@@ -241,6 +241,7 @@ internal sealed class Driver(Func<bool> advance, ReadyOrder order) : IThreadPool
 
     private Ready TakeNext()
     {
+        if (order.IsDrawn && _ready.Count > 1) SeedUse.Note();
         var next = 0;
         for (var i = 1; order.IsDrawn && i < _ready.Count; i++)
             if (_ready[i].Seed < _ready[next].Seed) next = i;

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Faultline.Testing.Interposition;
 
 namespace Faultline.Testing.Driving;
 
@@ -62,7 +63,11 @@ internal sealed class RealTimers
         for (var timer = _insides.First.GetValue(_queue); timer is not null; timer = _insides.Next.GetValue(timer))
             timers.Add(new RealTimer(this, timer));
         timers.Reverse();
+
+        // Their hash codes are the simulator's business, and no use of the seed.
+        var hashes = ObjectHashes.State;
         foreach (var timer in timers) timer.Leave();
+        ObjectHashes.State = hashes;
         return timers;
     }
 

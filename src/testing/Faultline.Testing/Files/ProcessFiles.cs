@@ -23,7 +23,7 @@ internal sealed class ProcessFiles
         (_simulation, Process) = (simulation, process);
         Disk = process is not null
             ? simulation.World.DiskOn(process.Host.Id)
-            : new SimulatedDisk(new DiskLatency(), Prng.Stream(simulation.Options.Seed, "test disk"), Prng.Stream(0, "no faults"));
+            : new SimulatedDisk(new DiskLatency(), Prng.Stream(simulation.Seed, "test disk"), Prng.Stream(0, "no faults"));
     }
 
     /// <summary>A number that no other process of this program has.</summary>
@@ -41,7 +41,7 @@ internal sealed class ProcessFiles
     /// <summary>Whether the process can still use them.</summary>
     public bool IsAlive => Process?.IsRunning ?? !_simulation.IsOver;
 
-    public ulong Seed => _simulation.Options.Seed;
+    public ulong Seed => _simulation.Seed;
 
     /// <summary>The current time of the host's clock.</summary>
     public DateTimeOffset Clock => Process?.Time.GetUtcNow() ?? DateTimeOffset.UnixEpoch + _simulation.Now;

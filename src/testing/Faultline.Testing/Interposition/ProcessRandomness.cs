@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
+using Faultline.Testing.Driving;
 
 namespace Faultline.Testing.Interposition;
 
@@ -26,6 +27,15 @@ internal static unsafe class ProcessRandomness
     private static readonly FieldInfo? Shared =
         typeof(Random).GetNestedType("ThreadSafeRandom", BindingFlags.NonPublic)?
             .GetField("t_random", BindingFlags.Static | BindingFlags.NonPublic);
+
+    /// <summary>The generator behind <c>Random.Shared</c> on the first thread of the run, and its first state.</summary>
+    private static (object? Generator, object? State) _shared;
+
+    /// <summary>Whether code has drawn from <c>Random.Shared</c>, or anything in this step; true if that is not known.</summary>
+    public static bool HasDrawn => _shared.State?.Equals(StateOf(_shared.Generator)) != true || HasDrawnInStep;
+
+    private static bool HasDrawnInStep =>
+        ObjectHashes.State != _step.Seed || Enumerable.Range(0, States.Length).Any(static i => *States[i] != FirstState(_step.Seed, i));
 
     /// <summary>Whether they follow from a seed.</summary>
     public static bool IsSeeded { get; private set; }
@@ -94,13 +104,21 @@ internal static unsafe class ProcessRandomness
 #pragma warning disable RS0030 // It follows from the seed here.
         _ = Random.Shared.Next();
 #pragma warning restore RS0030
+        var generator = Shared?.GetValue(null);
+        _shared = (generator, StateOf(generator));
     }
 
     /// <summary>Continues from another seed, so that numbers that code draws once per process do not shift later ones.</summary>
     public static void Go(ulong seed)
     {
-        for (var i = 0; i < States.Length; i++) *States[i] = unchecked((long)(StableHash.Mix(seed, (ulong)i) | 1));
+        if (!SeedUse.IsNoted && HasDrawnInStep) SeedUse.Note();
+        for (var i = 0; i < States.Length; i++) *States[i] = FirstState(seed, i);
         ObjectHashes.State = seed;
         _step = (seed, 0);
     }
+
+    private static long FirstState(ulong seed, int place) => unchecked((long)(StableHash.Mix(seed, (ulong)place) | 1));
+
+    private static object? StateOf(object? generator) =>
+        generator?.GetType().GetField("_s0", BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(generator);
 }

@@ -112,6 +112,7 @@ internal sealed class Check
     private async Task<IReadOnlyList<string>> FailedAsync(SeedResult failed, ulong first, Sweep sweep)
     {
         var folder = new FailureFolder(_body, _test, failed.Seed);
+        string WithEarlierSeeds() => CommandOf(folder, FaultPlan.Empty, $"FAULTLINE_SEEDS={first}..{failed.Seed}", "FAULTLINE_PROCESSES=1");
         var after = failed.Time > TimeSpan.Zero ? $" after {Duration.Format(failed.Time)} of virtual time" : "";
         var words = new List<string> { $"seed {failed.Seed} failed{after}: {failed.Error}", "" };
         if (failed.Errors.Count > 0) words.AddRange(["Errors that hosts logged last:", .. failed.Errors, ""]);
@@ -122,7 +123,9 @@ internal sealed class Check
             // Each further run could take another minute.
             var given = _settings.Plan ?? FaultPlan.Empty;
             folder.Write(given, string.Join(Environment.NewLine, words), failed.Output);
-            return [.. words, "To repeat it:", "  " + CommandOf(folder, given, $"FAULTLINE_SEED={failed.Seed}")];
+            words.AddRange(["To repeat it:", "  " + CommandOf(folder, given, $"FAULTLINE_SEED={failed.Seed}")]);
+            if (first < failed.Seed) words.AddRange(["If it needs what earlier seeds left in static fields:", "  " + WithEarlierSeeds()]);
+            return words;
         }
 
         if (_settings.Shrinking > TimeSpan.Zero
@@ -146,11 +149,19 @@ internal sealed class Check
             words.Add(Escape.StaticFields);
         }
 
-        var plan = PlanWords.PlanOf(alone) ?? FaultPlan.Empty;
-        if (repeats) plan = await ShrinkAsync(alone, plan, words).ConfigureAwait(false);
-        var last = once && plan.Faults.Count == 0
-            ? alone
-            : await _quiet.RunAsync(failed.Seed, order => Recorded(order) with { Plan = PlanWords.Json(plan) }).ConfigureAwait(false);
+        Task<SeedResult> RecordAsync(FaultPlan plan) =>
+            _quiet.RunAsync(failed.Seed, order => Recorded(order) with { Plan = PlanWords.Json(plan) });
+        var whole = PlanWords.PlanOf(alone) ?? FaultPlan.Empty;
+        var plan = repeats ? await ShrinkAsync(alone, whole, words).ConfigureAwait(false) : whole;
+        var last = once && plan.Faults.Count == 0 ? alone : await RecordAsync(plan).ConfigureAwait(false);
+
+        // The reduction runs many plans in one process.
+        if (last.Kind != failed.Kind && plan != whole)
+        {
+            words.Add("In a new process that is not enough, probably because of state in static fields: the command has all faults");
+            (plan, last) = (whole, await RecordAsync(whole).ConfigureAwait(false));
+        }
+
         if (repeats && last.Kind != failed.Kind)
             words.Add("The failure did not repeat: the test is not deterministic. Run it with FAULTLINE_TWICE=1 to find the cause");
         else if (repeats && last.Error != failed.Error)
@@ -159,8 +170,7 @@ internal sealed class Check
         folder.Write(plan, string.Join(Environment.NewLine, words), last.Output);
 
         // A failure that needs earlier seeds comes again behind them.
-        string[] all = [$"FAULTLINE_SEEDS={first}..{failed.Seed}", "FAULTLINE_PROCESSES=1"];
-        var command = repeats ? CommandOf(folder, plan, $"FAULTLINE_SEED={failed.Seed}") : CommandOf(folder, FaultPlan.Empty, all);
+        var command = repeats ? CommandOf(folder, plan, $"FAULTLINE_SEED={failed.Seed}") : WithEarlierSeeds();
         await WriteReportAsync(folder, last.Error is null ? failed : last, words, command).ConfigureAwait(false);
         return
         [

@@ -86,7 +86,7 @@ internal static class Child
                 result = result with { IsLast = result.IsLast || !isAtRest || !HeldFinalizers.RunAll() };
                 Write(result);
                 if (result.IsLast) return 1;
-                if (result.Error is not null || seed == order.Last) break;
+                if (order.EndsWith(result)) break;
             }
         }
 

@@ -26,6 +26,20 @@ internal sealed class ChildProcess : IDisposable
     /// <summary>The variables that let debuggers and other tools in.</summary>
     private static readonly string[] DebuggersWays = ["DOTNET_EnableDiagnostics_IPC", "DOTNET_EnableDiagnostics_Debugger"];
 
+    /// <summary>Settings for a process that ends before thorough compiling pays off. Numbers are hexadecimal.</summary>
+    private static readonly (string Name, string Value)[] QuickCompiler =
+    [
+        // Profiles of the code cost a fifth of the time.
+        ("DOTNET_TieredPGO", "0"),
+
+        // 200 calls: by default the 30th seed has all methods compiled again that each seed calls once.
+        ("DOTNET_TC_CallCountThreshold", "c8"),
+
+        // Less inlining and no escape analysis.
+        ("DOTNET_JitExtDefaultPolicy", "0"),
+        ("DOTNET_JitObjectStackAllocation", "0"),
+    ];
+
     private readonly Process _process;
     private readonly Action<string>? _echo;
     private readonly Queue<string> _said = new();
@@ -74,8 +88,8 @@ internal sealed class ChildProcess : IDisposable
         start.Environment["DOTNET_TC_DelaySingleProcMultiplier"] = "1";
         if (program.TurnedOff is { } setting) start.Environment[setting] = "0";
 
-        // Profiles of the code cost a fifth of the time, and pay off only later.
-        if (program.IsShortLived) start.Environment.TryAdd("DOTNET_TieredPGO", "0");
+        if (program.IsShortLived)
+            foreach (var (name, value) in QuickCompiler) start.Environment.TryAdd(name, value);
 
         // Mapping all compiled code twice costs another tenth, and the simulator keeps writable code of its own anyway.
         if (OperatingSystem.IsLinux()) start.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
@@ -128,7 +142,7 @@ internal sealed class ChildProcess : IDisposable
             if (result is null or { IsBeginning: true }) continue;
             results.Add(Known(result, begun) with { Output = TakeSaid(), First = order.First });
             progress?.Invoke();
-            if (result.Error is null && result.Seed != order.Last && !result.IsLast) continue;
+            if (!order.EndsWith(result) && !result.IsLast) continue;
             IsFit = !result.IsLast;
             return results;
         }

@@ -21,6 +21,9 @@ internal sealed record Launch(ulong Seed)
     /// <summary>The behavior of this run, for a search; null if there is no search.</summary>
     public RunFeatures? Features { get; init; }
 
+    /// <summary>Whether to find out if the run takes anything from its seed.</summary>
+    public bool WatchesSeed { get; init; }
+
     /// <summary>Whether it runs in the test's own process.</summary>
     public bool IsInline { get; init; }
 

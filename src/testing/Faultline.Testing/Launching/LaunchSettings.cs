@@ -22,6 +22,9 @@ internal sealed record LaunchSettings
     /// <summary>Whether each seed runs in two processes, which must do the same.</summary>
     public bool Twice { get; init; }
 
+    /// <summary>Whether a variable names the seeds or the faults. Then each seed runs, even if it cannot differ from others.</summary>
+    public bool IsNamed { get; init; }
+
     /// <summary>The number of processes among which the seeds are divided.</summary>
     public int Processes { get; init; } = Environment.ProcessorCount;
 
@@ -89,6 +92,7 @@ internal sealed record LaunchSettings
             First = from,
             Last = to,
             Twice = Flag("FAULTLINE_TWICE") || twice,
+            IsNamed = named is not null,
             Processes = Value("FAULTLINE_PROCESSES") is { } processes ? ReadProcesses(processes) : Environment.ProcessorCount,
             Inline = Flag("FAULTLINE_INLINE") || isDebugged,
             IsDebugged = isDebugged,

@@ -25,7 +25,7 @@ internal sealed class Processes(TestProgram program, bool echo, CancellationToke
             {
                 using var child = Start();
                 results.AddRange(await child.RunAsync(order, progress, both.Token).ConfigureAwait(false));
-                if (results[^1].Error is not null || results[^1].Seed == order.Last) return results;
+                if (order.EndsWith(results[^1])) return results;
                 order = order with { First = results[^1].Seed + 1 };
             }
         }

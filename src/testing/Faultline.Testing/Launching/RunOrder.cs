@@ -35,11 +35,17 @@ internal sealed record RunOrder(ulong First, ulong Last)
     /// <summary>Whether to watch for work that code outside the simulation puts into the pool.</summary>
     public bool WatchesWork { get; init; }
 
+    /// <summary>Whether a seed that the run does not use stands for the remaining ones.</summary>
+    public bool SkipsEqualSeeds { get; init; }
+
     /// <summary>Whether a search learns from the run.</summary>
     public bool Searches { get; init; }
 
     /// <summary>Whether the child waits for a debugger first.</summary>
     public bool Wait { get; init; }
+
+    /// <summary>Whether no seed follows the one with this result.</summary>
+    public bool EndsWith(SeedResult result) => result.Error is not null || result.Seed == Last || result.StandsForOthers;
 
     public string ToLine() => JsonSerializer.Serialize(this, RunOrderJson.Default.RunOrder);
 
@@ -62,6 +68,7 @@ internal sealed record RunOrder(ulong First, ulong Last)
             TellsPlan = Flag(nameof(TellsPlan)),
             HostLog = Text(nameof(HostLog)),
             WatchesWork = Flag(nameof(WatchesWork)),
+            SkipsEqualSeeds = Flag(nameof(SkipsEqualSeeds)),
             Searches = Flag(nameof(Searches)),
             Wait = Flag(nameof(Wait)),
         };

@@ -43,6 +43,9 @@ internal sealed record SeedResult(ulong Seed, ulong Hash, string? Error)
     /// <summary>Whether code still runs after the end of the run, so that no other one can follow in the same process.</summary>
     public bool IsLast { get; init; }
 
+    /// <summary>Whether the run took nothing from its seed, so that further seeds would only repeat it.</summary>
+    public bool StandsForOthers { get; init; }
+
     /// <summary>Whether the watchdog has ended the run, because virtual time did not pass.</summary>
     public bool IsStuck { get; init; }
 

@@ -16,6 +16,8 @@ internal static class SeedRun
     /// <summary>The start of the exception message that makes xunit v3 skip a test.</summary>
     private const string Skip = "$XunitDynamicSkip$";
 
+    private static bool HasRealClocks => !ProcessClocks.AreVirtual || !ProcessRandomness.IsSeeded || !SocketCalls.AreTaken;
+
     public static SeedResult Run(Func<Simulation, Task> body, ulong seed, RunOrder order, Action<SeedResult>? tell)
     {
         var log = order is { Trace: false, Log: null, Expected: null }
@@ -29,6 +31,7 @@ internal static class SeedRun
             KeepsFingerprints = order.Keep is not null,
             Expected = order.Expected is { } path ? MemoryMarshal.Cast<byte, ushort>(File.ReadAllBytes(path)).ToArray() : null,
             Log = log,
+            WatchesSeed = order.SkipsEqualSeeds,
             IsInline = tell is null,
             Begun = tell is not null && order.TellsPlan ? begun => tell(Beginning(begun, seed)) : null,
         });
@@ -54,6 +57,7 @@ internal static class SeedRun
             error = thrown;
         }
 #pragma warning restore CA1031
+        var usesSeed = SeedUse.End();
         simulation.EndPrograms();
         Watch(null);
         HostBuilds.Watch(null);
@@ -69,7 +73,10 @@ internal static class SeedRun
             RunRecording.Create(simulation, log).Write(recording);
         }
 
-        if (!simulation.HasBegun) return new SeedResult(seed, 0, Of(error)) { Kind = KindOf(error), Outside = watch?.Places };
+        // What a run does outside the simulation can differ without the seed.
+        var standsForOthers = !usesSeed && !HasRealClocks && simulation is { RealFiles.Count: 0, Options.AllowProcesses: false };
+        if (!simulation.HasBegun)
+            return new SeedResult(seed, 0, Of(error)) { Kind = KindOf(error), Outside = watch?.Places, StandsForOthers = standsForOthers };
         var (world, trace) = (simulation.World, simulation.World.Trace);
         if (order.Keep is { } keep) File.WriteAllBytes(keep, MemoryMarshal.AsBytes(trace.Fingerprints));
         long? parts = trace.DivergedAt >= 0 ? trace.DivergedAt : null;
@@ -77,6 +84,7 @@ internal static class SeedRun
         {
             Searched = features is null ? null : SearchedRun.Create(simulation, features),
             Outside = watch?.Places,
+            StandsForOthers = standsForOthers,
             DivergedAt = parts,
             Shown = parts is { } number ? Show(log!, number, simulation) : [],
         };
@@ -115,7 +123,7 @@ internal static class SeedRun
 
         // A thread that still lives may be one of many that a library starts once in a process.
         IsLast = simulation.Driver.Relay is { HasOwn: true } || simulation.Options.ProcessPerSeed,
-        HasRealClocks = !ProcessClocks.AreVirtual || !ProcessRandomness.IsSeeded || !SocketCalls.AreTaken,
+        HasRealClocks = HasRealClocks,
         HasFaults = (simulation.Options.Plan?.Faults.Count ?? simulation.Options.Faults.Count) == 0
             ? null
             : simulation.Plan.Faults.Any(fault => fault.Start <= simulation.Now),

@@ -31,6 +31,7 @@ internal sealed class Sweep(Processes processes, LaunchSettings settings, string
     private int _failed = int.MaxValue;
     private Finding? _finding;
     private ulong _asked;
+    private ulong _skipped;
     private int _failures;
     private string? _otherWork;
     private bool? _hasFaults;
@@ -52,6 +53,13 @@ internal sealed class Sweep(Processes processes, LaunchSettings settings, string
             if (_isReal) yield return Escape.RealMachine;
             if (_otherWork is not null) yield return _otherWork;
             if (Escape.WordsOf(_files) is { } written) yield return written;
+            if (_finding is null && _skipped > 0)
+            {
+                yield return string.Create(CultureInfo.InvariantCulture, $"only {Count - _skipped:N0} of {Count:N0} seeds were run: ")
+                    + "the test draws no random number, sends no packet and has no tasks that race, so the others would do the same; "
+                    + $"set FAULTLINE_SEEDS={Count} to run them all";
+            }
+
             if (_finding is null && _hasFaults == false)
             {
                 yield return $"no faults were injected in any seed: the longest run took only {Duration.Format(_longest)} of "
@@ -163,7 +171,13 @@ internal sealed class Sweep(Processes processes, LaunchSettings settings, string
     {
         var first = settings.First + (index * Share);
         var last = settings.Last - first < Share ? settings.Last : first + Share - 1;
-        var order = new RunOrder(first, last) { Plan = _plan, Trace = settings.Trace, Wait = settings.Wait };
+        var order = new RunOrder(first, last)
+        {
+            Plan = _plan,
+            Trace = settings.Trace,
+            Wait = settings.Wait,
+            SkipsEqualSeeds = settings is { Twice: false, IsNamed: false },
+        };
         var run = processes.RunAsync(order, progress, stop);
 
         // For a user who reads the output, the runs follow each other.
@@ -176,6 +190,7 @@ internal sealed class Sweep(Processes processes, LaunchSettings settings, string
         await Task.WhenAll(run, again).ConfigureAwait(false);
         var (results, others) = (await run.ConfigureAwait(false), await again.ConfigureAwait(false));
         Note(results);
+        if (results[^1] is { StandsForOthers: true, Error: null } equal) Interlocked.Add(ref _skipped, last - equal.Seed);
 
         // The watchdog stops each process at another moment, so they cannot be compared.
         if (results.Concat(others).FirstOrDefault(static result => result.IsStuck) is { } stuck)

@@ -17,12 +17,12 @@ internal sealed class NetworkStack(HostProcess process, StreamOptions options)
     private readonly List<SimulatedConnection> _owing = [];
 
     /// <summary>
-    /// The port drawn last. Each process begins elsewhere, as on Linux: otherwise it would take the ports of the one before it, and so end
+    /// Draws the first port. Each process begins elsewhere, as on Linux: otherwise it would take the ports of the one before it, and so end
     /// the connections that a power loss has left half open.
     /// </summary>
-    private int _lastPort = Prng.Stream(process.Simulation.Options.Seed, $"ports of {process.Host.Id}", process.Host.Starts)
-        .Below(LastPort - FirstEphemeralPort + 1) + FirstEphemeralPort;
+    private readonly Prng _ports = Prng.Stream(process.Simulation.Seed, $"ports of {process.Host.Id}", process.Host.Starts);
 
+    private int? _lastPort;
     private long _opened;
     private TimeSpan _askedAt = TimeSpan.MinValue;
     private long _answer;
@@ -226,5 +226,10 @@ internal sealed class NetworkStack(HostProcess process, StreamOptions options)
         return connection;
     }
 
-    private int NextPort() => _lastPort = _lastPort == LastPort ? FirstEphemeralPort : _lastPort + 1;
+    private int NextPort()
+    {
+        var last = _lastPort ?? _ports.Below(LastPort - FirstEphemeralPort + 1) + FirstEphemeralPort;
+        _lastPort = last == LastPort ? FirstEphemeralPort : last + 1;
+        return _lastPort.Value;
+    }
 }
