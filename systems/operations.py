@@ -5,47 +5,44 @@ import math
 import os
 import random
 import socket
-import sys
 import time
 
 CLIENT = socket.gethostname()
-SCRIPT = os.environ.get("SCRIPT", "random")
-START = 1767225600  # Each run begins on 1 January 2026.
+SCRIPT = os.environ["SCRIPT"]
+UNTIL = float(os.environ["UNTIL"])  # From this second on, no fault strikes.
+START = time.monotonic() - (time.time() - 1767225600)  # Each run begins on 1 January 2026.
 
 
 class Refused(Exception):
     """An operation that certainly had no effect."""
 
 
-def sleep_until(seconds):
-    """Waits for a time, counted from the start of the run."""
-    time.sleep(max(0, START + seconds - time.time()))
+def now():
+    """The seconds since the start of the run."""
+    return time.monotonic() - START
 
 
-def turns(kinds, pause, seconds=math.inf):
+def sleep_until(moment):
+    time.sleep(max(0, moment - now()))
+
+
+def turns(kinds, pause, until=math.inf):
     """Waits for each operation of this client, and yields its kind and a number that no other has.
 
-    Kinds and pauses are random, for so many seconds. A script such as "5s c1 put, 7.5s c2 get" names the operations instead.
+    Kinds and pauses are random, until a moment. A script such as "5s c1 put, 7.5s c2 get" names the operations instead.
     """
-    numbers, end = itertools.count(int(CLIENT[1:]) * 10_000), time.monotonic() + seconds
+    numbers = itertools.count(int(CLIENT[1:]) * 1_000_000)
     if SCRIPT == "random":
-        while time.monotonic() < end:
+        while now() < until:
             yield random.choice(kinds), next(numbers)
             time.sleep(random.uniform(0, pause))
         return
-    for moment, client, kind in steps():
+    for moment, client, kind in map(str.split, SCRIPT.split(",") if SCRIPT != "none" else []):
         if client == CLIENT and kind in kinds:
-            sleep_until(moment)
+            sleep_until(float(moment.removesuffix("s")))
             yield kind, next(numbers)
-    if seconds < math.inf:
-        time.sleep(max(0, end - time.monotonic()))
-
-
-def steps():
-    try:
-        return [(float(moment.removesuffix("s")), client, kind) for moment, client, kind in map(str.split, SCRIPT.split(","))]
-    except ValueError:
-        sys.exit(f'script cannot be "{SCRIPT}": write random, or operations such as "5s c1 put, 7.5s c2 get"')
+    if until < math.inf:
+        sleep_until(until)
 
 
 def operate(f, value, act, **more):

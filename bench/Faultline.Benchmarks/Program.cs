@@ -41,6 +41,7 @@ const int Met = 0, Missed = 1, BadInput = 4;
         (GossipBenchmark.Name, GossipBenchmark.Run), (MailBenchmark.Name, MailBenchmark.Run),
         (DnsBenchmark.Name, DnsBenchmark.Run), (PhoneBenchmark.Name, PhoneBenchmark.Run), (SpeechBenchmark.Name, SpeechBenchmark.Run),
         (ArenaBenchmark.Name, ArenaBenchmark.Run), (ProgramsBenchmark.Name, ProgramsBenchmark.Run),
+        (InstalledBenchmark.Name, InstalledBenchmark.Run),
     ];
 if (args is [CheckBenchmark.Name, var row])
 {
@@ -61,6 +62,12 @@ if (args is [ProgramsBenchmark.Name, var tool])
 {
     Console.WriteLine($"{ProgramsBenchmark.Name}: {Machine.Description}, {Machine.Load}");
     return ProgramsBenchmark.Run([tool]) ? Met : Missed;
+}
+
+if (args is [InstalledBenchmark.Name, _, ..])
+{
+    Console.WriteLine($"{InstalledBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    return InstalledBenchmark.Run(args[1..]) ? Met : Missed;
 }
 
 if (args is [StoresBenchmark.Name, var megabytes, var valueBytes])

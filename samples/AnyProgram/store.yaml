@@ -6,7 +6,10 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py http://n{number}:8000
+  command: python3 client.py http://{node}:8000 {name} {script}
+
+options:
+  script: { type: script, default: random, values: [read, write], summary: What the clients do }
 
 faults: crash,partition
 for: 30s

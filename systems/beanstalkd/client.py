@@ -2,7 +2,7 @@
 import socket
 import time
 
-from operations import CLIENT, operate, turns
+from operations import CLIENT, UNTIL, operate, turns
 
 
 class Connection:
@@ -30,7 +30,7 @@ def read_all():
     return jobs
 
 
-for _, job in turns(["add"], 0.2, seconds=30):
+for _, job in turns(["add"], 0.2, until=UNTIL):
     operate("add", job, lambda: Connection().ask(f"put 0 0 60 {len(str(job))}\r\n{job}", "INSERTED"))
 time.sleep(5)
 while CLIENT == "c1" and operate("read", None, read_all) is None:

@@ -14,7 +14,9 @@ options:
     values: ["true", "false"]
     summary: Whether a server asks for votes only if it could win them; false is the default of etcd 3.4
   script:
+    type: script
     default: random
+    values: [put, get, read, add]
     summary: The operations of the clients, such as "5s c1 put, 7s c2 get"
 
 nodes:
@@ -28,8 +30,8 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {client} n{number}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {client} {node}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 faults: crash,partition,pause
 for: 30s

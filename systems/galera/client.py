@@ -3,7 +3,7 @@ import sys
 import time
 
 from connection import Connection
-from operations import CLIENT, Refused, operate, turns
+from operations import CLIENT, UNTIL, Refused, now, operate, turns
 
 CHECK, SERVER = sys.argv[1:]
 connection = None
@@ -46,8 +46,8 @@ def read_items():
 
 
 def writes():
-    """Adds rows to a table for 30 seconds, and reads them when everything has calmed down."""
-    for _, item in turns(["add"], 0.4, seconds=30):
+    """Adds rows to a table while faults strike, and reads them when everything has calmed down."""
+    for _, item in turns(["add"], 0.4, until=UNTIL):
         operate("add", item, lambda: ask(f"insert into test.items values ({item})") == [])
     time.sleep(10)
     while operate("read", None, read_items) is None:
@@ -56,7 +56,7 @@ def writes():
 
 def registers():
     """Writes and reads a row in quick succession."""
-    for kind, number in turns(["write", "read", "read"], 0.002, seconds=2):
+    for kind, number in turns(["write", "read", "read"], 0.002, until=now() + 2):
         if kind == "write":
             operate("write", str(number), lambda: ask(f"update test.texts set text = '{number}'") == [])
         else:
@@ -65,8 +65,8 @@ def registers():
 
 def transactions():
     """Reads a list and appends to it in one transaction of the level repeatable read."""
-    for _, number in turns(["append"], 0.05, seconds=3):
-        operate("txn", [["r", 0, None], ["append", 0, number]], lambda: append(number))
+    for _, number in turns(["append"], 0.05, until=now() + 3):
+        operate("txn", [["r", 0, None], ["append", 0, number]], lambda: append(number), step="append")
 
 
 def append(number):

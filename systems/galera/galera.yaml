@@ -21,22 +21,30 @@ options:
     default: "off"
     values: ["on", "off"]
     summary: innodb_snapshot_isolation; off is the default before MariaDB 11.6
+  config:
+    type: file
+    default: my.cnf
+    summary: The configuration of all servers
   script:
+    type: script
     default: random
+    values: [add, write, read, append]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
   count: 3
   command: >
-    sh node.sh {program} {address} --innodb-flush-log-at-trx-commit={flush} --wsrep-sync-wait={sync-wait}
+    sh node.sh {program} {address} {config} --innodb-flush-log-at-trx-commit={flush} --wsrep-sync-wait={sync-wait}
     --loose-innodb-snapshot-isolation={snapshot-isolation}
   ready: port 3306
 
 clients:
   count: 3
-  command: python3 client.py {check} n{number}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {check} {node}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: "{check}"
 faults: crash,partition
-for: 70s
+for: 100s
+calm: 10s
+quiet: 60s

@@ -1,10 +1,10 @@
-# Runs a MariaDB server with Galera, and starts it again when it gives up, as systemd does: sh node.sh mariadbd 10.0.0.2 OPTIONS
-program=$1 address=$2
-shift 2
+# Runs a MariaDB server with Galera, and starts it again when it gives up, as systemd does: sh node.sh mariadbd 10.0.0.2 my.cnf OPTIONS
+program=$1 address=$2 config=$3
+shift 3
 
 # Galera's copies with rsync do not work as root.
 [ "$(id -u)" != 0 ] || user="setpriv --reuid=mysql --regid=mysql --clear-groups"
-cp my.cnf /tmp
+install -m 644 "$config" /tmp/my.cnf
 cd /tmp
 $user mkdir -p data
 server="$user $program --defaults-file=/tmp/my.cnf --wsrep-on --wsrep-node-address=$address $*"

@@ -6,7 +6,7 @@ import socket
 import sys
 import time
 
-from operations import Refused, operate, turns
+from operations import UNTIL, Refused, operate, turns
 
 SERVERS = sorted(["n1", "n2", "n3"], key=lambda server: server != sys.argv[1])
 
@@ -74,7 +74,7 @@ def until_answered(act):
     """Tries again with a new connection until there is a result."""
     while True:
         try:
-            if result := act(connect()):
+            if (result := act(connect())) not in (None, False):
                 return result
         except OSError:
             pass
@@ -84,7 +84,7 @@ def until_answered(act):
 STREAM = json.dumps({"name": "set", "subjects": ["set"], "num_replicas": 3, "storage": "file"})
 until_answered(lambda connection: "config" in connection.request("$JS.API.STREAM.CREATE.set", STREAM))
 connection = None
-for _, element in turns(["add"], 0.6, seconds=30):
+for _, element in turns(["add"], 0.6, until=UNTIL):
     try:
         connection = connection or connect()
         if not operate("add", element, lambda: publish(connection, element) or True):
@@ -92,5 +92,4 @@ for _, element in turns(["add"], 0.6, seconds=30):
     except OSError:
         pass
 time.sleep(5)
-elements = until_answered(read_all)
-operate("read", None, lambda: elements)
+operate("read", None, lambda: until_answered(read_all))

@@ -6,10 +6,13 @@ options:
     default: nats-server
     summary: The program nats-server, of any version
   config:
+    type: file
     default: nats.conf
-    summary: The configuration of all servers; the path of a file for your own
+    summary: The configuration of all servers
   script:
+    type: script
     default: random
+    values: [add]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
@@ -21,9 +24,10 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py n{number}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {node}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: set-elements
 faults: crash,partition,pause
-for: 60s
+for: 90s
+quiet: 60s

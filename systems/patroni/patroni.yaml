@@ -10,7 +10,9 @@ options:
     values: ["true", "false"]
     summary: synchronous_mode and synchronous_mode_strict; false is the default of Patroni
   script:
+    type: script
     default: random
+    values: [add]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
@@ -22,16 +24,16 @@ nodes:
 
 clients:
   count: 3
-  command: python3 ../postgres/client.py set-elements primary n{number}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 ../postgres/client.py set-elements primary {node}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: set-elements
 model: set
 
-# Faults begin when the cluster has formed, and end before the last read. Partitions last long enough to be noticed.
+# Partitions last long enough to be noticed.
 faults:
-  calm: 10s
-  quiet: 35s
   kinds:
     partition: { pause: 10s, shortest: 6s, longest: 14s }
 for: 75s
+calm: 10s
+quiet: 35s

@@ -5,10 +5,10 @@ import threading
 import time
 
 from connection import Connection, primary
-from operations import SCRIPT, Refused, operate, sleep_until, turns
+from operations import CLIENT, SCRIPT, UNTIL, Refused, now, operate, sleep_until, turns
 
 CHECK, READS, SERVER = sys.argv[1:]
-NUMBER = int(SERVER[1:])
+NUMBER = int(CLIENT[1:])
 
 
 def prepare(*statements):
@@ -40,10 +40,10 @@ class Session:
 
 
 def writes():
-    """Adds rows to a table for 30 seconds, and reads them when everything has calmed down."""
+    """Adds rows to a table while faults strike, and reads them when everything has calmed down."""
     prepare("create table items (item int)")
     session = Session(primary)
-    for _, item in turns(["add"], 0.4, seconds=30):
+    for _, item in turns(["add"], 0.4, until=UNTIL):
         session.operate("add", item, lambda connection: connection.ask(f"insert into items values ({item})") == [])
     time.sleep(10)
     while operate("read", None, lambda: [int(item) for item, in primary().ask("select item from items")]) is None:
@@ -58,7 +58,7 @@ def registers():
     """Writes a value on the primary, and reads it there or on a replica."""
     prepare("create table register (value text)", "insert into register values ('0')")
     writer, reader = Session(primary), Session(near)
-    for kind, number in turns(["write", "read"], 0.1, seconds=30):
+    for kind, number in turns(["write", "read"], 0.1, until=UNTIL):
         value = str(number)
         if kind == "write":
             writer.operate("write", value, lambda connection: connection.ask(f"update register set value = '{value}'") == [])
@@ -74,7 +74,7 @@ def transactions():
     reader = near()
     reader.ask("set default_transaction_isolation = 'repeatable read'")
     for first in rounds("read", times=15, delay=0):
-        operate("txn", [["r", first, None], ["r", first + 1, None]], lambda: read(reader, first), process="reader")
+        operate("txn", [["r", first, None], ["r", first + 1, None]], lambda: read(reader, first), process="reader", step="read")
 
 
 def write_rows(commit):
@@ -82,7 +82,8 @@ def write_rows(commit):
     writer.ask(f"set synchronous_commit = {commit}")
     for first in rounds("write", times=1, delay=0.003):
         key = first + NUMBER - 1
-        operate("txn", [["w", key, 1]], lambda: writer.ask(f"insert into pairs values ({key}, 1)") or [["w", key, 1]], process="writer")
+        write = [["w", key, 1]]
+        operate("txn", write, lambda: writer.ask(f"insert into pairs values ({key}, 1)") or write, process="writer", step="write")
 
 
 def read(reader, first):
@@ -91,13 +92,13 @@ def read(reader, first):
 
 
 def rounds(kind, times, delay):
-    """Yields the first of two rows at the moment at which they are written: one of 50, from the fifth second on."""
+    """Yields the first of two rows at the moment at which they are written. Each fifth of a second has its own, for ten seconds."""
     if SCRIPT != "random":
-        yield from (0 for _ in turns([kind], 0))
+        yield from (2 * int(now() * 5 + 0.25) for _ in turns([kind], 0))
         return
-    for first in range(0, 100, 2):
-        sleep_until(5 + first / 10 + random.uniform(0, delay))
-        yield from [first] * times
+    for fifth in range(25, 75):
+        sleep_until(fifth / 5 + random.uniform(0, delay))
+        yield from [2 * fifth] * times
 
 
 {"set-elements": writes, "linearizable": registers, "snapshot-isolation": transactions}[CHECK]()

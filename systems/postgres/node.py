@@ -1,4 +1,4 @@
-"""Runs a PostgreSQL server, and replaces the primary when it is gone: python3 node.py postgres n2 on
+"""Runs a PostgreSQL server, and replaces the primary when it is gone: python3 node.py postgres n2 on postgresql.conf
 
 PostgreSQL leaves the failover to others, so each node looks after it, as tools such as Patroni do: if nobody has been the primary for
 three seconds, the replica with the most data is promoted. An earlier primary starts again as a replica, with a copy of the new data.
@@ -16,7 +16,7 @@ import time
 from connection import SERVERS, Connection
 from operations import Refused
 
-PROGRAM, NAME, COMMIT = sys.argv[1:]
+PROGRAM, NAME, COMMIT, CONFIG = sys.argv[1:]
 PROGRAMS = os.path.dirname(os.path.realpath(shutil.which(PROGRAM)))
 DATA = "/tmp/data"
 COPIES = 5433
@@ -24,14 +24,6 @@ PRIMARY = f"host={','.join(SERVERS)} user=postgres target_session_attrs=read-wri
 SETTINGS = f"""
 listen_addresses = '*'
 unix_socket_directories = ''
-shared_buffers = 16MB
-autovacuum = off
-jit = off
-wal_keep_size = 64MB
-wal_receiver_status_interval = 1s
-wal_retrieve_retry_interval = 200ms
-wal_receiver_timeout = 2s
-wal_sender_timeout = 2s
 primary_conninfo = '{PRIMARY}'
 synchronous_standby_names = 'ANY 1 (*)'
 synchronous_commit = {COMMIT}
@@ -54,8 +46,8 @@ def create():
                    stdout=subprocess.DEVNULL, check=True)
     with open(f"{DATA}/pg_hba.conf", "a") as file:
         file.write("host all,replication all all trust\n")
-    with open(f"{DATA}/postgresql.conf", "a") as file:
-        file.write(SETTINGS)
+    with open(f"{DATA}/postgresql.conf", "a") as file, open(CONFIG) as config:
+        file.write(config.read() + SETTINGS)
 
 
 def copy():

@@ -17,13 +17,19 @@ options:
     default: "on"
     values: ["on", "local", "remote_apply"]
     summary: What a commit waits for; with local, for no replica
+  config:
+    type: file
+    default: postgresql.conf
+    summary: The configuration of all servers
   script:
+    type: script
     default: random
+    values: [add, write, read]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
   count: 3
-  command: python3 node.py {program} {name} {synchronous-commit}
+  command: python3 node.py {program} {name} {synchronous-commit} {config}
   environment:
     PYTHONPATH: ..
     PATH: /usr/local/bin:/usr/bin:/bin:/usr/lib/postgresql/18/bin:/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin
@@ -31,13 +37,16 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {check} {reads} n{number}
+  command: python3 client.py {check} {reads} {node}
   environment:
     PYTHONPATH: ..
     SCRIPT: "{script}"
+    UNTIL: "{until}"
     # Threads print, too. With a buffer each line is written at once.
     PYTHONUNBUFFERED: ""
 
 check: "{check}"
 faults: crash,partition
-for: 60s
+for: 70s
+calm: 4s
+quiet: 40s

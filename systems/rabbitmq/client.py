@@ -4,7 +4,7 @@ import sys
 import time
 
 from connection import Connection
-from operations import CLIENT, Refused, operate, turns
+from operations import CLIENT, UNTIL, Refused, operate, turns
 
 CHECK, QUEUE, SERVER = sys.argv[1:]
 
@@ -21,9 +21,9 @@ def declare():
 
 
 def messages():
-    """Publishes messages for 30 seconds. The first client takes all of them when everything has calmed down."""
+    """Publishes messages while faults strike. The first client takes all of them when everything has calmed down."""
     connection = declare() if CLIENT == "c1" else None
-    for _, number in turns(["add"], 0.6, seconds=30):
+    for _, number in turns(["add"], 0.6, until=UNTIL):
         with contextlib.suppress(OSError):
             connection = connection or Connection(SERVER, QUEUE)
             if operate("add", number, lambda: connection.publish(number)) is None:
@@ -49,7 +49,7 @@ def lock():
     if CLIENT == "c1":
         with contextlib.suppress(OSError):  # A second try could add a second message.
             declare().publish(0)
-    moments = turns(["acquire", "release"], 10, seconds=40)
+    moments = turns(["acquire", "release"], 10, until=UNTIL)
     for _ in moments:
         if held := operate("acquire", CLIENT, acquire):
             next(moments, None)

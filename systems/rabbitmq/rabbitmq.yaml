@@ -18,7 +18,9 @@ options:
     values: [set-elements, linearizable]
     summary: set-elements checks that no confirmed message is lost; with linearizable, clients use the queue as a lock
   script:
+    type: script
     default: random
+    values: [add, acquire, release]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
@@ -28,15 +30,15 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {check} {queue} n{number}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {check} {queue} {node}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: "{check}"
 
-# Faults begin when the cluster has formed, and end before the last read. Partitions last long enough to be noticed.
+# Partitions last long enough to be noticed.
 faults:
-  calm: 14s
-  quiet: 45s
   kinds:
     partition: { pause: 10s, shortest: 6s, longest: 14s }
 for: 90s
+calm: 14s
+quiet: 45s

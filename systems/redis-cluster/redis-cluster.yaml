@@ -14,7 +14,9 @@ options:
     values: [none, set-elements]
     summary: set-elements checks that no acknowledged write is lost, which Redis does not promise
   script:
+    type: script
     default: random
+    values: [add]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
@@ -24,10 +26,11 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py n{number} {wait}
-  environment: { PYTHONPATH: "..:../redis", SCRIPT: "{script}" }
+  command: python3 client.py {node} {wait}
+  environment: { PYTHONPATH: "..:../redis", SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: "{check}"
 model: set
 faults: crash,partition,pause
 for: 60s
+quiet: 30s

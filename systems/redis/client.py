@@ -1,4 +1,5 @@
 """Adds elements to a set in Redis, and prints each operation: python3 client.py n1 0"""
+import contextlib
 import sys
 import time
 
@@ -30,15 +31,18 @@ def copies():
     return [sorted(map(int, connection.ask("smembers", "set"))) for connection in connections]
 
 
+def read():
+    while True:
+        with contextlib.suppress(OSError, Refused):
+            if agreed := copies():
+                found.extend(agreed)
+                return found[0]
+        time.sleep(1)
+
+
 add_elements(master, REPLICAS)
-time.sleep(3)
-found = None
-while not found:
-    time.sleep(1)
-    try:
-        found = copies()
-    except (OSError, Refused):
-        pass
-operate("read", None, lambda: found[0])
+time.sleep(4)
+found = []
+operate("read", None, read)
 if found.count(found[0]) < 3:
     sys.exit(f"the servers have {', '.join(str(len(one)) for one in found)} elements, although all replicas are connected")

@@ -1,7 +1,7 @@
 """Talks to Redis servers."""
 import socket
 
-from operations import Refused, operate, turns
+from operations import UNTIL, Refused, operate, turns
 
 
 class Connection:
@@ -30,9 +30,9 @@ class Connection:
 
 
 def add_elements(master, replicas):
-    """Adds elements to a set for 30 seconds. master() connects, and each write waits for so many replicas."""
+    """Adds elements to a set while faults strike. master() connects, and each write waits for so many replicas."""
     connection = None
-    for _, element in turns(["add"], 0.6, seconds=30):
+    for _, element in turns(["add"], 0.6, until=UNTIL):
         try:
             connection = connection or master()
             if operate("add", element, lambda: add(connection, element, replicas)) is None:

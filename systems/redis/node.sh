@@ -1,18 +1,20 @@
-# Starts a Redis server and a Sentinel on one machine: sh node.sh redis-server 10.0.0.2 0
+# Starts a Redis server and a Sentinel on one machine: sh node.sh redis-server 10.0.0.2 0 redis.conf
 # Both keep their state in their configuration, so it is written only once.
-if [ ! -f redis.conf ]; then
-    cat >redis.conf <<END
-bind 0.0.0.0
-protected-mode no
-dir .
-save ""
-appendonly yes
-appendfsync always
-repl-diskless-sync-delay 0
+if [ ! -f server.conf ]; then
+    cat >server.conf <<END
 min-replicas-to-write $3
 min-replicas-max-lag 2
+$(cat "$4")
+
+# What the cluster needs, whatever the configuration says.
+bind 0.0.0.0
+port 6379
+protected-mode no
+daemonize no
+logfile ""
+dir .
 END
-    [ "$2" = 10.0.0.1 ] || echo "replicaof 10.0.0.1 6379" >>redis.conf
+    [ "$2" = 10.0.0.1 ] || echo "replicaof 10.0.0.1 6379" >>server.conf
     cat >sentinel.conf <<END
 protected-mode no
 sentinel monitor main 10.0.0.1 6379 2
@@ -20,5 +22,5 @@ sentinel down-after-milliseconds main 2000
 sentinel failover-timeout main 10000
 END
 fi
-"$1" redis.conf &
+"$1" server.conf &
 exec "$1" sentinel.conf --sentinel

@@ -17,21 +17,28 @@ options:
     default: none
     values: [none, set-elements]
     summary: set-elements checks that no acknowledged write is lost, which Redis does not promise
+  config:
+    type: file
+    default: redis.conf
+    summary: The configuration of all servers
   script:
+    type: script
     default: random
+    values: [add]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
   count: 3
-  command: sh node.sh {program} {address} {min-replicas-to-write}
+  command: sh node.sh {program} {address} {min-replicas-to-write} {config}
   ready: port 26379
 
 clients:
   count: 3
-  command: python3 client.py n{number} {wait}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {node} {wait}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 check: "{check}"
 model: set
 faults: crash,partition,pause
 for: 60s
+quiet: 30s

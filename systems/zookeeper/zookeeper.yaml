@@ -9,19 +9,25 @@ options:
     default: synced
     values: [plain, synced]
     summary: Whether clients call sync before each read
+  config:
+    type: file
+    default: zoo.cfg
+    summary: The configuration of all servers
   script:
+    type: script
     default: random
+    values: [put, get]
     summary: The operations of the clients, such as "5s c1 put, 7s c2 get"
 
 nodes:
   count: 3
-  command: sh node.sh {program} {number}
+  command: sh node.sh {program} {number} {config}
   ready: port 2181
 
 clients:
   count: 3
-  command: python3 client.py n{number} {reads}
-  environment: { PYTHONPATH: .., SCRIPT: "{script}" }
+  command: python3 client.py {node} {reads}
+  environment: { PYTHONPATH: .., SCRIPT: "{script}", UNTIL: "{until}" }
 
 faults: crash,partition,pause
 for: 30s

@@ -1,6 +1,7 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Tests.Repository;
@@ -53,7 +54,7 @@ public sealed class InstalledSystemTests
     private static RunSettings Short(string name)
     {
         var usual = RunSetup.DefaultsOf(name);
-        return usual with { Duration = TimeSpan.FromSeconds(15) + (usual.Profile?.Calm ?? TimeSpan.Zero) };
+        return usual with { Duration = TimeSpan.FromSeconds(15) + InstalledSystems.Find(name)!.Times.Calm };
     }
 
     private static RunReport Run(RunSettings settings, FaultPlan? plan = null)

@@ -171,6 +171,20 @@ public sealed class PropertyTests
     }
 
     [Fact]
+    public void A_set_without_a_finished_read_is_undecided_and_says_why()
+    {
+        var builder = new HistoryBuilder();
+        builder.Do(0, new SetAdd("a"), Done.Instance);
+        Assert.EndsWith("1 never read; read the set at the end", SetChecker.Check(builder.Build()).Detail, StringComparison.Ordinal);
+
+        var read = builder.Invoke(1, new SetRead());
+        Assert.EndsWith("the last read, which process 1 began at 0.200 s, has not ended", SetChecker.Check(builder.Build()).Detail, StringComparison.Ordinal);
+
+        builder.Complete(read, OperationOutcome.Fail, null);
+        Assert.EndsWith("did not succeed", SetChecker.Check(builder.Build()).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_lost_element_is_told_with_the_counts()
     {
         var builder = new HistoryBuilder();

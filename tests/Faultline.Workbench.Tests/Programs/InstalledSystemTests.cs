@@ -60,19 +60,61 @@ public sealed class InstalledSystemTests : IDisposable
     {
         var system = ProgramSystem.Read(Write("check: \"{check}\"\n"));
 
-        var changed = system.With(new SystemOptions(
-            system.Options, new Dictionary<string, string> { ["check"] = "causal", ["program"] = "./own" }));
+        var settings = system.Defaults with { Options = new Dictionary<string, string> { ["check"] = "causal", ["program"] = "./own" } };
 
         Assert.Equal(("no-such-store", "n2"), (system.Nodes[1].Name, system.Nodes[1].Arguments[0]));
-        Assert.Equal("./own", changed.Nodes[1].Name);
-        Assert.Empty(system.Guarantees);
-        Assert.Equal(["causal"], changed.Guarantees);
+        Assert.Equal("./own", system.With(settings).Nodes[1].Name);
+        Assert.Empty(system.Promises(Cluster.Create(2, 1, new SystemOptions(system.Options))));
+        Assert.Equal("causal", Assert.Single(system.Promises(Cluster.Create(2, 1, new SystemOptions(system.Options, settings.Options)))).Name);
+    }
+
+    [Theory]
+    [InlineData("nats", "script", "soon", "option script cannot have \"soon\": write random, or steps with a time, a client and an operation, such as \"5s c1 add, 7s c1 add\"")]
+    [InlineData("nats", "script", "1s c1 add, 2s c4 add", "option script cannot have \"2s c4 add\": the clients are c1 to c3")]
+    [InlineData("zookeeper", "script", "1s c1 add", "option script cannot have \"1s c1 add\": the clients know put, get")]
+    [InlineData("nats", "config", "missing.conf", "option config cannot be \"missing.conf\": there is no such file")]
+    [InlineData("beanstalkd", "sync", "often", "option sync cannot be \"often\": it is a whole number from 0 to 2147483647")]
+    public void A_wrong_value_is_refused_before_any_program_starts(string system, string option, string value, string message)
+    {
+        SkipWhereImpossible();
+        var settings = RunSetup.DefaultsOf(system) with { Options = new Dictionary<string, string> { [option] = value } };
+
+        Assert.Equal(message, Assert.Throws<BadInputException>(() => RunSetup.Create(settings)).Message);
+    }
+
+    [Fact]
+    public void Each_of_any_number_of_clients_gets_a_node_the_script_in_seconds_and_the_end_of_the_faults()
+    {
+        var system = InstalledSystems.Find("nats")!;
+        var settings = RunSetup.DefaultsOf("nats") with { Clients = 5, Options = new Dictionary<string, string> { ["script"] = "1m c5 add,500ms  c1 add" } };
+
+        var clients = system.With(settings).Clients;
+
+        Assert.Equal(["n1", "n2", "n3", "n1", "n2"], clients.Select(static client => client.Arguments[^1]));
+        Assert.Equal(("0.5s c1 add, 60s c5 add", "30"), (clients[4].Environment["SCRIPT"], clients[4].Environment["UNTIL"]));
+    }
+
+    [Theory]
+    [InlineData(60, 40)]
+    [InlineData(25, 15)]
+    public void Faults_of_any_kind_leave_programs_time_to_start_and_to_recover(int seconds, int end)
+    {
+        SkipWhereImpossible();
+        var settings = Scenario.Read(Write("calm: 10s\nquiet: 20s\n")).Settings with { Faults = "crash,partition", Duration = TimeSpan.FromSeconds(seconds) };
+
+        var faults = Enumerable.Range(1, 30).SelectMany(seed => RunSetup.Create(settings with { Seed = (ulong)seed }).Plan.Faults).ToList();
+
+        Assert.InRange(faults.Min(static fault => fault.Start.TotalSeconds), 10, 12);
+        Assert.Equal(end, faults.Max(static fault => fault.End.TotalSeconds));
     }
 
     [Theory]
     [InlineData("name: { default: a, summary: b }", "name must be a name such as fast-reads")]
     [InlineData("fast: yes", "fast must be a name such as fast-reads, with `default`, `summary` and perhaps `values`")]
     [InlineData("fast: { default: a }", "the entry summary is missing")]
+    [InlineData("fast: { default: a, summary: b, type: colour }", "type cannot be \"colour\": write text, number, file or script")]
+    [InlineData("fast: { default: a, summary: b, type: number }", "line 2, column 20: option fast cannot be \"a\"")]
+    [InlineData("steps: { default: random, summary: b, type: script }", "steps needs the operations that clients know")]
     public void A_wrong_option_is_refused(string option, string reason)
     {
         var path = Path.Combine(_folder, "wrong.yaml");

@@ -19,7 +19,7 @@ internal sealed class ProgramStore : IDisposable
                 connection.sendall(values[0 if "old" in sys.argv else -1].encode())
         """;
 
-    /// <summary>Writes and reads, and says so.</summary>
+    /// <summary>Writes and reads, by itself or as a script says, and prints that.</summary>
     private const string Client = """
         import json, socket, sys, time
         def ask(f, value, request):
@@ -28,7 +28,12 @@ internal sealed class ProgramStore : IDisposable
                 connection.sendall(request.encode()) if request else connection.shutdown(socket.SHUT_WR)
                 answer = connection.recv(100).decode()
             print(json.dumps({"process": 1, "type": "ok", "f": f, "value": value or answer}), flush=True)
-        for number in range(5):
+        script = (sys.argv[2:] or ["random"])[0]
+        for number, (moment, client, f) in enumerate(step.split() for step in script.split(",") if " " in step):
+            if client == socket.gethostname():
+                time.sleep(max(0, 1767225600 + float(moment[:-1]) - time.time()))
+                ask(f, sys.argv[1] + str(number), sys.argv[1] + str(number)) if f == "write" else ask(f, None, "")
+        for number in range(5 if script == "random" else 0):
             ask("write", sys.argv[1] + str(number), sys.argv[1] + str(number))
             ask("read", None, "")
             time.sleep(1)
@@ -53,9 +58,11 @@ internal sealed class ProgramStore : IDisposable
         File.WriteAllText(Path.Combine(Folder, "server.py"), Server);
         File.WriteAllText(Path.Combine(Folder, "client.py"), Client);
         var file = Path.Combine(Folder, "store.yaml");
+        var script = client.Contains("{script}", StringComparison.Ordinal) ? "script: { type: script, default: random, values: [read, write], summary: Steps }" : "";
         File.WriteAllText(file, $$"""
             options:
               reads: { default: new, summary: Which value readers get }
+              {{script}}
             nodes:
               name: store
               command: python3 server.py{{argument}} {reads}

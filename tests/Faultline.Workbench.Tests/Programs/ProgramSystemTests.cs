@@ -1,4 +1,5 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;
@@ -47,12 +48,42 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Fact]
-    public void A_failing_run_can_be_made_shorter()
+    public void Clients_that_choose_their_operations_become_fewer_and_the_result_says_what_is_left()
     {
         var shrunk = Shrinker.Shrink(_store.Run(" old"), new ShrinkOptions { Tries = 4, Cancellation = TestContext.Current.CancellationToken });
 
         Assert.True(shrunk.After.VirtualTime < shrunk.Before.VirtualTime);
+        Assert.Equal((20, 2, 1), (shrunk.Before.Operations, shrunk.Before.Clients, shrunk.After.Clients));
+        Assert.EndsWith("operations that the clients choose: shrink can remove them if the clients take a script", shrunk.Kept, StringComparison.Ordinal);
         Assert.Equal(Verdict.Broken, shrunk.Run.Report.Verdict);
+    }
+
+    [Fact]
+    public void Clients_that_take_a_script_keep_only_the_operations_that_the_failure_needs()
+    {
+        var run = _store.Run(" old", "python3 client.py {name}- {script}");
+
+        var shrunk = Shrinker.Shrink(run, new ShrinkOptions { Tries = 12, TimeLimit = TimeSpan.MaxValue, Cancellation = TestContext.Current.CancellationToken });
+
+        Assert.Equal(20, shrunk.Before.Operations);
+        Assert.InRange(shrunk.After.Operations, 2, 3);
+        Assert.Null(shrunk.Kept);
+        Assert.Equal(Verdict.Broken, shrunk.Run.Report.Verdict);
+        var repeated = Runner.Run(RunFile.Parse(RunFile.From(shrunk.Run).ToJson(), "run.json").Setup(), new RunOptions { Cancellation = TestContext.Current.CancellationToken });
+        Assert.Equal(shrunk.Run.Report.TraceHash, repeated.Report.TraceHash);
+    }
+
+    [Fact]
+    public void A_run_that_is_too_short_for_its_nodes_to_start_is_another_failure()
+    {
+        var path = Path.Combine(_store.Folder, "late.yaml");
+        File.WriteAllText(path, "nodes:\n  command: sleep 5\nclients:\n  command: 'false'\ncheck: none\nfaults: none\nfor: 9s\n");
+        ProgramStore.SkipWhereImpossible();
+        var run = Runner.Run(RunSetup.Create(Scenario.Read(path).Settings), new RunOptions { Cancellation = TestContext.Current.CancellationToken });
+
+        var shrunk = Shrinker.Shrink(run, new ShrinkOptions { Tries = 4, Cancellation = TestContext.Current.CancellationToken });
+
+        Assert.Contains("with exit code 1", shrunk.Run.Report.Promises.Single(static promise => promise.Name == "invariants").Result.Detail, StringComparison.Ordinal);
     }
 
     /// <summary>The page on programs promises both. Which seed finds the mistake depends on the Python that is installed.</summary>

@@ -106,7 +106,7 @@ public static class SetChecker
         }
 
         return neverRead == known
-            ? new CheckResult(Verdict.Undecided, $"{counts}; read the set at the end")
+            ? new CheckResult(Verdict.Undecided, $"{counts}; {WhyUnread(history)}")
             : new CheckResult(Verdict.Held, $"{counts}; {Words.Count(reads.Count, "read")}");
 
         Element Of(string value)
@@ -115,6 +115,12 @@ public static class SetChecker
             return element;
         }
     }
+
+    private static string WhyUnread(History history) =>
+        history.Entries.LastOrDefault(static entry => entry.Operation is SetRead) is { Outcome: not OperationOutcome.Ok } read
+            ? $"the last read, which {read.Who} began at {Words.Seconds(read.Invoked.Time)}, "
+                + (read.HasEnded ? "did not succeed" : "has not ended")
+            : "read the set at the end";
 
     private static CheckResult Broken(string words, params HistoryEntry[] evidence) =>
         new(Verdict.Broken, words, [.. evidence.OrderBy(static entry => entry.Invoked)])

@@ -91,7 +91,8 @@ internal static class RunCommand
         RunRequest request, CompletedRun run, RunFolder folder, CancellationToken cancellation)
     {
         var place = ShrinkCommand.FolderIn(folder.Path);
-        var shrunk = await ShrinkCommand.ShrinkAsync(run, place, new ShrinkOptions { Cancellation = cancellation }).ConfigureAwait(false);
+        var shrinking = new ShrinkOptions { TimeLimit = ShrinkOptions.TimeLimitOf(run.Setup.Settings), Cancellation = cancellation };
+        var shrunk = await ShrinkCommand.ShrinkAsync(run, place, shrinking).ConfigureAwait(false);
         if (!request.Json) ShrinkScreen.Show(shrunk, place);
         return ShrinkSummary.Create(shrunk, place);
     }

@@ -32,7 +32,7 @@ internal static class SearchCommand
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
         var command = new Command("search", Help);
-        what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--program", "--shrink");
+        what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
         foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo]) command.Add(option);
         var farm = new FarmOptions(command);

@@ -20,7 +20,7 @@ internal static class ShrinkCommand
         var path = RunFileArgument.Create("The run.json of a failed run, or its folder");
         var promise = CommandOption.Create<string?>(
             "--promise", "NAME", "Guarantee that must still fail (default: the first that failed in the run)");
-        var timeLimit = CommandOption.Create<string?>("--time-limit", "TIME", "Time limit (default: 60s)");
+        var timeLimit = CommandOption.Create<string?>("--time-limit", "TIME", "Time limit (default: 60s; 5m for programs)");
         var tries = CommandOption.Create<int?>("--tries", "N", "Maximum number of runs to try (default: 20000)");
         var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for the smallest run (default: shrunk, beside the run.json)");
         var json = JsonOutput.Option();
@@ -33,11 +33,11 @@ internal static class ShrinkCommand
             var options = new ShrinkOptions
             {
                 Promise = parsed.GetValue(promise),
-                TimeLimit = TimeLimit(parsed.GetValue(timeLimit)),
                 Tries = Tries(parsed.GetValue(tries)),
                 Cancellation = cancellation,
             };
-            return Shrink(parsed.GetValue(path)!, options, parsed.GetValue(folder), parsed.GetValue(json));
+            var limit = TimeLimit(parsed.GetValue(timeLimit));
+            return Shrink(parsed.GetValue(path)!, options, limit, parsed.GetValue(folder), parsed.GetValue(json));
         });
         return command;
     }
@@ -54,11 +54,12 @@ internal static class ShrinkCommand
     /// <summary>The folder of the shrunk run of a run.</summary>
     public static RunFolder FolderIn(string path) => new(Path.Combine(path, FolderName));
 
-    private static async Task<int> Shrink(string path, ShrinkOptions options, string? folder, bool json)
+    private static async Task<int> Shrink(string path, ShrinkOptions options, TimeSpan? timeLimit, string? folder, bool json)
     {
         var file = RunFile.Read(path);
         Shrinker.Validate(file);
         var setup = file.Setup();
+        options = options with { TimeLimit = timeLimit ?? ShrinkOptions.TimeLimitOf(setup.Settings) };
         CompletedRun run;
         using (var line = new ProgressLine())
             run = Runner.Run(setup, new RunOptions { Progress = line.Show, Cancellation = options.Cancellation });
@@ -69,9 +70,9 @@ internal static class ShrinkCommand
         return ExitCode.Of(shrunk.Run.Report.Verdict);
     }
 
-    private static TimeSpan TimeLimit(string? text)
+    private static TimeSpan? TimeLimit(string? text)
     {
-        if (text is null) return new ShrinkOptions().TimeLimit;
+        if (text is null) return null;
         return Duration.TryParse(text, out var limit) && limit > TimeSpan.Zero
             ? limit
             : throw new BadInputException($"--time-limit cannot be \"{text}\": write {Duration.Form}");

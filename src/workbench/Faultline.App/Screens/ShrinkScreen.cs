@@ -19,6 +19,7 @@ internal static class ShrinkScreen
         var removed = Words.Table("removed");
         foreach (var sentence in shrunk.Removed) removed.AddRow(new Text(sentence));
         if (shrunk.Removed.Count > 0) AnsiConsole.Write(removed);
+        if (shrunk.Kept is { } kept) AnsiConsole.Write(Words.Table("not removed").AddRow(new Text(kept)));
         AnsiConsole.WriteLine();
         ShowPlan(shrunk);
         ShowOperations(shrunk);
@@ -64,7 +65,7 @@ internal static class ShrinkScreen
     private static void ShowOperations(ShrunkRun shrunk)
     {
         var history = shrunk.Run.Report.History.Entries;
-        if (history.Count == 0 || shrunk.Run.Report.Settings.HasPrograms) return;
+        if (history.Count == 0) return;
         var table = Words.Table("wanted at", "client", "operation", "outcome");
         foreach (var entry in history.Take(MaxOperations))
         {

@@ -42,14 +42,9 @@ public sealed record FarmChoice(string Host, string Title)
     {
         var names = new List<string> { BuildIdentity.Of(system) };
         if (system is not ProgramSystem written) return names[0];
-        var options = new SystemOptions(system.Options, settings.Options);
-        var programs = written.With(options);
-        var started = programs.Nodes.Concat(programs.Clients);
-        if (options.Values.TryGetValue(ProgramSystem.ProgramOption, out var named))
-            started = started.Append(programs.Nodes[0] with { Name = named });
         try
         {
-            foreach (var file in started.Select(static program => program.FindFile()).Distinct())
+            foreach (var file in written.With(settings).Started(settings).Select(static program => program.FindFile()).Distinct())
                 names.Add($"{file} {StableHash.Of(File.ReadAllBytes(file)):x16}");
         }
         catch (ProgramException error)

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Faultline.Workbench.Shrinking;
 
 namespace Faultline.Workbench.Files;
@@ -16,6 +17,10 @@ public sealed record ShrinkSummary
 
     /// <summary>The removed items, one sentence each.</summary>
     public required IReadOnlyList<string> Removed { get; init; }
+
+    /// <summary>A sentence on the operations of client programs that could not be removed, and why; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Kept { get; init; }
 
     /// <summary>The number of candidates that were tried.</summary>
     public required int Tries { get; init; }
@@ -44,6 +49,7 @@ public sealed record ShrinkSummary
         Before = SizeNumbers.From(shrunk.Before),
         After = SizeNumbers.From(shrunk.After),
         Removed = shrunk.Removed,
+        Kept = shrunk.Kept,
         Tries = shrunk.Tries,
         End = shrunk.End switch
         {

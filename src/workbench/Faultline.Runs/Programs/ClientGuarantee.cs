@@ -42,7 +42,10 @@ internal static class ClientGuarantee
         if (initial is null && model is { MayStart: true, IsOfTransactions: false } && !history.Entries.Any(SaysNothing))
             history = StartValues.Add(history, out starts);
         var result = consistency.Run(history, model, new CheckTerms(SearchLimits.Default, CancellationToken.None, initial)).Result;
-        return result with { Detail = result.Detail + StartValues.Words(starts) };
+        var remedy = result.Verdict == Verdict.Undecided && history.Entries.Any(static entry => entry.Operation is SetAdd)
+            ? ". If the run ends too early for that, give it a longer --for, and its file a longer `quiet`"
+            : "";
+        return result with { Detail = result.Detail + StartValues.Words(starts) + remedy };
     }
 
     /// <summary>Whether a client has read that there is no value.</summary>

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Faultline.Programs;
+using Faultline.Simulation.Clients;
 
 namespace Faultline.Workbench.Programs;
 
@@ -17,6 +18,7 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     private readonly Dictionary<(string Host, bool IsError), StringBuilder> _unfinished = [];
     private readonly SortedDictionary<string, StringBuilder> _logs = new(StringComparer.Ordinal);
     private readonly StringBuilder _history = new();
+    private readonly List<ScriptedOperation> _invocations = [];
 
     /// <summary>The numbers of processes in the history. Modulo the number of clients, they are those of the clients, less one.</summary>
     private readonly Dictionary<(string Host, string? Process), int> _processes = [];
@@ -25,6 +27,9 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
 
     /// <summary>The operations of all clients, one per line, in the order in which they happened.</summary>
     public string History => _history.ToString();
+
+    /// <summary>The same operations as steps of a <see cref="ClientScript"/>. Each has the name of its <c>step</c> or <c>f</c>.</summary>
+    public IReadOnlyList<ScriptedOperation> Invocations => _invocations;
 
     /// <summary>The log of each host that has printed something.</summary>
     public IReadOnlyDictionary<string, string> Logs => _logs.ToDictionary(static log => log.Key, static log => log.Value.ToString());
@@ -79,7 +84,11 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
         }
 
         var type = operation["type"]!.ToString();
-        if (type == "invoke") invoked.Add(process);
+        if (type == "invoke")
+        {
+            invoked.Add(process);
+            _invocations.Add(ClientScript.Step(time, client, $"{operation["step"] ?? operation["f"]}"));
+        }
         else if (invoked.Contains(process))
         {
             throw new BadInputException(

@@ -29,7 +29,7 @@ internal static class ProgramRun
     public static CompletedRun Run(ProgramSystem system, RunSetup setup, RunOptions options)
     {
         var watch = Stopwatch.StartNew();
-        system = system.With(setup.Cluster.Options);
+        system = system.With(setup.Settings);
         var steps = new Recording(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
         var log = new ClientLog(system.Clients.Count, (host, time, line) => steps.OnTrace(new TraceEntry(
             steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
@@ -76,7 +76,13 @@ internal static class ProgramRun
             TraceHash = result.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             Events = result.Events,
         };
-        return new CompletedRun(setup, report, [], Divergence: null) { Logs = log.Logs, Steps = steps, Warning = result.Warning };
+        return new CompletedRun(setup, report, [], Divergence: null)
+        {
+            Logs = log.Logs,
+            Steps = steps,
+            Warning = result.Warning,
+            Invocations = log.Invocations,
+        };
     }
 
     private static History ReadHistory(ProgramSystem system, string text)

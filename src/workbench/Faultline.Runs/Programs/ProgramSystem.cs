@@ -56,10 +56,13 @@ internal sealed class ProgramSystem : SystemDefinition
     public string? Install => _file.Text("install");
 
     /// <inheritdoc />
-    public override IReadOnlyList<SystemOption> Options => Choices;
+    public override IReadOnlyList<SystemOption> Options => [.. Declared.Select(static declared => declared.Option)];
 
     /// <summary>The options that the file declares.</summary>
-    public IReadOnlyList<SystemOption> Choices { get; init; } = [];
+    public required IReadOnlyList<DeclaredOption> Declared { get; init; }
+
+    /// <summary>The times without faults.</summary>
+    public required FaultTimes Times { get; init; }
 
     /// <summary>The default settings of its runs, where its file sets none.</summary>
     public RunSettings Defaults => new()
@@ -76,9 +79,6 @@ internal sealed class ProgramSystem : SystemDefinition
 
     /// <summary>The program of each client.</summary>
     public required IReadOnlyList<ProgramOptions> Clients { get; init; }
-
-    /// <summary>The names of the guarantees that are checked on what the clients have done.</summary>
-    public required IReadOnlyList<string> Guarantees { get; init; }
 
     /// <summary>The data model of the clients' operations; null to detect it.</summary>
     public string? Model { get; init; }
@@ -99,17 +99,20 @@ internal sealed class ProgramSystem : SystemDefinition
     public static ProgramSystem Read(string path, string? name = null) =>
         ProgramSystemReader.Read(YamlMap.Parse(path, InputFile.ReadText(path), ProgramSystemReader.Form), name);
 
-    /// <summary>Gets the system with the values of a run's options in its commands.</summary>
-    public ProgramSystem With(SystemOptions options) => Options.Count == 0 ? this : ProgramSystemReader.Read(_file, Name, options);
+    /// <summary>Gets the system with the clients of a run, and with the values of its options in the commands.</summary>
+    /// <exception cref="BadInputException">The value of an option is invalid.</exception>
+    public ProgramSystem With(RunSettings run) => ProgramSystemReader.Read(_file, Name, run);
 
     /// <summary>Returns why programs cannot run with settings; null if they can.</summary>
     public string? Validate(RunSettings settings, FaultPlan? plan)
     {
         if (MachineCheck.Result.Obstacle is { } obstacle) return obstacle;
         if (plan?.Faults.FirstOrDefault(static fault => !ProgramRun.IsPossible(fault.Kind)) is { } fault) return Impossible(fault.Kind);
-        var usual = Defaults;
-        var taken = usual with
+        if (settings.Clients is < 1 or > ProgramSystemReader.MaxPrograms)
+            return $"{settings.Clients} clients are not possible: a run of programs has 1 to {ProgramSystemReader.MaxPrograms}";
+        var taken = Defaults with
         {
+            Clients = settings.Clients,
             Seed = settings.Seed,
             Duration = settings.Duration,
             Faults = settings.Faults,
@@ -121,7 +124,7 @@ internal sealed class ProgramSystem : SystemDefinition
         };
         var other = RunSettingTable.All.FirstOrDefault(setting => !setting.Write(settings).SequenceEqual(setting.Write(taken)));
         return other is null
-            ? MissingProgram(settings)
+            ? With(settings).MissingProgram(settings)
             : $"{Name} has programs, for which --{other.Option} has no meaning: leave it out";
     }
 
@@ -140,7 +143,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
     /// <inheritdoc />
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-        [.. With(cluster.Options).Guarantees.Select(name => ClientGuarantee.Create(name, Model, Initial))];
+        [.. ProgramSystemReader.Guarantees(_file, cluster.Options.Values).Select(name => ClientGuarantee.Create(name, Model, Initial))];
 
     /// <inheritdoc />
     public override Node CreateNode(Cluster cluster, NodeId self) => new NoNode();
@@ -162,18 +165,17 @@ internal sealed class ProgramSystem : SystemDefinition
         return program.HostName is { } name ? $"{host} ({name})" : host.ToString();
     }
 
+    /// <summary>Gets the programs of all hosts, and the one of <see cref="ProgramOption"/>, which a script may start.</summary>
+    public IEnumerable<ProgramOptions> Started(RunSettings settings) => Nodes.Concat(Clients).Concat(
+        Declared.Where(static one => one.Option.Name == ProgramOption).Select(one => Nodes[0] with { Name = one.WrittenIn(settings) }));
+
     /// <summary>Says which program is missing, and how to install it; null if all are there.</summary>
     private string? MissingProgram(RunSettings settings)
     {
         if (Install is null) return null;
-        var options = new SystemOptions(Options, settings.Options);
-        var programs = With(options);
         try
         {
-            foreach (var program in programs.Nodes.Concat(programs.Clients)) program.FindFile();
-
-            // A script may start it.
-            if (options.Values.TryGetValue(ProgramOption, out var name)) (programs.Nodes[0] with { Name = name }).FindFile();
+            foreach (var program in Started(settings)) program.FindFile();
             return null;
         }
         catch (ProgramException error)

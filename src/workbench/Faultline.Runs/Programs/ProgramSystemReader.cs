@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
 using Faultline.Workbench.Checks;
+using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.RepresentationModel;
 
@@ -14,12 +15,14 @@ internal static partial class ProgramSystemReader
     public const string Form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
 
     /// <summary>The entries that only such files have, or that mean something else there.</summary>
-    public static readonly string[] Entries = ["nodes", "clients", "check", "model", "initial", "options", "install"];
+    public static readonly string[] Entries = ["nodes", "clients", "check", "model", "initial", "options", "install", "calm", "quiet"];
+
+    /// <summary>The maximum number of nodes, and of clients.</summary>
+    public const int MaxPrograms = 99;
 
     /// <summary>The value of <c>check</c> with which only the exit codes of programs count.</summary>
     private const string NoCheck = "none";
 
-    private const int MaxPrograms = 99;
     private const int MaxPort = 65_535;
 
     /// <summary>Whether a scenario names programs, and no system that is built in.</summary>
@@ -29,23 +32,37 @@ internal static partial class ProgramSystemReader
     /// <summary>Reads the programs and what is checked.</summary>
     /// <param name="file">The file.</param>
     /// <param name="name">The name of the system, if it is not the path of its file.</param>
-    /// <param name="values">The values of the options; null for the defaults.</param>
-    public static ProgramSystem Read(YamlMap file, string? name = null, SystemOptions? values = null)
+    /// <param name="run">The run whose options and clients the programs get; null for those of the file.</param>
+    public static ProgramSystem Read(YamlMap file, string? name = null, RunSettings? run = null)
     {
         if (!HasPrograms(file))
             throw new BadInputException($"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
-        var options = ReadOptions(file);
-        var texts = (values ?? new SystemOptions(options)).Values;
-        var (nodes, clients) = (Programs(file, "nodes", NodeId.Node, texts), Programs(file, "clients", NodeId.Client, texts));
+        var options = DeclaredOption.ReadAll(file);
+        var times = new FaultTimes(Time(file, "calm"), Time(file, "quiet"));
+        OrderedDictionary<string, string> texts = new()
+        {
+            ["until"] = (run is null ? 0 : times.EndIn(run).TotalSeconds).ToString("0.###", CultureInfo.InvariantCulture),
+        };
+        foreach (var option in options) texts.Add(option.Option.Name, run is null ? option.Option.Default : option.ValueIn(run));
+        _ = Guarantees(file, texts);
+        ProgramOptions[] nodes = [.. Hosts(file, "nodes").Select((host, place) => ReadProgram(host, NodeId.Node(place + 1), texts))];
+        var clients = new List<ProgramOptions>();
+        foreach (var (place, host) in Hosts(file, "clients", run?.Clients).Index())
+        {
+            var node = place % nodes.Length;
+            texts["node"] = nodes[node].HostName ?? NodeId.Node(node + 1).ToString();
+            clients.Add(ReadProgram(host, NodeId.Client(place + 1), texts));
+        }
+
         var names = nodes.Concat(clients).Select(static program => program.HostName).OfType<string>();
         if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
             throw file.Error(file.Find("nodes")!, $"two hosts have the name {twice.Key}: give each its own");
         return new ProgramSystem(file, name ?? file.Path)
         {
-            Choices = options,
+            Declared = options,
+            Times = times,
             Nodes = nodes,
             Clients = clients,
-            Guarantees = Guarantees(file, texts),
             Model = file.Text("model") is { } model ? Model(file, model) : null,
             Initial = file.Text("initial"),
         };
@@ -59,28 +76,10 @@ internal static partial class ProgramSystemReader
             : throw file.Error(file.Find("model")!, $"model cannot be \"{name}\": write one of {string.Join(", ", known)}");
     }
 
-    /// <summary>Reads the options, whose values can be put into commands.</summary>
-    private static List<SystemOption> ReadOptions(YamlMap file)
-    {
-        var options = new List<SystemOption>();
-        if (file.Map("options") is not { } entries) return options;
-        foreach (var (key, value) in entries.Node.Children)
-        {
-            if (value is not YamlMappingNode mapping || !OptionName().IsMatch(key.ToString()))
-                throw file.Error(key, $"{key} must be a name such as fast-reads, with `default`, `summary` and perhaps `values`");
-            var option = file.Within(mapping);
-            option.AllowOnly("default", "summary", "values");
-            string[] values = [.. option.List("values").Select(static one => one.ToString())];
-            options.Add(new SystemOption(key.ToString(), option.Needed("default"), option.Needed("summary"), Allowed: values)
-            {
-                IsText = values.Length == 0,
-            });
-        }
+    private static TimeSpan Time(YamlMap file, string entry) => file.Value(entry, FaultTimes.Usual, TryTime, Duration.Form);
 
-        return options;
-    }
-
-    private static string[] Guarantees(YamlMap file, IReadOnlyDictionary<string, string> options)
+    /// <summary>Reads the names of the guarantees that are checked on what the clients have done.</summary>
+    public static string[] Guarantees(YamlMap file, IReadOnlyDictionary<string, string> options)
     {
         if (file.Text("check") is not { } written) return ["linearizable"];
         var text = Placeholder().Replace(written, found => options.GetValueOrDefault(found.Value[1..^1], found.Value));
@@ -92,15 +91,18 @@ internal static partial class ProgramSystemReader
             : names;
     }
 
-    /// <summary>Reads the programs of all nodes, or of all clients: one kind, or a list of several.</summary>
-    private static List<ProgramOptions> Programs(
-        YamlMap file, string entry, Func<int, NodeId> nameOf, IReadOnlyDictionary<string, string> options)
+    /// <summary>Reads all nodes, or all clients: one kind, or a list of several.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="entry">The entry that has them.</param>
+    /// <param name="wanted">Their number, for which the last ones are left out or the last kind has more; null for that of the file.</param>
+    /// <returns>The entry of each host, and what follows its name.</returns>
+    private static List<(YamlMap Map, string Suffix)> Hosts(YamlMap file, string entry, int? wanted = null)
     {
-        var programs = new List<ProgramOptions>();
+        var hosts = new List<(YamlMap, string)>();
         var kinds = file.Find(entry) switch
         {
             YamlMappingNode one => [one],
-            YamlSequenceNode list => list.Children,
+            YamlSequenceNode { Children.Count: > 0 } list => list.Children,
             null => throw new BadInputException($"{file.Path} needs an entry {entry}, with the command that starts one of them"),
             { } other => throw file.Error(other, $"{entry} must have a command: write `{entry}:`, and below it `command: ./program`"),
         };
@@ -113,19 +115,18 @@ internal static partial class ProgramSystemReader
                 ? ["name", "count", "command", "environment", "ready"]
                 : ["name", "count", "command", "environment"]);
             var count = map.Value("count", 1, TryCount, $"a number from 1 to {MaxPrograms}");
-            for (var i = 1; i <= count; i++)
-            {
-                programs.Add(ReadProgram(map, nameOf(programs.Count + 1), count == 1 ? "" : $"{i}", options));
-            }
+            if (wanted is { } all && ReferenceEquals(kind, kinds[^1])) count = Math.Max(count, all - hosts.Count);
+            for (var i = 1; i <= count; i++) hosts.Add((map, count == 1 ? "" : $"{i}"));
         }
 
-        if (programs.Count > MaxPrograms)
-            throw file.Error(file.Find(entry)!, $"{programs.Count} {entry} are too many: {MaxPrograms} are possible");
-        return programs;
+        if (hosts.Count > MaxPrograms)
+            throw file.Error(file.Find(entry)!, $"{hosts.Count} {entry} are too many: {MaxPrograms} are possible");
+        return hosts[..(wanted ?? hosts.Count)];
     }
 
-    private static ProgramOptions ReadProgram(YamlMap map, NodeId host, string suffix, IReadOnlyDictionary<string, string> options)
+    private static ProgramOptions ReadProgram((YamlMap Map, string Suffix) entry, NodeId host, IReadOnlyDictionary<string, string> options)
     {
+        var (map, suffix) = entry;
         map.Needed("command");
         var name = map.Text("name") is { } own ? CheckName(map, own) + suffix : null;
         var command = map.Find("command")!;
@@ -201,14 +202,13 @@ internal static partial class ProgramSystemReader
     private static bool TryCount(string text, out int count) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count is >= 1 and <= MaxPrograms;
 
+    private static bool TryTime(string text, out TimeSpan time) => Duration.TryParse(text, out time) && time >= TimeSpan.Zero;
+
     [GeneratedRegex("^[a-zA-Z][a-zA-Z0-9-]{0,50}$")]
     private static partial Regex HostName();
 
     [GeneratedRegex("^[nc][0-9]*$")]
     private static partial Regex UsualName();
-
-    [GeneratedRegex("^(?!name$|number$|address$)[a-z][a-z-]*$")]
-    private static partial Regex OptionName();
 
     /// <summary>A word in braces, but not <c>{{.Name}}</c>, <c>${name}</c> or <c>%{name}</c>, which mean something to programs.</summary>
     [GeneratedRegex(@"(?<![{$%])\{[a-z][a-z-]*\}(?!\})")]

@@ -1,3 +1,4 @@
+using Faultline.Simulation.Clients;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 
@@ -18,6 +19,9 @@ public sealed record CompletedRun(RunSetup Setup, RunReport Report, ushort[] Fin
 
     /// <summary>All steps of a run with programs; null for other runs, which are repeated to record some.</summary>
     internal Recording? Steps { get; init; }
+
+    /// <summary>The operations that client programs have begun, as steps of a script; empty for other runs.</summary>
+    internal IReadOnlyList<ScriptedOperation> Invocations { get; init; } = [];
 
     /// <summary>The fault plan.</summary>
     public FaultPlan Plan => Setup.Plan;

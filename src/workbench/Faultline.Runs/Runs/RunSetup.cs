@@ -40,9 +40,11 @@ public sealed class RunSetup
         HasDrawnPlan = plan is null;
         if (plan is null || settings.Swarm) Kinds = KindsOf(settings, system, cluster);
         Graph = NetworkGraph.Create(settings.Topology, Hosts, settings.Links, settings.Seed, settings.Latency);
+        var times = (system as ProgramSystem)?.Times;
         Plan = plan?.Settled(settings.Seed, Hosts, Graph) ?? FaultPlan.Draw(
-            Kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts, settings.Profile?.Calm ?? Calm,
-            settings.Duration - Longer(quiet, settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
+            Kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts,
+            settings.Profile?.Calm ?? times?.Calm ?? Calm,
+            settings.Duration - Longer(quiet, times?.QuietIn(settings) ?? settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
         if (Plan.Validate(Hosts, settings.Duration, Graph) is { } objection) throw new BadInputException(objection);
         if (system.Flood(1) is null && Plan.Faults.Any(static fault => fault is FloodFault))
         {

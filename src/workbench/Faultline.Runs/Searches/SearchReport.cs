@@ -29,7 +29,11 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
     /// What findings of one kind have in common: the guarantee, and for an exception or a failed assertion its message and place
     /// without numbers.
     /// </summary>
-    internal string Failure => Guarantee == "invariants" ? $"{Guarantee}: {Number().Replace(Detail, "#")}" : Guarantee;
+    internal string Failure => FailureOf(Guarantee, Detail);
+
+    /// <inheritdoc cref="Failure"/>
+    internal static string FailureOf(string guarantee, string detail) =>
+        guarantee == "invariants" ? $"{guarantee}: {Number().Replace(detail, "#")}" : guarantee;
 
     /// <summary>Returns the failure of a run; null if there is none.</summary>
     internal static SearchFinding? Of(
@@ -45,7 +49,7 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
         return missed is null ? null : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
     }
 
-    /// <summary>Numbers differ from run to run.</summary>
-    [GeneratedRegex("[0-9]+")]
+    /// <summary>Numbers and times differ from run to run.</summary>
+    [GeneratedRegex(@"[0-9]+(\.[0-9]+)?([um]?s\b)?")]
     private static partial Regex Number();
 }

@@ -2,6 +2,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
@@ -71,7 +72,9 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     private Trial Swarm()
     {
         var (time, rest) = (TimeSpan.FromSeconds(random.Pick([8, 18, 38])), NextRest());
-        var duration = FaultVariation.Shorter((time * system.FaultTimeScale) + rest, asked.Duration);
+        var duration = asked.HasPrograms
+            ? asked.Duration
+            : FaultVariation.Shorter((time * system.FaultTimeScale) + rest, asked.Duration);
         var settings = Stress(Variation.Draw(system, asked with { Seed = NextSeed(), Duration = duration, Swarm = false }));
         return new Trial(settings, _faults.Draw(settings.Seed, FrameOf(settings, rest)));
     }
@@ -125,9 +128,10 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
             : null;
     }
 
-    /// <summary>A minute, or for slow systems their usual duration.</summary>
-    private TimeSpan OrdinaryDuration =>
-        FaultVariation.Shorter(system.FaultTimeScale > 1 ? system.DefaultDuration : TimeSpan.FromMinutes(1), asked.Duration);
+    /// <summary>A minute, or for slow systems their usual duration. Programs need the time that their file names.</summary>
+    private TimeSpan OrdinaryDuration => asked.HasPrograms
+        ? asked.Duration
+        : FaultVariation.Shorter(system.FaultTimeScale > 1 ? system.DefaultDuration : TimeSpan.FromMinutes(1), asked.Duration);
 
     private ulong NextSeed() => 1 + (ulong)random.Below(MaxSeed);
 
@@ -164,7 +168,12 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     private FaultFrame FrameOf(RunSettings settings, TimeSpan rest)
     {
         var setup = RunSetup.Create(system, settings, FaultPlan.Empty);
-        return new FaultFrame(setup.Hosts, Calm, settings.Duration - (settings.Duration > rest + (2 * Calm) ? rest : Calm))
+        var (start, end) = (Calm, settings.Duration - (settings.Duration > rest + (2 * Calm) ? rest : Calm));
+
+        // A run is in vain if its programs have no time to start, or to recover before the last reads.
+        if (system is ProgramSystem { Times: var times } && times.Calm < times.EndIn(settings))
+            (start, end) = (times.Calm, times.EndIn(settings));
+        return new FaultFrame(setup.Hosts, start, end)
         {
             Graph = setup.Graph,
             Tolerance = system.Tolerates(setup.Cluster),

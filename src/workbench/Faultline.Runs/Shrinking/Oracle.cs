@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -67,23 +68,32 @@ internal sealed class Oracle(PromiseReport promise, ShrinkOptions options)
     {
         var digest = candidate.Digest();
         if (_known.TryGetValue(digest, out var known)) return known;
-        return _known[digest] = Judge(candidate)?.Verdict == promise.Result.Verdict;
+        return _known[digest] = Run(candidate) is { } run && ResultOf(run) is { } result && result.Verdict == promise.Result.Verdict
+            && (!candidate.Settings.HasPrograms || IsSameEnd(result));
     }
 
-    /// <summary>Runs a candidate, and returns the result for the guarantee; null if such a run is not possible.</summary>
-    public CheckResult? Judge(Candidate candidate)
+    /// <summary>Runs a candidate; null if such a run is not possible.</summary>
+    public CompletedRun? Run(Candidate candidate)
     {
-        RunSetup setup;
+        RunSetup? setup = null;
         try
         {
             setup = candidate.Setup();
+            return Runner.Run(setup, new RunOptions { Cancellation = options.Cancellation });
         }
-        catch (BadInputException)
+        catch (BadInputException) when (setup is null || candidate.Settings.HasPrograms)
         {
             return null;
         }
-
-        var report = Runner.Run(setup, new RunOptions { Cancellation = options.Cancellation }).Report;
-        return report.Promises.FirstOrDefault(checkedPromise => checkedPromise.Name == promise.Name)?.Result;
     }
+
+    /// <summary>The result of a run for the guarantee; null if it was not checked.</summary>
+    public CheckResult? ResultOf(CompletedRun run) => run.Report.Promises.FirstOrDefault(one => one.Name == promise.Name)?.Result;
+
+    /// <summary>
+    /// All ways in which programs end badly break the same guarantee, even a run that is too short for them to start. So the words must
+    /// be the same, too, except for numbers.
+    /// </summary>
+    private bool IsSameEnd(CheckResult result) =>
+        SearchFinding.FailureOf(promise.Name, result.Detail) == SearchFinding.FailureOf(promise.Name, promise.Result.Detail);
 }

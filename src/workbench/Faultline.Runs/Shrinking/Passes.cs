@@ -11,6 +11,13 @@ internal static class Passes
     private const int MaxPieces = 16;
     private const int LeapSeeds = 500;
 
+    public static Pass FewerFaults { get; } =
+        new("fewer faults", static search => search.Remove(search.Current.Faults, static (run, faults) => run with { Faults = faults }));
+
+    public static Pass FewerUsers { get; } = new("fewer users", RemoveUsers);
+
+    public static Pass FewerOperations { get; } = new("fewer operations", RemoveOperations);
+
     /// <summary>The passes to run first, while each run is long.</summary>
     public static IReadOnlyList<Pass> First { get; } =
     [
@@ -22,10 +29,10 @@ internal static class Passes
     /// <summary>The passes that remove something.</summary>
     public static IReadOnlyList<Pass> Removals { get; } =
     [
-        new("fewer faults", static search => search.Remove(search.Current.Faults, static (run, faults) => run with { Faults = faults })),
-        new("fewer users", RemoveUsers),
+        FewerFaults,
+        FewerUsers,
         new("fewer nodes", static search => search.Simplify(FewerNodes)),
-        new("fewer operations", RemoveOperations),
+        FewerOperations,
         new("fewer clients", static search => search.Simplify(WithoutIdleClients)),
     ];
 
@@ -62,15 +69,19 @@ internal static class Passes
     private static void OnlyEvidence(Search search)
     {
         var run = search.Current;
-        var evidence = search.Evidence();
+        var evidence = search.EvidenceIn(search.Repeat()!);
         if (evidence.Count == 0) return;
         ScriptedOperation[] shown =
             [.. run.Operations.Where(operation => evidence.Any(entry => IsOf(run, operation, entry)))];
-        ScriptedOperation?[] before =
-            [.. shown.Select(after => run.Operations.LastOrDefault(o => o.Client == after.Client && o.Time < after.Time))];
-        ScriptedOperation[] both = [.. run.Operations.Where(operation => shown.Contains(operation) || before.Contains(operation))];
-        ScriptedOperation[][] parts = [shown, both];
+        ScriptedOperation[][] parts = [shown, WithPrevious(run.Operations, shown)];
         search.Take(parts.Where(part => part.Length < run.Operations.Count).Select(part => run with { Operations = part }));
+    }
+
+    /// <summary>Some of all operations, and the one that the same client had before each of them.</summary>
+    public static ScriptedOperation[] WithPrevious(IReadOnlyList<ScriptedOperation> all, ScriptedOperation[] some)
+    {
+        ScriptedOperation?[] before = [.. some.Select(after => all.LastOrDefault(o => o.Client == after.Client && o.Time < after.Time))];
+        return [.. all.Where(operation => some.Contains(operation) || before.Contains(operation))];
     }
 
     private static bool IsOf(Candidate run, ScriptedOperation operation, HistoryEntry entry) =>
@@ -103,7 +114,7 @@ internal static class Passes
         }
     }
 
-    private static IEnumerable<Candidate> WithoutIdleClients(Candidate run)
+    public static IEnumerable<Candidate> WithoutIdleClients(Candidate run)
     {
         NodeId[] asking = Asking(run);
         var last = asking.Length == 0 ? 1 : -asking[^1].Number;
@@ -151,7 +162,7 @@ internal static class Passes
                 yield return [items[first], .. rest];
     }
 
-    private static Candidate WithClients(Candidate run, int clients, Func<NodeId, NodeId?> rename) => new(
+    public static Candidate WithClients(Candidate run, int clients, Func<NodeId, NodeId?> rename) => new(
         run.System, run.Settings with { Clients = clients },
         HostNames.Rename(run.Faults, host => host.IsClient ? rename(host) : host),
         [.. run.Operations.Select(operation => operation with { Client = rename(operation.Client) ?? operation.Client })]);

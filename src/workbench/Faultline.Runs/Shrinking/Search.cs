@@ -1,4 +1,5 @@
 using Faultline.Checking.Reduction;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -16,8 +17,11 @@ internal sealed class Search(Candidate start, Oracle oracle, Action<ShrinkProgre
     /// <summary>The pass at work, for the progress.</summary>
     public string Pass { get; set; } = "";
 
-    /// <summary>The operations that prove that the current run fails; none if the proof is not in the history.</summary>
-    public IReadOnlyList<HistoryEntry> Evidence() => oracle.Judge(Current)!.Evidence;
+    /// <summary>Runs the current candidate again; null if programs cannot run it this time.</summary>
+    public CompletedRun? Repeat() => oracle.Run(Current);
+
+    /// <summary>The operations that prove that a run fails; none if the proof is not in the history.</summary>
+    public IReadOnlyList<HistoryEntry> EvidenceIn(CompletedRun run) => oracle.ResultOf(run)!.Evidence;
 
     /// <summary>Takes the first of some candidates that fails.</summary>
     /// <param name="candidates">The candidates, the smallest first.</param>

@@ -1,3 +1,5 @@
+using Faultline.Workbench.Runs;
+
 namespace Faultline.Workbench.Shrinking;
 
 /// <summary>The options for shrinking a run.</summary>
@@ -20,6 +22,12 @@ public sealed record ShrinkOptions
 
     /// <summary>Cancels shrinking.</summary>
     public CancellationToken Cancellation { get; init; }
+
+    /// <summary>Gets the time limit that suits a run: 60 s, or five minutes for programs, whose runs take seconds.</summary>
+    /// <param name="settings">The settings of the run.</param>
+    /// <returns>The time limit.</returns>
+    public static TimeSpan TimeLimitOf(RunSettings settings) =>
+        settings.HasPrograms ? TimeSpan.FromMinutes(5) : new ShrinkOptions().TimeLimit;
 }
 
 /// <summary>The progress of shrinking.</summary>

@@ -29,20 +29,34 @@ public static class Shrinker
         var oracle = new Oracle(promise, options);
         var search = new Search(Candidate.From(run), oracle, options.Progress);
         var original = search.Current;
+        if (original.Settings.HasPrograms) ShrinkPrograms(search, oracle);
+        else ShrinkNodes(search, oracle);
+        var shrunk = Runner.Run(
+            search.Current.Setup(), new RunOptions { KeepFingerprints = true, Cancellation = options.Cancellation });
+        return new ShrunkRun(promise.Name, (original, run), (search.Current, shrunk), oracle.Tries, oracle.End, oracle.Elapsed);
+    }
+
+    private static void ShrinkNodes(Search search, Oracle oracle)
+    {
+        var original = search.Current;
         Run(search, Passes.First, otherSeeds: 0);
         Run(search, Passes.Removals, otherSeeds: 0);
         var early = search.Current;
-        RunUntilNothingGoes(search, oracle, 0, []);
+        RunUntilNothingGoes(search, oracle, 0, Passes.Removals);
         Run(search, Passes.Leaps, otherSeeds: 0);
         LowerThresholds(search, oracle, early);
-        foreach (var otherSeeds in OtherSeeds) RunUntilNothingGoes(search, oracle, otherSeeds, []);
-        RunUntilNothingGoes(search, oracle, OtherSeeds[^1], Passes.Last);
+        foreach (var otherSeeds in OtherSeeds) RunUntilNothingGoes(search, oracle, otherSeeds, Passes.Removals);
+        RunUntilNothingGoes(search, oracle, OtherSeeds[^1], [.. Passes.Last, .. Passes.Removals]);
         search.OtherSeeds = 0;
         search.Simplify(candidate => Thresholds.Restore(candidate, original.Settings.Options));
+    }
 
-        var shrunk = Runner.Run(
-            search.Current.Setup(), new RunOptions { KeepFingerprints = true, Cancellation = options.Cancellation });
-        return new ShrunkRun(promise.Name, shrunk, original, search.Current, oracle.Tries, oracle.End, oracle.Elapsed);
+    /// <summary>Faults and operations go before any time is spent on making the rest look simple.</summary>
+    private static void ShrinkPrograms(Search search, Oracle oracle)
+    {
+        Run(search, ProgramPasses.Removals, otherSeeds: 0);
+        Run(search, ProgramPasses.Removals, OtherSeeds[0]);
+        RunUntilNothingGoes(search, oracle, 0, ProgramPasses.Removals);
     }
 
     /// <summary>
@@ -55,19 +69,18 @@ public static class Shrinker
         if (without.Operations.Count <= Thresholds.ManyOperations) return;
         (search.Current, search.OtherSeeds) = (early, 0);
         search.Simplify(Thresholds.LowerAny);
-        RunUntilNothingGoes(search, oracle, 0, []);
+        RunUntilNothingGoes(search, oracle, 0, Passes.Removals);
         Run(search, Passes.Leaps, otherSeeds: 0);
         if (search.Current.Operations.Count >= without.Operations.Count) search.Current = without;
     }
 
-    private static void RunUntilNothingGoes(Search search, Oracle oracle, int otherSeeds, IReadOnlyList<Pass> before)
+    private static void RunUntilNothingGoes(Search search, Oracle oracle, int otherSeeds, IReadOnlyList<Pass> removals)
     {
         Candidate last;
         do
         {
             last = search.Current;
-            Run(search, before, otherSeeds);
-            Run(search, Passes.Removals, otherSeeds);
+            Run(search, removals, otherSeeds);
             Run(search, Passes.Simplifications, otherSeeds: 0);
         }
         while (search.Current != last && oracle.End == ShrinkEnd.Minimal);

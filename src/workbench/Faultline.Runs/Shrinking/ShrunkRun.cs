@@ -10,11 +10,12 @@ public sealed class ShrunkRun
     private readonly Candidate _after;
 
     internal ShrunkRun(
-        string promise, CompletedRun run, Candidate before, Candidate after, int tries, ShrinkEnd end, TimeSpan wallTime)
+        string promise, (Candidate Parts, CompletedRun Run) before, (Candidate Parts, CompletedRun Run) after, int tries, ShrinkEnd end,
+        TimeSpan wallTime)
     {
-        (Promise, Run, Tries, End, WallTime) = (promise, run, tries, end, wallTime);
-        (_before, _after) = (before, after);
-        (Before, After) = (RunSize.From(before), RunSize.From(after));
+        (Promise, Run, Tries, End, WallTime) = (promise, after.Run, tries, end, wallTime);
+        (_before, _after) = (before.Parts, after.Parts);
+        (Before, After) = (RunSize.From(before.Parts, before.Run), RunSize.From(after.Parts, after.Run));
     }
 
     /// <summary>The name of the guarantee that both runs break.</summary>
@@ -41,6 +42,20 @@ public sealed class ShrunkRun
     /// <summary>The removed items, one sentence each.</summary>
     public IReadOnlyList<string> Removed => [.. Removals()];
 
+    /// <summary>A sentence on the operations of client programs that could not be removed, and why; null if there are none.</summary>
+    public string? Kept
+    {
+        get
+        {
+            var own = After.Operations - _after.Operations.Count;
+            if (own <= 0) return null;
+            var reason = _after.IsScripted ? "outside the script of the clients"
+                : _after.ScriptOption is null ? "that the clients choose: shrink can remove them if the clients take a script"
+                : "that the clients choose: no script of them was found that fails";
+            return $"{Figures.Count(own, "operation")} {reason}";
+        }
+    }
+
     private IEnumerable<string> Removals()
     {
         var kinds = _before.Faults.Select(static fault => fault.Kind).Distinct()
@@ -62,7 +77,7 @@ public sealed class ShrunkRun
         if (now.Latency != was.Latency) yield return $"the spread of the latency: {now.Latency} in place of {was.Latency}";
         if (now.Disk != was.Disk) yield return $"the spread of the disks' times: {now.Disk} in place of {was.Disk}";
         foreach (var (name, value) in now.Options)
-            if (was.Options.GetValueOrDefault(name) is var old && old != value)
+            if (was.Options.GetValueOrDefault(name) is var old && old != value && name != _after.ScriptOption?.Option.Name)
                 yield return $"most of the option {name}: {value} in place of {old ?? "its default"}";
     }
 }
@@ -76,7 +91,8 @@ public sealed class ShrunkRun
 /// <param name="VirtualTime">The duration in virtual time.</param>
 public sealed record RunSize(int Faults, TimeSpan FaultTime, int Operations, int Clients, int Nodes, TimeSpan VirtualTime)
 {
-    internal static RunSize From(Candidate run) => new(
-        run.Faults.Count, new TimeSpan(run.Faults.Sum(static fault => (fault.End - fault.Start).Ticks)), run.Operations.Count,
+    internal static RunSize From(Candidate run, CompletedRun result) => new(
+        run.Faults.Count, new TimeSpan(run.Faults.Sum(static fault => (fault.End - fault.Start).Ticks)),
+        run.Settings.HasPrograms ? result.Invocations.Count : run.Operations.Count,
         run.Settings.Clients, run.Settings.Nodes, run.Settings.Duration);
 }

@@ -22,7 +22,7 @@ internal static class Thresholds
     {
         foreach (var name in Names(run))
             if (run.Settings.Options.GetValueOrDefault(name) is { } value && value != was.GetValueOrDefault(name))
-                yield return With(run, name, was.GetValueOrDefault(name));
+                yield return run.WithOption(name, was.GetValueOrDefault(name));
     }
 
     private static IEnumerable<string> Names(Candidate run) =>
@@ -32,15 +32,6 @@ internal static class Thresholds
     {
         var usual = run.System.Options.First(option => option.Name == name).Default;
         var value = int.Parse(run.Settings.Options.GetValueOrDefault(name, usual), CultureInfo.InvariantCulture);
-        for (var lower = 1; lower < value; lower *= 2) yield return With(run, name, lower.ToString(CultureInfo.InvariantCulture));
-    }
-
-    private static Candidate With(Candidate run, string name, string? value)
-    {
-        var options = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (key, old) in run.Settings.Options) options[key] = old;
-        if (value is null) options.Remove(name);
-        else options[name] = value;
-        return run with { Settings = run.Settings with { Options = options } };
+        for (var lower = 1; lower < value; lower *= 2) yield return run.WithOption(name, lower.ToString(CultureInfo.InvariantCulture));
     }
 }

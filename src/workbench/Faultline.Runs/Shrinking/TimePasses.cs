@@ -15,7 +15,7 @@ internal static class TimePasses
     {
         // Until then nothing changes, so whether a run is long enough can be found by halving; in thirds, for two cores.
         var (tooShort, enough) = (Min - RoundTime.Step, search.Current.Settings.Duration);
-        while (enough - tooShort > RoundTime.Step)
+        while (enough - tooShort > search.Current.Resolution)
         {
             TimeSpan[] ends = [RoundTime.Up(tooShort + ((enough - tooShort) / 3)), RoundTime.Up(enough - ((enough - tooShort) / 3))];
             var place = search.Take(ends.Where(end => end < enough).Select(end => EndingAt(search.Current, end)));
@@ -30,7 +30,7 @@ internal static class TimePasses
         for (var part = 15; part > 0; part--)
         {
             var cut = RoundTime.Down(run.Settings.Duration * part / 16) - Min;
-            if (cut < RoundTime.Step) continue;
+            if (cut < run.Resolution) continue;
             var shift = new Func<TimeSpan, TimeSpan>(time => time > cut ? time - cut : TimeSpan.Zero);
             yield return Moved(
                 run with
@@ -57,7 +57,7 @@ internal static class TimePasses
             foreach (var cut in new[] { idle, idle - RoundTime.Step, idle / 2, idle / 4, RoundTime.Step })
             {
                 var whole = RoundTime.Down(cut);
-                if (whole < RoundTime.Step || whole > idle || run.Settings.Duration - whole < Min) continue;
+                if (whole < run.Resolution || whole > idle || run.Settings.Duration - whole < Min) continue;
                 yield return Moved(run, time => time > from ? time - whole : time);
             }
         }

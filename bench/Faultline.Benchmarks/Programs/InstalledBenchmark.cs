@@ -1,0 +1,81 @@
+using System.Diagnostics;
+using System.Globalization;
+using Faultline.Benchmarks.Measuring;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Benchmarks.Programs;
+
+/// <summary>Measures a virtual minute of each installed system with eight clients, from the start of its servers to the verdict.</summary>
+internal static class InstalledBenchmark
+{
+    public const string Name = "installed";
+
+    private const int Clients = 8;
+    private const double MaxSeconds = 60;
+
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+
+    public static bool Run() => Run(InstalledSystems.Names);
+
+    public static bool Run(IReadOnlyList<string> systems)
+    {
+        Console.WriteLine($"""
+            work:     a virtual minute with {Clients} clients and the system's usual faults, both to its end; one run with seed 1
+            figures:  "start" is the wall time until the first operation; processor time is that of Faultline and of all programs
+            """);
+        var table = new Table("system", "nodes", "operations", "succeeded", "events", "start", "wall", "processor");
+        var requirements = new Requirements();
+        foreach (var system in systems)
+        {
+            try
+            {
+                requirements.Below(system, MaxSeconds, Measure(SetupOf(system), table), "s");
+            }
+            catch (BadInputException error)
+            {
+                requirements.Untold(system, $"< {MaxSeconds:0} s", error.Message);
+            }
+        }
+
+        table.Print();
+        Console.WriteLine();
+        requirements.Print();
+        return requirements.AreMet;
+    }
+
+    /// <summary>Without a quiet time, clients are busy until the end.</summary>
+    private static RunSetup SetupOf(string system)
+    {
+        var usual = RunSetup.DefaultsOf(system);
+        var profile = usual.Profile
+            ?? new FaultProfile { Kinds = usual.Faults.Split(',').ToDictionary(static kind => kind, static _ => default(FaultRate)) };
+        return RunSetup.Create(usual with { Clients = Clients, Duration = Minute, Profile = profile with { Quiet = TimeSpan.Zero } });
+    }
+
+    /// <returns>The wall time in seconds.</returns>
+    private static double Measure(RunSetup setup, Table table)
+    {
+        var (before, watch) = (ProcessorSeconds(), Stopwatch.StartNew());
+        var progress = new List<(TimeSpan Virtual, double Wall)>();
+        var report = Runner.Run(setup, new RunOptions { Progress = now => progress.Add((now.Virtual, watch.Elapsed.TotalSeconds)) }).Report;
+        var (wall, processor) = (watch.Elapsed.TotalSeconds, ProcessorSeconds() - before);
+        if (report.VirtualTime < Minute || report.ServiceLevels.Ok == 0)
+            throw new InvalidOperationException($"{setup.System.Name} has not served its clients for a minute");
+        var start = progress.First(one => one.Virtual >= report.History.Entries[0].Invoked.Time).Wall;
+        table.Add(
+            setup.System.Name, Count(setup.Settings.Nodes), Count(report.History.Entries.Count), Count(report.ServiceLevels.Ok),
+            Count(report.Events), Seconds(start), Seconds(wall), Seconds(processor));
+        return wall;
+    }
+
+    /// <summary>The time of this process and of all its children that have ended: fields 14 to 17 in <c>man proc_pid_stat</c>.</summary>
+    private static double ProcessorSeconds() =>
+        File.ReadAllText("/proc/self/stat").Split(") ")[^1].Split(' ')[11..15].Sum(static ticks => long.Parse(ticks, CultureInfo.InvariantCulture)) / 100.0;
+
+    private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Seconds(double seconds) => seconds.ToString("0.0 s", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,78 @@
+using System.Text.RegularExpressions;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Programs;
+
+/// <summary>An option that a file with programs declares. Its value is checked before a program gets it.</summary>
+/// <param name="Option">The option as all commands know it.</param>
+/// <param name="Type">What its value is: <c>text</c>, <c>number</c>, <c>file</c> or <c>script</c>.</param>
+/// <param name="Values">The values to choose from; for a script, the operations that clients know.</param>
+internal sealed partial record DeclaredOption(SystemOption Option, string Type, IReadOnlyList<string> Values)
+{
+    private const string TextType = "text";
+    private const string NumberType = "number";
+    private const string FileType = "file";
+    private const string ScriptType = "script";
+
+    /// <summary>Whether its value is a <see cref="ClientScript"/>.</summary>
+    public bool IsScript => Type == ScriptType;
+
+    /// <summary>Reads the entry <c>options</c> of a file.</summary>
+    public static IReadOnlyList<DeclaredOption> ReadAll(YamlMap file) =>
+        file.Map("options") is { } entries ? [.. entries.Node.Children.Select(entry => Read(file, entry.Key, entry.Value))] : [];
+
+    /// <summary>Gets its value in a run, as the user wrote it.</summary>
+    public string WrittenIn(RunSettings settings) => settings.Options.GetValueOrDefault(Option.Name, Option.Default);
+
+    /// <summary>Gets its value in a run, as programs get it.</summary>
+    /// <exception cref="BadInputException">The value is invalid.</exception>
+    public string ValueIn(RunSettings settings)
+    {
+        var value = WrittenIn(settings);
+        if (Option.Validate(value) is { } objection) throw new BadInputException(objection);
+        try
+        {
+            return Type switch
+            {
+                ScriptType when value != ClientScript.Random => ClientScript.Format(ClientScript.Parse(value, Values, settings.Clients)),
+
+                // Programs start in the folder of their file, and the user's path is from the present one.
+                FileType when settings.Options.ContainsKey(Option.Name) => File.Exists(value)
+                    ? Path.GetFullPath(value)
+                    : throw new FormatException($"cannot be \"{value}\": there is no such file"),
+                _ => value,
+            };
+        }
+        catch (FormatException error)
+        {
+            throw new BadInputException($"option {Option.Name} {error.Message}", error);
+        }
+    }
+
+    private static DeclaredOption Read(YamlMap file, YamlNode name, YamlNode entry)
+    {
+        if (entry is not YamlMappingNode mapping || !Name().IsMatch(name.ToString()))
+            throw file.Error(name, $"{name} must be a name such as fast-reads, with `default`, `summary` and perhaps `values`");
+        var map = file.Within(mapping);
+        map.AllowOnly("default", "summary", "values", "type");
+        string[] values = [.. map.List("values").Select(static one => one.ToString())];
+        var type = map.Text("type") ?? TextType;
+        if (type is not (TextType or NumberType or FileType or ScriptType))
+            throw map.Error(map.Find("type")!, $"type cannot be \"{type}\": write {TextType}, {NumberType}, {FileType} or {ScriptType}");
+        if (type == ScriptType && values.Length == 0)
+            throw map.Error(name, $"{name} needs the operations that clients know, such as `values: [read, write]`");
+        var allowed = type == ScriptType ? [] : values;
+        var option = new SystemOption(name.ToString(), map.Needed("default"), map.Needed("summary"), allowed)
+        {
+            IsText = allowed.Length == 0 && type != NumberType,
+        };
+        return option.Validate(option.Default) is { } objection
+            ? throw map.Error(map.Find("default")!, objection)
+            : new DeclaredOption(option, type, values);
+    }
+
+    [GeneratedRegex("^(?!(name|number|address|node|until)$)[a-z][a-z-]*$")]
+    private static partial Regex Name();
+}

@@ -1,0 +1,19 @@
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Programs;
+
+/// <summary>The times without drawn faults that programs need, whichever kinds the user chooses. A profile can have its own.</summary>
+/// <param name="Calm">The time to start.</param>
+/// <param name="Quiet">The time to recover at the end of a run.</param>
+internal sealed record FaultTimes(TimeSpan Calm, TimeSpan Quiet)
+{
+    /// <summary>Each of both, unless a file has its own.</summary>
+    public static readonly TimeSpan Usual = TimeSpan.FromSeconds(2);
+
+    /// <summary>Gets the quiet time of a run. A short run keeps a third of its time after the start for faults and operations.</summary>
+    public TimeSpan QuietIn(RunSettings run) =>
+        run.Profile?.Quiet ?? new TimeSpan(Math.Clamp((run.Duration - Calm).Ticks * 2 / 3, 0, Quiet.Ticks));
+
+    /// <summary>Gets the time at which the quiet time of a run begins.</summary>
+    public TimeSpan EndIn(RunSettings run) => run.Duration - QuietIn(run);
+}

@@ -1,0 +1,43 @@
+using Faultline.Simulation.Clients;
+using Faultline.Workbench.Programs;
+
+namespace Faultline.Workbench.Shrinking;
+
+/// <summary>The ways in which a run of programs can be made smaller. Each candidate takes seconds, so the bold ones come first.</summary>
+internal static class ProgramPasses
+{
+    /// <summary>Programs that follow a script have another schedule, in which another node may lead. One of a few seeds fits.</summary>
+    private const int ScriptSeeds = 4;
+
+    /// <summary>The passes that remove something. Faults go first: while clients are busy, some operation meets each of them.</summary>
+    public static IReadOnlyList<Pass> Removals { get; } =
+    [
+        Passes.FewerFaults,
+        new("only the counterexample", FollowScript, ScriptSeeds),
+        Passes.FewerUsers,
+        Passes.FewerOperations,
+        new("fewer clients", static search => search.Simplify(FewerClients)),
+    ];
+
+    /// <summary>
+    /// Gives the clients a script of what they have done: only the operations that prove the failure, or also the previous one of each
+    /// client, or else all.
+    /// </summary>
+    private static void FollowScript(Search search)
+    {
+        var run = search.Current;
+        if (run.ScriptOption is not { } option || search.Repeat() is not { } repeated) return;
+        ScriptedOperation[] all = [.. repeated.Invocations.Where(step => option.Values.Contains(step.Operation.ToString()))];
+        var moments = search.EvidenceIn(repeated).Select(static entry => entry.Invoked.Time).ToHashSet();
+        ScriptedOperation[] shown = [.. all.Where(step => moments.Contains(step.Time))];
+        ScriptedOperation[][] parts = [shown, Passes.WithPrevious(all, shown), all];
+        var scripted = run.WithScript(ClientScript.Empty);
+        search.Take(parts.Where(part => !run.IsScripted || part.Length < run.Operations.Count)
+            .Select(part => scripted with { Operations = part }));
+    }
+
+    private static IEnumerable<Candidate> FewerClients(Candidate run) => run.IsScripted
+        ? Passes.WithoutIdleClients(run)
+        : Enumerable.Range(1, run.Settings.Clients - 1)
+            .Select(clients => Passes.WithClients(run, clients, host => -host.Number <= clients ? host : null));
+}
