@@ -30,4 +30,4 @@ clients:
 check: set-elements
 faults: crash,partition,pause
 for: 90s
-quiet: 60s
+quiet: 55s

@@ -91,7 +91,7 @@ public sealed class InstalledSystemTests : IDisposable
         var clients = system.With(settings).Clients;
 
         Assert.Equal(["n1", "n2", "n3", "n1", "n2"], clients.Select(static client => client.Arguments[^1]));
-        Assert.Equal(("0.5s c1 add, 60s c5 add", "30"), (clients[4].Environment["SCRIPT"], clients[4].Environment["UNTIL"]));
+        Assert.Equal(("0.5s c1 add, 60s c5 add", "35"), (clients[4].Environment["SCRIPT"], clients[4].Environment["UNTIL"]));
     }
 
     [Theory]
