@@ -8,8 +8,8 @@ import socket
 import time
 
 CLIENT = socket.gethostname()
-SCRIPT = os.environ["SCRIPT"]
-UNTIL = float(os.environ["UNTIL"])  # From this second on, no fault strikes.
+SCRIPT = os.environ.get("SCRIPT", "random")
+UNTIL = float(os.environ.get("UNTIL", "inf"))  # From this second on, no fault strikes.
 START = time.monotonic() - (time.time() - 1767225600)  # Each run begins on 1 January 2026.
 
 

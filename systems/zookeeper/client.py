@@ -19,7 +19,7 @@ class Connection:
 
     def __init__(self, server):
         self.socket = socket.create_connection((server, 2181), timeout=2)
-        self.number = 0
+        self.number, self.is_usable = 0, True
         self.send(struct.pack(">iqiq", 0, 0, 4000, 0) + text("\0" * 16))
         self.receive()
 
@@ -40,6 +40,7 @@ class Connection:
 
     def ask(self, kind, content):
         self.number += 1
+        self.is_usable = False  # Until the answer has come.
         self.send(struct.pack(">ii", self.number, kind) + content)
         while True:
             answer = self.receive()
@@ -47,6 +48,7 @@ class Connection:
             if number == self.number:
                 if error not in (0, NODE_EXISTS):
                     raise ConnectionError(f"error {error}")
+                self.is_usable = True
                 return answer[16:]
 
 
@@ -66,7 +68,7 @@ def get(connection):
 connection = None
 for kind, number in turns(["put", "get"], 0.3):
     try:
-        if not connection:
+        if not (connection and connection.is_usable):
             connection = Connection(SERVER)
             create(connection)
         value = str(number)

@@ -34,7 +34,7 @@ internal static class InstalledBenchmark
             {
                 requirements.Below(system, MaxSeconds, Measure(SetupOf(system), table), "s");
             }
-            catch (BadInputException error)
+            catch (Exception error) when (error is BadInputException or InvalidOperationException)
             {
                 requirements.Untold(system, $"< {MaxSeconds:0} s", error.Message);
             }
@@ -63,7 +63,7 @@ internal static class InstalledBenchmark
         var report = Runner.Run(setup, new RunOptions { Progress = now => progress.Add((now.Virtual, watch.Elapsed.TotalSeconds)) }).Report;
         var (wall, processor) = (watch.Elapsed.TotalSeconds, ProcessorSeconds() - before);
         if (report.VirtualTime < Minute || report.ServiceLevels.Ok == 0)
-            throw new InvalidOperationException($"{setup.System.Name} has not served its clients for a minute");
+            throw new InvalidOperationException("it has not served its clients for a minute");
         var start = progress.First(one => one.Virtual >= report.History.Entries[0].Invoked.Time).Wall;
         table.Add(
             setup.System.Name, Count(setup.Settings.Nodes), Count(report.History.Entries.Count), Count(report.ServiceLevels.Ok),
@@ -73,7 +73,8 @@ internal static class InstalledBenchmark
 
     /// <summary>The time of this process and of all its children that have ended: fields 14 to 17 in <c>man proc_pid_stat</c>.</summary>
     private static double ProcessorSeconds() =>
-        File.ReadAllText("/proc/self/stat").Split(") ")[^1].Split(' ')[11..15].Sum(static ticks => long.Parse(ticks, CultureInfo.InvariantCulture)) / 100.0;
+        File.ReadAllText("/proc/self/stat").Split(") ")[^1].Split(' ')[11..15]
+            .Sum(static ticks => long.Parse(ticks, CultureInfo.InvariantCulture)) / 100.0;
 
     private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

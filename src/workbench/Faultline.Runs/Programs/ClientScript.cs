@@ -43,7 +43,8 @@ internal static class ClientScript
         if (step.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var when, var who, var kind]
             || !Duration.TryParse(when, out var time) || time < TimeSpan.Zero)
         {
-            throw Invalid($"write {Random}, or steps with a time, a client and an operation, such as \"5s c1 {kinds[0]}, 7s c1 {kinds[^1]}\"");
+            var example = $"5s c1 {kinds[0]}, 7s c1 {kinds[^1]}";
+            throw Invalid($"write {Random}, or steps with a time, a client and an operation, such as \"{example}\"");
         }
 
         if (!NodeId.TryParse(who, out var client) || !client.IsClient || -client.Number > clients)

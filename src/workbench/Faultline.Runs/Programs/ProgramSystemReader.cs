@@ -94,7 +94,7 @@ internal static partial class ProgramSystemReader
     /// <summary>Reads all nodes, or all clients: one kind, or a list of several.</summary>
     /// <param name="file">The file.</param>
     /// <param name="entry">The entry that has them.</param>
-    /// <param name="wanted">Their number, for which the last ones are left out or the last kind has more; null for that of the file.</param>
+    /// <param name="wanted">Their number; null for that of the file. The last ones are left out, or the last kind has more.</param>
     /// <returns>The entry of each host, and what follows its name.</returns>
     private static List<(YamlMap Map, string Suffix)> Hosts(YamlMap file, string entry, int? wanted = null)
     {
