@@ -4,7 +4,7 @@ install: apt-get install etcd-server
 options:
   program:
     default: etcd
-    summary: The etcd program, of any version
+    summary: The etcd program, of version 3.4 or later
   client:
     default: keys
     values: [keys, serializable-reads, locks, guarded-locks, leader]

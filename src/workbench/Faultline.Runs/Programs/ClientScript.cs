@@ -43,7 +43,7 @@ internal static class ClientScript
         if (step.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [var when, var who, var kind]
             || !Duration.TryParse(when, out var time) || time < TimeSpan.Zero)
         {
-            var example = $"5s c1 {kinds[0]}, 7s c1 {kinds[^1]}";
+            var example = $"5s c1 {kinds[0]}, 7s c1 {kinds[0]}";
             throw Invalid($"write {Random}, or steps with a time, a client and an operation, such as \"{example}\"");
         }
 

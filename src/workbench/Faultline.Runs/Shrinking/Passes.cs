@@ -94,9 +94,9 @@ internal static class Passes
 
     private static void RemoveOperations(Search search)
     {
-        // With many seeds a candidate is dear, so that many operations go in pieces.
+        // With many seeds or with programs a candidate is dear, so that many operations go in pieces.
         var operations = search.Current.Operations;
-        var piece = search.OtherSeeds == 0 ? 1 : Math.Max(1, operations.Count / MaxPieces);
+        var piece = search is { OtherSeeds: 0, Current.Settings.HasPrograms: false } ? 1 : Math.Max(1, operations.Count / MaxPieces);
         search.Remove(
             operations.Chunk(piece),
             static (run, pieces) => run with { Operations = [.. pieces.SelectMany(static part => part)] });

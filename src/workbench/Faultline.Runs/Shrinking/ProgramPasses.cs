@@ -20,8 +20,8 @@ internal static class ProgramPasses
     ];
 
     /// <summary>
-    /// Gives the clients a script of what they have done: only the operations that prove the failure, or also the previous one of each
-    /// client, or else all.
+    /// Gives the clients a script of what they have done: only the operations that prove the failure, or else more and more of those
+    /// before them.
     /// </summary>
     private static void FollowScript(Search search)
     {
@@ -30,11 +30,15 @@ internal static class ProgramPasses
         ScriptedOperation[] all = [.. repeated.Invocations.Where(step => option.Values.Contains(step.Operation.ToString()))];
         var moments = search.EvidenceIn(repeated).Select(static entry => entry.Invoked.Time).ToHashSet();
         ScriptedOperation[] shown = [.. all.Where(step => moments.Contains(step.Time))];
-        ScriptedOperation[][] parts = [shown, Passes.WithPrevious(all, shown), all];
+        ScriptedOperation[][] parts = [shown, Passes.WithPrevious(all, shown), Near(all, shown, 2), Near(all, shown, 16), all];
         var scripted = run.WithScript(ClientScript.Empty);
         search.Take(parts.Where(part => !run.IsScripted || part.Length < run.Operations.Count)
             .Select(part => scripted with { Operations = part }));
     }
+
+    /// <summary>Some of all operations, and a number of those that any client began before each of them.</summary>
+    private static ScriptedOperation[] Near(ScriptedOperation[] all, ScriptedOperation[] some, int count) =>
+        [.. all.Where((_, place) => all.Skip(place).Take(count + 1).Any(some.Contains))];
 
     private static IEnumerable<Candidate> FewerClients(Candidate run) => run.IsScripted
         ? Passes.WithoutIdleClients(run)
