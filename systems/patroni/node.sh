@@ -29,6 +29,9 @@ postgresql:
   parameters: { unix_socket_directories: "", shared_buffers: 16MB, autovacuum: "off", jit: "off", wal_retrieve_retry_interval: 200ms }
 END
 
+# etcd has a leader by then, and n1 becomes the first primary, so that scenarios can name it.
+[ -d /tmp/data ] || if [ "$2" = n1 ]; then sleep 4; else sleep 6; fi
+
 # PostgreSQL refuses to run as root.
 [ "$(id -u)" != 0 ] || user="setpriv --reuid=postgres --regid=postgres --clear-groups"
 cd /tmp

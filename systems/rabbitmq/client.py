@@ -1,5 +1,6 @@
 """Uses a queue through one server of RabbitMQ, and prints each operation: python3 client.py set-elements quorum n1"""
 import contextlib
+import itertools
 import sys
 import time
 
@@ -34,10 +35,10 @@ def messages():
 
 def drain():
     numbers = set()
-    while True:
+    for server in itertools.cycle(["n1", "n2", "n3"]):
         time.sleep(10)  # After an error, too: by then the queue has taken back what it was delivering.
         with contextlib.suppress(OSError):
-            connection = Connection(SERVER, QUEUE)
+            connection = Connection(server, QUEUE)
             while message := connection.get():
                 numbers.add(message[1])
                 connection.acknowledge(message[0])

@@ -4,15 +4,13 @@ if [ ! -f server.conf ]; then
     cat >server.conf <<END
 min-replicas-to-write $3
 min-replicas-max-lag 2
-$(cat "$4")
+$(grep -vE '^(dir|logfile) ' "$4")
 
 # What the cluster needs, whatever the configuration says.
 bind 0.0.0.0
 port 6379
 protected-mode no
 daemonize no
-logfile ""
-dir .
 END
     [ "$2" = 10.0.0.1 ] || echo "replicaof 10.0.0.1 6379" >>server.conf
     cat >sentinel.conf <<END
@@ -22,5 +20,5 @@ sentinel down-after-milliseconds main 2000
 sentinel failover-timeout main 10000
 END
 fi
-"$1" server.conf &
-exec "$1" sentinel.conf --sentinel
+"$1" sentinel.conf --sentinel &
+exec "$1" server.conf

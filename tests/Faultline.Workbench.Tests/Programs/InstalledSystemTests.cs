@@ -83,6 +83,20 @@ public sealed class InstalledSystemTests : IDisposable
     }
 
     [Fact]
+    public void A_value_with_which_a_program_does_not_start_is_refused_with_its_last_words()
+    {
+        SkipWhereImpossible();
+        var settings = Scenario.Read(Write("", "{program} -c 'echo no such setting; echo; exit 1'")).Settings with
+        {
+            Options = new Dictionary<string, string> { ["program"] = "sh" },
+        };
+
+        var error = Assert.Throws<BadInputException>(() => Runner.Run(RunSetup.Create(settings), new RunOptions()));
+
+        Assert.Matches("does not start with this program: the program of n. ended at .* with exit code 1: no such setting$", error.Message);
+    }
+
+    [Fact]
     public void Each_of_any_number_of_clients_gets_a_node_the_script_in_seconds_and_the_end_of_the_faults()
     {
         var system = InstalledSystems.Find("nats")!;

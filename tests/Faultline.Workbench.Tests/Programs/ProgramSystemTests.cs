@@ -119,6 +119,24 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Fact]
+    public void A_read_of_a_set_that_the_run_cuts_short_is_named_with_the_remedy()
+    {
+        File.WriteAllText(Path.Combine(_store.Folder, "client.sh"), """
+            for type in invoke ok; do echo '{"type": "'$type'", "f": "add", "value": 1}'; done
+            echo '{"type": "invoke", "f": "read"}'
+            sleep 100
+            """);
+        var path = Path.Combine(_store.Folder, "set.yaml");
+        File.WriteAllText(path, "nodes:\n  command: 'true'\nclients:\n  command: sh client.sh\ncheck: set-elements\nfaults: none\n");
+        ProgramStore.SkipWhereImpossible();
+
+        var result = Runner.Run(RunSetup.Create(Scenario.Read(path).Settings), new RunOptions()).Report.Promises[0].Result;
+
+        Assert.Equal(Verdict.Undecided, result.Verdict);
+        Assert.Matches("the last read, which process 0 began at .*, has not ended. If the run ends too early", result.Detail);
+    }
+
+    [Fact]
     public void Clients_that_wait_in_vain_are_a_finding()
     {
         var run = _store.Run("", "true", ready: "port 81");

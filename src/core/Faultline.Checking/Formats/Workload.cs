@@ -72,6 +72,9 @@ internal sealed class Workload
             case FormKind.Map: Decide("bank"); break;
             case FormKind.Set: Decide("set"); break;
             case FormKind.List or FormKind.Vector when _isAdded || _isWritten: Decide("set"); break;
+
+            // If no read ever returns, a set is more likely than a counter, and a register has no additions.
+            case null or FormKind.Nil when _isAdded && !_isWritten: Model ??= "set"; break;
             case null or FormKind.Nil or FormKind.List or FormKind.Vector: break;
             default:
                 if (_isAdded) Decide("counter");

@@ -57,8 +57,8 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     }
 
     /// <summary>The last line that a program has written, which often says why it ended.</summary>
-    public string LastWords(string host) =>
-        _logs.GetValueOrDefault(host)?.ToString().TrimEnd().Split('\n')[^1] is { Length: > 0 } line ? line[(line.IndexOf(' ') + 1)..] : "";
+    public string LastWords(string host) => (_logs.GetValueOrDefault(host)?.ToString() ?? "").Split('\n')
+        .Select(static line => line[(line.IndexOf(' ') + 1)..].TrimEnd()).LastOrDefault(static words => words.Length > 0, "");
 
     private static JsonObject? TryReadOperation(string line)
     {

@@ -62,7 +62,7 @@ internal static class ProgramRun
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = EndOf(system, result, log),
+            End = EndOf(system, setup, result, log),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
@@ -99,15 +99,21 @@ internal static class ProgramRun
         }
     }
 
-    private static RunEnd EndOf(ProgramSystem system, ProgramResult result, ClientLog log)
+    private static RunEnd EndOf(ProgramSystem system, RunSetup setup, ProgramResult result, ClientLog log)
     {
         if (result.Exits.FirstOrDefault(static exit => exit.ExitCode != 0) is { } failed)
         {
             var words = log.LastWords(failed.Host.ToString());
-            return new RunEnd(
-                $"the program of {system.Describe(failed.Host)} ended at {Duration.Format(failed.Time)} with exit code {failed.ExitCode}"
-                    + (words.Length > 0 ? $": {words}" : ""),
-                failed.Time, IsStopped: false);
+            var end = $"the program of {system.Describe(failed.Host)} ended at {Duration.Format(failed.Time)} "
+                + $"with exit code {failed.ExitCode}" + (words.Length > 0 ? $": {words}" : "");
+
+            // Only the program can tell whether it accepts a value such as a file with its configuration.
+            var suspects = system.Declared
+                .Where(option => option.Values.Count == 0 && setup.Settings.Options.ContainsKey(option.Option.Name))
+                .Select(static option => option.Option.Name).ToList();
+            if (suspects.Count > 0 && result.NotReady.Count > 0 && setup.Plan.Faults.All(fault => fault.Start > failed.Time))
+                throw new BadInputException($"{system.Name} does not start with this {string.Join(" and ", suspects)}: {end}");
+            return new RunEnd(end, failed.Time, IsStopped: false);
         }
 
         var finding = result.NotReady.Count > 0

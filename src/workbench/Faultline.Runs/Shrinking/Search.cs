@@ -14,6 +14,9 @@ internal sealed class Search(Candidate start, Oracle oracle, Action<ShrinkProgre
     /// </summary>
     public int OtherSeeds { get; set; }
 
+    /// <summary>The number of operations in the original run, for the progress while programs choose their own.</summary>
+    public int ChosenOperations { get; init; }
+
     /// <summary>The pass at work, for the progress.</summary>
     public string Pass { get; set; } = "";
 
@@ -28,9 +31,10 @@ internal sealed class Search(Candidate start, Oracle oracle, Action<ShrinkProgre
     /// <returns>The index of the accepted candidate, from 0; -1 if none fails.</returns>
     public int Take(IEnumerable<Candidate> candidates)
     {
-        progress?.Invoke(new ShrinkProgress(
-            Pass, oracle.Tries, Current.Faults.Count, Current.Operations.Count, Current.Settings.Clients, Current.Settings.Nodes,
-            Current.Settings.Duration));
+        var (settings, operations) = (Current.Settings, Current.Operations.Count);
+        if (settings.HasPrograms && !Current.IsScripted) operations = ChosenOperations;
+        progress?.Invoke(
+            new ShrinkProgress(Pass, oracle.Tries, Current.Faults.Count, operations, settings.Clients, settings.Nodes, settings.Duration));
         var tried = new List<(int Index, Candidate Candidate)>();
         var found = oracle.FirstFailing(candidates.Index().SelectMany(entry => WithSeeds(entry.Item).Select(candidate =>
         {

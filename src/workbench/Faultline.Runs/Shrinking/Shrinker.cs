@@ -27,7 +27,7 @@ public static class Shrinker
         if (run.Report.IsReal) throw new BadInputException("a run in real time cannot be shrunk, because it does not repeat");
         var promise = PromiseOf(run.Report, options.Promise);
         var oracle = new Oracle(promise, options);
-        var search = new Search(Candidate.From(run), oracle, options.Progress);
+        var search = new Search(Candidate.From(run), oracle, options.Progress) { ChosenOperations = run.Invocations.Count };
         var original = search.Current;
         if (original.Settings.HasPrograms) ShrinkPrograms(search, oracle);
         else ShrinkNodes(search, oracle);
