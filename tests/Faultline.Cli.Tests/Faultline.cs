@@ -47,13 +47,20 @@ public sealed class Faultline : IDisposable
     }
 
     /// <summary>Runs the command as an unprivileged user.</summary>
-    public Outcome RunWithoutPrivileges(params string[] arguments)
+    public Outcome RunWithoutPrivileges(params string[] arguments) => Environment.IsPrivilegedProcess
+        ? RunBehind(["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"], arguments)
+        : RunAlone(arguments);
+
+    /// <summary>Runs the command behind another one, which changes what it may do.</summary>
+    public Outcome RunBehind(string[] command, params string[] arguments) => Run(StartBehind(command, arguments));
+
+    /// <summary>How the command is started behind another one.</summary>
+    public ProcessStartInfo StartBehind(string[] command, params string[] arguments)
     {
         var start = Start(arguments);
-        if (!Environment.IsPrivilegedProcess) return Run(start);
-        start.FileName = "setpriv";
-        foreach (var argument in (string[])["dotnet", "--clear-groups", "--regid=65534", "--reuid=65534"]) start.ArgumentList.Insert(0, argument);
-        return Run(start);
+        foreach (var word in command[1..].Append(start.FileName).Reverse()) start.ArgumentList.Insert(0, word);
+        start.FileName = command[0];
+        return start;
     }
 
     /// <summary>How the command is started.</summary>

@@ -76,6 +76,28 @@ public sealed class SandboxFilesTests
         Assert.Equal(["0100007F:0050 0A True", $"{new string('0', 32)}:0051 0A True"], Shell(program));
     }
 
+    /// <summary>MongoDB does not start without that list.</summary>
+    [Fact]
+    public void A_host_has_two_interfaces() => Assert.Equal(
+        ["[(1, 'lo'), (2, 'eth0')]", "10.1.0.1"], Shell("python3 -c 'import socket; print(socket.if_nameindex())'; hostname -I").Select(static line => line.Trim()));
+
+    /// <summary>Redis asks this way whether a connection has been made.</summary>
+    [Fact]
+    public void A_second_connect_says_why_the_first_one_failed()
+    {
+        const string program = """
+            python3 -c '
+            import errno, socket, time
+            client = socket.socket()
+            client.setblocking(False)
+            for _ in range(3):
+                print(errno.errorcode[client.connect_ex(("127.0.0.1", 80))])
+                time.sleep(1)'
+            """;
+
+        Assert.Equal(["EINPROGRESS", "ECONNREFUSED", "EINPROGRESS"], Shell(program));
+    }
+
     [Fact]
     public void Programs_are_in_no_control_group_of_the_terminal() => Assert.Equal(["/"], Shell("cut -d : -f 3 /proc/self/cgroup | sort -u"));
 

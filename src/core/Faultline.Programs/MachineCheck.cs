@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
 using Faultline.Programs.Code;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs;
@@ -17,22 +19,49 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     /// <summary>Gets the result for this machine. It is found out once, by starting a program.</summary>
     public static MachineCheck Result => Current.Value;
 
+    /// <summary>
+    /// Gets what to change so that the kernel encloses programs; null if it does. Otherwise the simulation keeps their files and processes
+    /// apart by itself, which is slower, and no protection from hostile code.
+    /// </summary>
+    public string? RemedyForNamespaces { get; init; }
+
     private static MachineCheck Examine()
     {
         if (!OperatingSystem.IsLinux()) return new("unmodified programs run on Linux only: use a Linux machine, WSL2 or Docker", false);
         if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
             return new("unmodified programs run on x64 only, not on this processor yet", false);
+
+        // In the first process of a container, .NET waits for all children, and would take their stops from the tracer.
+        if (Libc.Call(SystemCall.OwnProcess) == 1)
+            return new("the first process of a container cannot trace others: add `--init` to `docker run`", false);
         try
         {
-            return TracerThread.Run(static () =>
+            return Try(static () => new KernelSandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []));
+        }
+        catch (Exception error) when (error is ProgramException or UnauthorizedAccessException)
+        {
+            return ExamineEmulation();
+        }
+    }
+
+    private static MachineCheck ExamineEmulation()
+    {
+        try
+        {
+            return Try(static () => new EmulatedSandbox("n1", "", hasTemporaryFiles: false)) with
             {
-                using var sandbox = new Sandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []);
-                return new MachineCheck(null, ProcessorReadings.ShowsCounter(sandbox.Start("/bin/sh", ["sh"], [], "/", memory: 0)));
-            });
+                RemedyForNamespaces = Permissions.RemedyForSandbox,
+            };
         }
         catch (ProgramException error)
         {
             return new(error.Message, false);
         }
     }
+
+    private static MachineCheck Try(Func<Sandbox> create) => TracerThread.Run(() =>
+    {
+        using var sandbox = create();
+        return new MachineCheck(null, ProcessorReadings.ShowsCounter(sandbox.Start("/bin/sh", new ProgramOptions("sh") { Folder = "/" })));
+    });
 }

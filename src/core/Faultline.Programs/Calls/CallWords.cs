@@ -16,7 +16,7 @@ internal static class CallWords
     public static long RunInKernel(this ProgramThread thread)
     {
         thread.Tracee.WriteRegisters();
-        if (!thread.Tracee.FinishCall(out _)) return -ErrorNumber.NoProcess;
+        if (!thread.FinishCall()) return -ErrorNumber.NoProcess;
         var result = (long)thread.Tracee.Registers.Rax;
 
         // Programs rely on finding their arguments again.
@@ -59,7 +59,7 @@ internal static class CallWords
         var start = folder is { } given && thread.Int(given) is var open and not workingFolder
             ? string.Create(CultureInfo.InvariantCulture, $"fd/{open}")
             : "cwd";
-        return SandboxFiles.FullPath(thread.Tracee, thread.Tracee.ReadText(thread.Arguments[argument]), start);
+        return thread.Sandbox.Files.FullPath(thread.Tracee, thread.Tracee.ReadText(thread.Arguments[argument]), start);
     }
 
     /// <summary>Reads a duration or time in seconds and nanoseconds.</summary>

@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -36,7 +37,7 @@ internal sealed class DiskCalls(Machine machine)
     }
 
     private static bool IsOnDisk(ProgramThread thread) => thread.Process.Files[thread.Int(0)] is null
-        && new FileInfo(thread.Tracee.ProcessFile($"fd/{thread.Int(0)}")).LinkTarget is { } path && SandboxFiles.IsOnDisk(path);
+        && SandboxFiles.LinkTarget(thread.Tracee.ProcessFile($"fd/{thread.Int(0)}")) is { } path && thread.Sandbox.Files.IsOnDisk(path);
 
     private static long LengthOf(ProgramThread thread) => thread.Call switch
     {

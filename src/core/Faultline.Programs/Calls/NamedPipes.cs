@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -60,7 +61,7 @@ internal sealed class NamedPipes(Machine machine)
 
     private static (ulong Device, ulong Number)? Find(ProgramThread thread, string path)
     {
-        using var file = thread.Process.Host.Sandbox.Files.Open(SandboxFiles.FullPath(thread.Tracee, path), SandboxFiles.PathOnly);
+        using var file = thread.Sandbox.Files.Open(thread.Sandbox.Files.FullPath(thread.Tracee, path), SandboxFiles.PathOnly);
         return file is not null && SandboxFiles.StateOf(file) is { IsNamedPipe: true } state ? (state.Device, state.Number) : null;
     }
 

@@ -98,7 +98,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
         : target == -1 ? process != sender.Process
         : GroupOf(process) == (target == 0 ? GroupOf(sender.Process) : -target);
 
-    private static int GroupOf(ProgramProcess process) => process.Leader!.Tracee.ReadOwnNumber("NSpgid:");
+    private static int GroupOf(ProgramProcess process) => process.Host.Sandbox.NumberFor(process.Leader!.Tracee.ReadOwnNumber("NSpgid:"));
 
     private Answer Wait(ProgramThread thread)
     {

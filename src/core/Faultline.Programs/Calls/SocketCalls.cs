@@ -27,6 +27,8 @@ internal sealed class SocketCalls(Machine machine)
         var arguments = thread.Arguments;
         switch (thread.Call)
         {
+            case SystemCall.Bind or SystemCall.Connect when socket is RouteSocket:
+                return 0;
             case SystemCall.Bind:
                 return Bind(thread, socket);
             case SystemCall.Listen when socket is StreamSocket stream:
@@ -57,8 +59,8 @@ internal sealed class SocketCalls(Machine machine)
             case SystemCall.ReceiveFrom:
                 var flags = (MessageFlags)arguments[3];
                 var received = thread.OrWait(socket, socket.Read(thread, [new Block(arguments[1], arguments[2])], flags), flags);
-                if (received is { Kind: AnswerKind.Value, Value: >= 0 } && socket is DatagramSocket datagram)
-                    datagram.LastSender.Write(thread.Tracee, arguments[4], arguments[5]);
+                if (received is { Kind: AnswerKind.Value, Value: >= 0 })
+                    socket.LastSender?.Write(thread.Tracee, arguments[4], arguments[5]);
                 return received;
             case SystemCall.SendMessage:
                 return SendMessage(thread, socket, thread.Tracee.Read<MessageHeader>(arguments[1]));
@@ -73,11 +75,12 @@ internal sealed class SocketCalls(Machine machine)
     {
         var (family, kind) = ((AddressFamily)thread.Int(0), thread.Int(1) & KindMask);
         var isNonblocking = FileCalls.IsNonblocking(thread.Arguments[1]);
-        if (family is not (AddressFamily.Four or AddressFamily.Six or AddressFamily.Unix)) return -ErrorNumber.NoAddressFamily;
+        var isRoute = family == AddressFamily.Route && thread.Int(2) == 0;
+        if (!isRoute && family is not (AddressFamily.Four or AddressFamily.Six or AddressFamily.Unix)) return -ErrorNumber.NoAddressFamily;
         (thread.Tracee.Registers.Rdi, thread.Tracee.Registers.Rdx) = ((ulong)AddressFamily.Unix, 0);
         var host = thread.Process.Host;
-        return thread.Open(() => kind == Datagram
-            ? new DatagramSocket(machine, host, family) { IsNonblocking = isNonblocking }
+        return thread.Open(() => isRoute ? new RouteSocket(machine, host) { IsNonblocking = isNonblocking }
+            : kind == Datagram ? new DatagramSocket(machine, host, family) { IsNonblocking = isNonblocking }
             : new StreamSocket(machine, host, family, kind) { IsNonblocking = isNonblocking });
     }
 
@@ -211,7 +214,7 @@ internal sealed class SocketCalls(Machine machine)
         var answer = thread.OrWait(socket, socket.Read(thread, thread.ReadBlocks(header.Blocks, header.BlockCount), flags), flags);
         if (answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
         var place = thread.Arguments[1];
-        if (socket is DatagramSocket datagram) datagram.LastSender.Write(thread.Tracee, header.Name, place + MessageHeader.NameLengthAt);
+        if (socket.LastSender is { } sender) sender.Write(thread.Tracee, header.Name, place + MessageHeader.NameLengthAt);
         else thread.Tracee.Write(place + MessageHeader.NameLengthAt, 0);
         thread.Tracee.Write(place + MessageHeader.ControlLengthAt, 0L);
         thread.Tracee.Write(place + MessageHeader.FlagsAt, 0);

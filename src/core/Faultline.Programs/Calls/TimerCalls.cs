@@ -52,7 +52,7 @@ internal sealed class TimerCalls(Machine machine)
         if (thread.Arguments[1] == 0) return new SignalTimer(clock, Signals.Alarm, (ulong)number, null);
         var wish = thread.Tracee.Read<Notification>(thread.Arguments[1]);
         var receiver = wish.Kind == OneThread
-            ? thread.Process.Threads.Find(other => other.Tracee.ReadOwnNumber("NSpid:") == wish.Thread)
+            ? thread.Process.Threads.Find(other => other.OwnId == wish.Thread)
             : null;
         return new SignalTimer(clock, wish.Kind == NoSignal ? 0 : wish.Signal, wish.Value, receiver);
     }

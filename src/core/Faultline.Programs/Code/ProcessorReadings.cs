@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Code;
@@ -43,7 +44,7 @@ internal sealed class ProcessorReadings(Machine machine)
     {
         var process = thread.Process;
         (process.NeedsTrap, process.IsDotNet) = (false, false);
-        foreach (var region in MemoryRegion.Of(thread.Tracee).Where(static region => region.IsCode && region.Path is not ['[', 'v', ..]))
+        foreach (var region in MemoryRegion.Of(thread.Tracee).Where(static region => region.IsCode && region.Path is ['/', ..]))
             Replace(thread, region.Memory, region.Path, region.Offset);
         if (process.NeedsTrap == thread.HasTrap) return;
         thread.Tracee.Inject(SystemCall.ProcessControl, CounterMode, process.NeedsTrap ? Fails : Works);
@@ -65,7 +66,7 @@ internal sealed class ProcessorReadings(Machine machine)
 
     /// <summary>Gets whether the call at which a thread has stopped makes room for code that the program generates itself.</summary>
     public static bool IsForOwnCode(in Registers call) => call.Call == SystemCall.Protect
-        || (call.Call == SystemCall.Map && ((call.Rdx & Writable) != 0 || (call.R10 & SharedOrAnonymous) != 0));
+        || (call.Call == SystemCall.Map && CallFilter.Selects(call) && ((call.Rdx & Writable) != 0 || (call.R10 & SharedOrAnonymous) != 0));
 
     /// <summary>Makes readings of the counter fail in a thread that has stopped at a call, if its process has come to need that.</summary>
     /// <returns>Whether the thread will make its call again.</returns>
@@ -110,8 +111,7 @@ internal sealed class ProcessorReadings(Machine machine)
 
     private CodeSearch Search(ProgramThread thread, Block code, string path, ulong offset)
     {
-        var files = thread.Process.Host.Sandbox.Files;
-        using var file = SandboxFiles.IsOnDisk(path) ? files.Open(path[Sandbox.Root.Length..], SandboxFiles.ReadOnly) : null;
+        using var file = thread.Sandbox.Files.Open(thread.Sandbox.Files.PathOf(path), SandboxFiles.ReadOnly | SandboxFiles.DoesNotWait);
 
         // What a run has created can change without a trace, through a memory map.
         return file is not null && SandboxFiles.StateOf(file) is { } state && state.Touched.Seconds < machine.RealStart

@@ -1,5 +1,6 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 using static System.FormattableString;
 
@@ -91,7 +92,7 @@ internal sealed class FileTimes(Machine machine)
             return;
         }
 
-        if (!thread.Tracee.FinishCall(out _)) return;
+        if (thread.AwaitsKernel && !thread.FinishCall()) return;
         foreach (var change in changes) Set(thread, change);
     }
 
@@ -108,7 +109,7 @@ internal sealed class FileTimes(Machine machine)
     private unsafe void Set(ProgramThread thread, FileChange change)
     {
         using var file = change.Path is { } path
-            ? thread.Process.Host.Sandbox.Files.Open(path, SandboxFiles.PathOnly | SandboxFiles.FollowsNoLink)
+            ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fd/{change.Descriptor}")), SandboxFiles.PathOnly);
         if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < machine.RealStart) return;
         var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(change.Date), TimeValue.Nanoseconds(change.Date) };

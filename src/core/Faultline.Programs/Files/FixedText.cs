@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Files;
@@ -38,13 +39,17 @@ internal static partial class FixedText
 
     private static string Fix(ProgramProcess reader, string path, string content)
     {
-        if (SocketTable.FamilyOf(path) is { } family) return content + SocketTable.Lines(reader, family);
+        if (SocketTable.FamilyOf(path) is { } family) return content.Split('\n')[0] + '\n' + SocketTable.Lines(reader, family);
         if (path == RandomId) return $"{Version4(reader.Machine.RandomBytes(16))}\n";
         if (path.EndsWith("/mountinfo", StringComparison.Ordinal)) return Renumber(content);
         if (path.EndsWith("/cgroup", StringComparison.Ordinal)) return Group().Replace(content, ":/");
         if (path.EndsWith("/statm", StringComparison.Ordinal)) return Numbers().Replace(content, "1000");
         if (path.EndsWith("/status", StringComparison.Ordinal))
-            return Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
+        {
+            content = Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
+            return ProcessNumbers().Replace(content, number => Own(number.Value));
+        }
+
         if (!path.EndsWith("/stat", StringComparison.Ordinal) || path == "/proc/stat")
             return Numbers().Replace(Columns().Replace(content, " "), "4000000");
 
@@ -52,7 +57,11 @@ internal static partial class FixedText
         var name = content.LastIndexOf(')') + 1;
         var fields = content[name..].Split(' ');
         for (var i = 7; i < fields.Length; i++) fields[i] = Numbers().Replace(fields[i], "1000");
-        return content[..name] + string.Join(' ', fields);
+        for (var i = 2; i < Math.Min(5, fields.Length); i++) fields[i] = Own(fields[i]);
+        return Numbers().Replace(content[..name], number => Own(number.Value), count: 1) + string.Join(' ', fields);
+
+        string Own(string real) =>
+            int.TryParse(real, out var number) ? FormattableString.Invariant($"{reader.Host.Sandbox.NumberFor(number)}") : real;
     }
 
     /// <summary>
@@ -96,6 +105,9 @@ internal static partial class FixedText
     /// <summary>Lines about memory, signals and switches in the description of a process. Others have its numbers and rights.</summary>
     [GeneratedRegex(@"(?m)(?<name>^(Vm|Rss|Hugetlb|SigQ|(non)?voluntary)\w*:\s+)[0-9]+")]
     private static partial Regex Counters();
+
+    [GeneratedRegex(@"(?m)(?<=^(Tgid|P?Pid|TracerPid|NS[a-z]+):[\t0-9]*)[0-9]+")]
+    private static partial Regex ProcessNumbers();
 
     /// <summary>The real processor on which the programs run.</summary>
     [GeneratedRegex(@"Cpus_allowed:.*\nCpus_allowed_list:.*")]

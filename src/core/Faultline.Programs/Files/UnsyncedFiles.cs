@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
 
@@ -115,7 +116,7 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     private ChangedFile? Find(SafeFileHandle? handle, FileInformation? information = null)
     {
         if (handle is null) return null;
-        if (!SandboxFiles.IsOnDisk(new FileInfo(Own(handle, "fd")).LinkTarget!))
+        if (!files.IsOnDisk(SandboxFiles.PathOf(handle)))
         {
             handle.Dispose();
             return null;
@@ -139,11 +140,11 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
             return;
         }
 
-        var former = File.Exists(target.Path) ? SandboxFiles.OpenLink(target.Path, SandboxFiles.FollowsNoLink) : null;
+        var former = File.Exists(target.Path) ? files.Open(to, SandboxFiles.FollowsNoLink) : null;
         _renames.Add(new Rename(source, target, former));
     }
 
-    private Place? PlaceOf(string path) => files.Open(Path.GetDirectoryName(path) ?? "/", SandboxFiles.PathOnly) is { } folder
+    private Place? PlaceOf(string path) => files.Open(Path.GetDirectoryName(path) ?? "/", SandboxFiles.Folder) is { } folder
         ? new Place(folder, Path.GetFileName(path))
         : null;
 

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Faultline.Programs.Files;
 using Faultline.Programs.Guests;
 using Faultline.Programs.Sockets;
+using Faultline.Programs.Tracing;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
@@ -40,7 +41,7 @@ internal sealed class Machine(World world, CallLog log)
     public long Epoch { get; init; } = new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero).ToUnixTimeSeconds() * Second;
 
     /// <summary>Gets when the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
-    public long RealStart { get; } = DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 1;
+    public long RealStart { get; } = RealClock.Date - 1;
 
     /// <summary>Gets what connects the programs with the other code of their world; null if there is none.</summary>
     public GuestPrograms? Guests { get; init; }

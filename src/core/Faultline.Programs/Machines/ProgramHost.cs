@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Faultline.Programs.Files;
-using Faultline.Programs.Tracing;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Worlds;
 
@@ -29,8 +30,10 @@ internal sealed class ProgramHost : IDisposable
         (_machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         Address = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(id).GetAddressBytes());
         Clock = new HostClock(machine, Host);
-        Sandbox = new Sandbox(
-            program.HostName ?? id.ToString(), names, fileSpace, program.NeedsTemporaryFiles(ProgramFile), program.LikelyFolders);
+        var (name, hasTemporaryFiles) = (program.HostName ?? id.ToString(), program.NeedsTemporaryFiles(ProgramFile));
+        Sandbox = MachineCheck.Result.RemedyForNamespaces is null
+            ? new KernelSandbox(name, names, fileSpace, hasTemporaryFiles, program.LikelyFolders)
+            : new EmulatedSandbox(name, names, hasTemporaryFiles);
         Unsynced = losesPower ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
         machine.Hosts.Add(this);
     }

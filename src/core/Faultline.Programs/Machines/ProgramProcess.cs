@@ -8,10 +8,9 @@ namespace Faultline.Programs.Machines;
 /// <param name="machine">The simulation.</param>
 /// <param name="host">The host on which it runs.</param>
 /// <param name="id">Its number as the tracer sees it.</param>
-/// <param name="ownId">Its number as the program sees it.</param>
 /// <param name="parent">The process that created it; null for those that the simulation started.</param>
 /// <param name="files">Its open files.</param>
-internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, int ownId, ProgramProcess? parent, DescriptorTable files)
+internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, ProgramProcess? parent, DescriptorTable files)
 {
     public Machine Machine { get; } = machine;
 
@@ -19,7 +18,8 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public int Id { get; } = id;
 
-    public int OwnId { get; } = ownId;
+    /// <summary>Gets or sets its number as programs see it.</summary>
+    public int OwnId { get; set; }
 
     public ProgramProcess? Parent { get; } = parent;
 

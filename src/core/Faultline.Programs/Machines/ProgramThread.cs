@@ -1,4 +1,5 @@
 using Faultline.Programs.Files;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
@@ -22,6 +23,11 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     public ProgramProcess Process { get; } = process;
 
     public HostClock Clock => Process.Host.Clock;
+
+    public Sandbox Sandbox => Process.Host.Sandbox;
+
+    /// <summary>Gets its number as programs see it.</summary>
+    public int OwnId => Sandbox.NumberFor(Tracee.ReadOwnNumber("NSpid:"));
 
     public RunState State
     {
@@ -52,6 +58,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
 
     /// <summary>Gets or sets whether the present call is tried for the first time.</summary>
     public bool IsFirstTry { get; set; }
+
+    /// <summary>Gets or sets whether the kernel runs the present call when the thread goes on.</summary>
+    public bool AwaitsKernel { get; set; }
 
     /// <summary>Gets or sets whether the time limit of the present call has passed.</summary>
     public bool HasTimedOut { get; set; }
@@ -110,6 +119,13 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         MayGoOn = false;
         _isHeldUp = false;
         Waits++;
+    }
+
+    /// <inheritdoc cref="Sandbox.FinishCall"/>
+    public bool FinishCall()
+    {
+        AwaitsKernel = false;
+        return Sandbox.FinishCall(this);
     }
 
     /// <summary>Answers the present call.</summary>

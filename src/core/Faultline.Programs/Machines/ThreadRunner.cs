@@ -12,9 +12,6 @@ internal sealed class ThreadRunner : IDisposable
     private const int CloneFiles = 0x400;
     private const int CloneClearAddress = 0x200000;
 
-    private const int RandomBytesEntry = 25;
-    private const int KernelFunctionsEntry = 33;
-
     /// <summary>After so many readings in a row, each clock shows a later time: loops that wait for a time must end.</summary>
     private const int ManyReadings = 16;
 
@@ -49,13 +46,10 @@ internal sealed class ThreadRunner : IDisposable
     /// <param name="files">Its standard files.</param>
     public ProgramProcess Start(ProgramHost host, DescriptorTable files)
     {
-        var (options, path) = (host.Program, host.ProgramFile);
-        var tracee = host.Sandbox.Start(path, [options.Name, .. options.Arguments], options.Variables(), options.Folder, options.Memory);
-        var process = new ProgramProcess(_machine, host, tracee.Id, tracee.ReadOwnNumber("NSpid:"), null, files)
-        {
-            Name = Path.GetFileName(path),
-        };
+        var tracee = host.Sandbox.Start(host.ProgramFile, host.Program);
+        var process = new ProgramProcess(_machine, host, tracee.Id, null, files) { Name = Path.GetFileName(host.ProgramFile) };
         process.Leader = AddThread(tracee, process);
+        process.OwnId = process.Leader.OwnId;
         Begin(process.Leader);
         return process;
     }
@@ -82,6 +76,8 @@ internal sealed class ThreadRunner : IDisposable
     public void Run(ProgramThread thread)
     {
         _times.BeforeTurn(thread);
+        thread.Sandbox.BeforeTurn(thread);
+        thread.AwaitsKernel = false;
         var (now, clock) = (_machine.Now, thread.Clock);
         thread.Process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
         var signal = thread.Signal;
@@ -176,8 +172,9 @@ internal sealed class ThreadRunner : IDisposable
             case TraceEvent.Call:
                 thread.Tracee.ReadRegisters();
 
-                // Neither takes virtual time.
+                // None of these takes virtual time.
                 if (ProcessorReadings.TrySetTrap(thread) || thread.Tracee.Registers.Call == SystemCall.Protect) return false;
+                if (thread.Sandbox.TryFinishAlone(thread)) return false;
                 BeginCall(thread);
                 return true;
             case TraceEvent.Clone or TraceEvent.Fork or TraceEvent.VFork:
@@ -194,6 +191,7 @@ internal sealed class ThreadRunner : IDisposable
         if (status.Signal == Signals.Wake) return false;
         if (status.Signal is Signals.Illegal or Signals.Segmentation && _readings.TryAnswer(thread.Tracee)) return true;
         _machine.Log.Add(_machine.Now, thread.Index, LogEvent.Signal, status.Signal);
+        thread.Sandbox.OnSignal(thread.Tracee);
         thread.Signal = status.Signal;
         return true;
     }
@@ -233,6 +231,7 @@ internal sealed class ThreadRunner : IDisposable
         switch (answer.Kind)
         {
             case AnswerKind.Kernel:
+                thread.AwaitsKernel = true;
                 thread.GoOn();
                 break;
             case AnswerKind.Value:
@@ -373,7 +372,7 @@ internal sealed class ThreadRunner : IDisposable
         if (isProcess)
         {
             var files = (flags & CloneFiles) != 0 ? process.Files.Share() : process.Files.Copy();
-            process = new ProgramProcess(_machine, process.Host, tracee.Id, tracee.ReadOwnNumber("NSpid:"), process, files)
+            process = new ProgramProcess(_machine, process.Host, tracee.Id, process, files)
             {
                 Name = process.Name,
                 ClockPage = process.ClockPage,
@@ -385,7 +384,8 @@ internal sealed class ThreadRunner : IDisposable
 
         var thread = AddThread(tracee, process);
         thread.HasTrap = creator.HasTrap;
-        if (isProcess) process.Leader = thread;
+        creator.Sandbox.OnCreated(creator, thread, flags);
+        if (isProcess) (process.Leader, process.OwnId) = (thread, thread.OwnId);
         if ((flags & CloneClearAddress) != 0) thread.ClearedAddress = creator.Arguments[3];
         _machine.Log.Add(_machine.Now, creator.Index, LogEvent.Thread, process.OwnId);
         if (kind != TraceEvent.VFork) return;
@@ -400,20 +400,12 @@ internal sealed class ThreadRunner : IDisposable
     {
         var process = thread.Process;
         process.Memory = ++_memories;
+        thread.Sandbox.OnProgram(thread);
         _readings.Begin(thread);
-        thread.Tracee.ReadRegisters();
-
-        // Above the arguments and variables is what the kernel tells a program.
-        var at = thread.Tracee.Registers.Rsp + (8 * (thread.Tracee.Read<ulong>(thread.Tracee.Registers.Rsp) + 2));
-        while (thread.Tracee.Read<ulong>(at) != 0) at += 8;
-        process.ClockPage = ClockPage.AddTo(thread.Tracee, emptyText: at);
-        for (at += 8; thread.Tracee.Read<ulong>(at) is var kind and not 0; at += 16)
-        {
-            var value = thread.Tracee.Read<ulong>(at + 8);
-            if (kind == RandomBytesEntry) thread.Tracee.Write(value, _machine.RandomBytes(16));
-            if (kind == KernelFunctionsEntry) ClockPage.Redirect(thread.Tracee, value);
-        }
-
+        var start = StartVector.Read(thread.Tracee);
+        process.ClockPage = ClockPage.AddTo(thread.Tracee, emptyText: start.End - sizeof(ulong));
+        thread.Tracee.Write(start[StartVector.RandomBytes], _machine.RandomBytes(16));
+        ClockPage.Redirect(thread.Tracee, start[StartVector.KernelFunctions]);
         process.Files = process.Files.Own();
         for (var i = 0; i < process.Files.Count; i++)
         {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Faultline.Programs.Tracing;
@@ -11,8 +10,6 @@ namespace Faultline.Programs.Machines;
 /// </remarks>
 internal sealed unsafe class Watchdog : IDisposable
 {
-    private const int CurrentThread = 186;
-    private const int SignalThread = 234;
     private const int Tick = 10;
 
     private static readonly TimeSpan FirstInterruption = TimeSpan.FromMilliseconds(20);
@@ -23,11 +20,11 @@ internal sealed unsafe class Watchdog : IDisposable
     private static bool _hasHandler;
 
     private readonly CancellationToken _cancellation;
-    private readonly long _tracer = Libc.Call(CurrentThread);
+    private readonly long _tracer = Libc.Call(SystemCall.OwnThread);
     private readonly Thread _thread;
-    private readonly Stopwatch _time = new();
     private readonly ManualResetEventSlim _end = new(initialState: false, spinCount: 0);
     private volatile bool _isWatching;
+    private TimeSpan _resumed;
     private TimeSpan _next;
     private TimeSpan? _begun;
     private ProgramThread? _watched;
@@ -43,14 +40,14 @@ internal sealed unsafe class Watchdog : IDisposable
     }
 
     /// <summary>Gets for how long the present thread has run without a stop, in real time.</summary>
-    public TimeSpan RunsFor => _time.Elapsed;
+    public TimeSpan RunsFor => RealClock.SinceBoot - _resumed;
 
     /// <summary>Watches a thread until the result is disposed.</summary>
     public Turn Watch(ProgramThread thread)
     {
         _watched = thread;
         (_next, _begun) = (FirstInterruption, null);
-        _time.Restart();
+        _resumed = RealClock.SinceBoot;
         _isWatching = true;
         return new Turn(this);
     }
@@ -80,14 +77,14 @@ internal sealed unsafe class Watchdog : IDisposable
     {
         while (!_end.Wait(Tick))
         {
-            if (_isWatching) _ = Libc.Call(SignalThread, Environment.ProcessId, _tracer, Signals.Wake);
+            if (_isWatching) _ = Libc.Call(SystemCall.KillThreadOf, Environment.ProcessId, _tracer, Signals.Wake);
         }
     }
 
     private void Examine()
     {
         _cancellation.ThrowIfCancellationRequested();
-        if (_time.Elapsed < FirstInterruption || _watched is not { } thread) return;
+        if (RunsFor < FirstInterruption || _watched is not { } thread) return;
         string state;
         TimeSpan runs;
         try
@@ -110,7 +107,7 @@ internal sealed unsafe class Watchdog : IDisposable
             thread.Tracee.Interrupt();
         }
 
-        if (state != "S" || _time.Elapsed < MaxInCall) return;
+        if (state != "S" || RunsFor < MaxInCall) return;
         var call = File.ReadAllText(thread.Tracee.ProcessFile("syscall")).Split(' ')[0];
         throw new ProgramException(string.Create(
             CultureInfo.InvariantCulture,

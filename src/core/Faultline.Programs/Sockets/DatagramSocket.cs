@@ -13,6 +13,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     private const int MaxBytes = 65_507;
 
     private readonly Queue<(byte[] Content, SocketAddress From)> _arrived = [];
+    private SocketAddress _lastSender;
 
     public override int Kind => 2;
 
@@ -24,8 +25,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
 
     public override Readiness Readiness => (_arrived.Count > 0 ? Readiness.Read : Readiness.Nothing) | Readiness.Write;
 
-    /// <summary>Gets who sent the message that was read last.</summary>
-    public SocketAddress LastSender { get; private set; }
+    public override SocketAddress? LastSender => _lastSender;
 
     /// <summary>Sets to whom messages without an address go.</summary>
     public long Connect(SocketAddress address)
@@ -43,7 +43,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     {
         if (!_arrived.TryPeek(out var message)) return -ErrorNumber.TryAgain;
         if (!flags.HasFlag(MessageFlags.Peek)) _arrived.Dequeue();
-        LastSender = message.From.As(Family);
+        _lastSender = message.From.As(Family);
         return Give(thread, memory, message.Content);
     }
 

@@ -31,6 +31,9 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
     /// <summary>Gets whether the other end is known.</summary>
     public abstract bool IsConnected { get; }
 
+    /// <summary>Gets who sent the message that was read last; null for a connection.</summary>
+    public virtual SocketAddress? LastSender => null;
+
     /// <summary>Gets the last error, once.</summary>
     public virtual int TakeError() => 0;
 

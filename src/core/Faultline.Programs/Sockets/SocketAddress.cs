@@ -19,6 +19,7 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
     private const int MaxBytes = 128;
     private const int FourSize = 16;
     private const int SixSize = 28;
+    private const int RouteSize = 12;
 
     /// <summary>Whether the address is this host's own, which no other host can reach.</summary>
     public bool IsLoopback => Ip >> 24 == 127;
@@ -83,6 +84,9 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
                 (bytes[18], bytes[19]) = (255, 255);
                 BinaryPrimitives.WriteUInt32BigEndian(bytes[20..], Ip);
                 return SixSize;
+            case AddressFamily.Route:
+                BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], Ip);
+                return RouteSize;
             default:
                 return 2 + (string.IsNullOrEmpty(Path) ? 0 : Encoding.Latin1.GetBytes(Path, bytes[2..]) + 1);
         }
@@ -96,4 +100,7 @@ internal enum AddressFamily
     Unix = 1,
     Four = 2,
     Six = 10,
+
+    /// <summary>For questions to the kernel. Such an address is a number, in the place of an IPv4 address.</summary>
+    Route = 16,
 }

@@ -100,6 +100,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
     {
         if (_state == ConnectionState.Connected) return -ErrorNumber.IsConnected;
         if (_state == ConnectionState.Connecting) return -ErrorNumber.AlreadyConnecting;
+        if (_state == ConnectionState.Failed) return -TakeError();
         if (address.Family == AddressFamily.Unix)
         {
             if (Machine.Network.Find<StreamSocket>(Host, address) is not { } listener) return -ErrorNumber.NoFile;

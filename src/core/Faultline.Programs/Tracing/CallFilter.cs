@@ -7,12 +7,16 @@ internal static class CallFilter
 {
     private const ushort Load = 0x20;
     private const ushort JumpIfEqual = 0x15;
+    private const ushort JumpIfAbove = 0x25;
     private const ushort JumpIfAnySet = 0x45;
     private const ushort Return = 0x06;
 
     private const uint Allow = 0x7fff0000;
     private const uint Trace = 0x7ff00000;
     private const uint NotImplemented = 0x00050000 | 38;
+
+    private const uint Architecture = 4;
+    private const uint X64 = 0xc000003e;
 
     /// <summary>Where the filter finds the lower half of the third argument: for memory, what may be done with it.</summary>
     private const uint ThirdArgument = 32;
@@ -51,19 +55,31 @@ internal static class CallFilter
     /// <summary>Calls that every program can do without: it then takes an older one.</summary>
     private static readonly int[] Missing =
     [
-        SystemCall.CloneWithStructure, SystemCall.RestartableSequence, SystemCall.SetUpRing, SystemCall.AwaitReadinessExactly,
+        SystemCall.CloneWithStructure, SystemCall.RestartableSequence, SystemCall.SetUpRing,
         SystemCall.OpenProcessFile, SystemCall.PerformanceCounters, SystemCall.ReceiveMessages, SystemCall.SendMessages,
         SystemCall.CopyRange, SystemCall.WriteBlocksAtWithFlags,
     ];
 
-    /// <summary>Gets the filter's instructions.</summary>
-    public static byte[] Code { get; } = Create();
+    /// <summary>Gets the instructions of the filter that the simulation needs.</summary>
+    public static byte[] Code { get; } = Create([], []);
 
-    private static byte[] Create()
+    /// <summary>Gets whether a call is one at which the simulation needs a stop.</summary>
+    public static bool Selects(in Registers call) =>
+        call.Call == SystemCall.Map ? (call.Rdx & Executable) != 0 : Answered.Contains((int)call.Call);
+
+    /// <summary>Gets the instructions of a filter with further calls.</summary>
+    /// <param name="traced">Those at which a program stops too.</param>
+    /// <param name="refused">Those that are missing too.</param>
+    public static byte[] Create(IEnumerable<int> traced, IEnumerable<int> refused)
     {
-        List<Instruction> code = [new(Load, 0, 0, 0)];
-        foreach (var call in Answered) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, Trace)]);
-        foreach (var call in Missing) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, NotImplemented)]);
+        // Calls for 32 bits have other numbers, and later ones than we know could do anything.
+        List<Instruction> code =
+        [
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 2, X64), new(Load, 0, 0, 0),
+            new(JumpIfAbove, 0, 1, SystemCall.AccessAtWithFlags), new(Return, 0, 0, NotImplemented),
+        ];
+        foreach (var call in Answered.Union(traced)) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, Trace)]);
+        foreach (var call in Missing.Union(refused)) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, NotImplemented)]);
 
         // New code can read the processor's cycle counter.
         code.AddRange(

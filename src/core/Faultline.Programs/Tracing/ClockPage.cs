@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Tracing;
 
@@ -45,6 +46,7 @@ internal sealed unsafe class ClockPage : SafeHandle
         ("__vdso_clock_gettime", Jump(CodeAddress + 0x40)),
         ("__vdso_gettimeofday", Jump(CodeAddress + 0xb0)),
         ("__vdso_time", Call(SystemCall.Time)),
+        ("__vdso_clock_getres", Call(SystemCall.GetClockStep)),
         ("__vdso_getcpu", Call(SystemCall.GetProcessor)),
 
         // Not implemented: programs then call the kernel, which the simulation answers.
@@ -85,6 +87,7 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <param name="library">The address of the kernel's functions in the program.</param>
     public static void Redirect(Tracee program, ulong library)
     {
+        if (library == 0) return;
         program.Inject(SystemCall.Map, (long)CodeAddress, Size, ReadExecute, PrivateFixedAnonymous, -1, 0);
         program.WriteCode(CodeAddress, Functions);
         foreach (var (name, code) in Replacements)

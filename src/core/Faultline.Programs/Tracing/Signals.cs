@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Faultline.Programs.Tracing;
 
 /// <summary>Numbers of signals on Linux.</summary>
@@ -22,4 +24,25 @@ internal static class Signals
 
     /// <summary>Gets the bit of a signal in a mask.</summary>
     public static ulong Bit(int signal) => 1UL << (signal - 1);
+}
+
+/// <summary>The kernel's <c>siginfo_t</c>.</summary>
+/// <param name="Signal">The signal.</param>
+/// <param name="Error">Unused.</param>
+/// <param name="Origin">Who has sent it.</param>
+/// <param name="Padding">Unused.</param>
+/// <param name="Sender">For some origins, the number of a process.</param>
+/// <param name="Rest">The bytes that follow.</param>
+[StructLayout(LayoutKind.Sequential)]
+internal readonly record struct SignalInformation(int Signal, int Error, int Origin, int Padding, int Sender, SignalDetails Rest)
+{
+    /// <summary>Gets whether the kernel has filled in <see cref="Sender"/>: after a <c>kill</c>, or for a child.</summary>
+    public bool HasSender => Origin is 0 or -6 || Signal == Signals.Child;
+}
+
+/// <summary>The rest of <see cref="SignalInformation"/>.</summary>
+[System.Runtime.CompilerServices.InlineArray(27)]
+internal struct SignalDetails
+{
+    private int _first;
 }

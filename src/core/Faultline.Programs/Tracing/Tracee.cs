@@ -22,6 +22,8 @@ internal sealed unsafe class Tracee(int id)
     private const int SetRegisters = 13;
     private const int ToCall = 24;
     private const int GetMessage = 0x4201;
+    private const int GetSignal = 0x4202;
+    private const int SetSignal = 0x4203;
     private const int SeizeThread = 0x4206;
     private const int InterruptThread = 0x4207;
 
@@ -56,6 +58,17 @@ internal sealed unsafe class Tracee(int id)
             if (thread < 0) throw new ProgramException($"thread {Id} of a traced program has disappeared");
             if (thread > 0) return status;
         }
+    }
+
+    /// <summary>Ends the process of the thread, unless its number is no longer that of a thread which this one traces.</summary>
+    /// <returns>Whether there is an end to wait for.</returns>
+    public bool Kill()
+    {
+        const int doNotWait = 1;
+        var found = Libc.Wait(Id, out var status, AllThreads | OwnTracees | doNotWait);
+        if (found < 0 || (found > 0 && new WaitStatus(status).HasEnded)) return false;
+        _ = Libc.Kill(Id, Signals.Kill);
+        return true;
     }
 
     /// <summary>Begins to trace the thread.</summary>
@@ -126,6 +139,15 @@ internal sealed unsafe class Tracee(int id)
         long message;
         Order(GetMessage, null, &message);
         return (int)message;
+    }
+
+    /// <summary>Changes what comes with the signal that has stopped the thread.</summary>
+    public void ChangeSignal(Func<SignalInformation, SignalInformation> change)
+    {
+        SignalInformation information;
+        Order(GetSignal, null, &information);
+        information = change(information);
+        Order(SetSignal, null, &information);
     }
 
     /// <summary>Lets the kernel run the system call at whose beginning the thread is, with the present <see cref="Registers"/>.</summary>

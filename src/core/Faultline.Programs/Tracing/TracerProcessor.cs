@@ -30,13 +30,13 @@ internal static unsafe class TracerProcessor
         fixed (ulong* mask = one) _ = Libc.SetProcessors(0, MaskWords * sizeof(ulong), mask);
     }
 
-    /// <summary>Takes the processor with the fewest tracers. Each process begins to look at another one.</summary>
+    /// <summary>Takes the processor with the fewest tracers. It begins with its own, which the kernel found least busy.</summary>
     private static int Choose(List<int> allowed)
     {
         lock (Gate)
         {
             Kept.RemoveAll(static kept => !kept.Tracer.IsAlive);
-            var first = Environment.ProcessId % allowed.Count;
+            var first = Math.Max(0, allowed.IndexOf(Thread.GetCurrentProcessorId()));
             var chosen = allowed[first..].Concat(allowed[..first]).MinBy(static one => Kept.Count(kept => kept.Processor == one));
             Kept.Add((Thread.CurrentThread, chosen));
             return chosen;

@@ -26,6 +26,12 @@ internal static class DoctorCommand
         }
 
         Console.Out.WriteLine(Words.Text("yes: this machine can run any Linux program in the simulator, as in `faultline run -- date`"));
+        if (found.RemedyForNamespaces is { } remedy)
+        {
+            Console.Out.WriteLine("note: this machine allows no namespaces, so programs are slower and `grade` cannot enclose solutions");
+            Console.Out.WriteLine("      to allow them, " + remedy);
+        }
+
         if (found.ShowsCycleCounter)
         {
             Console.Out.WriteLine(

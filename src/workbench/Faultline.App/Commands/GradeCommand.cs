@@ -40,7 +40,7 @@ internal static class GradeCommand
         {
             var words = NodeProgram.Read(parsed, program, arguments);
             var isInRealTime = parsed.GetValue(realTime);
-            if (!isInRealTime && MachineCheck.Result.Obstacle is { } obstacle)
+            if (!isInRealTime && (MachineCheck.Result.Obstacle ?? MachineCheck.Result.RemedyForNamespaces) is { } obstacle)
             {
                 throw new BadInputException(
                     $"this machine cannot enclose solutions: {obstacle}. To run one that you trust in real time, add {realTime.Name}");

@@ -1,15 +1,12 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
 
-namespace Faultline.Programs.Tracing;
+namespace Faultline.Programs.Sandboxes;
 
 /// <summary>The files of a sandbox, opened from outside.</summary>
-/// <remarks>
-/// A path is never just put behind that of the sandbox's root: a link to an absolute path would then lead to a file of this machine.
-/// </remarks>
-/// <param name="process">A process whose root is that of the sandbox.</param>
-internal sealed unsafe class SandboxFiles(Tracee process) : IDisposable
+internal abstract unsafe class SandboxFiles : IDisposable
 {
     /// <summary>Opens a file for reading.</summary>
     public const int ReadOnly = 0;
@@ -23,18 +20,14 @@ internal sealed unsafe class SandboxFiles(Tracee process) : IDisposable
     /// <summary>Opens a link itself, or nothing with other flags than <see cref="PathOnly"/>.</summary>
     public const int FollowsNoLink = 0x20000;
 
+    /// <summary>Does not wait for the other end of a named pipe.</summary>
+    public const int DoesNotWait = 0x800;
+
     /// <summary>Closes a file when its process starts another program.</summary>
     public const int ClosedOnStart = 0x80000;
 
-    private const int StaysInside = 0x10;
-
-    private readonly SafeFileHandle _root = OpenLink(process.ProcessFile("root"), PathOnly)
-        ?? throw new ProgramException("the files of a sandbox cannot be opened");
-
-    /// <summary>Gets whether a file of a sandbox is on a disk, and none of the kernel's.</summary>
-    /// <param name="path">The path as it is outside.</param>
-    public static bool IsOnDisk(string path) => path.StartsWith(Sandbox.Root + "/", StringComparison.Ordinal)
-        && !Array.Exists(Sandbox.KernelFolders, folder => path.StartsWith(Sandbox.Root + folder + "/", StringComparison.Ordinal));
+    /// <summary>Opens a folder in which names will change.</summary>
+    public const int Folder = PathOnly | 0x10000;
 
     /// <summary>Opens what one of the kernel's links stands for, such as <c>/proc/7/fd/3</c>.</summary>
     /// <returns>The file; null if it cannot be opened.</returns>
@@ -44,26 +37,53 @@ internal sealed unsafe class SandboxFiles(Tracee process) : IDisposable
     }
 
     /// <summary>Gets the path from the root of the sandbox.</summary>
+    /// <param name="outside">The path of an open file, as the kernel names it to the tracer.</param>
+    public abstract string PathOf(string outside);
+
+    /// <summary>Gets the path from the root of the sandbox.</summary>
     /// <param name="thread">A thread that names a path.</param>
     /// <param name="path">The path; an empty one means <paramref name="folder"/> itself.</param>
     /// <param name="folder">Where a relative one begins: <c>cwd</c>, or an open folder such as <c>fd/3</c>.</param>
-    public static string FullPath(Tracee thread, string path, string folder = "cwd")
+    public string FullPath(Tracee thread, string path, string folder = "cwd")
     {
         if (path.StartsWith('/')) return path;
-        var start = new FileInfo(thread.ProcessFile(folder)).LinkTarget ?? "";
-        if (start.StartsWith(Sandbox.Root, StringComparison.Ordinal)) start = start[Sandbox.Root.Length..];
+        var start = PathOf(LinkTarget(thread.ProcessFile(folder)) ?? "");
         return path.Length == 0 ? start : $"{start}/{path}";
     }
+
+    /// <summary>Gets whether an open file is on the disk of the host: neither the kernel's nor this machine's.</summary>
+    /// <param name="outside">Its path, as the kernel names it to the tracer.</param>
+    public bool IsOnDisk(string outside) => PathOf(outside) is var path && path != outside && !IsKernels(path);
 
     /// <summary>Opens a file as programs do: its links lead to where they lead inside.</summary>
     /// <param name="path">The path from the root of the sandbox.</param>
     /// <param name="flags">How to open it.</param>
     /// <returns>The file; null if it cannot be opened.</returns>
-    public SafeFileHandle? Open(string path, int flags)
+    public abstract SafeFileHandle? Open(string path, int flags);
+
+    /// <summary>Opens the place of a file, folder or link that a program may have changed; null if it cannot have.</summary>
+    public virtual SafeFileHandle? OpenChanged(string path) => Open(path, PathOnly | FollowsNoLink);
+
+    /// <summary>Gets the path of a file that this process has open, without links.</summary>
+    public static string PathOf(SafeFileHandle file) =>
+        LinkTarget(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}"))!;
+
+    /// <summary>Reads where a link leads; null if there is no link.</summary>
+    public static string? LinkTarget(string path)
     {
-        var how = stackalloc long[3] { flags | ClosedOnStart, 0, StaysInside };
+        const int longest = 4096;
+        var target = stackalloc byte[longest];
         fixed (byte* name = Name(path))
-            return Handle(Libc.Call(SystemCall.OpenInside, _root.DangerousGetHandle(), (long)name, (long)how, 3 * sizeof(long)));
+            return Libc.Call(SystemCall.ReadLink, (long)name, (long)target, longest) is var length and >= 0
+                ? Encoding.UTF8.GetString(target, (int)length)
+                : null;
+    }
+
+    /// <summary>Gets what the kernel knows about a file of this machine, or about the link itself; null if there is none.</summary>
+    public static FileState? StateOf(string path)
+    {
+        FileState state;
+        fixed (byte* name = Name(path)) return Libc.Call(SystemCall.GetLinkState, (long)name, (long)&state) == 0 ? state : null;
     }
 
     /// <summary>Gets what the kernel knows about an open file.</summary>
@@ -73,11 +93,17 @@ internal sealed unsafe class SandboxFiles(Tracee process) : IDisposable
         return Libc.Call(SystemCall.GetOpenFileState, file.DangerousGetHandle(), (long)&state) == 0 ? state : null;
     }
 
-    public void Dispose() => _root.Dispose();
+    public abstract void Dispose();
 
-    private static byte[] Name(string path) => Encoding.UTF8.GetBytes(path + "\0");
+    /// <summary>Gets whether a path is a folder or below it.</summary>
+    public static bool IsIn(string path, string folder) =>
+        path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');
 
-    private static SafeFileHandle? Handle(long descriptor) =>
+    protected static bool IsKernels(string path) => Array.Exists(Sandbox.KernelFolders, folder => IsIn(path, folder));
+
+    protected static byte[] Name(string path) => Encoding.UTF8.GetBytes(path + "\0");
+
+    protected static SafeFileHandle? Handle(long descriptor) =>
         descriptor < 0 ? null : new SafeFileHandle((nint)descriptor, ownsHandle: true);
 }
 
@@ -114,6 +140,12 @@ internal readonly struct FileState
 
     /// <summary>Gets the real time of the last change of any kind (<c>ctime</c>), which no program can set.</summary>
     public (long Seconds, long Nanoseconds) Touched => (_touchedSeconds, _touchedNanoseconds);
+
+    public bool IsFile => (_mode & KindMask) == 0x8000;
+
+    public bool IsFolder => (_mode & KindMask) == 0x4000;
+
+    public bool IsLink => (_mode & KindMask) == 0xa000;
 
     public bool IsNamedPipe => (_mode & KindMask) == 0x1000;
 

@@ -1,0 +1,81 @@
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes.Emulation;
+
+/// <summary>Chooses the addresses of a process, where the kernel would draw them. Java and Node make hashes and seeds of them.</summary>
+internal sealed class AddressSpace
+{
+    // The kernel's own choices lie above all of these.
+    public const ulong Program = 0x2000_0000_0000;
+    public const ulong Heap = 0x2080_0000_0000;
+    public const ulong Loader = 0x2100_0000_0000;
+    public const ulong KernelFunctions = 0x2200_0000_0000;
+
+    /// <summary>Where the tracer writes the paths that it gives to the kernel.</summary>
+    public const ulong Paths = 0x2300_0000_0000;
+    public const ulong StackEnd = 0x3f00_0000_0000;
+
+    public const int ReadWrite = 3;
+    public const int PrivateFixedAnonymous = 0x32;
+    public const int MayMove = 1;
+    public const int ToAddress = 2;
+
+    /// <summary>Node asks for random addresses below this one. No address is given twice: there are 48 TB.</summary>
+    private const ulong FirstMap = 0x4000_0000_0000;
+
+    private const ulong Fixed = 0x10;
+    private const ulong FixedIfFree = 0x100000;
+    private const ulong Low = 0x40;
+    private const ulong Page = 4096;
+
+    private ulong _heapEnd = Heap;
+    private ulong _next = FirstMap;
+
+    public static int[] Calls => [SystemCall.Map, SystemCall.Remap, SystemCall.SetHeapEnd];
+
+    public static ulong WholePages(ulong size) => (size + Page - 1) & ~(Page - 1);
+
+    public AddressSpace Copy() => (AddressSpace)MemberwiseClone();
+
+    public long? Answer(KernelCall call)
+    {
+        ref var arguments = ref call.Arguments;
+        switch (call.Number)
+        {
+            case SystemCall.Map when (arguments[3] & (Fixed | FixedIfFree | Low)) == 0:
+                if (IsFree(call.Tracee, arguments[0] & ~(Page - 1), arguments[1])) return call.Run();
+                arguments[3] |= FixedIfFree;
+                return Place(call, 0, arguments[1]);
+            case SystemCall.Remap when arguments[3] == MayMove && arguments[2] > arguments[1]:
+                arguments[3] |= ToAddress;
+                return Place(call, 4, arguments[2]);
+            case SystemCall.SetHeapEnd:
+                return (long)SetHeapEnd(call, arguments[0]);
+            default:
+                return null;
+        }
+    }
+
+    /// <summary>Runs a call that maps memory at the next free address, which is one of its arguments.</summary>
+    public long Place(KernelCall call, int argument, ulong size)
+    {
+        call.Arguments[argument] = _next;
+        var result = call.Run();
+        if (result > 0) _next += WholePages(size);
+        return result;
+    }
+
+    /// <summary>Gets whether the kernel will follow a program's wish for an address.</summary>
+    private bool IsFree(Tracee thread, ulong address, ulong size) => address >= 16 * Page && size < _next && address <= _next - size
+        && !MemoryRegion.Of(thread).Any(region => region.Contains(address) || region.Memory.Address - address < size);
+
+    private ulong SetHeapEnd(KernelCall call, ulong wanted)
+    {
+        if (wanted is < Heap or >= Loader) return _heapEnd;
+        var (before, after) = ((long)WholePages(_heapEnd), (long)WholePages(wanted));
+        var result = after > before ? call.RunInstead(SystemCall.Map, before, after - before, ReadWrite, PrivateFixedAnonymous, -1, 0)
+            : after < before ? call.RunInstead(SystemCall.Unmap, after, before - after)
+            : 0;
+        return result < 0 ? _heapEnd : _heapEnd = wanted;
+    }
+}

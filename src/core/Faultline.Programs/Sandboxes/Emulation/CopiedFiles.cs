@@ -1,0 +1,208 @@
+using System.Globalization;
+using Faultline.Programs.Machines;
+using Microsoft.Win32.SafeHandles;
+
+namespace Faultline.Programs.Sandboxes.Emulation;
+
+/// <summary>The files of a sandbox without mounts: those of this machine, of which each is copied before its first change.</summary>
+/// <remarks>
+/// The copies have their paths below a temporary folder. A folder is copied when a name in it changes. The copy has an empty stand-in for
+/// each entry, so that the kernel can list it; the path of a stand-in still leads to the original.
+/// </remarks>
+internal sealed class CopiedFiles : SandboxFiles
+{
+    private const int MaxLinks = 40;
+    private const string MemoryFiles = "/dev/shm";
+
+    private static readonly string[] DeviceNames = [.. Sandbox.Devices, "fd", "stdin", "stdout", "stderr", "ptmx", "pts", "shm"];
+
+    private readonly string _root = ScratchFolders.Create();
+    private readonly ProcessNumbers _processes;
+
+    /// <summary>The paths that have been copied or replaced. What is new in such a folder belongs to the sandbox too.</summary>
+    private readonly HashSet<string> _copied = [];
+    private readonly HashSet<string> _standIns = [];
+
+    /// <summary>The disk and number that programs see for each file of the sandbox. The real ones depend on what else happens.</summary>
+    private readonly Dictionary<(ulong Device, ulong Number), (ulong Device, ulong Number)> _numbers = [];
+    private ulong _created = 1UL << 31;
+
+    /// <summary>Creates the files.</summary>
+    /// <param name="processes">The processes that <c>/proc</c> has.</param>
+    /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
+    public CopiedFiles(ProcessNumbers processes, bool hasTemporaryFiles)
+    {
+        _processes = processes;
+        foreach (var folder in hasTemporaryFiles ? [MemoryFiles] : (string[])[MemoryFiles, "/tmp"])
+        {
+            Directory.CreateDirectory(_root + folder);
+            Adopt(folder);
+        }
+    }
+
+    public override string PathOf(string outside) => !IsIn(outside, _root) ? outside : outside == _root ? "/" : outside[_root.Length..];
+
+    public override SafeFileHandle? Open(string path, int flags)
+    {
+        var found = Find(null, path, followsLink: (flags & FollowsNoLink) == 0);
+        if ((flags & ReadWrite) != 0 || (flags & Folder) == Folder) found = Copy(found);
+        return found.Error == 0 ? OpenLink(found.Real, flags) : null;
+    }
+
+    public override SafeFileHandle? OpenChanged(string path) =>
+        Find(null, path, followsLink: false) is { IsOwn: true } found ? OpenLink(found.Real, PathOnly | FollowsNoLink) : null;
+
+    public override void Dispose() => ScratchFolders.Remove(_root);
+
+    /// <summary>Replaces a file.</summary>
+    public void Write(string path, string content)
+    {
+        Directory.CreateDirectory(_root + Path.GetDirectoryName(path));
+        File.WriteAllText(_root + path, content);
+        Adopt(path);
+    }
+
+    /// <summary>Follows a path as the kernel would in the sandbox.</summary>
+    /// <param name="thread">Who names it; null for the tracer.</param>
+    /// <param name="path">The path from the root.</param>
+    /// <param name="followsLink">Whether a link at its end is followed.</param>
+    public FoundFile Find(ProgramThread? thread, string path, bool followsLink)
+    {
+        var names = new Stack<string>(Enumerable.Reverse(PathOf(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        var (way, links) = (new Stack<FoundFile>([At("", _copied.Contains(""))]), 0);
+        while (names.TryPop(out var name))
+        {
+            if (way.Peek().State is not { } folder) return new FoundFile(ErrorNumber.NoFile);
+            if (!folder.IsFolder && !folder.IsLink) return new FoundFile(ErrorNumber.NotAFolder);
+            if (name == ".." && way.Count > 1) way.Pop();
+            if (name is "." or "..") continue;
+            var found = Enter(thread, way.Peek(), name, followsLink || names.Count > 0);
+            if (found.Error != 0) return found;
+            if (found.State is not { IsLink: true } || (names.Count == 0 && !followsLink) || Target(found) is not { } target)
+            {
+                way.Push(found);
+                continue;
+            }
+
+            if (++links > MaxLinks) return new FoundFile(ErrorNumber.TooManyLinks);
+            while (target.StartsWith('/') && way.Count > 1) way.Pop();
+            foreach (var next in Enumerable.Reverse(target.Split('/', StringSplitOptions.RemoveEmptyEntries))) names.Push(next);
+        }
+
+        return way.Peek();
+    }
+
+    /// <summary>Reads a link as programs see it.</summary>
+    public string? Read(ProgramThread thread, FoundFile link) => link.Path switch
+    {
+        "/proc/self" => FormattableString.Invariant($"{thread.Process.OwnId}"),
+        "/proc/thread-self" => FormattableString.Invariant($"{thread.Process.OwnId}/task/{thread.OwnId}"),
+        _ => LinkTarget(link.Real) is { } target ? PathOf(target) : null,
+    };
+
+    /// <summary>Makes a file or folder the sandbox's own, so that it can be changed.</summary>
+    public FoundFile Copy(FoundFile found)
+    {
+        if (found.IsOwn || found.State is not { } state) return found;
+        if (IsKernels(found.Path)) return new FoundFile(ErrorNumber.ReadOnly);
+        var copy = _root + found.Path;
+        try
+        {
+            Directory.CreateDirectory(state.IsFolder ? copy : Path.GetDirectoryName(copy)!);
+            if (state.IsFolder) AddStandIns(found);
+            else File.Delete(copy);
+            if (state.IsLink) File.CreateSymbolicLink(copy, LinkTarget(found.Real)!);
+            else if (state.IsFile) File.Copy(found.Real, copy);
+            else if (!state.IsFolder) File.Create(copy).Dispose();
+            if (state.IsFolder) Directory.SetLastWriteTimeUtc(copy, Directory.GetLastWriteTimeUtc(found.Real));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return new FoundFile(error is IOException ? ErrorNumber.NoSpace : ErrorNumber.Denied);
+        }
+
+        _standIns.Remove(found.Path);
+        _copied.Add(found.Path);
+        var own = At(found.Path, isOwn: true);
+        _numbers[(own.State!.Value.Device, own.State.Value.Number)] = (state.Device, state.Number);
+        return own;
+    }
+
+    /// <summary>Makes a name the sandbox's own, with its folder and what it means, so that it can be created or removed.</summary>
+    public FoundFile CopyWithFolder(FoundFile found)
+    {
+        if (found.Error != 0 || found.Path.Length == 0) return Copy(found);
+        var folder = Copy(Find(null, found.Path[..found.Path.LastIndexOf('/')], followsLink: false));
+        return folder.Error != 0 ? folder : found.State is null ? At(found.Path, isOwn: true) : Copy(found);
+    }
+
+    /// <summary>Gets whether a folder has entries that belong to their paths, so that it cannot get another name.</summary>
+    public bool IsCopiedFolder(FoundFile found) => found.State is { IsFolder: true } && (!found.IsOwn || _copied.Contains(found.Path));
+
+    /// <summary>Gives a file that a program has created the next number.</summary>
+    public void Count(string real)
+    {
+        if (StateOf(real) is { } state) _numbers[(state.Device, state.Number)] = (state.Device, ++_created);
+    }
+
+    /// <summary>Gets the disk and number of a file as programs see them; null if it is not the sandbox's own.</summary>
+    public (ulong Device, ulong Number)? NumberOf(ulong device, ulong number) =>
+        _numbers.TryGetValue((device, number), out var own) ? own : null;
+
+    private FoundFile Enter(ProgramThread? thread, FoundFile folder, string name, bool followsLink)
+    {
+        if (folder.Path == "/dev" && !DeviceNames.Contains(name)) return new FoundFile(ErrorNumber.NoFile);
+        if (IsIn(folder.Path, "/proc"))
+        {
+            if (thread is null) return new FoundFile(ErrorNumber.NoFile);
+            if (folder.Path == "/proc" && followsLink && name is "self" or "thread-self")
+                return At(FormattableString.Invariant($"/proc/{(name == "self" ? thread.Process.Id : thread.Tracee.Id)}"), isOwn: false);
+            if ((folder.Path == "/proc" || folder.Path.EndsWith("/task", StringComparison.Ordinal)) && int.TryParse(name, out var number))
+                name = (_processes.Find(number) ?? 0).ToString(CultureInfo.InvariantCulture);
+        }
+
+        var path = $"{folder.Path}/{name}";
+        return At(path, _copied.Contains(path) || (folder.IsOwn && !_standIns.Contains(path)));
+    }
+
+    /// <summary>Gets where a link leads; null if only the kernel can follow it, as to a pipe or to a file that has been removed.</summary>
+    private string? Target(FoundFile link) => LinkTarget(link.Real) is not { } target ? null
+        : !IsIn(link.Path, "/proc") ? target
+        : target.Split('/')[0].Contains(':', StringComparison.Ordinal) || target.EndsWith(" (deleted)", StringComparison.Ordinal) ? null
+        : PathOf(target);
+
+    private FoundFile At(string path, bool isOwn)
+    {
+        var real = isOwn ? _root + path : path.Length == 0 ? "/" : path;
+        return new FoundFile(0, path, real, isOwn, StateOf(real));
+    }
+
+    private void Adopt(string path)
+    {
+        File.SetLastWriteTimeUtc(_root + path, DateTime.UnixEpoch);
+        if (_copied.Add(path)) Count(_root + path);
+        _standIns.Remove(path);
+    }
+
+    private void AddStandIns(FoundFile folder)
+    {
+        foreach (var entry in Directory.GetFileSystemEntries(folder.Real).Order(StringComparer.Ordinal))
+        {
+            if (_copied.Contains(entry) || StateOf(entry) is not { } state || !_standIns.Add(entry)) continue;
+            if (state.IsFolder) Directory.CreateDirectory(_root + entry);
+            else if (state.IsLink) File.CreateSymbolicLink(_root + entry, "stand-in");
+            else File.Create(_root + entry).Dispose();
+        }
+
+        if (OperatingSystem.IsLinux())
+            File.SetUnixFileMode(_root + folder.Path, File.GetUnixFileMode(folder.Real) | UnixFileMode.UserWrite);
+    }
+}
+
+/// <summary>Where a path leads.</summary>
+/// <param name="Error">Why it leads nowhere; 0 if at least its folder exists.</param>
+/// <param name="Path">The path in the sandbox without links; empty for the root.</param>
+/// <param name="Real">The path on this machine.</param>
+/// <param name="IsOwn">Whether it belongs to the sandbox, so that it may be changed.</param>
+/// <param name="State">What is there; null for nothing.</param>
+internal readonly record struct FoundFile(int Error, string Path = "", string Real = "", bool IsOwn = false, FileState? State = null);

@@ -1,0 +1,72 @@
+using System.Text;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes.Emulation;
+
+/// <summary>A system call on its way to the kernel. The program finds its own arguments again afterwards.</summary>
+/// <param name="thread">A thread at the beginning of the call.</param>
+internal sealed class KernelCall(ProgramThread thread)
+{
+    /// <summary>The room for a path.</summary>
+    public const int PathSize = 4096;
+
+    /// <summary>The arguments that the kernel gets.</summary>
+    public CallArguments Arguments = thread.Tracee.Registers.Arguments;
+
+    private readonly CallArguments _own = thread.Tracee.Registers.Arguments;
+    private bool? _isAtEnd;
+
+    public ProgramThread Thread { get; } = thread;
+
+    public Tracee Tracee => Thread.Tracee;
+
+    public int Number { get; } = (int)thread.Tracee.Registers.Call;
+
+    /// <summary>Gets whether the call can end the program. Then the kernel runs it only when the thread goes on.</summary>
+    public bool MayNotReturn { get; init; }
+
+    /// <summary>Gets an argument as a number of 32 bits with a sign.</summary>
+    public int Int(int argument) => (int)Arguments[argument];
+
+    /// <summary>Replaces an argument by a path.</summary>
+    /// <returns>Whether it is short enough.</returns>
+    public bool TrySetPath(int argument, string path)
+    {
+        var bytes = Encoding.UTF8.GetBytes(path + "\0");
+        Arguments[argument] = AddressSpace.Paths + (ulong)(argument * PathSize);
+        return bytes.Length <= PathSize && Tracee.Write(Arguments[argument], bytes);
+    }
+
+    /// <summary>Lets the kernel run the call.</summary>
+    /// <returns>Its result.</returns>
+    public long Run() => RunInstead(Number, Arguments);
+
+    /// <summary>Lets the kernel run another call.</summary>
+    /// <returns>Its result.</returns>
+    public long RunInstead(int number, params ReadOnlySpan<long> arguments) => RunInstead(number, CallArguments.Of(arguments));
+
+    /// <summary>Gives the program a result, whether the kernel has run anything or not.</summary>
+    /// <returns>Whether the thread is at the end of the call.</returns>
+    public bool Return(long result)
+    {
+        if (_isAtEnd is null)
+        {
+            Tracee.Skip(result);
+            return Tracee.FinishCall(out _);
+        }
+
+        if (_isAtEnd == false) return false;
+        (Tracee.Registers.Rax, Tracee.Registers.Call, Tracee.Registers.Arguments) = ((ulong)result, (ulong)Number, _own);
+        Tracee.WriteRegisters();
+        return true;
+    }
+
+    private long RunInstead(int number, CallArguments arguments)
+    {
+        (Tracee.Registers.Call, Tracee.Registers.Arguments) = ((ulong)number, arguments);
+        Tracee.WriteRegisters();
+        _isAtEnd = !MayNotReturn && Tracee.FinishCall(out _);
+        return _isAtEnd.Value ? (long)Tracee.Registers.Rax : -ErrorNumber.NoProcess;
+    }
+}

@@ -1,0 +1,256 @@
+using System.Globalization;
+using System.Text;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>A sandbox that the kernel keeps, with namespaces and mounts. Changes to files exist in memory only.</summary>
+/// <remarks>The kernel ends its first process with the tracer, and everything in the sandbox with it.</remarks>
+internal sealed class KernelSandbox : Sandbox
+{
+    private const int NewMounts = 0x00020000;
+    private const int NewHostName = 0x04000000;
+    private const int NewMemoryFiles = 0x08000000;
+    private const int NewUsers = 0x10000000;
+    private const int NewProcesses = 0x20000000;
+    private const int NewNetwork = 0x40000000;
+
+    private const int Private = 1 << 18;
+    private const int Recursive = 1 << 14;
+    private const int Bind = 1 << 12;
+
+    /// <summary>Reading leaves no trace: the kernel would write the real time.</summary>
+    private const int NoAccessTimes = 1 << 10;
+
+    private const int ReadOnlyAgain = 1 | 32;
+
+    /// <summary>The new file system is put together where the old one has its processes, which the sandbox replaces anyway.</summary>
+    private const string Workshop = "/proc";
+
+    /// <summary>Where the sandbox has its root, as seen from outside.</summary>
+    public const string Root = Workshop + "/root";
+    private const string HostNames = Workshop + "/hosts";
+
+    /// <summary>File systems that hold files of users; others belong to the kernel.</summary>
+    private static readonly string[] DiskTypes =
+        ["ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "overlay", "tmpfs", "9p", "virtiofs", "nfs", "nfs4"];
+
+    private static readonly (string Name, string Target)[] DeviceLinks =
+    [
+        ("fd", "/proc/self/fd"), ("stdin", "/proc/self/fd/0"), ("stdout", "/proc/self/fd/1"), ("stderr", "/proc/self/fd/2"),
+        ("ptmx", "pts/ptmx"),
+    ];
+
+    /// <summary>Files with which root controls the real kernel.</summary>
+    private static readonly string[] KernelSettings = ["/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus", "/proc/fs"];
+
+    /// <summary>
+    /// The rights of root (<c>capabilities(7)</c>) that programs keep: for files, users, processes, ports and limits. None of them reaches
+    /// further than the sandbox.
+    /// </summary>
+    private static readonly int[] KeptRights = [0, 1, 3, 4, 5, 6, 7, 8, 10, 13, 14, 18, 24, 29, 31];
+
+    private readonly Launcher _outer = new();
+    private readonly Launcher _first;
+
+    /// <summary>Creates the sandbox.</summary>
+    /// <param name="hostName">The name of its machine.</param>
+    /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
+    /// <param name="memory">The space for changed files in MiB.</param>
+    /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
+    /// <param name="folders">Where programs are likely to write.</param>
+    /// <exception cref="ProgramException">This machine does not allow it.</exception>
+    public KernelSandbox(string hostName, string names, int memory, bool hasTemporaryFiles, IEnumerable<string> folders)
+    {
+        var asRoot = Libc.Call(SystemCall.EffectiveUser) == 0;
+        var parts = NewMounts | NewHostName | NewMemoryFiles | NewProcesses | NewNetwork | (asRoot ? 0 : NewUsers);
+        CheckPermission(_outer.Call(SystemCall.Unshare, parts));
+        if (!asRoot) MapUser(_outer.Process);
+        _first = _outer.Fork();
+        SetUpFiles(memory, hasTemporaryFiles, names, asRoot, asRoot ? [] : [.. folders.SelectMany(WayTo)]);
+        if (asRoot) DropRights();
+        _first.Call(SystemCall.SetHostName, _first.Text(hostName), hostName.Length);
+        _first.IgnoreChildren();
+        Files = new MountedFiles(_first.Process);
+    }
+
+    public override SandboxFiles Files { get; }
+
+    public override Tracee Start(string path, ProgramOptions program) => _first.Start(path, program, CallFilter.Code);
+
+    public override void WriteNames(string names) => WriteFile(NamesFile, OwnNames + names);
+
+    public override void Dispose()
+    {
+        Files.Dispose();
+
+        // The first process ends only when all others of the sandbox have been waited for.
+        var left = new HashSet<int>();
+        foreach (var launcher in (Launcher[])[_first, _outer])
+        {
+            if (Libc.Kill(launcher.Process.Id, Signals.Kill) == 0) left.Add(launcher.Process.Id);
+        }
+
+        while (left.Count > 0 && Tracee.WaitAny(out var status) is var ended and >= 0)
+        {
+            if (status.HasEnded) left.Remove(ended);
+        }
+    }
+
+    /// <summary>Lets an ordinary user set up a sandbox. Inside, programs run as the same user.</summary>
+    private static void MapUser(Tracee process)
+    {
+        File.WriteAllText(process.ProcessFile("setgroups"), "deny");
+        var (user, group) = (Libc.Call(SystemCall.EffectiveUser), Libc.Call(SystemCall.EffectiveGroup, 0, 0, 0));
+        File.WriteAllText(process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{user} {user} 1"));
+        File.WriteAllText(process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{group} {group} 1"));
+    }
+
+    /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
+    private void SetUpFiles(int memory, bool hasTemporaryFiles, string names, bool asRoot, string[] ways)
+    {
+        MountAt("/", null, null, Private | Recursive, null);
+        var places = Disks();
+        MountAt(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
+        MakeFolder(Root);
+        if (!asRoot) places = MakeFolders(places);
+        for (var i = 0; i < places.Count; i++)
+        {
+            var (place, layer) = (places[i], $"{Workshop}/{i}");
+            foreach (var folder in (string[])[layer, layer + "/changes", layer + "/work"]) MakeFolder(folder);
+
+            // The kernel cannot copy a folder of another user into the layer, which it would before any change below it (EOVERFLOW).
+            foreach (var way in ways.Where(way => way.StartsWith(place + "/", StringComparison.Ordinal)))
+                MakeFolder($"{layer}/changes{way[place.Length..]}", (int)new DirectoryInfo(way).UnixFileMode);
+            var options = $"lowerdir={place},upperdir={layer}/changes,workdir={layer}/work,userxattr";
+            if (TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) < 0)
+            {
+                MountAt(Root + place, place, null, Bind | Recursive, null);
+                TryMountAt(Root + place, null, null, Bind | ReadOnlyAgain, null);
+            }
+        }
+
+        if (!hasTemporaryFiles) TryMountAt(Root + "/tmp", "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
+        WriteFile(HostNames, OwnNames + names);
+        TryMountAt(Root + NamesFile, HostNames, null, Bind, null);
+        AddDevices();
+        MountAt(Root + "/proc", "proc", "proc", 0, null);
+        TryMountAt(Root + "/sys", "/sys", null, Bind | Recursive, null);
+        Protect(Root + "/sys");
+        foreach (var file in KernelSettings)
+        {
+            if (TryMountAt(Root + file, Root + file, null, Bind | Recursive, null) >= 0) Protect(Root + file);
+        }
+
+        Launcher.Check(_first.Call(SystemCall.ChangeRoot, _first.Text(Root)), "the root folder cannot be changed");
+        _first.Call(SystemCall.ChangeFolder, _first.Text("/"));
+    }
+
+    /// <summary>Adds the devices that mean nothing but themselves. Disks, for example, are missing.</summary>
+    private void AddDevices()
+    {
+        const string devices = Root + "/dev";
+        MountAt(devices, "tmpfs", "tmpfs", 0, "mode=755");
+        foreach (var name in Devices)
+        {
+            WriteFile($"{devices}/{name}", "");
+            MountAt($"{devices}/{name}", $"/dev/{name}", null, Bind, null);
+        }
+
+        foreach (var (name, target) in DeviceLinks) MakeLink($"{devices}/{name}", target);
+        foreach (var folder in (string[])["shm", "pts"]) MakeFolder($"{devices}/{folder}");
+        TryMountAt(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
+        TryMountAt(devices + "/pts", "devpts", "devpts", 0, "newinstance,ptmxmode=0666,mode=0620");
+    }
+
+    /// <summary>Lets programs read what is mounted at a place, and below it, but not write.</summary>
+    private void Protect(string place)
+    {
+        const int currentFolder = -100, withAllBelow = 0x8000;
+        var readOnly = _first.Put(1L, 0, 0, 0);
+        var result = _first.Call(SystemCall.ChangeMounts, currentFolder, _first.Text(place), withAllBelow, readOnly, 4 * sizeof(long));
+
+        // Before Linux 5.12, each mount must be changed by itself.
+        if (result < 0) result = TryMountAt(place, null, null, Bind | ReadOnlyAgain, null);
+        Launcher.Check(result, $"{place} cannot be protected");
+    }
+
+    /// <summary>Takes away what would let programs of root change the real machine, such as its clock. They cannot get it back.</summary>
+    private void DropRights()
+    {
+        const int dropRight = 24, count = 64;
+        for (var right = 0; right < count; right++)
+        {
+            if (!KeptRights.Contains(right)) _first.Call(SystemCall.ProcessControl, dropRight, right);
+        }
+    }
+
+    private void MakeLink(string path, string target) => _first.Call(SystemCall.Link, _first.Text(target), _first.Text(path));
+
+    /// <summary>
+    /// Makes the folders of the root. An ordinary user gets a layer for changes for each of them, but none for all together, because some
+    /// are the kernel's.
+    /// </summary>
+    /// <returns>Where files of users begin, parents first.</returns>
+    private List<string> MakeFolders(List<string> disks)
+    {
+        var places = disks.ToHashSet();
+        places.Remove("/");
+        foreach (var entry in new DirectoryInfo("/").EnumerateDirectories().OrderBy(static entry => entry.Name, StringComparer.Ordinal))
+        {
+            if (entry.LinkTarget is { } target)
+            {
+                MakeLink(Root + entry.FullName, target);
+                continue;
+            }
+
+            MakeFolder(Root + entry.FullName);
+            if (!KernelFolders.Contains(entry.FullName)) places.Add(entry.FullName);
+        }
+
+        return [.. places.Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>Gets the folders that lead to a folder, without links, from the root down to itself. None if it does not exist.</summary>
+    private static IEnumerable<string> WayTo(string folder)
+    {
+        using var open = Directory.Exists(folder) ? SandboxFiles.OpenLink(folder, SandboxFiles.PathOnly) : null;
+        if (open is null) return [];
+        var names = SandboxFiles.PathOf(open).Split('/');
+        return Enumerable.Range(2, names.Length - 1).Select(count => string.Join('/', names[..count]));
+    }
+
+    /// <summary>Gets the mount points with files of users, parents first.</summary>
+    private static List<string> Disks()
+    {
+        var disks = new List<string>();
+        foreach (var line in File.ReadLines("/proc/self/mountinfo"))
+        {
+            var halves = line.Split(" - ");
+            var (place, type) = (halves[0].Split(' ')[4], halves[1].Split(' ')[0]);
+            if (!DiskTypes.Contains(type) || !Directory.Exists(place) || place.Contains('\\', StringComparison.Ordinal)) continue;
+            if (!Array.Exists(KernelFolders, folder => (place + "/").StartsWith(folder + "/", StringComparison.Ordinal))) disks.Add(place);
+        }
+
+        return [.. disks.Distinct().Order(StringComparer.Ordinal)];
+    }
+
+    private void WriteFile(string path, string content)
+    {
+        const int create = 0x241;
+        var bytes = Encoding.UTF8.GetBytes(content);
+        var file = _first.Call(SystemCall.Open, _first.Text(path), create, 0b110_100_100);
+        Launcher.Check(_first.Call(SystemCall.Write, file, _first.Put<byte>(bytes), bytes.Length), $"{path} cannot be written");
+        _first.Call(SystemCall.Close, file);
+    }
+
+    private void MakeFolder(string path, int mode = 0b111_101_101) => _first.Call(SystemCall.MakeFolder, _first.Text(path), mode);
+
+    private void MountAt(string place, string? source, string? type, int flags, string? options) =>
+        CheckPermission(TryMountAt(place, source, type, flags, options));
+
+    private long TryMountAt(string place, string? source, string? type, int flags, string? options) =>
+        _first.Call(SystemCall.Mount, _first.Text(source ?? "none"), _first.Text(place), _first.Text(type), flags, _first.Text(options));
+
+    private static void CheckPermission(long result) => Launcher.Check(result, "this machine allows no namespaces or mounts");
+}

@@ -1,0 +1,143 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>A process that never runs: the tracer makes it execute the system calls that set up a sandbox and start programs.</summary>
+/// <remarks>Because it is traced, the kernel ends it with the tracer.</remarks>
+internal sealed class Launcher
+{
+    private const long DefaultAction = 0;
+    private const long IgnoreSignal = 1;
+
+    private const int FixedAddresses = 0x0040000;
+    private const int NoNewPrivileges = 38;
+    private const int DataLimit = 2;
+
+    /// <summary>The size of the memory in which the tracer writes what calls refer to, such as the arguments of programs.</summary>
+    private const int AreaSize = 2 << 20;
+    private const int ReadWrite = 3;
+    private const int PrivateAnonymous = 0x22;
+
+    private readonly ulong _area;
+
+    /// <summary>Where the next thing for the next call goes.</summary>
+    private ulong _free;
+
+    /// <summary>Starts the process.</summary>
+    /// <exception cref="ProgramException">This machine does not allow it.</exception>
+    public Launcher()
+    {
+        Process = StartTraced();
+        _free = _area = (ulong)Process.Inject(SystemCall.Map, 0, AreaSize, ReadWrite, PrivateAnonymous, -1, 0);
+
+        // Whoever started this process may have left files open.
+        Call(SystemCall.CloseRange, 3, uint.MaxValue, 0);
+    }
+
+    private Launcher(Tracee process, ulong area) => (Process, _area, _free) = (process, area, area);
+
+    public Tracee Process { get; }
+
+    /// <summary>Throws an exception for the result of a call that has failed.</summary>
+    public static void Check(long result, string what)
+    {
+        if (result < 0) throw new ProgramException($"{what} ({Marshal.GetPInvokeErrorMessage((int)-result)})");
+    }
+
+    /// <summary>Executes a system call.</summary>
+    /// <returns>The result; a negative error number for a failure.</returns>
+    public long Call(int call, params ReadOnlySpan<long> arguments)
+    {
+        _free = _area;
+        return Process.Inject(call, arguments);
+    }
+
+    /// <summary>Writes what the next call refers to.</summary>
+    /// <returns>Its address.</returns>
+    public long Put<T>(params ReadOnlySpan<T> values)
+        where T : unmanaged
+    {
+        var place = (_free + 7) & ~7UL;
+        _free = place + (ulong)MemoryMarshal.AsBytes(values).Length;
+        return _free <= _area + AreaSize && Process.Write(place, MemoryMarshal.AsBytes(values))
+            ? (long)place
+            : throw new ProgramException("the arguments and variables of a program, or the names of all hosts, are too long");
+    }
+
+    /// <summary>Writes a text for the next call.</summary>
+    /// <returns>Its address; 0 for null.</returns>
+    public long Text(string? text) => text is null ? 0 : Put<byte>(Encoding.UTF8.GetBytes(text + "\0"));
+
+    /// <summary>Creates another process like this one.</summary>
+    public Launcher Fork()
+    {
+        // Without an address for its stack, a clone is a fork.
+        Check(Call(SystemCall.Clone, Signals.Child), "no further process can be created");
+        var child = new Tracee(Process.Created);
+        child.WaitOut();
+        return new Launcher(child, _area);
+    }
+
+    /// <summary>Lets nobody ask for the exit codes of its children, among which are the processes whose parents have ended.</summary>
+    public void IgnoreChildren() => SetChildSignal(IgnoreSignal);
+
+    /// <summary>Starts a program, which stops before its first instruction.</summary>
+    /// <param name="path">The program's file.</param>
+    /// <param name="program">Its arguments, variables, folder and memory.</param>
+    /// <param name="filter">Selects the system calls at which it stops.</param>
+    /// <returns>Its thread.</returns>
+    /// <exception cref="ProgramException">The kernel cannot start it.</exception>
+    public Tracee Start(string path, ProgramOptions program, byte[] filter)
+    {
+        var child = Fork();
+        try
+        {
+            child.Become(path, program, filter);
+            return child.Process;
+        }
+        catch (ProgramException)
+        {
+            _ = Libc.Kill(child.Process.Id, Signals.Kill);
+            throw;
+        }
+    }
+
+    /// <summary>Starts a process that stops after its first system call, traced by this thread.</summary>
+    private static Tracee StartTraced()
+    {
+        // The shell waits until it is traced, and then begins anew: from there on the tracer sees all that it does.
+        var process = Shell.Start("kill -STOP $$; exec /bin/sh");
+        _ = Libc.Wait(process, out _, 2);
+        var shell = new Tracee(process);
+        shell.Seize();
+        _ = Libc.Kill(process, Signals.Continue);
+        while (shell.WaitOut() is var status && status.Event != TraceEvent.Exec)
+        {
+            if (status.HasEnded) throw new ProgramException("/bin/sh ended while it was being traced");
+            shell.Resume();
+        }
+
+        shell.FinishCall(out _);
+        return shell;
+    }
+
+    private void Become(string path, ProgramOptions program, byte[] filter)
+    {
+        Call(SystemCall.NewSession);
+        SetChildSignal(DefaultAction);
+        Check(Call(SystemCall.ChangeFolder, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");
+        Call(SystemCall.Personality, FixedAddresses);
+        Call(SystemCall.ProcessControl, NoNewPrivileges, 1);
+        if (program.Memory > 0) Call(SystemCall.SetLimit, DataLimit, Put((long)program.Memory << 20, (long)program.Memory << 20));
+        Check(Call(SystemCall.Filter, 1, 0, Put(filter.Length / 8, Put<byte>(filter))), "system calls cannot be filtered (seccomp)");
+        var arguments = Put<long>([Text(program.Name), .. program.Arguments.Select(Text), 0]);
+        var variables = Put<long>([.. program.Variables().Select(Text), 0]);
+        var result = Call(SystemCall.Execute, Text(path), arguments, variables);
+        if (result < 0) throw new ProgramException($"{path} cannot be started: {Marshal.GetPInvokeErrorMessage((int)-result)}");
+    }
+
+    /// <summary>Sets what happens when a child process ends. Programs inherit it.</summary>
+    private void SetChildSignal(long action) => Call(SystemCall.SetSignalAction, Signals.Child, Put(action, 0, 0, 0), 0, sizeof(long));
+}

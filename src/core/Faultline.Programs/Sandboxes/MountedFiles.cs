@@ -1,0 +1,28 @@
+using Faultline.Programs.Tracing;
+using Microsoft.Win32.SafeHandles;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>The files of a sandbox that has mounts of its own.</summary>
+/// <remarks>
+/// A path is never just put behind that of the sandbox's root: a link to an absolute path would then lead to a file of this machine.
+/// </remarks>
+/// <param name="process">A process whose root is that of the sandbox.</param>
+internal sealed unsafe class MountedFiles(Tracee process) : SandboxFiles
+{
+    private const int StaysInside = 0x10;
+
+    private readonly SafeFileHandle _root = OpenLink(process.ProcessFile("root"), PathOnly)
+        ?? throw new ProgramException("the files of a sandbox cannot be opened");
+
+    public override string PathOf(string outside) => IsIn(outside, KernelSandbox.Root) ? outside[KernelSandbox.Root.Length..] : outside;
+
+    public override SafeFileHandle? Open(string path, int flags)
+    {
+        var how = stackalloc long[3] { flags | ClosedOnStart, 0, StaysInside };
+        fixed (byte* name = Name(path))
+            return Handle(Libc.Call(SystemCall.OpenInside, _root.DangerousGetHandle(), (long)name, (long)how, 3 * sizeof(long)));
+    }
+
+    public override void Dispose() => _root.Dispose();
+}

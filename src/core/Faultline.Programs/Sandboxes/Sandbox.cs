@@ -1,0 +1,70 @@
+using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>
+/// A place of their own for the programs of one host: process numbers from 1, the same addresses in each run, a host name, and all files
+/// of this machine, whose changes end with the sandbox.
+/// </summary>
+/// <remarks>The virtual methods have something to do only where the sandbox is emulated.</remarks>
+internal abstract class Sandbox : IDisposable
+{
+    protected const string NamesFile = "/etc/hosts";
+    protected const string OwnNames = "127.0.0.1 localhost\n::1 localhost\n";
+
+    /// <summary>Folders that the kernel fills.</summary>
+    public static readonly string[] KernelFolders = ["/dev", "/proc", "/sys"];
+
+    /// <summary>The devices that mean nothing but themselves.</summary>
+    public static readonly string[] Devices = ["null", "zero", "full", "random", "urandom", "tty"];
+
+    /// <summary>Gets the files that its programs see.</summary>
+    public abstract SandboxFiles Files { get; }
+
+    /// <summary>Starts a program, which stops before its first instruction.</summary>
+    /// <param name="path">The program's file.</param>
+    /// <param name="program">Its arguments, variables, folder and memory.</param>
+    /// <returns>Its thread.</returns>
+    /// <exception cref="ProgramException">The kernel cannot start it.</exception>
+    public abstract Tracee Start(string path, ProgramOptions program);
+
+    /// <summary>Changes the names of hosts that programs find.</summary>
+    public abstract void WriteNames(string names);
+
+    /// <summary>Ends every program in the sandbox.</summary>
+    public abstract void Dispose();
+
+    /// <summary>Gets the number that programs see for one that the kernel tells the threads in the sandbox.</summary>
+    public virtual int NumberFor(int real) => real;
+
+    /// <summary>A thread has created another one, or a process.</summary>
+    /// <param name="creator">The thread.</param>
+    /// <param name="created">The new one, which has stopped.</param>
+    /// <param name="flags">The flags of <c>clone</c>.</param>
+    public virtual void OnCreated(ProgramThread creator, ProgramThread created, int flags)
+    {
+    }
+
+    /// <summary>A new program is about to execute its first instruction.</summary>
+    public virtual void OnProgram(ProgramThread thread)
+    {
+    }
+
+    /// <summary>A signal has stopped a thread.</summary>
+    public virtual void OnSignal(Tracee thread)
+    {
+    }
+
+    /// <summary>A thread is about to go on.</summary>
+    public virtual void BeforeTurn(ProgramThread thread)
+    {
+    }
+
+    /// <summary>Finishes the call at which a thread has stopped, if it has stopped only for the sandbox.</summary>
+    /// <returns>Whether that was so.</returns>
+    public virtual bool TryFinishAlone(ProgramThread thread) => false;
+
+    /// <inheritdoc cref="Tracee.FinishCall" path="/*[not(self::param)]"/>
+    public virtual bool FinishCall(ProgramThread thread) => thread.Tracee.FinishCall(out _);
+}

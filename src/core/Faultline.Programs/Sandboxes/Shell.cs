@@ -1,0 +1,34 @@
+using System.Runtime.InteropServices;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>Starts a shell of which .NET knows nothing: it would wait for it too, and a test of services may start no process.</summary>
+internal static unsafe class Shell
+{
+    /// <summary>Only numbers: what programs read and write there is simulated. With /dev/null as its output, grep writes nothing.</summary>
+    private const string Nothing = "/dev/zero";
+
+    /// <summary>Starts a shell without variables.</summary>
+    /// <param name="script">What it does.</param>
+    /// <param name="argument">Its <c>$0</c>.</param>
+    /// <param name="input">The file from which it reads.</param>
+    /// <returns>The number of its process.</returns>
+    /// <exception cref="ProgramException">It does not start.</exception>
+    public static int Start(string script, string argument = "sh", string input = Nothing)
+    {
+        string[] words = ["sh", "-c", script, argument];
+        var arguments = stackalloc byte*[words.Length + 1];
+        for (var i = 0; i < words.Length; i++) arguments[i] = (byte*)Marshal.StringToCoTaskMemUTF8(words[i]);
+        arguments[words.Length] = null;
+        byte* none = null;
+        var files = stackalloc byte[128];
+        _ = Libc.InitializeFiles(files);
+        _ = Libc.OpenFile(files, 0, input, input == Nothing ? SandboxFiles.ReadWrite : SandboxFiles.ReadOnly, 0);
+        for (var descriptor = 1; descriptor < 3; descriptor++) _ = Libc.OpenFile(files, descriptor, Nothing, SandboxFiles.ReadWrite, 0);
+        var error = Libc.Spawn(out var process, "/bin/sh", files, null, arguments, &none);
+        _ = Libc.DestroyFiles(files);
+        for (var i = 0; i < words.Length; i++) Marshal.FreeCoTaskMem((nint)arguments[i]);
+        return error == 0 ? process : throw new ProgramException($"/bin/sh cannot be started: {Marshal.GetPInvokeErrorMessage(error)}");
+    }
+}

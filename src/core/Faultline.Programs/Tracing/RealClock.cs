@@ -1,0 +1,27 @@
+using Faultline.Programs.Calls;
+
+namespace Faultline.Programs.Tracing;
+
+/// <summary>The clocks of this machine. In a test of services, those of .NET show the virtual time to the tracer too.</summary>
+internal static class RealClock
+{
+    /// <summary>Gets the seconds since 1970.</summary>
+    public static long Date => Read(ClockCalls.RealTime).Seconds;
+
+    /// <summary>Gets the time since this machine started.</summary>
+    public static TimeSpan SinceBoot
+    {
+        get
+        {
+            var (seconds, nanoseconds) = Read(ClockCalls.Monotonic);
+            return TimeSpan.FromTicks((seconds * TimeSpan.TicksPerSecond) + (nanoseconds / TimeSpan.NanosecondsPerTick));
+        }
+    }
+
+    private static unsafe TimeValue Read(int clock)
+    {
+        TimeValue time;
+        _ = Libc.GetClock(clock, &time);
+        return time;
+    }
+}

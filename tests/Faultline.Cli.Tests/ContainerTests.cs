@@ -1,0 +1,152 @@
+using System.Diagnostics;
+using Faultline.Programs;
+
+namespace Faultline.Cli.Tests;
+
+/// <summary>Programs in the simulator under the rules of Docker's default profile: no namespaces, no mounts, no fixed addresses.</summary>
+public sealed class ContainerTests : IDisposable
+{
+    /// <summary>Runs a command with the system calls and the rights of root that such a container has, as far as they matter here.</summary>
+    private const string Container = """
+        import ctypes, os, struct, sys
+        libc = ctypes.CDLL(None)
+        def control(*arguments): return libc.prctl(*map(ctypes.c_ulong, (*arguments, 0, 0, 0, 0)[:5]))
+        for right in range(41):
+            if not 0xa80425fb >> right & 1: control(24, right)
+        personality, mount, sethostname, unshare, setns = 135, 165, 170, 272, 308
+        rules = [(0x20, 0, 0, 0)]
+        for call in personality, mount, sethostname, unshare, setns: rules += [(0x15, 0, 1, call), (6, 0, 0, 0x50001)]
+        code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *rule) for rule in rules + [(6, 0, 0, 0x7fff0000)]))
+        program = ctypes.create_string_buffer(struct.pack("HP", len(rules) + 1, ctypes.addressof(code)))
+        assert control(38, 1) == 0 and control(22, 2, ctypes.addressof(program)) == 0
+        os.execvp(sys.argv[1], sys.argv[1:])
+        """;
+
+    private static readonly string[] Inside = ["/usr/bin/python3", "-c", Container];
+
+    private readonly Faultline _faultline = new();
+
+    public ContainerTests()
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
+        Assert.SkipUnless(File.Exists(Inside[0]), "python3 is not installed");
+    }
+
+    [Fact]
+    public void The_doctor_says_what_differs_and_strangers_code_is_refused()
+    {
+        var doctor = _faultline.RunBehind(Inside, "doctor");
+
+        Assert.Equal(0, doctor.ExitCode);
+        Assert.Contains("allows no namespaces", doctor.Output, StringComparison.Ordinal);
+        _faultline.RunBehind(Inside, "grade", "exercise.yaml", "--bin", "true").IsBadInput("this machine cannot enclose solutions");
+    }
+
+    [Fact]
+    public void Addresses_and_numbers_are_the_same_in_each_run() => AssertRepeats("/usr/bin/python3", "-c", """
+        import ctypes, mmap, os, signal, socket, subprocess, threading
+        open("new", "w").close()
+        grown = mmap.mmap(-1, 4096)
+        grown.resize(1 << 20)
+        libc = ctypes.CDLL(None)
+        libc.sbrk.restype = ctypes.c_void_p
+        print(id(os), libc.sbrk(0), ctypes.addressof(ctypes.c_char.from_buffer(grown)), ctypes.c_void_p.in_dll(libc, "__libc_stack_end"))
+        print(os.getpid(), os.getppid(), os.stat("new").st_ino, socket.gethostname(), os.readlink("/proc/self"), open("/proc/self/stat").read()[:40])
+        thread = threading.Thread(target=lambda: print(threading.get_native_id()))
+        thread.start()
+        thread.join()
+        child = subprocess.Popen(["sleep", "100"])
+        child.terminate()
+        assert os.wait() == (child.pid, signal.SIGTERM)
+        print(child.pid, libc.shmget(7, 4096, 0o1600), libc.shmget(7, 0, 0))
+        """);
+
+    [Fact]
+    public void Node_repeats() => AssertRepeats("node", "-e", "setTimeout(() => console.log(Math.random(), process.pid, new Date()), 60000)");
+
+    [Fact(Explicit = true)]
+    public void Java_repeats() => AssertRepeats("java", _faultline.Write(
+        "Main.java", "class Main { public static void main(String[] words) { new Thread(() -> System.out.println(new Object())).start(); } }"));
+
+    /// <summary>The same script must do the same where the kernel keeps the files.</summary>
+    [Fact]
+    public void Programs_change_only_their_own_copies_of_files()
+    {
+        const string script = """
+            exec 2>&1
+            echo more >> kept; chmod 600 kept; mv moved inner/here; rm inner/gone; echo new > link/new; ln kept same; truncate -s 2 cut
+            echo through > /proc/self/cwd/inner/../through; mkdir -p a/b; mv a c; rmdir inner; mv empty other; touch -d 2001-02-03 dated
+            printf '#!/bin/sh\necho $0 $(pwd)' > c/script; chmod +x c/script; (cd c; ./script); echo private > /dev/shm/faultline-test
+            cat kept same cut inner/* through /dev/shm/*; stat -c '%a %h' kept; date -r dated +%F; find . | sort
+            """;
+        Directory.CreateDirectory(_faultline.PathOf("inner"));
+        Directory.CreateDirectory(_faultline.PathOf("empty"));
+        Directory.CreateSymbolicLink(_faultline.PathOf("link"), _faultline.PathOf("inner"));
+        foreach (var name in (string[])["kept", "moved", "cut", "dated", "inner/gone", "inner/stays"]) _faultline.Write(name, name + "\n");
+        var before = Files();
+
+        var output = _faultline.RunBehind(Inside, "run", "--", "sh", "-c", script).Output;
+
+        Assert.Equal(before, Files());
+        Assert.False(File.Exists("/dev/shm/faultline-test"));
+        Assert.Contains($"./script {_faultline.Folder}/c\nkept\nmore\nkept\nmore\ncumoved\nnew\ninner/stays\nthrough\nprivate\n600 2\n2001-02-03\n", output, StringComparison.Ordinal);
+        Assert.Equal(_faultline.RunAlone("run", "--", "sh", "-c", script).Output, output);
+
+        string[] Files() =>
+        [
+            .. new DirectoryInfo(_faultline.Folder).EnumerateFileSystemInfos("*", SearchOption.AllDirectories)
+                .Select(static entry => $"{entry.FullName} {entry.UnixFileMode} {entry.LastWriteTimeUtc.Ticks} {(entry as FileInfo)?.Length}").Order(StringComparer.Ordinal),
+        ];
+    }
+
+    [Fact]
+    public void A_number_of_this_machine_means_no_process()
+    {
+        using var other = Process.Start("sleep", "600");
+
+        var output = _faultline.RunBehind(Inside, "run", "--", "sh", "-c", $"kill {other.Id} 2>&1; ls /proc/{other.Id} 2>&1").Output;
+
+        var hasSurvived = !other.HasExited;
+        other.Kill();
+        Assert.True(hasSurvived);
+        Assert.Contains("No such process", output, StringComparison.Ordinal);
+        Assert.Contains("No such file", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Nothing_is_left_when_the_simulator_is_killed()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var start = _faultline.StartBehind(Inside, "run", "--", "sh", "-c", "echo a > written; chmod 0 .; echo started; while :; do :; done");
+        var scratch = start.Environment["TMPDIR"] = Directory.CreateDirectory(_faultline.PathOf("scratch")).FullName;
+        using var simulator = Process.Start(start)!;
+        Assert.Equal("started", await simulator.StandardOutput.ReadLineAsync(cancellation));
+        Assert.NotEmpty(Directory.GetDirectories(scratch));
+
+        simulator.Kill();
+
+        for (var tries = 0; tries < 1200 && Directory.GetDirectories(scratch).Length > 0; tries++) await Task.Delay(50, cancellation);
+        Assert.Empty(Directory.GetDirectories(scratch));
+    }
+
+    /// <summary>In a terminal it would wait for ever.</summary>
+    [Fact]
+    public void The_first_process_of_a_container_names_the_remedy()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess && MachineCheck.Result.RemedyForNamespaces is null, "only root can be the first process");
+
+        _faultline.RunBehind(["unshare", "--pid", "--fork", "--mount-proc"], "run", "--", "date").IsBadInput("add `--init` to `docker run`");
+    }
+
+    public void Dispose() => _faultline.Dispose();
+
+    private void AssertRepeats(params string[] program)
+    {
+        var first = _faultline.RunBehind(Inside, ["run", "--", .. program]);
+        Assert.SkipWhen(first.ExitCode == 2 && !Path.IsPathRooted(program[0]) && _faultline.RunAlone("run", "--", program[0], "--version").ExitCode == 2, first.Errors);
+        var second = _faultline.RunBehind(Inside, ["run", "--", .. program]);
+
+        Assert.True(first is { ExitCode: 0, Output.Length: > 0 }, first.Errors);
+        Assert.Equal((first.Output, first.Errors.Split("hash")[1]), (second.Output, second.Errors.Split("hash")[1]));
+    }
+}
