@@ -17,3 +17,6 @@ max_files_per_process = 64
 max_logical_replication_workers = 0
 jit = off
 END
+
+# After a crash the server syncs a thousand files one by one. From version 14 on, one call can do that.
+sed -i 's/^#recovery_init_sync_method.*/recovery_init_sync_method = syncfs/' "$1/postgresql.conf"
