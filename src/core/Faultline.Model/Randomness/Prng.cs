@@ -19,9 +19,6 @@ public sealed class Prng
         _s3 = SplitMix64(ref seed);
     }
 
-    /// <summary>Receives each new stream, in a process with one run at a time that wants to know whether its seed matters.</summary>
-    internal static Action<Prng>? StreamCreated { get; set; }
-
     /// <summary>A part of the state that changes with each draw.</summary>
     internal ulong State => _s0;
 
@@ -33,7 +30,7 @@ public sealed class Prng
     public static Prng Stream(ulong seed, string name, long number = 0)
     {
         var stream = new Prng(StableHash.Mix(StableHash.Mix(StableHash.Of(name), unchecked((ulong)number)), seed));
-        StreamCreated?.Invoke(stream);
+        StreamWatch.Current?.Add(stream);
         return stream;
     }
 

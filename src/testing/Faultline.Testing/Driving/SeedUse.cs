@@ -10,8 +10,7 @@ namespace Faultline.Testing.Driving;
 /// </remarks>
 internal static class SeedUse
 {
-    /// <summary>The streams that have been created, with their first states.</summary>
-    private static readonly List<(Prng Stream, ulong State)> Streams = [];
+    private static StreamWatch? _streams;
 
     /// <summary>Whether a use has been noted.</summary>
     public static bool IsNoted { get; private set; } = true;
@@ -24,12 +23,7 @@ internal static class SeedUse
     }
 
     /// <summary>Begins to watch a run.</summary>
-    public static void Begin()
-    {
-        Streams.Clear();
-        IsNoted = false;
-        Prng.StreamCreated = static stream => Streams.Add((stream, stream.State));
-    }
+    public static void Begin() => (IsNoted, _streams) = (false, new StreamWatch());
 
     /// <summary>Something has followed from the seed.</summary>
     public static void Note() => IsNoted = true;
@@ -38,8 +32,9 @@ internal static class SeedUse
     /// <returns>Whether the seed has been used; true if that is not known.</returns>
     public static bool End()
     {
-        var isUsed = IsNoted || ProcessRandomness.HasDrawn || Streams.Exists(static one => one.Stream.State != one.State);
-        (IsNoted, Prng.StreamCreated) = (true, null);
+        var isUsed = IsNoted || ProcessRandomness.HasDrawn || _streams!.HasDrawn;
+        _streams?.Dispose();
+        (IsNoted, _streams) = (true, null);
         return isUsed;
     }
 }

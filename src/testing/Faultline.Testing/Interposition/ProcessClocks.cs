@@ -1,12 +1,10 @@
-using System.Runtime.InteropServices;
-
 namespace Faultline.Testing.Interposition;
 
 /// <summary>
 /// The clocks of this process, which code reads that was given no <see cref="TimeProvider"/>: <see cref="DateTime.UtcNow"/>,
 /// <see cref="System.Diagnostics.Stopwatch"/>, <see cref="Environment.TickCount64"/>.
 /// </summary>
-internal static unsafe partial class ProcessClocks
+internal static unsafe class ProcessClocks
 {
     private const string Library = "libSystem.Native";
     private const long NanosecondsPerTick = 100;
@@ -46,24 +44,4 @@ internal static unsafe partial class ProcessClocks
         *Milliseconds = timestamp / TimeSpan.TicksPerMillisecond;
         *SinceUnixEpoch = clock.GetUtcNow().Ticks - DateTime.UnixEpoch.Ticks;
     }
-
-    /// <summary>Does work of the simulator's own that needs the machine's date.</summary>
-    public static T WithRealDate<T>(Func<T> work)
-    {
-        if (!AreVirtual) return work();
-        var shown = *SinceUnixEpoch;
-        *SinceUnixEpoch = ReadSeconds(null) * TimeSpan.TicksPerSecond;
-        try
-        {
-            return work();
-        }
-        finally
-        {
-            *SinceUnixEpoch = shown;
-        }
-    }
-
-    [LibraryImport("libc", EntryPoint = "time")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial long ReadSeconds(long* copy);
 }

@@ -4,7 +4,6 @@ using System.Text;
 using Faultline.Programs;
 using Faultline.Programs.Guests;
 using Faultline.Testing.Hosts;
-using Faultline.Testing.Interposition;
 using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Linux;
@@ -23,9 +22,7 @@ internal sealed class LinuxHosts : GuestNetwork, IDisposable
     public LinuxHosts(Simulation simulation)
     {
         _simulation = simulation;
-
-        // The date tells installed files, whose code is searched once for all seeds, from those that the run has changed.
-        _programs = ProcessClocks.WithRealDate(() => new GuestPrograms(simulation.World, this, Keep));
+        _programs = new GuestPrograms(simulation.World, this, Keep);
     }
 
     /// <summary>Runs a program on a host, from each start of it.</summary>
