@@ -57,6 +57,7 @@ public sealed class ContainerTests : IDisposable
         thread.join()
         child = subprocess.Popen(["sleep", "100"])
         child.terminate()
+        print(sorted(os.listdir("/proc")), os.listdir("/proc/self/task"), os.stat("stat", dir_fd=os.open(f"/proc/{child.pid}", 0)).st_size, len(os.listdir("/dev")))
         assert os.wait() == (child.pid, signal.SIGTERM)
         print(child.pid, libc.shmget(7, 4096, 0o1600), libc.shmget(7, 0, 0))
         """);
@@ -77,7 +78,7 @@ public sealed class ContainerTests : IDisposable
             echo more >> kept; chmod 600 kept; mv moved inner/here; rm inner/gone; echo new > link/new; ln kept same; truncate -s 2 cut
             echo through > /proc/self/cwd/inner/../through; mkdir -p a/b; mv a c; rmdir inner; mv empty other; touch -d 2001-02-03 dated
             printf '#!/bin/sh\necho $0 $(pwd)' > c/script; chmod +x c/script; (cd c; ./script); echo private > /dev/shm/faultline-test
-            cat kept same cut inner/* through /dev/shm/*; stat -c '%a %h' kept; date -r dated +%F; find . | sort
+            cat kept same cut inner/* through /dev/shm/*; stat -c '%a %h' kept; date -r dated +%F; find . | sort; /bin/echo /usr/bin/echo; ls /dev
             """;
         Directory.CreateDirectory(_faultline.PathOf("inner"));
         Directory.CreateDirectory(_faultline.PathOf("empty"));

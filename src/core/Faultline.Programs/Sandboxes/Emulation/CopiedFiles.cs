@@ -1,4 +1,3 @@
-using System.Globalization;
 using Faultline.Programs.Machines;
 using Microsoft.Win32.SafeHandles;
 
@@ -14,10 +13,8 @@ internal sealed class CopiedFiles : SandboxFiles
     private const int MaxLinks = 40;
     private const string MemoryFiles = "/dev/shm";
 
-    private static readonly string[] DeviceNames = [.. Sandbox.Devices, "fd", "stdin", "stdout", "stderr", "ptmx", "pts", "shm"];
-
     private readonly string _root = ScratchFolders.Create();
-    private readonly ProcessNumbers _processes;
+    private readonly KernelFiles _kernel;
 
     /// <summary>The paths that have been copied or replaced. What is new in such a folder belongs to the sandbox too.</summary>
     private readonly HashSet<string> _copied = [];
@@ -32,7 +29,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
     public CopiedFiles(ProcessNumbers processes, bool hasTemporaryFiles)
     {
-        _processes = processes;
+        _kernel = new KernelFiles(processes);
         foreach (var folder in hasTemporaryFiles ? [MemoryFiles] : (string[])[MemoryFiles, "/tmp"])
         {
             Directory.CreateDirectory(_root + folder);
@@ -40,7 +37,7 @@ internal sealed class CopiedFiles : SandboxFiles
         }
     }
 
-    public override string PathOf(string outside) => !IsIn(outside, _root) ? outside : outside == _root ? "/" : outside[_root.Length..];
+    public override string PathOf(string outside) => WithoutRoot(_kernel.OwnPath(outside));
 
     public override SafeFileHandle? Open(string path, int flags)
     {
@@ -68,7 +65,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <param name="followsLink">Whether a link at its end is followed.</param>
     public FoundFile Find(ProgramThread? thread, string path, bool followsLink)
     {
-        var names = new Stack<string>(Enumerable.Reverse(PathOf(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        var names = new Stack<string>(Enumerable.Reverse(WithoutRoot(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
         var (way, links) = (new Stack<FoundFile>([At("", _copied.Contains(""))]), 0);
         while (names.TryPop(out var name))
         {
@@ -93,12 +90,18 @@ internal sealed class CopiedFiles : SandboxFiles
     }
 
     /// <summary>Reads a link as programs see it.</summary>
-    public string? Read(ProgramThread thread, FoundFile link) => link.Path switch
+    public string? Read(ProgramThread thread, FoundFile link) =>
+        KernelFiles.Read(thread, link.Path) ?? (LinkTarget(link.Real) is { } target ? PathOf(target) : null);
+
+    /// <summary>Gets what to open for reading. A folder of the kernel that shows too much gets a stand-in.</summary>
+    public FoundFile ForListing(FoundFile found)
     {
-        "/proc/self" => FormattableString.Invariant($"{thread.Process.OwnId}"),
-        "/proc/thread-self" => FormattableString.Invariant($"{thread.Process.OwnId}/task/{thread.OwnId}"),
-        _ => LinkTarget(link.Real) is { } target ? PathOf(target) : null,
-    };
+        if (found.State is not { IsFolder: true } || _kernel.Entries(found.Path) is not { } entries) return found;
+        var folder = Directory.CreateDirectory(_root + _kernel.OwnPath(found.Path));
+        foreach (var former in folder.GetDirectories().Where(former => !entries.Contains(former.Name))) former.Delete(recursive: true);
+        foreach (var entry in entries) folder.CreateSubdirectory(entry);
+        return found with { Real = folder.FullName };
+    }
 
     /// <summary>Makes a file or folder the sandbox's own, so that it can be changed.</summary>
     public FoundFile Copy(FoundFile found)
@@ -149,19 +152,12 @@ internal sealed class CopiedFiles : SandboxFiles
     public (ulong Device, ulong Number)? NumberOf(ulong device, ulong number) =>
         _numbers.TryGetValue((device, number), out var own) ? own : null;
 
+    private string WithoutRoot(string path) => !IsIn(path, _root) ? path : path == _root ? "/" : path[_root.Length..];
+
     private FoundFile Enter(ProgramThread? thread, FoundFile folder, string name, bool followsLink)
     {
-        if (folder.Path == "/dev" && !DeviceNames.Contains(name)) return new FoundFile(ErrorNumber.NoFile);
-        if (IsIn(folder.Path, "/proc"))
-        {
-            if (thread is null) return new FoundFile(ErrorNumber.NoFile);
-            if (folder.Path == "/proc" && followsLink && name is "self" or "thread-self")
-                return At(FormattableString.Invariant($"/proc/{(name == "self" ? thread.Process.Id : thread.Tracee.Id)}"), isOwn: false);
-            if ((folder.Path == "/proc" || folder.Path.EndsWith("/task", StringComparison.Ordinal)) && int.TryParse(name, out var number))
-                name = (_processes.Find(number) ?? 0).ToString(CultureInfo.InvariantCulture);
-        }
-
-        var path = $"{folder.Path}/{name}";
+        if (_kernel.RealName(thread, folder.Path, name, followsLink) is not { } real) return new FoundFile(ErrorNumber.NoFile);
+        var path = $"{folder.Path}/{real}";
         return At(path, _copied.Contains(path) || (folder.IsOwn && !_standIns.Contains(path)));
     }
 

@@ -118,6 +118,7 @@ internal sealed class PathCalls(CopiedFiles files)
         if (text.Length == 0) return call.Run();
         var found = Find(call, path, text);
         var use = (flags & Creates) != 0 && found.State is null ? Use.Create : (flags & Writes) != 0 ? Use.Write : Use.Read;
+        if (use == Use.Read) found = files.ForListing(found);
         if (Prepare(call, path.Path, use, text, ref found) is var error and not 0) return -error;
         var result = call.Run();
         if (result >= 0 && use == Use.Create) files.Count(found.Real);
@@ -135,8 +136,15 @@ internal sealed class PathCalls(CopiedFiles files)
                 return -ErrorNumber.ReadOnly;
             if (text.Length == 0) continue;
             found = Find(call, path, text);
+
+            // The dots tell the path that the kernel gives to a script from the arguments of the program.
+            if (call.Number == SystemCall.Execute)
+            {
+                found = found with { Real = "/./." + found.Real };
+                LastProgram = (found.Real, text);
+            }
+
             if (Prepare(call, path.Path, path.Use, text, ref found) is var error and not 0) return -error;
-            if (call.Number == SystemCall.Execute) LastProgram = (found.Real, text);
         }
 
         var result = call.Run();
@@ -166,7 +174,7 @@ internal sealed class PathCalls(CopiedFiles files)
 
             // Neither a device nor what /proc says about the processes of the sandbox is a file of this machine.
             Use.Write when found.State is { IsDevice: true } or { IsNamedPipe: true } => found,
-            Use.Write or Use.Change when found.Path is ['/', 'p', 'r', 'o', 'c', '/', >= '1' and <= '9', ..] => found,
+            Use.Write or Use.Change when KernelFiles.IsOfProcess(found.Path) => found,
             Use.Write or Use.Change when found.State is null && !found.IsOwn => new FoundFile(ErrorNumber.NoFile),
             Use.Write or Use.Change => files.Copy(found),
             _ => found,

@@ -134,7 +134,7 @@ internal sealed class ProcessNumbers
             var thread = new Tracee(real);
             return thread.ReadOwnNumber("TracerPid:") == Libc.Call(SystemCall.OwnThread) || _own.ContainsKey(thread.ReadOwnNumber("PPid:"));
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return false;
         }
