@@ -40,7 +40,6 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     {
         ArgumentNullException.ThrowIfNull(world);
         if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
-        StopSignals.TurnOff();
         (_world, _network, _output, _tracer) = (world, network, output, new TracerThread());
         _machine = new Machine(world, new CallLog(null))
         {

@@ -32,6 +32,7 @@ internal sealed class ThreadRunner : IDisposable
     {
         (_machine, _watchdog) = (machine, new Watchdog(cancellation));
         TracerProcessor.KeepOne();
+        StopSignals.TurnOff();
         _readings = new ProcessorReadings(machine);
         _times = new FileTimes(machine);
         _calls = new CallTable(machine, _readings, Reap);

@@ -1,6 +1,4 @@
-using Faultline.Programs.Tracing;
-
-namespace Faultline.Programs.Guests;
+namespace Faultline.Programs.Tracing;
 
 /// <summary>
 /// The signal (SIGCHLD) that this process gets at each stop of a traced program. .NET wakes a thread for it, which has nothing to do.
