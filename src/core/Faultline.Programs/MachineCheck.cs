@@ -38,7 +38,7 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
         {
             return Try(static () => new KernelSandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []));
         }
-        catch (Exception error) when (error is ProgramException or UnauthorizedAccessException)
+        catch (Exception error) when (error is ProgramException or IOException or UnauthorizedAccessException)
         {
             return ExamineEmulation();
         }

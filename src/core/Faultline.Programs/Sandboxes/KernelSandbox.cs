@@ -22,6 +22,7 @@ internal sealed class KernelSandbox : Sandbox
     /// <summary>Reading leaves no trace: the kernel would write the real time.</summary>
     private const int NoAccessTimes = 1 << 10;
 
+    private const int FixedAddresses = 0x0040000;
     private const int ReadOnlyAgain = 1 | 32;
 
     /// <summary>The new file system is put together where the old one has its processes, which the sandbox replaces anyway.</summary>
@@ -64,6 +65,7 @@ internal sealed class KernelSandbox : Sandbox
     {
         var asRoot = Libc.Call(SystemCall.EffectiveUser) == 0;
         var parts = NewMounts | NewHostName | NewMemoryFiles | NewProcesses | NewNetwork | (asRoot ? 0 : NewUsers);
+        CheckPermission(_outer.Call(SystemCall.Personality, FixedAddresses));
         CheckPermission(_outer.Call(SystemCall.Unshare, parts));
         if (!asRoot) MapUser(_outer.Process);
         _first = _outer.Fork();
@@ -252,5 +254,5 @@ internal sealed class KernelSandbox : Sandbox
     private long TryMountAt(string place, string? source, string? type, int flags, string? options) =>
         _first.Call(SystemCall.Mount, _first.Text(source ?? "none"), _first.Text(place), _first.Text(type), flags, _first.Text(options));
 
-    private static void CheckPermission(long result) => Launcher.Check(result, "this machine allows no namespaces or mounts");
+    private static void CheckPermission(long result) => Launcher.Check(result, "this machine allows no namespaces, mounts or fixed addresses");
 }

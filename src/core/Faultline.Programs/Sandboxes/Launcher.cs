@@ -11,7 +11,6 @@ internal sealed class Launcher
     private const long DefaultAction = 0;
     private const long IgnoreSignal = 1;
 
-    private const int FixedAddresses = 0x0040000;
     private const int NoNewPrivileges = 38;
     private const int DataLimit = 2;
 
@@ -128,7 +127,6 @@ internal sealed class Launcher
         Call(SystemCall.NewSession);
         SetChildSignal(DefaultAction);
         Check(Call(SystemCall.ChangeFolder, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");
-        Call(SystemCall.Personality, FixedAddresses);
         Call(SystemCall.ProcessControl, NoNewPrivileges, 1);
         if (program.Memory > 0) Call(SystemCall.SetLimit, DataLimit, Put((long)program.Memory << 20, (long)program.Memory << 20));
         Check(Call(SystemCall.Filter, 1, 0, Put(filter.Length / 8, Put<byte>(filter))), "system calls cannot be filtered (seccomp)");
