@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using System.Globalization;
 using Faultline.Benchmarks.Measuring;
 using Faultline.Benchmarks.Speed;
 using Faultline.Programs;
 
 namespace Faultline.Benchmarks.Programs;
 
-/// <summary>Measures what unmodified programs cost in virtual time: three idle servers of etcd, and 25 busy nodes of a broadcast.</summary>
+/// <summary>Measures what unmodified programs cost in virtual time: three servers of etcd, and 25 busy nodes of a broadcast.</summary>
 internal static class ProgramsBenchmark
 {
     public const string Name = "programs";
@@ -14,6 +15,7 @@ internal static class ProgramsBenchmark
     private const double MinSpeed = 50;
     private const double MaxStart = 0.5;
     private const double MinSpeedUp = 1.8;
+    private const double MaxCost = 2;
     private const double MaxPython = 20;
     private const double MaxCompiled = 10;
     private const string Broadcast = "maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
@@ -36,7 +38,7 @@ internal static class ProgramsBenchmark
         var python = Build.Run(".", "python3", "-c", "import sys; print(sys.executable)").Trim();
         var go = BuildGoNode();
         Measure("true");
-        List<double> starts = [], lives = [], pairs = [], pythons = [], cSharps = [], gos = [];
+        List<double> starts = [], lives = [], pairs = [], costs = [], pythons = [], cSharps = [], gos = [];
         for (var round = 0; round < Rounds; round++)
         {
             var start = Measure("true");
@@ -45,6 +47,7 @@ internal static class ProgramsBenchmark
             starts.Add(start);
             lives.Add(Idle.TotalSeconds / (whole - start));
             pairs.Add(2 * whole / pair);
+            costs.Add(MeasureBusy(python));
             pythons.Add(MeasureBroadcast(tool, python, Beside("naive_broadcast.py")));
             cSharps.Add(MeasureBroadcast(tool, "dotnet", Beside("NaiveBroadcast.dll")));
             if (go is not null) gos.Add(MeasureBroadcast(tool, go));
@@ -52,6 +55,8 @@ internal static class ProgramsBenchmark
 
         Console.WriteLine($"""
             work:       three servers of etcd elect a leader, and live for {Idle.TotalSeconds:0} virtual seconds without requests
+            busy:       three servers of etcd and eight clients that write 2,400 keys: the wall time in the simulator,
+                        over their processor time without it
             broadcast:  faultline {Broadcast}
                         with the naive nodes of samples/MaelstromNodes: 55,000 messages, from the command's start to its report
             figures:    medians of {Rounds} rounds; the start ends when each server listens for clients
@@ -60,6 +65,7 @@ internal static class ProgramsBenchmark
         requirements.AtLeast("virtual seconds in a second, after the start", MinSpeed, Medians.Of(lives), "0.0");
         requirements.Below("start of a seed", MaxStart, Medians.Of(starts), "s");
         requirements.AtLeast("speed-up of two seeds at once", MinSpeedUp, Medians.Of(pairs));
+        requirements.Below("cost of busy servers", MaxCost, Medians.Of(costs), "times");
         requirements.Below("broadcast in Python", MaxPython, Medians.Of(pythons), "s");
         requirements.Below("broadcast in C#", MaxCompiled, Medians.Of(cSharps), "s");
         if (go is null) requirements.Untold("broadcast in Go", $"< {MaxCompiled:0} s", "go is not installed");
@@ -75,6 +81,21 @@ internal static class ProgramsBenchmark
         Nodes = [.. Enumerable.Range(1, 3).Select(Server)],
         Clients = [new ProgramOptions(client) { Arguments = arguments, Environment = ProgramOptions.ShellVariables }],
     })).WallSeconds;
+
+    /// <summary>Runs the same servers and clients without the simulator and with it.</summary>
+    /// <returns>The real time with it, over their processor time without it.</returns>
+    private static double MeasureBusy(string python)
+    {
+        var ports = Enumerable.Range(0, 6).Select(static _ => $"{Internet.Programs.FreePort()}");
+        string[] arguments = [Beside("busy_etcd.py"), .. ports];
+        var program = new ProgramOptions(python) { Arguments = arguments, Environment = ProgramOptions.ShellVariables };
+        var alone = double.Parse(Build.Run(".", python, arguments), CultureInfo.InvariantCulture);
+        return Usage.From(() =>
+        {
+            if (ProgramRunner.Run(new ProgramCluster { Clients = [program] }).ExitCode != 0)
+                throw new InvalidOperationException("the writes to etcd failed in the simulator");
+        }).WallSeconds / alone;
+    }
 
     /// <summary>Runs the command as users do.</summary>
     /// <returns>The real time in seconds.</returns>
