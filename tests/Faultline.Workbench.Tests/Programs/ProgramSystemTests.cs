@@ -137,6 +137,24 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Fact]
+    public void A_host_that_crashes_as_it_starts_runs_its_program_once()
+    {
+        var path = Path.Combine(_store.Folder, "early.yaml");
+        File.WriteAllText(path, """
+            nodes: { command: echo started }
+            clients: { command: sleep 2 }
+            check: none
+            faults: [{ kind: power-loss, start: 0s, end: 1s, nodes: [n1] }]
+            """);
+        ProgramStore.SkipWhereImpossible();
+        var scenario = Scenario.Read(path);
+
+        var run = Runner.Run(RunSetup.Create(scenario.Settings, scenario.Plan), new RunOptions());
+
+        Assert.Matches(@"^1\.[0-9]+ started\n$", run.Logs["n1"]);
+    }
+
+    [Fact]
     public void Clients_that_wait_in_vain_are_a_finding()
     {
         var run = _store.Run("", "true", ready: "port 81");

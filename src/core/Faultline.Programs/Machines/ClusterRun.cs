@@ -104,7 +104,8 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
     /// <summary>A host has been switched on, or its program has to start again after a crash.</summary>
     private void Boot(NodeId id)
     {
-        if (!id.IsClient || _hasClients) _programs[id].Start();
+        // A fault can strike in the moment between: the program would then run on a host that is down, and twice after it.
+        if (_world.Hosts[id].IsUp && (!id.IsClient || _hasClients)) _programs[id].Start();
     }
 
     private bool IsDone()
