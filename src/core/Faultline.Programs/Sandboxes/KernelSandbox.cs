@@ -254,5 +254,6 @@ internal sealed class KernelSandbox : Sandbox
     private long TryMountAt(string place, string? source, string? type, int flags, string? options) =>
         _first.Call(SystemCall.Mount, _first.Text(source ?? "none"), _first.Text(place), _first.Text(type), flags, _first.Text(options));
 
-    private static void CheckPermission(long result) => Launcher.Check(result, "this machine allows no namespaces, mounts or fixed addresses");
+    private static void CheckPermission(long result) =>
+        Launcher.Check(result, "this machine allows no namespaces, mounts or fixed addresses");
 }
