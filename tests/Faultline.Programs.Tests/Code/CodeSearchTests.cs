@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Faultline.Model.Randomness;
 using Faultline.Programs.Code;
 
 namespace Faultline.Programs.Tests.Code;
@@ -41,14 +42,14 @@ public sealed class CodeSearchTests
         var loader = Path.Combine(Libraries, "ld-linux-x86-64.so.2");
         Assert.SkipUnless(File.Exists(loader), "there is no such loader");
         var whole = File.ReadAllBytes(loader);
-        var random = new Random(1);
+        var random = new Prng(1);
         using var file = File.OpenHandle(Path.GetTempFileName(), FileMode.Create, FileAccess.ReadWrite, options: FileOptions.DeleteOnClose);
         var found = new HashSet<int>();
 
         for (var round = 0; round < 300; round++)
         {
             var damaged = (byte[])whole.Clone();
-            for (var i = 0; i < round; i++) damaged[i % 10 == 9 ? random.Next(16, 700) : random.Next(damaged.Length)] = (byte)random.Next(256);
+            for (var i = 0; i < round; i++) damaged[i % 10 == 9 ? 16 + random.Below(700) : random.Below(damaged.Length)] = (byte)random.Below(256);
             RandomAccess.Write(file, damaged, 0);
             var search = new CodeSearch(damaged, new CodeLayout(file), 0);
             Assert.All(search.Found, place => Assert.Equal(place.Reading, Reading.At(damaged.AsSpan(place.At))));
