@@ -24,9 +24,9 @@ internal static class InstalledBenchmark
     {
         Console.WriteLine($"""
             work:     a virtual minute with {Clients} clients and the system's usual faults, both to its end; one run with seed 1
-            figures:  "start" is the wall time until the first operation; processor time is that of Faultline and of all programs
+            figures:  "start" is the wall time until the first operation
             """);
-        var table = new Table("system", "nodes", "operations", "succeeded", "events", "start", "wall", "processor");
+        var table = new Table("system", "nodes", "operations", "succeeded", "events", "start", "wall");
         var requirements = new Requirements();
         foreach (var system in systems)
         {
@@ -58,23 +58,18 @@ internal static class InstalledBenchmark
     /// <returns>The wall time in seconds.</returns>
     private static double Measure(RunSetup setup, Table table)
     {
-        var (before, watch) = (ProcessorSeconds(), Stopwatch.StartNew());
+        var watch = Stopwatch.StartNew();
         var progress = new List<(TimeSpan Virtual, double Wall)>();
         var report = Runner.Run(setup, new RunOptions { Progress = now => progress.Add((now.Virtual, watch.Elapsed.TotalSeconds)) }).Report;
-        var (wall, processor) = (watch.Elapsed.TotalSeconds, ProcessorSeconds() - before);
+        var wall = watch.Elapsed.TotalSeconds;
         if (report.VirtualTime < Minute || report.ServiceLevels.Ok == 0)
             throw new InvalidOperationException("it has not served its clients for a minute");
         var start = progress.First(one => one.Virtual >= report.History.Entries[0].Invoked.Time).Wall;
         table.Add(
             setup.System.Name, Count(setup.Settings.Nodes), Count(report.History.Entries.Count), Count(report.ServiceLevels.Ok),
-            Count(report.Events), Seconds(start), Seconds(wall), Seconds(processor));
+            Count(report.Events), Seconds(start), Seconds(wall));
         return wall;
     }
-
-    /// <summary>The time of this process and of all its children that have ended: fields 14 to 17 in <c>man proc_pid_stat</c>.</summary>
-    private static double ProcessorSeconds() =>
-        File.ReadAllText("/proc/self/stat").Split(") ")[^1].Split(' ')[11..15]
-            .Sum(static ticks => long.Parse(ticks, CultureInfo.InvariantCulture)) / 100.0;
 
     private static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 

@@ -1,4 +1,5 @@
 using Faultline.App.Screens;
+using Faultline.Programs.Lines;
 using Faultline.Reports;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -14,7 +15,7 @@ namespace Faultline.App.Commands;
 /// </remarks>
 internal static class Rehearsal
 {
-    /// <summary>Runs up to this length are over before a rehearsal would be.</summary>
+    /// <summary>Runs up to this length are over before a rehearsal would be, unless they have programs.</summary>
     private static readonly TimeSpan Short = TimeSpan.FromMinutes(1);
 
     private static Task? _begun;
@@ -22,7 +23,8 @@ internal static class Rehearsal
     /// <summary>Begins it once, if there is a second core and the run is long enough. Nobody waits for its end.</summary>
     public static void Begin(RunSetup setup)
     {
-        if (Environment.ProcessorCount > 1 && setup.Settings.Duration > Short) _begun ??= Task.Run(PerformAsync);
+        var isLong = setup.Settings.Duration > Short || setup.Settings.HasPrograms || setup.System is ILinePrograms;
+        if (Environment.ProcessorCount > 1 && isLong) _begun ??= Task.Run(PerformAsync);
     }
 
     private static async Task PerformAsync()
