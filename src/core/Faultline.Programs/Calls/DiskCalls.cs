@@ -37,7 +37,7 @@ internal sealed class DiskCalls(Machine machine)
     }
 
     private static bool IsOnDisk(ProgramThread thread) => thread.Process.Files[thread.Int(0)] is null
-        && SandboxFiles.LinkTarget(thread.Tracee.ProcessFile($"fd/{thread.Int(0)}")) is { } path && thread.Sandbox.Files.IsOnDisk(path);
+        && SandboxFiles.PathOf(thread.Tracee, thread.Int(0)) is { } path && thread.Sandbox.Files.IsOnDisk(path);
 
     private static long LengthOf(ProgramThread thread) => thread.Call switch
     {

@@ -1,8 +1,8 @@
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
-using static System.FormattableString;
 
 namespace Faultline.Programs.Calls;
 
@@ -90,7 +90,7 @@ internal sealed class FileCalls(Machine machine, ProcessorReadings readings)
         var isOwn = ProcessorReadings.IsForOwnCode(thread.Tracee.Registers);
         var address = thread.RunInKernel();
         if (address <= 0 || isOwn) return Machines.Answer.Done;
-        var path = new FileInfo(thread.Tracee.ProcessFile(Invariant($"fd/{thread.Int(4)}"))).LinkTarget ?? "";
+        var path = SandboxFiles.PathOf(thread.Tracee, thread.Int(4)) ?? "";
         readings.Replace(thread, new Block((ulong)address, thread.Arguments[1]), path, thread.Arguments[5]);
         return Machines.Answer.Done;
     }

@@ -106,6 +106,7 @@ internal static partial class FixedText
     [GeneratedRegex(@"(?m)(?<name>^(Vm|Rss|Hugetlb|SigQ|(non)?voluntary)\w*:\s+)[0-9]+")]
     private static partial Regex Counters();
 
+    /// <summary>The numbers of a process, and of its parent, tracer, group and session.</summary>
     [GeneratedRegex(@"(?m)(?<=^(Tgid|P?Pid|TracerPid|NS[a-z]+):[\t0-9]*)[0-9]+")]
     private static partial Regex ProcessNumbers();
 

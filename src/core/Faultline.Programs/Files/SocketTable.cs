@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sockets;
 
 namespace Faultline.Programs.Files;
@@ -36,7 +37,7 @@ internal static class SocketTable
                 if (!(socket.IsReachable || socket.IsConnected) || !listed.Add(socket)) continue;
 
                 // By the number of the real socket behind it, readers find its process. All lines have the same length in each run.
-                var link = new FileInfo(thread.Tracee.ProcessFile(FormattableString.Invariant($"fd/{i}"))).LinkTarget ?? "";
+                var link = SandboxFiles.PathOf(thread.Tracee, i) ?? "";
                 var number = string.Concat(link.Where(char.IsAsciiDigit));
                 var state = socket.IsReachable ? Listening : Established;
                 lines.Append(CultureInfo.InvariantCulture, $"{listed.Count - 1,4}: {Text(socket.Own)} {Text(socket.Peer)} {state:X2} ");

@@ -1,6 +1,7 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
@@ -410,7 +411,7 @@ internal sealed class ThreadRunner : IDisposable
         process.Files = process.Files.Own();
         for (var i = 0; i < process.Files.Count; i++)
         {
-            var isClosed = process.Files[i] is not null && new FileInfo(thread.Tracee.ProcessFile($"fd/{i}")).LinkTarget is null;
+            var isClosed = process.Files[i] is not null && SandboxFiles.PathOf(thread.Tracee, i) is null;
             if (isClosed) process.Files[i] = null;
         }
 

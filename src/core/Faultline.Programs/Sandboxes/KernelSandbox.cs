@@ -231,7 +231,7 @@ internal sealed class KernelSandbox : Sandbox
             var halves = line.Split(" - ");
             var (place, type) = (halves[0].Split(' ')[4], halves[1].Split(' ')[0]);
             if (!DiskTypes.Contains(type) || !Directory.Exists(place) || place.Contains('\\', StringComparison.Ordinal)) continue;
-            if (!Array.Exists(KernelFolders, folder => (place + "/").StartsWith(folder + "/", StringComparison.Ordinal))) disks.Add(place);
+            if (!SandboxFiles.IsKernels(place)) disks.Add(place);
         }
 
         return [.. disks.Distinct().Order(StringComparer.Ordinal)];

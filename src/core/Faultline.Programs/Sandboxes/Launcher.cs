@@ -16,8 +16,6 @@ internal sealed class Launcher
 
     /// <summary>The size of the memory in which the tracer writes what calls refer to, such as the arguments of programs.</summary>
     private const int AreaSize = 2 << 20;
-    private const int ReadWrite = 3;
-    private const int PrivateAnonymous = 0x22;
 
     private readonly ulong _area;
 
@@ -29,7 +27,7 @@ internal sealed class Launcher
     public Launcher()
     {
         Process = StartTraced();
-        _free = _area = (ulong)Process.Inject(SystemCall.Map, 0, AreaSize, ReadWrite, PrivateAnonymous, -1, 0);
+        _free = _area = (ulong)Process.Inject(SystemCall.Map, 0, AreaSize, Mapping.ReadWrite, Mapping.PrivateAnonymous, -1, 0);
 
         // Whoever started this process may have left files open.
         Call(SystemCall.CloseRange, 3, uint.MaxValue, 0);

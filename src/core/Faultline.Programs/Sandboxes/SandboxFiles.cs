@@ -68,6 +68,10 @@ internal abstract unsafe class SandboxFiles : IDisposable
     public static string PathOf(SafeFileHandle file) =>
         LinkTarget(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}"))!;
 
+    /// <summary>Gets the path of a file that a program has open, as the kernel names it to the tracer; null if it is not open.</summary>
+    public static string? PathOf(Tracee thread, int descriptor) =>
+        LinkTarget(thread.ProcessFile(FormattableString.Invariant($"fd/{descriptor}")));
+
     /// <summary>Reads where a link leads; null if there is no link.</summary>
     public static string? LinkTarget(string path)
     {
@@ -99,7 +103,8 @@ internal abstract unsafe class SandboxFiles : IDisposable
     public static bool IsIn(string path, string folder) =>
         path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');
 
-    protected static bool IsKernels(string path) => Array.Exists(Sandbox.KernelFolders, folder => IsIn(path, folder));
+    /// <summary>Gets whether a path is in a folder that the kernel fills.</summary>
+    public static bool IsKernels(string path) => Array.Exists(Sandbox.KernelFolders, folder => IsIn(path, folder));
 
     protected static byte[] Name(string path) => Encoding.UTF8.GetBytes(path + "\0");
 

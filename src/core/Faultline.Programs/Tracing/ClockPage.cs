@@ -23,9 +23,6 @@ internal sealed unsafe class ClockPage : SafeHandle
     private const ulong Address = 0x100000000000;
     private const ulong CodeAddress = Address + Size;
     private const int Size = 4096;
-    private const int ReadWrite = 3;
-    private const int ReadExecute = 5;
-    private const int PrivateFixedAnonymous = 0x32;
     private const int Shared = 0x01;
     private const int Fixed = 0x10;
     private const int ProgramHeaderSize = 56;
@@ -75,9 +72,9 @@ internal sealed unsafe class ClockPage : SafeHandle
 
         // A program that could shorten the file would end the tracer with it.
         var isSealed = Libc.Call(SystemCall.DescriptorControl, file.DangerousGetHandle(), addSeals, keepsSize) == 0;
-        program.Inject(SystemCall.Map, (long)Address, Size, ReadWrite, Shared | Fixed, descriptor, 0);
+        program.Inject(SystemCall.Map, (long)Address, Size, Mapping.ReadWrite, Shared | Fixed, descriptor, 0);
         program.Inject(SystemCall.Close, descriptor);
-        return isSealed && Libc.Map(0, Size, ReadWrite, Shared, (int)file.DangerousGetHandle(), 0) is var memory and not -1
+        return isSealed && Libc.Map(0, Size, Mapping.ReadWrite, Shared, (int)file.DangerousGetHandle(), 0) is var memory and not -1
             ? new ClockPage(memory)
             : throw new ProgramException("a program cannot get its clock: there is no memory left");
     }
@@ -88,7 +85,7 @@ internal sealed unsafe class ClockPage : SafeHandle
     public static void Redirect(Tracee program, ulong library)
     {
         if (library == 0) return;
-        program.Inject(SystemCall.Map, (long)CodeAddress, Size, ReadExecute, PrivateFixedAnonymous, -1, 0);
+        program.Inject(SystemCall.Map, (long)CodeAddress, Size, Mapping.ReadExecute, Mapping.PrivateFixedAnonymous, -1, 0);
         program.WriteCode(CodeAddress, Functions);
         foreach (var (name, code) in Replacements)
         {

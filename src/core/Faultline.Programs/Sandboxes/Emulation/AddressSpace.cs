@@ -15,8 +15,6 @@ internal sealed class AddressSpace
     public const ulong Paths = 0x2300_0000_0000;
     public const ulong StackEnd = 0x3f00_0000_0000;
 
-    public const int ReadWrite = 3;
-    public const int PrivateFixedAnonymous = 0x32;
     public const int MayMove = 1;
     public const int ToAddress = 2;
 
@@ -73,7 +71,8 @@ internal sealed class AddressSpace
     {
         if (wanted is < Heap or >= Loader) return _heapEnd;
         var (before, after) = ((long)WholePages(_heapEnd), (long)WholePages(wanted));
-        var result = after > before ? call.RunInstead(SystemCall.Map, before, after - before, ReadWrite, PrivateFixedAnonymous, -1, 0)
+        var result = after > before
+            ? call.RunInstead(SystemCall.Map, before, after - before, Mapping.ReadWrite, Mapping.PrivateFixedAnonymous, -1, 0)
             : after < before ? call.RunInstead(SystemCall.Unmap, after, before - after)
             : 0;
         return result < 0 ? _heapEnd : _heapEnd = wanted;

@@ -185,7 +185,7 @@ internal sealed class PathCalls(CopiedFiles files)
     }
 
     private bool IsOwn(KernelCall call, int descriptor) =>
-        SandboxFiles.LinkTarget(call.Tracee.ProcessFile(Invariant($"fd/{descriptor}"))) is var real
+        SandboxFiles.PathOf(call.Tracee, descriptor) is var real
         && (real is not ['/', ..] || real.StartsWith("/memfd:", StringComparison.Ordinal) || files.PathOf(real) != real);
 
     private long ReadLink(KernelCall call, PathArgument path)

@@ -8,7 +8,6 @@ namespace Faultline.Programs.Sandboxes.Emulation;
 /// <remarks>Nothing has run yet, so only the registers and the start vector know the old ones.</remarks>
 internal static class ProgramMover
 {
-    private const int ReadExecute = 5;
     private const int GrowsDown = 0x100;
     private const int StackReserve = 128 << 10;
 
@@ -53,7 +52,7 @@ internal static class ProgramMover
         (code[^2], code[^1]) = (0x0f, 0x05);
         Map(program, AddressSpace.KernelFunctions, (ulong)code.Length);
         program.Write(AddressSpace.KernelFunctions, code);
-        program.Inject(SystemCall.Protect, (long)AddressSpace.KernelFunctions, code.Length, ReadExecute);
+        program.Inject(SystemCall.Protect, (long)AddressSpace.KernelFunctions, code.Length, Mapping.ReadExecute);
         program.Registers.Rip = AddressSpace.KernelFunctions + (ulong)code.Length;
         program.WriteRegisters();
         if (functions is null) return;
@@ -114,7 +113,7 @@ internal static class ProgramMover
     }
 
     private static void Map(Tracee program, ulong address, ulong size, int flags = 0) => Check(program.Inject(
-        SystemCall.Map, (long)address, (long)size, AddressSpace.ReadWrite, AddressSpace.PrivateFixedAnonymous | flags, -1, 0));
+        SystemCall.Map, (long)address, (long)size, Mapping.ReadWrite, Mapping.PrivateFixedAnonymous | flags, -1, 0));
 
     private static void Check(long result) => Launcher.Check(result, "a program cannot get the same addresses in each run");
 }
