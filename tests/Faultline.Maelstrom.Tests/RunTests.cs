@@ -93,6 +93,10 @@ public sealed class RunTests
     }
 
     [Fact]
+    public void Of_two_fields_with_one_name_the_last_counts() =>
+        Assert.Equal(Verdict.Held, Run("echo", "careless.py", nodes: 1, argument: "field-twice").Verdict);
+
+    [Fact]
     public void Silence_is_no_answer()
     {
         var report = Run("echo", "careless.py", nodes: 1, argument: "silence");
@@ -111,6 +115,11 @@ public sealed class RunTests
 
     [Theory]
     [InlineData("text", "n1 wrote a line that is no JSON: write logs to the standard error: I have got a message")]
+    [InlineData("list", "n1 wrote a line that is no JSON object: [1]")]
+    [InlineData("no-receiver", "n1 wrote a message without a field \"dest\": {")]
+    [InlineData("no-body", "n1 wrote a message whose \"body\" is no object: {")]
+    [InlineData("other-sender", "n1 wrote a message with \"src\": \"n7\", which is not its own name: {")]
+    [InlineData("half-a-character", "n1 wrote a text with half of a character: escapes from \\ud800 to \\udfff come in pairs: {")]
     [InlineData("nobody", "n1 sent a message to \"n99\", and there is no such node or client: {")]
     [InlineData("no-reply", "n1 answered c1, and the answer needs a field \"in_reply_to\" with the \"msg_id\" of the request: {")]
     [InlineData("no-field", "n1 answered c1, and the answer is wrong: it has no field \"echo\": {")]

@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using MemoryPack;
@@ -22,36 +21,47 @@ public sealed partial record Envelope(
     /// <summary>Creates a message.</summary>
     internal static Envelope Create(string from, string to, JsonObject body) => new(from, to, body.ToJsonString(Json.Options));
 
+    /// <summary>Reads the line that a program has written.</summary>
+    /// <param name="from">The program's name.</param>
+    /// <param name="line">The line.</param>
+    /// <exception cref="FormatException">It is no message; the text says what the program did.</exception>
+    internal static Envelope Read(string from, string line)
+    {
+        try
+        {
+            using var document = Json.Parse(line);
+            return Read(from, document.RootElement);
+        }
+        catch (JsonException error)
+        {
+            throw new FormatException("wrote a line that is no JSON: write logs to the standard error", error);
+        }
+        catch (InvalidOperationException error)
+        {
+            throw new FormatException("wrote a text with half of a character: escapes from \\ud800 to \\udfff come in pairs", error);
+        }
+    }
+
     /// <summary>Gets the line that the receiver reads.</summary>
     /// <param name="id">The number of the message among those that the receiver gets.</param>
     internal string Line(long id) => $$"""{"id":{{id}},"src":"{{Json.Escape(From)}}","dest":"{{Json.Escape(To)}}","body":{{Content}}}""";
 
     /// <summary>Gets the body.</summary>
     internal JsonObject Body() => (JsonObject)JsonNode.Parse(Content)!;
-}
 
-/// <summary>How values are written and read.</summary>
-internal static class Json
-{
-    public static JsonSerializerOptions Options { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
-    /// <summary>Writes a value.</summary>
-    public static string Text(JsonNode? value) => value?.ToJsonString(Options) ?? "null";
-
-    /// <summary>Gets a text as it stands between quotes.</summary>
-    public static string Escape(string text) => JsonEncodedText.Encode(text, Options.Encoder).Value;
-
-    /// <summary>Gets a value as operations have it: a text stays what it is, and all else is JSON.</summary>
-    public static string Plain(JsonNode? value) => value switch
+    private static Envelope Read(string from, JsonElement message)
     {
-        JsonValue text when text.TryGetValue<string>(out var plain) => plain,
+        if (message.ValueKind != JsonValueKind.Object) throw new FormatException("wrote a line that is no JSON object");
+        if (!message.TryGetProperty("dest"u8, out var to) || to.ValueKind is not (JsonValueKind.String or JsonValueKind.Number))
+            throw new FormatException("wrote a message without a field \"dest\"");
+        if (!message.TryGetProperty("body"u8, out var body) || body.ValueKind != JsonValueKind.Object)
+            throw new FormatException("wrote a message whose \"body\" is no object");
+        if (message.TryGetProperty("src"u8, out var sender) && sender.ValueKind != JsonValueKind.Null && sender.ToString() != from)
+            throw new FormatException($"wrote a message with \"src\": {sender.GetRawText()}, which is not its own name");
 
-        // Answers have thousands of numbers, and each writer costs more than its number.
-        JsonValue read when read.TryGetValue<JsonElement>(out var element) => element.GetRawText(),
-        _ => Text(value),
-    };
-
-    /// <summary>Gets a whole number; null if the value is none.</summary>
-    public static long? Number(JsonNode? value) =>
-        value is JsonValue number && number.TryGetValue<long>(out var whole) ? whole : null;
+        // Receivers get it without spaces, as from the original. Most programs write it so.
+        var content = body.GetRawText();
+        var isPlain = content.AsSpan().IndexOfAny(" \t\r\\") < 0;
+        return new Envelope(from, to.ToString(), isPlain ? content : Json.Text(JsonObject.Create(body)));
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Faultline.Maelstrom.Measures;
 using Faultline.Maelstrom.Services;
@@ -216,24 +215,15 @@ internal sealed class MaelstromNode(
 
     private Envelope? Read(NodeContext context, string line)
     {
-        JsonNode? message;
         try
         {
-            message = JsonNode.Parse(line);
+            return Envelope.Read(names.Of(context.Self), line);
         }
-        catch (JsonException)
+        catch (FormatException error)
         {
-            Complain(context, "wrote a line that is no JSON: write logs to the standard error", line);
+            Complain(context, error.Message, line);
             return null;
         }
-
-        if (message is not JsonObject envelope) Complain(context, "wrote a line that is no JSON object", line);
-        else if (envelope["dest"] is not JsonValue) Complain(context, "wrote a message without a field \"dest\"", line);
-        else if (envelope["body"] is not JsonObject body) Complain(context, "wrote a message whose \"body\" is no object", line);
-        else if (envelope["src"] is { } from && Json.Plain(from) != names.Of(context.Self))
-            Complain(context, $"wrote a message with \"src\": {from.ToJsonString(Json.Options)}, which is not its own name", line);
-        else return Envelope.Create(names.Of(context.Self), Json.Plain(envelope["dest"]), body);
-        return null;
     }
 
     private void Complain(NodeContext context, string what, string line) =>

@@ -38,6 +38,19 @@ for number, line in enumerate(sys.stdin):
             del answer["in_reply_to"]
         if mistake == "no-field":
             del answer["echo"]
+        if mistake == "half-a-character":
+            answer["echo"] = "\ud800"
+        if mistake == "field-twice":
+            print(json.dumps({"src": message["dest"], "dest": to, "body": answer}).replace('"type"', '"type": 1, "type"'), flush=True)
+            continue
+        if mistake == "other-sender":
+            message["dest"] = "n7"
+        if mistake == "no-receiver":
+            to = None
+        if mistake == "no-body":
+            answer = []
+        if mistake == "list":
+            print([1])
         if mistake == "exit":
             raise ValueError("I give up")
         if mistake == "no-newline":
