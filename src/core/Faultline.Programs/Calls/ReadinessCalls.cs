@@ -29,6 +29,7 @@ internal sealed class ReadinessCalls(Machine machine)
                 return changed.Control(thread.Int(1), thread.Int(2), thread.Process.Files[thread.Int(2)], wanted);
             case SystemCall.AwaitReadiness or SystemCall.AwaitReadinessWithMask:
                 if (thread.Process.Files[thread.Int(0)] is not ReadinessList list) return -ErrorNumber.BadDescriptor;
+                if (thread.Int(3) == 0 && thread.Call == SystemCall.AwaitReadinessWithMask) thread.Process.PolledList = thread.Int(0);
                 var found = list.Take(thread, arguments[1], thread.Int(2));
                 return found > 0 ? found : OrWait(thread, Milliseconds(thread.Int(3)), list);
             case SystemCall.Poll:

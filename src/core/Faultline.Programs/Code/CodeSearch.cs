@@ -23,6 +23,7 @@ internal sealed class CodeSearch
     {
         // No compiler of .NET knows these instructions.
         if (layout is { IsDotNet: true }) return;
+        if (layout is { IsGo: true }) Shortcuts = GoShortcuts.Find(code);
         var next = 0L;
         foreach (var at in Candidates(code))
         {
@@ -36,6 +37,9 @@ internal sealed class CodeSearch
 
     /// <summary>Gets the readings, with their places from the beginning of the code.</summary>
     public IReadOnlyList<(int At, Reading Reading)> Found => _found;
+
+    /// <summary>Gets what <see cref="GoShortcuts"/> replaces.</summary>
+    public IReadOnlyList<(int At, byte[] Replacement)> Shortcuts { get; } = [];
 
     /// <summary>Gets whether the code may read the cycle counter in other places too.</summary>
     public bool IsInDoubt { get; }

@@ -62,6 +62,7 @@ internal sealed class ProcessorReadings(Machine machine)
         var search = Search(thread, code, path, offset);
         thread.Process.NeedsTrap |= search.IsInDoubt;
         foreach (var (at, reading) in search.Found) thread.Tracee.WriteCode(code.Address + (ulong)at + 1, [reading.Mark]);
+        GoShortcuts.Add(thread.Tracee, code.Address, search.Shortcuts);
     }
 
     /// <summary>Gets whether the call at which a thread has stopped makes room for code that the program generates itself.</summary>

@@ -37,6 +37,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets where its program reads the time; null until the program has begun.</summary>
     public ClockPage? ClockPage { get; set; }
 
+    /// <summary>Gets or sets the descriptor of the readiness list that it has asked last without waiting; -1 for none.</summary>
+    public int PolledList { get; set; } = -1;
+
     /// <summary>Gets or sets whether it has code whose readings of the cycle counter cannot be replaced, so that they must fail.</summary>
     public bool NeedsTrap { get; set; }
 

@@ -82,6 +82,7 @@ internal sealed class ThreadRunner : IDisposable
         thread.AwaitsKernel = false;
         var (now, clock) = (_machine.Now, thread.Clock);
         thread.Process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
+        GoShortcuts.BeforeTurn(thread.Process);
         var signal = thread.Signal;
         thread.Signal = 0;
         thread.MayEndOthers |= signal != 0;
@@ -107,6 +108,7 @@ internal sealed class ThreadRunner : IDisposable
                         thread.Tracee.Resume();
                         continue;
                     case LoopResult.Waits:
+                        GoShortcuts.Settle(thread, _calls.Futexes);
                         _machine.HasYielded = true;
                         _machine.Now += 100 * Machine.Microsecond;
                         return;
@@ -120,6 +122,7 @@ internal sealed class ThreadRunner : IDisposable
                 }
             }
 
+            GoShortcuts.Settle(thread, _calls.Futexes);
             if (HandleStop(thread, status)) return;
             thread.Tracee.Resume();
         }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Code;
 using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Tracing;
@@ -57,6 +58,9 @@ internal sealed unsafe class ClockPage : SafeHandle
 
     /// <summary>Gets the content: written before a thread goes on, and read after it has stopped.</summary>
     public ref ClockReading Reading => ref *(ClockReading*)handle;
+
+    /// <summary>Gets what follows it in the page.</summary>
+    public ref ShortcutNotes Shortcuts => ref *(ShortcutNotes*)(handle + sizeof(ClockReading));
 
     /// <summary>Puts a page into a program that has just begun.</summary>
     /// <param name="program">Its thread.</param>

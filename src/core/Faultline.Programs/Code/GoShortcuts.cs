@@ -1,0 +1,89 @@
+using System.Runtime.InteropServices;
+using Faultline.Programs.Calls;
+using Faultline.Programs.Files;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Code;
+
+/// <summary>Lets programs in Go make the two most frequent calls of their runtime without a stop.</summary>
+/// <remarks>
+/// <para>
+/// One asks whether a socket is ready, and does not wait. Nothing can become ready before the thread's next stop, so the tracer says in
+/// advance which list is quiet. The other wakes a thread, which cannot run before that stop either, so it is only noted until then.
+/// </para>
+/// <para>
+/// The runtime makes these calls in three functions, which are known by their instructions. Where a version of Go has others, its calls
+/// stop like those of any program. <see cref="Code"/> is the result of <c>as GoShortcuts.s</c> and <c>objcopy -O binary -j .text</c>.
+/// </para>
+/// </remarks>
+internal static class GoShortcuts
+{
+    private const ulong Address = 0x100000002000;
+    private const long NoList = long.MinValue;
+    private const byte NoOperation = 0x90;
+
+    private static readonly byte[] Code = Convert.FromBase64String(
+        "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAHV+g/oBdXlJg3sgAHVySYl7IDHA62LMzMzMzMzMzMyLfCQQSIt0JBiLVCQg"
+        + "RItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABIPRkBAAB1I0WF0nUeSTt7KHUYSYF7COgDAAB9Dkn/QwgxwEmBA+gDAADDDwXD");
+
+    /// <summary>The functions up to their <c>syscall</c>, and where their parts of <c>GoShortcuts.s</c> begin.</summary>
+    private static readonly (byte[] Instructions, ulong Entry)[] Functions =
+    [
+        (Convert.FromHexString("488b7c24088b7424108b5424144c8b5424184c8b442420448b4c2428b8ca0000000f05"), 0),
+        (Convert.FromHexString("8b7c2408488b7424108b542418448b54241c49c7c000000000b8190100000f05"), 0x50),
+        (Convert.FromHexString("4989f24889fa4889ce4889df0f05"), 0x70),
+    ];
+
+    /// <summary>Finds the functions in the code of a program in Go.</summary>
+    /// <returns>Their places from the beginning of the code, and what replaces each.</returns>
+    public static List<(int At, byte[] Replacement)> Find(ReadOnlySpan<byte> code)
+    {
+        var found = new List<(int, byte[])>();
+        foreach (var (instructions, entry) in Functions)
+        {
+            // mov r11, entry; call r11
+            byte[] call = [0x49, 0xbb, .. BitConverter.GetBytes(Address + entry), 0x41, 0xff, 0xd3];
+            if (code.IndexOf(instructions) is var at and >= 0)
+                found.Add((at, [.. call, .. Enumerable.Repeat(NoOperation, instructions.Length - call.Length)]));
+        }
+
+        return found;
+    }
+
+    /// <summary>Replaces the functions in a program.</summary>
+    /// <param name="program">Its thread.</param>
+    /// <param name="code">The address of its code.</param>
+    /// <param name="found">What <see cref="Find"/> has found there.</param>
+    public static void Add(Tracee program, ulong code, IReadOnlyList<(int At, byte[] Replacement)> found)
+    {
+        if (found.Count == 0) return;
+        var page = program.Inject(SystemCall.Map, (long)Address, Code.Length, Mapping.ReadExecute, Mapping.PrivateFixedAnonymous, -1, 0);
+        if (page != (long)Address) return;
+        program.WriteCode(Address, Code);
+        foreach (var (at, replacement) in found) program.WriteCode(code + (ulong)at, replacement);
+    }
+
+    /// <summary>Tells a thread what it needs for its turn.</summary>
+    public static void BeforeTurn(ProgramProcess process)
+    {
+        var isQuiet = process.Files[process.PolledList] is ReadinessList { Readiness: Readiness.Nothing };
+        process.ClockPage!.Shortcuts = new ShortcutNotes(0, isQuiet ? process.PolledList : NoList);
+    }
+
+    /// <summary>Wakes the thread that another one has noted in its turn.</summary>
+    public static void Settle(ProgramThread thread, FutexCalls futexes)
+    {
+        ref var notes = ref thread.Process.ClockPage!.Shortcuts;
+        if (notes.Woken == 0) return;
+        futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
+        notes = notes with { Woken = 0 };
+        thread.ShortSleeps = 0;
+    }
+}
+
+/// <summary>The part of a program's <see cref="ClockPage"/> for <see cref="GoShortcuts"/>.</summary>
+/// <param name="Woken">The address of a futex at which the running thread has woken another; 0 for none.</param>
+/// <param name="QuietList">The descriptor of a readiness list in which nothing is ready.</param>
+[StructLayout(LayoutKind.Sequential)]
+internal readonly record struct ShortcutNotes(ulong Woken, long QuietList);
