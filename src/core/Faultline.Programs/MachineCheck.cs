@@ -1,5 +1,5 @@
-using System.Runtime.InteropServices;
 using Faultline.Programs.Code;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Tracing;
@@ -28,8 +28,7 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     private static MachineCheck Examine()
     {
         if (!OperatingSystem.IsLinux()) return new("unmodified programs run on Linux only: use a Linux machine, WSL2 or Docker", false);
-        if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
-            return new("unmodified programs run on x64 only, not on this processor yet", false);
+        if (!Processor.IsKnown) return new("unmodified programs run on x64 and Arm64 only: use such a machine", false);
 
         // In the first process of a container, .NET waits for all children, and would take their stops from the tracer.
         if (Libc.Call(SystemCall.OwnProcess) == 1)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Faultline.Model.Randomness;
 using Faultline.Programs.Code;
+using Faultline.Programs.Code.X64;
 
 namespace Faultline.Programs.Tests.Code;
 

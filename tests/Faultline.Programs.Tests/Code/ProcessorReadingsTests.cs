@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using System.Globalization;
-using System.Text;
+using System.Runtime.InteropServices;
+using static Faultline.Programs.Tests.Compiler;
 
 namespace Faultline.Programs.Tests.Code;
 
@@ -29,7 +29,7 @@ public sealed class ProcessorReadingsTests : IDisposable
         }
         """;
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("faultline-code-").FullName;
+    private readonly Compiler _compiler = new();
 
     [Fact]
     public void The_counter_shows_virtual_time_without_a_trap() => Assert.Equal("500 0 free\n", Run(Compile(Counter)));
@@ -118,27 +118,13 @@ public sealed class ProcessorReadingsTests : IDisposable
         Assert.Equal("500 0 free\n", Run(Compile(Counter, "-Wl,--no-as-needed", library)));
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _compiler.Dispose();
 
     private static void SkipWithoutTrap() => Assert.SkipWhen(MachineCheck.Result.ShowsCycleCounter, "this virtual machine ignores the trap");
 
-    private static string Run(string program, ulong seed = 1)
-    {
-        using var output = new MemoryStream();
-        var cluster = new ProgramCluster { Clients = [new ProgramOptions(program)], Seed = seed, Output = written => output.Write(written.Content.Span) };
-        Assert.Equal(0, ProgramRunner.Run(cluster, TestContext.Current.CancellationToken).ExitCode);
-        return Encoding.UTF8.GetString(output.ToArray());
-    }
-
     private string Compile(string source, params string[] options)
     {
-        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        Assert.SkipUnless(File.Exists("/usr/bin/gcc"), "gcc is not installed");
-        var program = Path.Combine(_folder, "program");
-        File.WriteAllText(program + ".c", Head + source);
-        using var compiler = Process.Start("/usr/bin/gcc", ["-O1", "-pthread", "-o", program, program + ".c", .. options]);
-        compiler.WaitForExit();
-        Assert.Equal(0, compiler.ExitCode);
-        return program;
+        Assert.SkipUnless(RuntimeInformation.ProcessArchitecture == Architecture.X64, "these instructions are those of x64");
+        return _compiler.Compile(Head + source, options);
     }
 }

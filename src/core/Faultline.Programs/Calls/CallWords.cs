@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Runtime.InteropServices;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -17,10 +17,10 @@ internal static class CallWords
     {
         thread.Tracee.WriteRegisters();
         if (!thread.FinishCall()) return -ErrorNumber.NoProcess;
-        var result = (long)thread.Tracee.Registers.Rax;
+        var result = thread.Tracee.Registers.Result;
 
         // Programs rely on finding their arguments again.
-        thread.Tracee.Registers.Arguments = thread.Arguments;
+        (thread.Tracee.Registers.Arguments, thread.Tracee.Registers.Result) = (thread.Arguments, result);
         thread.Tracee.WriteRegisters();
         thread.GoOn();
         thread.Process.Machine.Log.Add(thread.Process.Machine.Now, thread.Index, LogEvent.Result, result);
@@ -55,10 +55,7 @@ internal static class CallWords
     /// <returns>The path from the root of the sandbox.</returns>
     public static string ReadPath(this ProgramThread thread, int argument, int? folder)
     {
-        const int workingFolder = -100;
-        var start = folder is { } given && thread.Int(given) is var open and not workingFolder
-            ? string.Create(CultureInfo.InvariantCulture, $"fd/{open}")
-            : "cwd";
+        var start = SandboxFiles.LinkOf(folder is { } given ? thread.Int(given) : SandboxFiles.WorkingFolder);
         return thread.Sandbox.Files.FullPath(thread.Tracee, thread.Tracee.ReadText(thread.Arguments[argument]), start);
     }
 

@@ -20,7 +20,7 @@ internal sealed class DiskCalls(Machine machine)
                 if (thread.RunInKernel() < 0) return Machines.Answer.Done;
 
                 // The data is safe before the program knows it.
-                return machine.Wait(thread, Waiting.Time, disk.Sync(machine.Now / Machine.Tick) * Machine.Tick);
+                return machine.Wait(thread, Waiting.Disk, disk.Sync(machine.Now / Machine.Tick) * Machine.Tick);
             case SystemCall.Write or SystemCall.WriteBlocks or SystemCall.WriteAt or SystemCall.WriteBlocksAt or SystemCall.Allocate
                 when disk.IsImpaired && IsOnDisk(thread) && !disk.Add(LengthOf(thread)):
                 return -ErrorNumber.NoSpace;

@@ -25,7 +25,7 @@ internal sealed class ReadinessCalls(Machine machine)
                 return thread.Open(() => new ReadinessList(machine));
             case SystemCall.ChangeReadiness:
                 if (thread.Process.Files[thread.Int(0)] is not ReadinessList changed) return -ErrorNumber.BadDescriptor;
-                var wanted = thread.Tracee.Read<EpollEvent>(arguments[3]);
+                var wanted = EpollEvent.Read(thread.Tracee, arguments[3]);
                 return changed.Control(thread.Int(1), thread.Int(2), thread.Process.Files[thread.Int(2)], wanted);
             case SystemCall.AwaitReadiness or SystemCall.AwaitReadinessWithMask:
                 if (thread.Process.Files[thread.Int(0)] is not ReadinessList list) return -ErrorNumber.BadDescriptor;

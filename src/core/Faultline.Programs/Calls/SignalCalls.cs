@@ -119,7 +119,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
     /// <summary>Lets a waiting thread go on if a signal has come for it.</summary>
     private static bool TryInterrupt(ProgramThread thread)
     {
-        if (thread.Waiting is Waiting.Borrower or Waiting.Nothing) return false;
+        if (thread.Waiting is Waiting.Borrower or Waiting.Disk or Waiting.Nothing) return false;
         var masks = SignalMasks.Read(thread.Tracee);
         if (masks.Pending == 0) return false;
         if (thread is { Waiting: Waiting.Signal, Call: SystemCall.WaitSignal })
@@ -143,7 +143,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
         ref var registers = ref thread.Tracee.Registers;
         if (thread.Waiting != Waiting.Child)
         {
-            registers.Call = ulong.MaxValue;
+            registers.Call = SystemCall.None;
             thread.Tracee.WriteRegisters();
             if (!thread.Tracee.FinishCall(out _)) return false;
         }
@@ -151,7 +151,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
         var isTimed = thread.Call is SystemCall.Sleep or SystemCall.SleepOnClock or SystemCall.Poll or SystemCall.PollWithMask
             or SystemCall.Select or SystemCall.SelectWithMask or SystemCall.AwaitReadiness or SystemCall.AwaitReadinessWithMask;
         if (thread.Waiting == Waiting.Time) WriteRest(thread);
-        (registers.Rax, registers.Call) = ((ulong)(isTimed ? RepeatWithoutHandler : RepeatIfWanted), (ulong)thread.Call);
+        (registers.Result, registers.Call) = (isTimed ? RepeatWithoutHandler : RepeatIfWanted, thread.Call);
         thread.Tracee.WriteRegisters();
         thread.GoOn();
         return true;

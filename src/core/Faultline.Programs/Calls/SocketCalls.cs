@@ -77,7 +77,7 @@ internal sealed class SocketCalls(Machine machine)
         var isNonblocking = FileCalls.IsNonblocking(thread.Arguments[1]);
         var isRoute = family == AddressFamily.Route && thread.Int(2) == 0;
         if (!isRoute && family is not (AddressFamily.Four or AddressFamily.Six or AddressFamily.Unix)) return -ErrorNumber.NoAddressFamily;
-        (thread.Tracee.Registers.Rdi, thread.Tracee.Registers.Rdx) = ((ulong)AddressFamily.Unix, 0);
+        thread.Tracee.Registers.Arguments = CallArguments.Of([(long)AddressFamily.Unix, thread.Int(1)]);
         var host = thread.Process.Host;
         return thread.Open(() => isRoute ? new RouteSocket(machine, host) { IsNonblocking = isNonblocking }
             : kind == Datagram ? new DatagramSocket(machine, host, family) { IsNonblocking = isNonblocking }
@@ -129,7 +129,7 @@ internal sealed class SocketCalls(Machine machine)
         accepted.IsNonblocking = FileCalls.IsNonblocking(flags);
         ref var registers = ref thread.Tracee.Registers;
         registers.Call = SystemCall.Socket;
-        (registers.Rdi, registers.Rsi, registers.Rdx) = ((ulong)AddressFamily.Unix, StreamSocket.Stream | flags, 0);
+        registers.Arguments = CallArguments.Of([(long)AddressFamily.Unix, StreamSocket.Stream | (long)flags]);
         var descriptor = thread.RunInKernel();
         if (descriptor < 0) return Machines.Answer.Done;
         thread.Process.Files[(int)descriptor] = accepted;

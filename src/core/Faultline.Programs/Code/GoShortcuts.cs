@@ -19,7 +19,7 @@ namespace Faultline.Programs.Code;
 /// </remarks>
 internal static class GoShortcuts
 {
-    private const ulong Address = 0x100000002000;
+    private const ulong Address = 0x100000020000;
     private const long NoList = long.MinValue;
     private const byte NoOperation = 0x90;
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Faultline.Programs.Code.X64;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
@@ -23,19 +25,17 @@ internal sealed class ProcessorReadings(Machine machine)
     private const int Writable = 2;
     private const int SharedOrAnonymous = 0x21;
 
-    /// <summary>A random number comes with the carry flag, and without the other flags of arithmetic.</summary>
-    private const ulong Carry = 1;
-    private const ulong ArithmeticFlags = 0x8d5;
+    private static readonly InstructionSet Instructions = Processor.Own is Arm64Processor ? new Arm64Instructions() : new X64Instructions();
 
     /// <summary>Each installed file is searched only once.</summary>
-    private static readonly ConcurrentDictionary<FilePart, CodeSearch> Known = [];
+    private static readonly ConcurrentDictionary<FilePart, CodeChanges> Known = [];
 
     /// <summary>Finds out whether the processor answers readings of its cycle counter, where the simulation should.</summary>
     /// <param name="process">A process that is of no use afterwards.</param>
     public static bool ShowsCounter(Tracee process)
     {
         process.Inject(SystemCall.ProcessControl, CounterMode, Fails);
-        process.WriteCode(process.Registers.Rip, [0x0f, 0x31]);
+        process.WriteCode(process.Registers.Next, Instructions.CounterReading);
         return process.RunInstruction().Signal != Signals.Segmentation;
     }
 
@@ -61,13 +61,14 @@ internal sealed class ProcessorReadings(Machine machine)
         thread.Process.IsDotNet |= path.EndsWith("/libcoreclr.so", StringComparison.Ordinal);
         var search = Search(thread, code, path, offset);
         thread.Process.NeedsTrap |= search.IsInDoubt;
-        foreach (var (at, reading) in search.Found) thread.Tracee.WriteCode(code.Address + (ulong)at + 1, [reading.Mark]);
+        foreach (var (at, mark) in search.Marks) thread.Tracee.WriteCode(code.Address + (ulong)at, mark);
         GoShortcuts.Add(thread.Tracee, code.Address, search.Shortcuts);
     }
 
     /// <summary>Gets whether the call at which a thread has stopped makes room for code that the program generates itself.</summary>
     public static bool IsForOwnCode(in Registers call) => call.Call == SystemCall.Protect
-        || (call.Call == SystemCall.Map && CallFilter.Selects(call) && ((call.Rdx & Writable) != 0 || (call.R10 & SharedOrAnonymous) != 0));
+        || (call.Call == SystemCall.Map && CallFilter.Selects(call)
+            && ((call.Arguments[2] & Writable) != 0 || (call.Arguments[3] & SharedOrAnonymous) != 0));
 
     /// <summary>Makes readings of the counter fail in a thread that has stopped at a call, if its process has come to need that.</summary>
     /// <returns>Whether the thread will make its call again.</returns>
@@ -84,33 +85,12 @@ internal sealed class ProcessorReadings(Machine machine)
     public bool TryAnswer(Tracee thread)
     {
         thread.ReadRegisters();
-        ref var registers = ref thread.Registers;
-        Span<byte> code = stackalloc byte[Instruction.MaxLength];
-        thread.Read(registers.Rip, code);
-        var count = code.IndexOfAnyExcept(OperandPrefixes);
-        if (count < 0 || (Reading.MarkedAt(code[count..]) ?? Reading.At(code[count..])) is not { } reading) return false;
-        machine.Now += 100;
-        if (reading == Reading.Random)
-        {
-            var prefixes = new Prefixes(code[..count]);
-            registers.Set(prefixes.RegisterOf(code[count + 2]), machine.RandomBytes(prefixes.Width));
-            registers.Flags = (registers.Flags & ~ArithmeticFlags) | Carry;
-        }
-        else
-        {
-            var cycles = (ulong)machine.Now * 2;
-            (registers.Rax, registers.Rdx) = ((uint)cycles, cycles >> 32);
-            if (reading == Reading.CyclesAndProcessor) registers.Rcx = 0;
-        }
-
-        registers.Rip += (ulong)(count + reading.Length);
+        if (!Instructions.TryAnswer(thread, machine)) return false;
         thread.WriteRegisters();
         return true;
     }
 
-    private static ReadOnlySpan<byte> OperandPrefixes => [0x66, 0x41, 0x48, 0x49];
-
-    private CodeSearch Search(ProgramThread thread, Block code, string path, ulong offset)
+    private CodeChanges Search(ProgramThread thread, Block code, string path, ulong offset)
     {
         using var file = thread.Sandbox.Files.Open(thread.Sandbox.Files.PathOf(path), SandboxFiles.ReadOnly | SandboxFiles.DoesNotWait);
 
@@ -119,11 +99,11 @@ internal sealed class ProcessorReadings(Machine machine)
             ? Known.GetOrAdd(new FilePart(state.Number, state.Size, state.Touched, offset, code.Length), _ => Read())
             : Read();
 
-        CodeSearch Read()
+        CodeChanges Read()
         {
             var bytes = GC.AllocateUninitializedArray<byte>((int)Math.Min(code.Length, (ulong)Array.MaxLength));
             var length = thread.Tracee.Read(code.Address, bytes);
-            return new CodeSearch(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
+            return Instructions.Search(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
         }
     }
 

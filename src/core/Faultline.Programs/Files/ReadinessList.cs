@@ -1,5 +1,7 @@
-using System.Runtime.InteropServices;
+using System.Buffers.Binary;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Files;
 
@@ -55,15 +57,15 @@ internal sealed class ReadinessList(Machine machine) : OpenFile(machine)
     /// <returns>Their number.</returns>
     public int Take(ProgramThread thread, ulong address, int limit)
     {
-        Span<EpollEvent> events = stackalloc EpollEvent[Math.Min(limit, MaxEvents)];
-        var count = 0;
+        var (size, count) = (EpollEvent.Size, 0);
+        Span<byte> events = stackalloc byte[Math.Clamp(limit, 0, MaxEvents) * size];
         foreach (var entry in Entries)
         {
-            if (count == events.Length) break;
-            if (entry.Take() is { } found) events[count++] = found;
+            if (count * size == events.Length) break;
+            if (entry.Take() is { } found) found.Write(events.Slice(count++ * size, size));
         }
 
-        thread.Tracee.Write(address, MemoryMarshal.AsBytes(events[..count]));
+        thread.Tracee.Write(address, events[..(count * size)]);
         return count;
     }
 
@@ -115,8 +117,23 @@ internal sealed class ReadinessEntry(ReadinessList list, OpenFile file, int desc
     }
 }
 
-/// <summary>The kernel's <c>epoll_event</c>, which is packed on x64.</summary>
+/// <summary>The kernel's <c>epoll_event</c>.</summary>
 /// <param name="Events">What is wanted or has happened.</param>
 /// <param name="Data">The program's own value.</param>
-[StructLayout(LayoutKind.Sequential, Pack = 1)]
-internal readonly record struct EpollEvent(uint Events, ulong Data);
+internal readonly record struct EpollEvent(uint Events, ulong Data)
+{
+    public static int Size => Processor.Own.Layout.EventSize;
+
+    public static EpollEvent Read(Tracee thread, ulong address)
+    {
+        Span<byte> bytes = stackalloc byte[Size];
+        thread.Read(address, bytes);
+        return new EpollEvent(BitConverter.ToUInt32(bytes), BitConverter.ToUInt64(bytes[^sizeof(ulong)..]));
+    }
+
+    public void Write(Span<byte> bytes)
+    {
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes, Events);
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes[^sizeof(ulong)..], Data);
+    }
+}

@@ -52,7 +52,7 @@ internal sealed class LoopDetector(Machine machine)
         }
 
         Span<byte> stack = stackalloc byte[StackBytes];
-        var read = thread.Tracee.Read(_steps[first].Rsp - BelowStack, stack);
+        var read = thread.Tracee.Read(_steps[first].Stack - BelowStack, stack);
         var state = StableHash.Mix(StableHash.Of(Bytes(ref _steps[first])), StableHash.Of(stack[..read]));
         if (state != thread.LoopState)
         {
@@ -61,7 +61,7 @@ internal sealed class LoopDetector(Machine machine)
         }
 
         thread.LoopState = 0;
-        machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, (long)_steps[first].Rip);
+        machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, (long)_steps[first].Next);
         return LoopResult.Waits;
     }
 
@@ -79,7 +79,7 @@ internal sealed class LoopDetector(Machine machine)
     }
 
     private static int Compare(Registers one, Registers other) =>
-        one.Rip != other.Rip ? one.Rip.CompareTo(other.Rip) : Bytes(ref one).SequenceCompareTo(Bytes(ref other));
+        one.Next != other.Next ? one.Next.CompareTo(other.Next) : Bytes(ref one).SequenceCompareTo(Bytes(ref other));
 
     private static ReadOnlySpan<byte> Bytes(ref Registers registers) => MemoryMarshal.AsBytes(new ReadOnlySpan<Registers>(ref registers));
 }

@@ -166,6 +166,9 @@ internal enum Waiting
     Futex,
     Time,
 
+    /// <summary>For a sync, which the kernel has run already. As in Linux, no signal interrupts it.</summary>
+    Disk,
+
     /// <summary>For a child process; then the thread makes its call again.</summary>
     Child,
     Signal,

@@ -1,6 +1,7 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
@@ -63,7 +64,7 @@ internal sealed class ThreadRunner : IDisposable
         thread.MayGoOn = false;
         if (thread.Waiting == Waiting.Child)
         {
-            thread.Tracee.PrepareRepeat(thread.Call);
+            thread.Tracee.PrepareRepeat(thread.Call, thread.Arguments);
             thread.GoOn();
         }
         else
@@ -204,7 +205,7 @@ internal sealed class ThreadRunner : IDisposable
     private void BeginCall(ProgramThread thread)
     {
         ref var registers = ref thread.Tracee.Registers;
-        (thread.Call, thread.Arguments) = ((int)registers.Call, registers.Arguments);
+        (thread.Call, thread.Arguments) = (registers.Call, registers.Arguments);
         _times.BeforeCall(thread);
         (thread.IsFirstTry, thread.HasTimedOut, thread.Deadline) = (true, false, 0);
         if (thread.Call is not (SystemCall.Sleep or SystemCall.SleepOnClock)) thread.ShortSleeps = 0;
@@ -391,7 +392,7 @@ internal sealed class ThreadRunner : IDisposable
         thread.HasTrap = creator.HasTrap;
         creator.Sandbox.OnCreated(creator, thread, flags);
         if (isProcess) (process.Leader, process.OwnId) = (thread, thread.OwnId);
-        if ((flags & CloneClearAddress) != 0) thread.ClearedAddress = creator.Arguments[3];
+        if ((flags & CloneClearAddress) != 0) thread.ClearedAddress = creator.Arguments[Processor.Own.Layout.ThreadAddress];
         _machine.Log.Add(_machine.Now, creator.Index, LogEvent.Thread, process.OwnId);
         if (kind != TraceEvent.VFork) return;
 

@@ -168,9 +168,10 @@ internal sealed class KernelSandbox : Sandbox
     /// <summary>Lets programs read what is mounted at a place, and below it, but not write.</summary>
     private void Protect(string place)
     {
-        const int currentFolder = -100, withAllBelow = 0x8000;
+        const int withAllBelow = 0x8000;
         var readOnly = _first.Put(1L, 0, 0, 0);
-        var result = _first.Call(SystemCall.ChangeMounts, currentFolder, _first.Text(place), withAllBelow, readOnly, 4 * sizeof(long));
+        var result = _first.Call(
+            SystemCall.ChangeMounts, SandboxFiles.WorkingFolder, _first.Text(place), withAllBelow, readOnly, 4 * sizeof(long));
 
         // Before Linux 5.12, each mount must be changed by itself.
         if (result < 0) result = TryMountAt(place, null, null, Bind | ReadOnlyAgain, null);
@@ -187,7 +188,8 @@ internal sealed class KernelSandbox : Sandbox
         }
     }
 
-    private void MakeLink(string path, string target) => _first.Call(SystemCall.Link, _first.Text(target), _first.Text(path));
+    private void MakeLink(string path, string target) =>
+        _first.Call(SystemCall.LinkAt, _first.Text(target), SandboxFiles.WorkingFolder, _first.Text(path));
 
     /// <summary>
     /// Makes the folders of the root. An ordinary user gets a layer for changes for each of them, but none for all together, because some
@@ -241,12 +243,13 @@ internal sealed class KernelSandbox : Sandbox
     {
         const int create = 0x241;
         var bytes = Encoding.UTF8.GetBytes(content);
-        var file = _first.Call(SystemCall.Open, _first.Text(path), create, 0b110_100_100);
+        var file = _first.Call(SystemCall.OpenAt, SandboxFiles.WorkingFolder, _first.Text(path), create, 0b110_100_100);
         Launcher.Check(_first.Call(SystemCall.Write, file, _first.Put<byte>(bytes), bytes.Length), $"{path} cannot be written");
         _first.Call(SystemCall.Close, file);
     }
 
-    private void MakeFolder(string path, int mode = 0b111_101_101) => _first.Call(SystemCall.MakeFolder, _first.Text(path), mode);
+    private void MakeFolder(string path, int mode = 0b111_101_101) =>
+        _first.Call(SystemCall.MakeFolderAt, SandboxFiles.WorkingFolder, _first.Text(path), mode);
 
     private void MountAt(string place, string? source, string? type, int flags, string? options) =>
         CheckPermission(TryMountAt(place, source, type, flags, options));

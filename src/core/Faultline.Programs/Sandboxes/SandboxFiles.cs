@@ -1,5 +1,5 @@
-using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
 
@@ -17,23 +17,29 @@ internal abstract unsafe class SandboxFiles : IDisposable
     /// <summary>Opens only the place of a file or folder.</summary>
     public const int PathOnly = 0x200000;
 
-    /// <summary>Opens a link itself, or nothing with other flags than <see cref="PathOnly"/>.</summary>
-    public const int FollowsNoLink = 0x20000;
-
     /// <summary>Does not wait for the other end of a named pipe.</summary>
     public const int DoesNotWait = 0x800;
 
     /// <summary>Closes a file when its process starts another program.</summary>
     public const int ClosedOnStart = 0x80000;
 
-    /// <summary>Opens a folder in which names will change.</summary>
-    public const int Folder = PathOnly | 0x10000;
+    /// <summary>Stands for the working folder, where a call takes an open one.</summary>
+    public const int WorkingFolder = -100;
+
+    /// <summary>Lets a call with an open folder and a path mean a link, and not what it leads to.</summary>
+    public const int LinkItself = 0x100;
+
+    /// <summary>Gets the flag that opens a link itself, or nothing with other flags than <see cref="PathOnly"/>.</summary>
+    public static int FollowsNoLink => Processor.Own.Layout.FollowsNoLink;
+
+    /// <summary>Gets the flags that open a folder in which names will change.</summary>
+    public static int Folder => PathOnly | Processor.Own.Layout.OnlyFolder;
 
     /// <summary>Opens what one of the kernel's links stands for, such as <c>/proc/7/fd/3</c>.</summary>
     /// <returns>The file; null if it cannot be opened.</returns>
     public static SafeFileHandle? OpenLink(string link, int flags)
     {
-        fixed (byte* name = Name(link)) return Handle(Libc.Call(SystemCall.Open, (long)name, flags | ClosedOnStart));
+        fixed (byte* name = Name(link)) return Handle(Libc.Call(SystemCall.OpenAt, WorkingFolder, (long)name, flags | ClosedOnStart));
     }
 
     /// <summary>Gets the path from the root of the sandbox.</summary>
@@ -50,6 +56,9 @@ internal abstract unsafe class SandboxFiles : IDisposable
         var start = PathOf(LinkTarget(thread.ProcessFile(folder)) ?? "");
         return path.Length == 0 ? start : $"{start}/{path}";
     }
+
+    /// <summary>Gets the kernel's link to a folder that a call names, for <see cref="FullPath"/>.</summary>
+    public static string LinkOf(int folder) => folder == WorkingFolder ? "cwd" : FormattableString.Invariant($"fd/{folder}");
 
     /// <summary>Gets whether an open file is on the disk of the host: neither the kernel's nor this machine's.</summary>
     /// <param name="outside">Its path, as the kernel names it to the tracer.</param>
@@ -78,7 +87,7 @@ internal abstract unsafe class SandboxFiles : IDisposable
         const int longest = 4096;
         var target = stackalloc byte[longest];
         fixed (byte* name = Name(path))
-            return Libc.Call(SystemCall.ReadLink, (long)name, (long)target, longest) is var length and >= 0
+            return Libc.Call(SystemCall.ReadLinkAt, WorkingFolder, (long)name, (long)target, longest) is var length and >= 0
                 ? Encoding.UTF8.GetString(target, (int)length)
                 : null;
     }
@@ -87,7 +96,8 @@ internal abstract unsafe class SandboxFiles : IDisposable
     public static FileState? StateOf(string path)
     {
         FileState state;
-        fixed (byte* name = Name(path)) return Libc.Call(SystemCall.GetLinkState, (long)name, (long)&state) == 0 ? state : null;
+        fixed (byte* name = Name(path))
+            return Libc.Call(SystemCall.GetFileStateAt, WorkingFolder, (long)name, (long)&state, LinkItself) == 0 ? state : null;
     }
 
     /// <summary>Gets what the kernel knows about an open file.</summary>
@@ -110,50 +120,4 @@ internal abstract unsafe class SandboxFiles : IDisposable
 
     protected static SafeFileHandle? Handle(long descriptor) =>
         descriptor < 0 ? null : new SafeFileHandle((nint)descriptor, ownsHandle: true);
-}
-
-/// <summary>The kernel's <c>stat</c>, as far as it is needed.</summary>
-[StructLayout(LayoutKind.Explicit, Size = 144)]
-internal readonly struct FileState
-{
-    private const int KindMask = 0xf000;
-
-    /// <summary>The disk.</summary>
-    [FieldOffset(0)]
-    public readonly ulong Device;
-
-    /// <summary>The number of the file on its disk.</summary>
-    [FieldOffset(8)]
-    public readonly ulong Number;
-
-    /// <summary>The number of bytes.</summary>
-    [FieldOffset(48)]
-    public readonly long Size;
-
-    /// <summary>The last change of the content, in seconds since 1970.</summary>
-    [FieldOffset(88)]
-    public readonly long Changed;
-
-    [FieldOffset(24)]
-    private readonly int _mode;
-
-    [FieldOffset(104)]
-    private readonly long _touchedSeconds;
-
-    [FieldOffset(112)]
-    private readonly long _touchedNanoseconds;
-
-    /// <summary>Gets the real time of the last change of any kind (<c>ctime</c>), which no program can set.</summary>
-    public (long Seconds, long Nanoseconds) Touched => (_touchedSeconds, _touchedNanoseconds);
-
-    public bool IsFile => (_mode & KindMask) == 0x8000;
-
-    public bool IsFolder => (_mode & KindMask) == 0x4000;
-
-    public bool IsLink => (_mode & KindMask) == 0xa000;
-
-    public bool IsNamedPipe => (_mode & KindMask) == 0x1000;
-
-    /// <summary>Gets whether this is a device, which belongs to the kernel.</summary>
-    public bool IsDevice => (_mode & KindMask) is 0x2000 or 0x6000;
 }

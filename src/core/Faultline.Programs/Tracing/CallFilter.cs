@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Tracing;
 
@@ -16,7 +17,6 @@ internal static class CallFilter
     private const uint NotImplemented = 0x00050000 | 38;
 
     private const uint Architecture = 4;
-    private const uint X64 = 0xc000003e;
 
     /// <summary>Where the filter finds the lower half of the third argument: for memory, what may be done with it.</summary>
     private const uint ThirdArgument = 32;
@@ -65,7 +65,7 @@ internal static class CallFilter
 
     /// <summary>Gets whether a call is one at which the simulation needs a stop.</summary>
     public static bool Selects(in Registers call) =>
-        call.Call == SystemCall.Map ? (call.Rdx & Executable) != 0 : Answered.Contains((int)call.Call);
+        call.Call == SystemCall.Map ? (call.Arguments[2] & Executable) != 0 : Answered.Contains(call.Call);
 
     /// <summary>Gets the instructions of a filter with further calls.</summary>
     /// <param name="traced">Those at which a program stops too.</param>
@@ -75,20 +75,25 @@ internal static class CallFilter
         // Calls for 32 bits have other numbers, and later ones than we know could do anything.
         List<Instruction> code =
         [
-            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 2, X64), new(Load, 0, 0, 0),
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 2, Processor.Own.Layout.Architecture), new(Load, 0, 0, 0),
             new(JumpIfAbove, 0, 1, SystemCall.AccessAtWithFlags), new(Return, 0, 0, NotImplemented),
         ];
-        foreach (var call in Answered.Union(traced)) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, Trace)]);
-        foreach (var call in Missing.Union(refused)) code.AddRange([new(JumpIfEqual, 0, 1, (uint)call), new(Return, 0, 0, NotImplemented)]);
+        foreach (var call in Numbers(Answered.Union(traced))) code.AddRange([new(JumpIfEqual, 0, 1, call), new(Return, 0, 0, Trace)]);
+        foreach (var call in Numbers(Missing.Union(refused))) code.AddRange([new(JumpIfEqual, 0, 1, call), new(Return, 0, 0, NotImplemented)]);
 
         // New code can read the processor's cycle counter.
+        var maps = Numbers([SystemCall.Protect, SystemCall.Map]);
         code.AddRange(
         [
-            new(JumpIfEqual, 1, 0, SystemCall.Protect), new(JumpIfEqual, 0, 3, SystemCall.Map), new(Load, 0, 0, ThirdArgument),
+            new(JumpIfEqual, 1, 0, maps[0]), new(JumpIfEqual, 0, 3, maps[1]), new(Load, 0, 0, ThirdArgument),
             new(JumpIfAnySet, 0, 1, Executable), new(Return, 0, 0, Trace), new(Return, 0, 0, Allow),
         ]);
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }
+
+    /// <summary>Gets the numbers of those calls that this processor has.</summary>
+    private static uint[] Numbers(IEnumerable<int> calls) =>
+        [.. calls.Select(Processor.Own.NumberOf).OfType<int>().Select(static number => (uint)number)];
 
     /// <summary>An instruction of the kernel's packet filter.</summary>
     private readonly record struct Instruction(ushort Code, byte WhenTrue, byte WhenFalse, uint Value);

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Faultline.Programs.Code;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Tracing;
@@ -14,15 +15,14 @@ namespace Faultline.Programs.Tracing;
 /// The tracer has the same page, so it needs no system call to read or write it. So have all processes that the program forks: only one
 /// of them runs at a time.
 /// </para>
-/// <para>
-/// <see cref="Functions"/> is the result of <c>gcc -Os -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables
-/// -mno-red-zone -c ClockFunctions.c</c> and <c>objcopy -O binary -j .text</c>.
-/// </para>
 /// </remarks>
 internal sealed unsafe class ClockPage : SafeHandle
 {
     private const ulong Address = 0x100000000000;
-    private const ulong CodeAddress = Address + Size;
+
+    /// <summary>Behind the page, however large pages are on this machine.</summary>
+    private const ulong CodeAddress = Address + 0x10000;
+
     private const int Size = 4096;
     private const int Shared = 0x01;
     private const int Fixed = 0x10;
@@ -31,25 +31,6 @@ internal sealed unsafe class ClockPage : SafeHandle
 
     /// <summary>The most symbols that the kernel's functions have.</summary>
     private const int MaxSymbols = 200;
-
-    private static readonly byte[] Functions = Convert.FromBase64String(
-        "SLgIAAAAABAAALkBAAAASMHhLEiLEUiLMEiNRgFIg/4PvugDAABIowgAAAAAEAAAuLgLAABID07GSAHQSIkBw41H/kmJ8IP4AXYXg/8HdxJIoQgA"
-        + "AAAAEAAASD3nAwAAfg2J/7jkAAAATInGDwXD6Iz///9IicKF/3QFg/8FdQxIoRAAAAAAEAAA6wpIoRgAAAAAEAAASAHQuQDKmjsx0kj38UmJADHA"
-        + "SYlQCMMPHwBIhf90F0iF9nUSSKEIAAAAABAAAEg95wMAAH4IuGAAAAAPBcPoJ////7kAypo7SInCSKEQAAAAABAAAEgB0DHSSPfxuegDAABIiQdI"
-        + "idAx0kj38UiJRwgxwMM=");
-
-    /// <summary>Where the functions of <c>ClockFunctions.c</c> begin.</summary>
-    private static readonly (string Name, byte[] Code)[] Replacements =
-    [
-        ("__vdso_clock_gettime", Jump(CodeAddress + 0x40)),
-        ("__vdso_gettimeofday", Jump(CodeAddress + 0xb0)),
-        ("__vdso_time", Call(SystemCall.Time)),
-        ("__vdso_clock_getres", Call(SystemCall.GetClockStep)),
-        ("__vdso_getcpu", Call(SystemCall.GetProcessor)),
-
-        // Not implemented: programs then call the kernel, which the simulation answers.
-        ("__vdso_getrandom", [0x48, 0xc7, 0xc0, 0xda, 0xff, 0xff, 0xff, 0xc3]),
-    ];
 
     private ClockPage(nint memory)
         : base(-1, ownsHandle: true) => SetHandle(memory);
@@ -76,7 +57,8 @@ internal sealed unsafe class ClockPage : SafeHandle
 
         // A program that could shorten the file would end the tracer with it.
         var isSealed = Libc.Call(SystemCall.DescriptorControl, file.DangerousGetHandle(), addSeals, keepsSize) == 0;
-        program.Inject(SystemCall.Map, (long)Address, Size, Mapping.ReadWrite, Shared | Fixed, descriptor, 0);
+        if (program.Inject(SystemCall.Map, (long)Address, Size, Mapping.ReadWrite, Shared | Fixed, descriptor, 0) < 0)
+            throw new ProgramException("a program cannot get its clock: use a kernel with addresses of 48 bits");
         program.Inject(SystemCall.Close, descriptor);
         return isSealed && Libc.Map(0, Size, Mapping.ReadWrite, Shared, (int)file.DangerousGetHandle(), 0) is var memory and not -1
             ? new ClockPage(memory)
@@ -90,18 +72,14 @@ internal sealed unsafe class ClockPage : SafeHandle
     {
         if (library == 0) return;
         program.Inject(SystemCall.Map, (long)CodeAddress, Size, Mapping.ReadExecute, Mapping.PrivateFixedAnonymous, -1, 0);
-        program.WriteCode(CodeAddress, Functions);
-        foreach (var (name, code) in Replacements)
+        program.WriteCode(CodeAddress, Processor.Own.ClockFunctions);
+        foreach (var (name, code) in Processor.Own.KernelFunctions(CodeAddress))
         {
             if (Find(program, library, name) is var function and not 0) program.WriteCode(function, code);
         }
     }
 
     protected override bool ReleaseHandle() => Libc.Unmap(handle, Size) == 0;
-
-    private static byte[] Jump(ulong address) => [0x48, 0xb8, .. BitConverter.GetBytes(address), 0xff, 0xe0];
-
-    private static byte[] Call(int number) => [0xb8, .. BitConverter.GetBytes(number), 0x0f, 0x05, 0xc3];
 
     /// <summary>Finds an exported function: the file is in the program's memory, with its table of symbols before their names.</summary>
     private static ulong Find(Tracee program, ulong library, string name)

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Tracing;
 
@@ -61,9 +62,9 @@ internal static unsafe partial class Libc
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int Kill(int process, int signal);
 
-    [LibraryImport("libc", EntryPoint = "syscall")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    public static partial long Call(long number, long first = 0, long second = 0, long third = 0, long fourth = 0);
+    /// <summary>Makes a <see cref="SystemCall"/>.</summary>
+    public static long Call(int call, long first = 0, long second = 0, long third = 0, long fourth = 0) =>
+        CallByNumber(Processor.Own.NumberOf(call)!.Value, first, second, third, fourth);
 
     [LibraryImport("libc", EntryPoint = "sigaction")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
@@ -76,6 +77,10 @@ internal static unsafe partial class Libc
     [LibraryImport("libc", EntryPoint = "sched_getaffinity")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int GetProcessors(int thread, ulong length, ulong* mask);
+
+    [LibraryImport("libc", EntryPoint = "syscall")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial long CallByNumber(long number, long first, long second, long third, long fourth);
 }
 
 /// <summary>A range of memory, as the kernel's <c>iovec</c>.</summary>

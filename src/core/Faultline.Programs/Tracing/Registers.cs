@@ -1,85 +1,71 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Tracing;
 
-/// <summary>The registers of a stopped thread, in the order of the kernel's <c>user_regs_struct</c> on x64.</summary>
-[StructLayout(LayoutKind.Sequential)]
+/// <summary>The registers of a stopped thread, as words in the order of its <see cref="Processor"/>.</summary>
+[InlineArray(35)]
 internal struct Registers
 {
-    /// <summary>The number of bytes of the kernel's structure.</summary>
-    public const int Size = 27 * sizeof(ulong);
+    private static readonly RegisterPlaces Places = Processor.Own.Places;
 
-    /// <summary>Where that structure has <see cref="Rax"/>.</summary>
-    public const int PlaceOfRax = 10 * sizeof(ulong);
+    private ulong _first;
 
-    /// <summary>Where that structure has <see cref="Call"/>.</summary>
-    public const int PlaceOfCall = 15 * sizeof(ulong);
+    /// <summary>Gets or sets the system call in which the thread is. With none, the kernel neither runs nor repeats one.</summary>
+    public int Call
+    {
+        readonly get => Processor.Own.CallOf((int)this[Places.Call]);
+        set => this[Places.Call] = (ulong)Processor.Own.NumberOf(value)!.Value;
+    }
 
-    public ulong R15;
-    public ulong R14;
-    public ulong R13;
-    public ulong R12;
-    public ulong Rbp;
-    public ulong Rbx;
-    public ulong R11;
-    public ulong R10;
-    public ulong R9;
-    public ulong R8;
-    public ulong Rax;
-    public ulong Rcx;
-    public ulong Rdx;
-    public ulong Rsi;
-    public ulong Rdi;
+    /// <summary>Gets or sets the result of a system call.</summary>
+    public long Result
+    {
+        readonly get => (long)this[Places.Result];
+        set => this[Places.Result] = (ulong)value;
+    }
 
-    /// <summary>The number of the system call in which the thread is; -1 keeps the kernel from running or repeating one.</summary>
-    public ulong Call;
+    /// <summary>Gets or sets the address of the next instruction.</summary>
+    public ulong Next
+    {
+        readonly get => this[Places.Next];
+        set => this[Places.Next] = value;
+    }
 
-    public ulong Rip;
-    public ulong Cs;
-    public ulong Flags;
-    public ulong Rsp;
-    public ulong Ss;
-    public ulong FsBase;
-    public ulong GsBase;
-    public ulong Ds;
-    public ulong Es;
-    public ulong Fs;
-    public ulong Gs;
+    /// <summary>Gets or sets the top of the stack.</summary>
+    public ulong Stack
+    {
+        readonly get => this[Places.Stack];
+        set => this[Places.Stack] = value;
+    }
 
-    /// <summary>Gets or sets the six arguments of a system call.</summary>
+    /// <summary>Gets or sets the six arguments of a system call. Setting them can change <see cref="Result"/>.</summary>
     public CallArguments Arguments
     {
         readonly get
         {
             var arguments = default(CallArguments);
-            arguments[0] = Rdi;
-            arguments[1] = Rsi;
-            arguments[2] = Rdx;
-            arguments[3] = R10;
-            arguments[4] = R8;
-            arguments[5] = R9;
+            for (var i = 0; i < Places.Arguments.Length; i++) arguments[i] = this[Places.Arguments[i]];
             return arguments;
         }
 
-        set => (Rdi, Rsi, Rdx, R10, R8, R9) = (value[0], value[1], value[2], value[3], value[4], value[5]);
+        set
+        {
+            for (var i = 0; i < Places.Arguments.Length; i++) this[Places.Arguments[i]] = value[i];
+        }
     }
 
-    /// <summary>The places of the registers in this structure, in the order in which instructions number them.</summary>
-    private static ReadOnlySpan<byte> Places => [10, 11, 12, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0];
-
-    /// <summary>Sets a register as an instruction does: four bytes clear the rest of it, and two leave it.</summary>
-    /// <param name="number">Its number in instructions.</param>
-    /// <param name="value">Its lowest bytes.</param>
-    public void Set(int number, ReadOnlySpan<byte> value)
+    /// <summary>Leaves the present system call, and prepares another for the instruction at <see cref="Next"/>.</summary>
+    public void Prepare(int call, in CallArguments arguments)
     {
-        var register = MemoryMarshal.AsBytes(new Span<Registers>(ref this)).Slice(Places[number] * sizeof(ulong), sizeof(ulong));
-        if (value.Length == sizeof(uint)) register.Clear();
-        value.CopyTo(register);
+        (Call, Arguments) = (SystemCall.None, arguments);
+        this[Places.Wanted] = (ulong)Processor.Own.NumberOf(call)!.Value;
     }
 }
 
 /// <summary>The arguments of a system call.</summary>
-[System.Runtime.CompilerServices.InlineArray(6)]
+[InlineArray(6)]
 internal struct CallArguments
 {
     private ulong _first;

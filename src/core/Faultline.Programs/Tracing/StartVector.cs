@@ -22,7 +22,7 @@ internal sealed record StartVector(List<ulong> Arguments, List<ulong> Variables,
     public static StartVector Read(Tracee program)
     {
         program.ReadRegisters();
-        var at = program.Registers.Rsp;
+        var at = program.Registers.Stack;
         var (arguments, variables, entries) = (ReadList(), ReadList(), new OrderedDictionary<ulong, ulong>());
         while (Next() is var kind and not 0) entries[kind] = Next();
         return new StartVector(arguments, variables, entries, at + (2 * sizeof(ulong)));

@@ -1,8 +1,9 @@
 namespace Faultline.Programs.Tracing;
 
-/// <summary>Numbers of system calls on x64.</summary>
+/// <summary>System calls, by their numbers on x64. Another <see cref="Processors.Processor"/> translates them.</summary>
 internal static class SystemCall
 {
+    public const int None = -1;
     public const int Read = 0;
     public const int Write = 1;
     public const int Open = 2;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Tracing;
 
@@ -15,11 +16,7 @@ internal sealed unsafe class Tracee(int id)
     public Registers Registers;
 
     private const int SetWord = 4;
-    private const int SetRegister = 6;
     private const int Continue = 7;
-    private const int Step = 9;
-    private const int GetRegisters = 12;
-    private const int SetRegisters = 13;
     private const int ToCall = 24;
     private const int GetMessage = 0x4201;
     private const int GetSignal = 0x4202;
@@ -33,7 +30,6 @@ internal sealed unsafe class Tracee(int id)
     private const int AllThreads = 0x40000000;
     private const int OwnTracees = 0x20000000;
     private const int PageSize = 4096;
-    private const ulong TrapFlag = 0x100;
 
     /// <summary>Gets the thread's number. It changes where a thread other than the first one starts a new program.</summary>
     public int Id { get; set; } = id;
@@ -88,48 +84,26 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Executes one instruction. <see cref="Registers"/> must be those of the thread, and are so afterwards.</summary>
     /// <returns>How it ended.</returns>
-    public WaitStatus RunInstruction()
-    {
-        var savesFlags = SavesFlags(Read<ushort>(Registers.Rip));
-        Order(Step, null, null);
-        var status = WaitOut();
-        if (status.HasEnded) return status;
-
-        // The kernel steps with the trap flag. Where a program saves or restores its flags, it loses track of it, and the program would
-        // end by a trap that nobody has set.
-        ReadRegisters();
-        if (savesFlags) Write(Registers.Rsp, Read<ulong>(Registers.Rsp) & ~TrapFlag);
-        if ((Registers.Flags & TrapFlag) == 0) return status;
-        Registers.Flags &= ~TrapFlag;
-        WriteRegisters();
-        return status;
-    }
+    public WaitStatus RunInstruction() => Processor.Own.RunInstruction(this);
 
     /// <summary>Reads the registers into <see cref="Registers"/>.</summary>
-    public void ReadRegisters()
-    {
-        fixed (Registers* registers = &Registers) Order(GetRegisters, null, registers);
-    }
+    public void ReadRegisters() => Processor.Own.ReadRegisters(this);
 
     /// <summary>Writes <see cref="Registers"/> to the thread.</summary>
-    public void WriteRegisters()
-    {
-        fixed (Registers* registers = &Registers) Order(SetRegisters, null, registers);
-    }
+    public void WriteRegisters() => Processor.Own.WriteRegisters(this);
 
     /// <summary>Answers the system call at which the thread is, instead of the kernel.</summary>
     public void Skip(long result)
     {
-        // Two registers cost less than all.
-        (Registers.Rax, Registers.Call) = ((ulong)result, ulong.MaxValue);
-        Order(SetRegister, (void*)Registers.PlaceOfRax, (void*)Registers.Rax);
-        Order(SetRegister, (void*)Registers.PlaceOfCall, (void*)Registers.Call);
+        (Registers.Result, Registers.Call) = (result, SystemCall.None);
+        Processor.Own.WriteAnswer(this);
     }
 
     /// <summary>Lets the thread make a system call again, at whose beginning or end it is.</summary>
-    public void PrepareRepeat(int call)
+    public void PrepareRepeat(int call, in CallArguments arguments)
     {
-        (Registers.Rip, Registers.Rax, Registers.Call) = (Registers.Rip - 2, (ulong)call, ulong.MaxValue);
+        Registers.Next -= (ulong)Processor.Own.CallInstruction.Length;
+        Registers.Prepare(call, arguments);
         WriteRegisters();
     }
 
@@ -157,7 +131,7 @@ internal sealed unsafe class Tracee(int id)
     {
         do
         {
-            Order(ToCall, null, null);
+            Order(ToCall);
             status = WaitOut();
             if (status.HasEnded) return false;
             if (status.Event is TraceEvent.Fork or TraceEvent.VFork or TraceEvent.Clone) Created = ReadMessage();
@@ -176,30 +150,30 @@ internal sealed unsafe class Tracee(int id)
         var saved = Registers;
 
         // Mostly the thread stands behind such an instruction already.
-        Span<byte> code = stackalloc byte[2];
-        var hasInstruction = Read(saved.Rip - 2, code) == 2 && code is [0x0f, 0x05];
+        var instruction = Processor.Own.CallInstruction;
+        Span<byte> code = stackalloc byte[instruction.Length];
+        var before = saved.Next - (ulong)code.Length;
+        var hasInstruction = Read(before, code) == code.Length && code.SequenceEqual(instruction);
         if (hasInstruction)
         {
-            Registers.Rip -= 2;
+            Registers.Next = before;
         }
         else
         {
-            Read(saved.Rip, code);
-            WriteCode(saved.Rip, [0x0f, 0x05]);
+            Read(saved.Next, code);
+            WriteCode(saved.Next, instruction);
         }
 
-        Registers.Call = ulong.MaxValue;
-        Registers.Rax = (ulong)call;
-        Registers.Arguments = CallArguments.Of(arguments);
+        Registers.Prepare(call, CallArguments.Of(arguments));
         WriteRegisters();
         if (!FinishCall(out _) || !FinishCall(out _)) throw new ProgramException("a program ended while it was being set up");
-        var result = (long)Registers.Rax;
+        var result = Registers.Result;
 
         // A new program has its own code and registers.
         if (call == SystemCall.Execute && result == 0) return result;
-        if (!hasInstruction) WriteCode(saved.Rip, code);
+        if (!hasInstruction) WriteCode(saved.Next, code);
         Registers = saved;
-        Registers.Call = ulong.MaxValue;
+        Registers.Call = SystemCall.None;
         WriteRegisters();
         return result;
     }
@@ -208,11 +182,11 @@ internal sealed unsafe class Tracee(int id)
     public void InjectBeforeCall(int call, params ReadOnlySpan<long> arguments)
     {
         var saved = Registers;
-        (Registers.Call, Registers.Arguments) = ((ulong)call, CallArguments.Of(arguments));
+        (Registers.Call, Registers.Arguments) = (call, CallArguments.Of(arguments));
         WriteRegisters();
         if (!FinishCall(out _)) return;
         Registers = saved;
-        PrepareRepeat((int)saved.Call);
+        PrepareRepeat(saved.Call, saved.Arguments);
     }
 
     /// <summary>Reads memory.</summary>
@@ -323,17 +297,8 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>Gets the path of a file about the thread below <c>/proc</c>.</summary>
     public string ProcessFile(string name) => string.Create(CultureInfo.InvariantCulture, $"/proc/{Id}/{name}");
 
-    /// <summary>Whether code begins with <c>pushf</c>.</summary>
-    private static bool SavesFlags(ushort code) => (byte)code == 0x9c || code is 0x9c48 or 0x9c66;
-
-    private static int Wait(int thread, out WaitStatus status)
-    {
-        var found = Libc.Wait(thread, out var value, AllThreads | OwnTracees);
-        status = new WaitStatus(value);
-        return found < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted ? 0 : found;
-    }
-
-    private void Order(int order, void* address, void* data)
+    /// <summary>Gives the kernel an order for the thread (<c>ptrace(2)</c>).</summary>
+    public void Order(int order, void* address = null, void* data = null)
     {
         if (Libc.Trace(order, Id, address, data) >= 0) return;
         var error = Marshal.GetLastSystemError();
@@ -341,5 +306,12 @@ internal sealed unsafe class Tracee(int id)
         // It is being killed, which the next wait tells.
         if (error == Libc.NoSuchProcess) return;
         throw new ProgramException($"a program cannot be traced: {Marshal.GetPInvokeErrorMessage(error)}");
+    }
+
+    private static int Wait(int thread, out WaitStatus status)
+    {
+        var found = Libc.Wait(thread, out var value, AllThreads | OwnTracees);
+        status = new WaitStatus(value);
+        return found < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted ? 0 : found;
     }
 }

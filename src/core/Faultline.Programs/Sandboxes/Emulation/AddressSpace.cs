@@ -24,7 +24,8 @@ internal sealed class AddressSpace
     private const ulong Fixed = 0x10;
     private const ulong FixedIfFree = 0x100000;
     private const ulong Low = 0x40;
-    private const ulong Page = 4096;
+
+    private static readonly ulong Page = (ulong)Environment.SystemPageSize;
 
     private ulong _heapEnd = Heap;
     private ulong _next = FirstMap;

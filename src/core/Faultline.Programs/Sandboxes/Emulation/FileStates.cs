@@ -1,3 +1,4 @@
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -18,12 +19,12 @@ internal static class FileStates
         switch (call.Number)
         {
             case SystemCall.GetFileState or SystemCall.GetLinkState or SystemCall.GetOpenFileState or SystemCall.GetFileStateAt:
-                // The kernel's `stat` begins with the disk and the number, and has the owner at 28.
+                // The kernel's `stat` begins with the disk and the number.
                 var state = arguments[call.Number == SystemCall.GetFileStateAt ? 2 : 1];
                 var (device, number) = thread.Read<(ulong, ulong)>(state);
                 if (files.NumberOf(device, number) is not { } own) break;
                 thread.Write(state, own);
-                thread.Write(state + 28, (identity.User, identity.Group));
+                thread.Write(state + (ulong)Processor.Own.Layout.OwnerAt, (identity.User, identity.Group));
                 break;
             case SystemCall.GetFullFileState:
                 // Its `statx` has the owner at 20, the number at 32, and the two halves of the disk at 136.

@@ -21,7 +21,7 @@ internal sealed class KernelCall(ProgramThread thread)
 
     public Tracee Tracee => Thread.Tracee;
 
-    public int Number { get; } = (int)thread.Tracee.Registers.Call;
+    public int Number { get; } = thread.Tracee.Registers.Call;
 
     /// <summary>Gets whether the call can end the program. Then the kernel runs it only when the thread goes on.</summary>
     public bool MayNotReturn { get; init; }
@@ -57,16 +57,16 @@ internal sealed class KernelCall(ProgramThread thread)
         }
 
         if (_isAtEnd == false) return false;
-        (Tracee.Registers.Rax, Tracee.Registers.Call, Tracee.Registers.Arguments) = ((ulong)result, (ulong)Number, _own);
+        (Tracee.Registers.Call, Tracee.Registers.Arguments, Tracee.Registers.Result) = (Number, _own, result);
         Tracee.WriteRegisters();
         return true;
     }
 
     private long RunInstead(int number, CallArguments arguments)
     {
-        (Tracee.Registers.Call, Tracee.Registers.Arguments) = ((ulong)number, arguments);
+        (Tracee.Registers.Call, Tracee.Registers.Arguments) = (number, arguments);
         Tracee.WriteRegisters();
         _isAtEnd = !MayNotReturn && Tracee.FinishCall(out _);
-        return _isAtEnd.Value ? (long)Tracee.Registers.Rax : -ErrorNumber.NoProcess;
+        return _isAtEnd.Value ? Tracee.Registers.Result : -ErrorNumber.NoProcess;
     }
 }

@@ -1,7 +1,6 @@
 using System.Text;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
-using static System.FormattableString;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
 
@@ -9,8 +8,6 @@ namespace Faultline.Programs.Sandboxes.Emulation;
 /// <param name="files">The files of the sandbox.</param>
 internal sealed class PathCalls(CopiedFiles files)
 {
-    private const int WorkingFolder = -100;
-    private const int LinkItself = 0x100;
     private const int LinkTarget = 0x400;
 
     private const int Writes = 3 | 0x200;
@@ -154,9 +151,9 @@ internal sealed class PathCalls(CopiedFiles files)
 
     private FoundFile Find(KernelCall call, PathArgument path, string text)
     {
-        var start = path.Folder is { } folder && call.Int(folder) is var open and not WorkingFolder ? Invariant($"fd/{open}") : "cwd";
+        var start = SandboxFiles.LinkOf(path.Folder is { } folder ? call.Int(folder) : SandboxFiles.WorkingFolder);
         var follows = path.Use is Use.Read or Use.Change
-            && (text.EndsWith('/') || (path.Follows && (path.Flags is not { } flags || (call.Int(flags) & LinkItself) == 0)));
+            && (text.EndsWith('/') || (path.Follows && (path.Flags is not { } flags || (call.Int(flags) & SandboxFiles.LinkItself) == 0)));
         var full = text.StartsWith('/') ? text : files.FullPath(call.Tracee, "", start) is ['/', ..] and var from ? $"{from}/{text}" : null;
         return full is null ? new FoundFile(ErrorNumber.BadDescriptor) : files.Find(call.Thread, full, follows);
     }
@@ -216,7 +213,7 @@ internal sealed class PathCalls(CopiedFiles files)
         var found = Find(call, new(Use.Create, 0), text);
         if (found.State is not null) return -ErrorNumber.AddressInUse;
         if (Prepare(call, 0, Use.Create, text, ref found) is var error and not 0) return -error;
-        var result = call.RunInstead(SystemCall.MakeNode, (long)call.Arguments[0], socket, 0);
+        var result = call.RunInstead(SystemCall.MakeNodeAt, SandboxFiles.WorkingFolder, (long)call.Arguments[0], socket, 0);
         files.Count(found.Real);
         return result;
     }

@@ -1,4 +1,5 @@
 using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -66,14 +67,14 @@ internal sealed class ProcessNumbers
     {
         var number = _creators[creator] = Add(created);
         if ((flags & SetsForCreator) != 0) creator.Tracee.Write(creator.Arguments[2], number);
-        if ((flags & SetsForCreated) != 0) created.Write(creator.Arguments[3], number);
+        if ((flags & SetsForCreated) != 0) created.Write(creator.Arguments[Processor.Own.Layout.ThreadAddress], number);
     }
 
     /// <summary>Lets a thread that has created another one learn its number.</summary>
     public void FinishCreation(ProgramThread thread)
     {
         if (!_creators.Remove(thread, out var number) || !thread.Tracee.FinishCall(out _)) return;
-        thread.Tracee.Registers.Rax = (ulong)number;
+        thread.Tracee.Registers.Result = number;
         thread.Tracee.WriteRegisters();
     }
 

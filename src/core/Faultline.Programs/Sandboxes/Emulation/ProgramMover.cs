@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -17,7 +18,7 @@ internal static class ProgramMover
     public static void Move(Tracee program, (string Real, string Given) name)
     {
         var start = StartVector.Read(program);
-        var (regions, first) = (MemoryRegion.Of(program).ToList(), program.Registers.Rip);
+        var (regions, first) = (MemoryRegion.Of(program).ToList(), program.Registers.Next);
         var files = regions.FindAll(static region => !region.Path.StartsWith('['));
         var loader = start[StartVector.Loader];
         var ofLoader = loader == 0 ? [] : WithData(files, files.Find(region => region.Contains(loader))!.File);
@@ -32,7 +33,7 @@ internal static class ProgramMover
         start.Entries[StartVector.FirstInstruction] += shift;
 
         var stack = CreateStack(program, start, regions.Find(static region => region.Path == "[stack]")!.Memory, name);
-        (program.Registers.Rip, program.Registers.Rsp) = (first, stack);
+        (program.Registers.Next, program.Registers.Stack) = (first, stack);
         program.WriteRegisters();
     }
 
@@ -47,13 +48,13 @@ internal static class ProgramMover
     /// <summary>Copies the kernel's functions, which may be sealed in their place, and lets the thread stand behind the copy.</summary>
     private static void CopyKernelFunctions(Tracee program, StartVector start, MemoryRegion? functions)
     {
-        var code = new byte[(functions?.Memory.Length ?? 0) + 2];
-        program.Read(functions?.Memory.Address ?? 0, code.AsSpan()[..^2]);
-        (code[^2], code[^1]) = (0x0f, 0x05);
+        var original = new byte[functions?.Memory.Length ?? 0];
+        program.Read(functions?.Memory.Address ?? 0, original);
+        byte[] code = [.. original, .. Processor.Own.CallInstruction];
         Map(program, AddressSpace.KernelFunctions, (ulong)code.Length);
         program.Write(AddressSpace.KernelFunctions, code);
         program.Inject(SystemCall.Protect, (long)AddressSpace.KernelFunctions, code.Length, Mapping.ReadExecute);
-        program.Registers.Rip = AddressSpace.KernelFunctions + (ulong)code.Length;
+        program.Registers.Next = AddressSpace.KernelFunctions + (ulong)code.Length;
         program.WriteRegisters();
         if (functions is null) return;
 

@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Code;
+namespace Faultline.Programs.Code.X64;
 
 /// <summary>The outline of an instruction of x64: enough to find the next one.</summary>
 /// <param name="Prefixes">The number of bytes before its operation code.</param>

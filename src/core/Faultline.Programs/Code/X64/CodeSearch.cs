@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Code;
+namespace Faultline.Programs.Code.X64;
 
 /// <summary>Finds the <see cref="Reading"/>s in code.</summary>
 /// <remarks>
@@ -23,7 +23,6 @@ internal sealed class CodeSearch
     {
         // No compiler of .NET knows these instructions.
         if (layout is { IsDotNet: true }) return;
-        if (layout is { IsGo: true }) Shortcuts = GoShortcuts.Find(code);
         var next = 0L;
         foreach (var at in Candidates(code))
         {
@@ -37,9 +36,6 @@ internal sealed class CodeSearch
 
     /// <summary>Gets the readings, with their places from the beginning of the code.</summary>
     public IReadOnlyList<(int At, Reading Reading)> Found => _found;
-
-    /// <summary>Gets what <see cref="GoShortcuts"/> replaces.</summary>
-    public IReadOnlyList<(int At, byte[] Replacement)> Shortcuts { get; } = [];
 
     /// <summary>Gets whether the code may read the cycle counter in other places too.</summary>
     public bool IsInDoubt { get; }

@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Code;
+namespace Faultline.Programs.Code.X64;
 
 /// <summary>An instruction with which a program gets the time or a random number from the processor, without a system call.</summary>
 /// <param name="Mark">The byte after <c>0f</c> that makes it invalid, and by which it is known again. No compiler writes it.</param>

@@ -1,0 +1,36 @@
+using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Code;
+
+/// <summary>Knows the instructions with which programs ask one kind of processor for the time and for random numbers.</summary>
+internal abstract class InstructionSet
+{
+    /// <summary>The virtual time that such an instruction takes.</summary>
+    protected const long ReadingTime = 100;
+
+    /// <summary>The simulated counter makes two cycles in a nanosecond.</summary>
+    protected const ulong CyclesPerSecond = 2 * Machine.Second;
+
+    /// <summary>Gets an instruction that reads the cycle counter.</summary>
+    public abstract ReadOnlySpan<byte> CounterReading { get; }
+
+    /// <summary>Searches code.</summary>
+    /// <param name="code">The code.</param>
+    /// <param name="layout">The file from which it comes; null if it is not known.</param>
+    /// <param name="offset">The place of the code in that file.</param>
+    public abstract CodeChanges Search(ReadOnlySpan<byte> code, CodeLayout? layout, long offset);
+
+    /// <summary>Changes <see cref="Tracee.Registers"/> as the next instruction would, if it is such a reading, or the mark of one.</summary>
+    /// <returns>Whether it is.</returns>
+    public abstract bool TryAnswer(Tracee thread, Machine machine);
+
+    /// <summary>Gets what the simulated counter shows.</summary>
+    protected static ulong Cycles(Machine machine) => (ulong)machine.Now * (CyclesPerSecond / Machine.Second);
+}
+
+/// <summary>What is to be written into code, with places from its beginning.</summary>
+/// <param name="Marks">What makes its readings invalid, so that they stop the thread.</param>
+/// <param name="IsInDoubt">Whether the code may read the cycle counter in other places too.</param>
+/// <param name="Shortcuts">What <see cref="GoShortcuts"/> replaces.</param>
+internal sealed record CodeChanges(List<(int At, byte[] Mark)> Marks, bool IsInDoubt, List<(int At, byte[] Replacement)> Shortcuts);

@@ -1,0 +1,89 @@
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Processors;
+
+/// <summary>x64. Its <see cref="Registers"/> are the kernel's <c>user_regs_struct</c>.</summary>
+internal sealed unsafe class X64Processor : Processor
+{
+    public const int Rax = 10;
+    public const int Rcx = 11;
+    public const int Rdx = 12;
+    public const int Flags = 18;
+
+    private const int SetRegister = 6;
+    private const int GetRegisters = 12;
+    private const int SetRegisters = 13;
+    private const ulong TrapFlag = 0x100;
+
+    /// <summary>Gets the places of the registers, in the order in which instructions number them.</summary>
+    public static ReadOnlySpan<byte> Numbered => [Rax, Rcx, Rdx, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0];
+
+    public override RegisterPlaces Places { get; } = new([14, 13, Rdx, 7, 9, 8], Result: Rax, Wanted: Rax, Call: 15, Next: 16, Stack: 19);
+
+    public override KernelLayout Layout { get; } =
+        new(0xc000003e, OnlyFolder: 0x10000, FollowsNoLink: 0x20000, ModeAt: 24, OwnerAt: 28, EventSize: 12, ThreadAddress: 3);
+
+    public override ReadOnlySpan<byte> CallInstruction => [0x0f, 0x05];
+
+    /// <inheritdoc/>
+    /// <remarks>
+    /// From <c>gcc -Os -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables -mno-red-zone -c</c> and
+    /// <c>objcopy -O binary -j .text</c>.
+    /// </remarks>
+    public override byte[] ClockFunctions { get; } = Convert.FromBase64String(
+        "SLgIAAAAABAAALkBAAAASMHhLEiLEUiLMEiNRgFIg/4PvugDAABIowgAAAAAEAAAuLgLAABID07GSAHQSIkBw41H/kmJ8IP4AXYXg/8HdxJIoQgA"
+        + "AAAAEAAASD3nAwAAfg2J/7jkAAAATInGDwXD6Iz///9IicKF/3QFg/8FdQxIoRAAAAAAEAAA6wpIoRgAAAAAEAAASAHQuQDKmjsx0kj38UmJADHA"
+        + "SYlQCMMPHwBIhf90F0iF9nUSSKEIAAAAABAAAEg95wMAAH4IuGAAAAAPBcPoJ////7kAypo7SInCSKEQAAAAABAAAEgB0DHSSPfxuegDAABIiQdI"
+        + "idAx0kj38UiJRwgxwMM=");
+
+    public override (string Name, byte[] Code)[] KernelFunctions(ulong clockFunctions) =>
+    [
+        ("__vdso_clock_gettime", Jump(clockFunctions + 0x40)),
+        ("__vdso_gettimeofday", Jump(clockFunctions + 0xb0)),
+        ("__vdso_time", Call(SystemCall.Time)),
+        ("__vdso_clock_getres", Call(SystemCall.GetClockStep)),
+        ("__vdso_getcpu", Call(SystemCall.GetProcessor)),
+
+        // Not implemented: programs then call the kernel, which the simulation answers.
+        ("__vdso_getrandom", [0x48, 0xc7, 0xc0, 0xda, 0xff, 0xff, 0xff, 0xc3]),
+    ];
+
+    public override void ReadRegisters(Tracee thread)
+    {
+        fixed (Registers* registers = &thread.Registers) thread.Order(GetRegisters, null, registers);
+    }
+
+    public override void WriteRegisters(Tracee thread)
+    {
+        fixed (Registers* registers = &thread.Registers) thread.Order(SetRegisters, null, registers);
+    }
+
+    public override void WriteAnswer(Tracee thread)
+    {
+        thread.Order(SetRegister, (void*)(Rax * sizeof(ulong)), (void*)thread.Registers[Rax]);
+        thread.Order(SetRegister, (void*)(Places.Call * sizeof(ulong)), (void*)thread.Registers[Places.Call]);
+    }
+
+    public override WaitStatus RunInstruction(Tracee thread)
+    {
+        ref var registers = ref thread.Registers;
+        var savesFlags = SavesFlags(thread.Read<ushort>(registers.Next));
+        var status = base.RunInstruction(thread);
+        if (status.HasEnded) return status;
+
+        // The kernel steps with the trap flag. Where a program saves or restores its flags, it loses track of it, and the program would
+        // end by a trap that nobody has set.
+        if (savesFlags) thread.Write(registers.Stack, thread.Read<ulong>(registers.Stack) & ~TrapFlag);
+        if ((registers[Flags] & TrapFlag) == 0) return status;
+        registers[Flags] &= ~TrapFlag;
+        WriteRegisters(thread);
+        return status;
+    }
+
+    /// <summary>Whether code begins with <c>pushf</c>.</summary>
+    private static bool SavesFlags(ushort code) => (byte)code == 0x9c || code is 0x9c48 or 0x9c66;
+
+    private static byte[] Jump(ulong address) => [0x48, 0xb8, .. BitConverter.GetBytes(address), 0xff, 0xe0];
+
+    private static byte[] Call(int number) => [0xb8, .. BitConverter.GetBytes(number), 0x0f, 0x05, 0xc3];
+}

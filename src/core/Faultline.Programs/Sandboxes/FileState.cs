@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+using Faultline.Programs.Processors;
+
+namespace Faultline.Programs.Sandboxes;
+
+/// <summary>The kernel's <c>stat</c>, as far as it is needed.</summary>
+[StructLayout(LayoutKind.Explicit, Size = 144)]
+internal readonly struct FileState
+{
+    /// <summary>The disk.</summary>
+    [FieldOffset(0)]
+    public readonly ulong Device;
+
+    /// <summary>The number of the file on its disk.</summary>
+    [FieldOffset(8)]
+    public readonly ulong Number;
+
+    /// <summary>The number of bytes.</summary>
+    [FieldOffset(48)]
+    public readonly long Size;
+
+    /// <summary>The last change of the content, in seconds since 1970.</summary>
+    [FieldOffset(88)]
+    public readonly long Changed;
+
+    [FieldOffset(104)]
+    private readonly long _touchedSeconds;
+
+    [FieldOffset(112)]
+    private readonly long _touchedNanoseconds;
+
+    /// <summary>Gets the real time of the last change of any kind (<c>ctime</c>), which no program can set.</summary>
+    public (long Seconds, long Nanoseconds) Touched => (_touchedSeconds, _touchedNanoseconds);
+
+    public bool IsFile => Kind == 0x8000;
+
+    public bool IsFolder => Kind == 0x4000;
+
+    public bool IsLink => Kind == 0xa000;
+
+    public bool IsNamedPipe => Kind == 0x1000;
+
+    /// <summary>Gets whether this is a device, which belongs to the kernel.</summary>
+    public bool IsDevice => Kind is 0x2000 or 0x6000;
+
+    private int Kind =>
+        BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[Processor.Own.Layout.ModeAt..]) & 0xf000;
+}
