@@ -3,9 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace Faultline.Programs.Tests.Code;
 
-/// <summary>Programs in Go, whose runtime wakes its threads and polls its sockets without a stop.</summary>
+/// <summary>Programs in Go, whose runtime wakes its threads, polls its sockets and sleeps without a stop.</summary>
 public sealed class GoShortcutsTests : IDisposable
 {
+    private const int Sleep = 35;
     private const int Futex = 202;
     private const int Poll = 281;
     private const int Rounds = 500;
@@ -43,6 +44,20 @@ public sealed class GoShortcutsTests : IDisposable
             """);
 
         Assert.InRange(calls[Poll], Rounds, 3 * Rounds);
+    }
+
+    /// <summary>After each wait, the runtime's monitor looks around a few times.</summary>
+    [Fact]
+    public void Short_sleeps_in_which_nothing_happens_need_no_stop()
+    {
+        var calls = Run($$"""
+            import ("syscall"; "time")
+            func main() {
+                for i := 0; i < {{Rounds}}; i++ { syscall.Select(0, nil, nil, nil, &syscall.Timeval{Usec: 5000}); time.Sleep(time.Second) }
+            }
+            """);
+
+        Assert.InRange(calls[Sleep], 1, Rounds * 9 / 4);
     }
 
     /// <summary>The runtime never waits here, so only a poll that does not wait can find the connections.</summary>

@@ -22,6 +22,9 @@ internal sealed class ClockCalls(Machine machine, SignalCalls signals)
 
     private const long MaxSlack = 1_000 * Machine.Microsecond;
 
+    /// <summary>The number of short sleeps in a row that end on time.</summary>
+    public const int PromptSleeps = 2;
+
     /// <summary>The number of the clock that shows the date.</summary>
     public const int RealTime = 0;
 
@@ -100,7 +103,7 @@ internal sealed class ClockCalls(Machine machine, SignalCalls signals)
     private Answer Sleep(ProgramThread thread, long end)
     {
         thread.ShortSleeps = end - machine.Now < ShortSleep ? thread.ShortSleeps + 1 : 0;
-        return machine.Wait(thread, Waiting.Time, end + (thread.ShortSleeps > 2 ? MaxSlack : Slack));
+        return machine.Wait(thread, Waiting.Time, end + (thread.ShortSleeps > PromptSleeps ? MaxSlack : Slack));
     }
 
     private Answer AnswerIntervalTimer(ProgramThread thread)

@@ -6,14 +6,14 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Code;
 
-/// <summary>Lets programs in Go make the two most frequent calls of their runtime without a stop.</summary>
+/// <summary>Lets programs in Go make the most frequent calls of their runtime without a stop, on x64.</summary>
 /// <remarks>
 /// <para>
-/// One asks whether a socket is ready, and does not wait. Nothing can become ready before the thread's next stop, so the tracer says in
-/// advance which list is quiet. The other wakes a thread, which cannot run before that stop either, so it is only noted until then.
+/// Nothing else happens before a thread's next stop. So the tracer can say in advance that no socket is ready, and for how long the thread
+/// can sleep without missing anything. A thread that it wakes cannot run yet, so that is only noted until the stop.
 /// </para>
 /// <para>
-/// The runtime makes these calls in three functions, which are known by their instructions. Where a version of Go has others, its calls
+/// The runtime makes these calls in four functions, which are known by their instructions. Where a version of Go has others, its calls
 /// stop like those of any program. <see cref="Code"/> is the result of <c>as GoShortcuts.s</c> and <c>objcopy -O binary -j .text</c>.
 /// </para>
 /// </remarks>
@@ -25,7 +25,8 @@ internal static class GoShortcuts
 
     private static readonly byte[] Code = Convert.FromBase64String(
         "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAHV+g/oBdXlJg3sgAHVySYl7IDHA62LMzMzMzMzMzMyLfCQQSIt0JBiLVCQg"
-        + "RItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABIPRkBAAB1I0WF0nUeSTt7KHUYSYF7COgDAAB9Dkn/QwgxwEmBA+gDAADDDwXD");
+        + "RItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABIPRkBAAB1I0WF0nUeSTt7KHUYSYF7COgDAAB9Dkn/QwgxwEmBA+gDAADDDwXDzMzMzMzM"
+        + "zMzMzMzMSI18JAgx9rgjAAAASbsAAAAAABAAAEiLD0kLSyB10kmDezAAfstIi08ISIH5oIYBAHO+SIHBUMMAAEkDC0k7Szh9rkmJC0n/SzAxwOub");
 
     /// <summary>The functions up to their <c>syscall</c>, and where their parts of <c>GoShortcuts.s</c> begin.</summary>
     private static readonly (byte[] Instructions, ulong Entry)[] Functions =
@@ -33,6 +34,7 @@ internal static class GoShortcuts
         (Convert.FromHexString("488b7c24088b7424108b5424144c8b5424184c8b442420448b4c2428b8ca0000000f05"), 0),
         (Convert.FromHexString("8b7c2408488b7424108b542418448b54241c49c7c000000000b8190100000f05"), 0x50),
         (Convert.FromHexString("4989f24889fa4889ce4889df0f05"), 0x70),
+        (Convert.FromHexString("4889e7be00000000b8230000000f05"), 0xc0),
     ];
 
     /// <summary>Finds the functions in the code of a program in Go.</summary>
@@ -65,25 +67,32 @@ internal static class GoShortcuts
     }
 
     /// <summary>Tells a thread what it needs for its turn.</summary>
-    public static void BeforeTurn(ProgramProcess process)
+    public static void BeforeTurn(ProgramThread thread)
     {
+        var process = thread.Process;
         var isQuiet = process.Files[process.PolledList] is ReadinessList { Readiness: Readiness.Nothing };
-        process.ClockPage!.Shortcuts = new ShortcutNotes(0, isQuiet ? process.PolledList : NoList);
+        process.ClockPage!.Shortcuts = new ShortcutNotes(
+            Woken: 0, isQuiet ? process.PolledList : NoList, ClockCalls.PromptSleeps - thread.ShortSleeps, process.Machine.AloneUntil);
     }
 
-    /// <summary>Wakes the thread that another one has noted in its turn.</summary>
+    /// <summary>Does what a thread has noted in its turn.</summary>
     public static void Settle(ProgramThread thread, FutexCalls futexes)
     {
         ref var notes = ref thread.Process.ClockPage!.Shortcuts;
-        if (notes.Woken == 0) return;
-        futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
-        notes = notes with { Woken = 0 };
-        thread.ShortSleeps = 0;
+        if (notes.Woken != 0)
+        {
+            futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
+            notes = notes with { Woken = 0, Sleeps = ClockCalls.PromptSleeps, AloneUntil = 0 };
+        }
+
+        thread.ShortSleeps = (int)(ClockCalls.PromptSleeps - notes.Sleeps);
     }
 }
 
 /// <summary>The part of a program's <see cref="ClockPage"/> for <see cref="GoShortcuts"/>.</summary>
 /// <param name="Woken">The address of a futex at which the running thread has woken another; 0 for none.</param>
 /// <param name="QuietList">The descriptor of a readiness list in which nothing is ready.</param>
+/// <param name="Sleeps">The number of short sleeps that still end on time.</param>
+/// <param name="AloneUntil">The virtual time before which they must end.</param>
 [StructLayout(LayoutKind.Sequential)]
-internal readonly record struct ShortcutNotes(ulong Woken, long QuietList);
+internal readonly record struct ShortcutNotes(ulong Woken, long QuietList, long Sleeps, long AloneUntil);

@@ -1,4 +1,4 @@
-# Answers two calls of Go's runtime inside the program, from the page that it shares with the tracer (ClockPage).
+# Answers calls of Go's runtime inside the program, from the page that it shares with the tracer (ClockPage).
 # Each entry begins with the instructions that its caller had before `syscall`; the stack is one return address deeper.
     .intel_syntax noprefix
     .set PAGE, 0x100000000000
@@ -6,6 +6,8 @@
     .set READINGS, 8
     .set WOKEN, 32
     .set QUIET, 40
+    .set SLEEPS, 48
+    .set ALONE_UNTIL, 56
 
 futex:
     mov rdi, [rsp+16]
@@ -60,3 +62,26 @@ answered:
 kernel:
     syscall
     ret
+
+    .org 0xc0, 0xcc
+sleep:
+    lea rdi, [rsp+8]
+    xor esi, esi
+    mov eax, 35
+    movabs r11, PAGE
+    mov rcx, [rdi]                      # No seconds, and no other thread has been woken.
+    or rcx, [r11+WOKEN]
+    jnz kernel
+    cmp qword ptr [r11+SLEEPS], 0
+    jle kernel
+    mov rcx, [rdi+8]
+    cmp rcx, 100000                     # ClockCalls.ShortSleep
+    jae kernel
+    add rcx, 50000                      # ClockCalls.Slack
+    add rcx, [r11+NOW]
+    cmp rcx, [r11+ALONE_UNTIL]
+    jge kernel
+    mov [r11+NOW], rcx
+    dec qword ptr [r11+SLEEPS]
+    xor eax, eax
+    jmp answered

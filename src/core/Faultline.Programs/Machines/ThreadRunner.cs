@@ -83,7 +83,7 @@ internal sealed class ThreadRunner : IDisposable
         thread.AwaitsKernel = false;
         var (now, clock) = (_machine.Now, thread.Clock);
         thread.Process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
-        GoShortcuts.BeforeTurn(thread.Process);
+        GoShortcuts.BeforeTurn(thread);
         var signal = thread.Signal;
         thread.Signal = 0;
         thread.MayEndOthers |= signal != 0;
