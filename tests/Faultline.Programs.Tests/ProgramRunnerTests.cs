@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Faultline.Programs.Tests;
@@ -52,10 +53,52 @@ public sealed class ProgramRunnerTests : IDisposable
         Assert.Empty(first.Unrepeatable);
     }
 
+    [Fact]
+    public void A_unix_socket_is_found_by_its_file_whatever_path_leads_there()
+    {
+        const string script = """
+            import errno, os, socket
+            def listen(path):
+                server = socket.socket(socket.AF_UNIX)
+                server.bind(path)
+                server.listen()
+                server.setblocking(False)
+                return server
+            def connect(path):
+                return errno.errorcode.get(socket.socket(socket.AF_UNIX).connect_ex(path), "connected")
+            os.mkdir("run"), os.mkdir("other"), os.symlink("run", "link"), os.chdir("run")
+            first, abstract = listen("door"), listen("\0door")
+            listen("closed").close()
+            os.chdir("../other")
+            second = listen("door")
+            print(*map(connect, [os.path.abspath("../run/door"), "../link/door", "../run/closed", "missing", "\0door", "\0missing"]))
+            first.accept(), first.accept()
+            os.remove("door")
+            print(connect("door"))
+            """;
+        File.WriteAllText(Path.Combine(_folder, "sockets.py"), script);
+
+        var (result, output) = Run("python3 sockets.py");
+
+        Assert.Equal(("connected connected ECONNREFUSED ENOENT connected ECONNREFUSED\nENOENT\n", 0), (output, result.ExitCode));
+    }
+
+    [Fact]
+    public void A_named_pipe_is_found_from_an_open_folder()
+    {
+        File.WriteAllText(Path.Combine(_folder, "reader.py"), """
+            import os
+            print(os.read(os.open("pipe", os.O_RDONLY, dir_fd=os.open("pipes", os.O_RDONLY)), 9).decode(), end="")
+            """);
+
+        Assert.Equal("late\n", Run("mkdir pipes; mkfifo pipes/pipe; (sleep 60; echo late >pipes/pipe) & python3 reader.py").Output);
+    }
+
     /// <summary>The tracer interrupts it after 20 ms and steps through its code, which must not show in the flags that it saves.</summary>
     [Fact]
     public void A_program_that_computes_for_long_can_save_the_processors_flags()
     {
+        Assert.SkipUnless(RuntimeInformation.ProcessArchitecture == Architecture.X64, "these instructions are those of x64");
         const string script = """
             import ctypes, mmap
             # mov rcx, rdi; again: pushf; popf; dec rcx; jnz again; mov rax, rdi; ret

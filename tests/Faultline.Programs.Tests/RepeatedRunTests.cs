@@ -1,106 +1,111 @@
+using System.Diagnostics;
 using System.Text;
 
 namespace Faultline.Programs.Tests;
 
 /// <summary>Programs of every kind, as their packages install them: the same seed gives the same run, and hours take seconds.</summary>
-public sealed class RepeatedRunTests
+/// <remarks>Each of the folder <c>kinds</c> says hello three times, with what would differ between two real runs.</remarks>
+public sealed class RepeatedRunTests : IDisposable
 {
-    private const string Python = """
-        import os, random, threading, time
-        def work(number):
-            for _ in range(5):
-                time.sleep(random.random() * 600)
-                print(number, time.time(), flush=True)
-        threads = [threading.Thread(target=work, args=(number,)) for number in range(4)]
-        [thread.start() for thread in threads]
-        [thread.join() for thread in threads]
-        print(os.urandom(4).hex(), os.getpid())
-        """;
+    private static readonly string Folders = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin";
 
-    private const string Node = """
-        const http = require('http');
-        const server = http.createServer((request, response) => setTimeout(() => response.end('hello ' + request.url), 60000));
-        server.listen(8080, '127.0.0.1', async () => {
-          for (let i = 0; i < 3; i++) {
-            await new Promise(done => http.get('http://127.0.0.1:8080/' + i, response => {
-              response.on('data', text => console.log(String(text), new Date().toISOString(), Math.random())).on('end', done);
-            }));
-          }
-          process.exit(0);
-        });
-        """;
+    private static readonly Kind[] Kinds =
+    [
+        new("C", "./threads", ["gcc"], Build: "gcc -pthread -o threads threads.c"),
+        new("Python", "/usr/bin/python3 threads.py", ["/usr/bin/python3"]),
+        new("bash", "bash processes.sh", ["bash"]),
+        new("Node", "node greeter.js", ["node"]),
+        new(".NET", $"dotnet '{AppContext.BaseDirectory}Greeter.dll'", ["dotnet"]),
+        new("Go", "./greeter", ["go"], Build: "go build greeter.go"),
+        new("Rust", "./greeter", ["rustc"], Build: "rustc --edition 2021 greeter.rs"),
+        new("Ruby", "ruby greeter.rb", ["ruby"]),
+        new("Java", "java Greeter", ["java"], Build: "java -m jdk.compiler/com.sun.tools.javac.Main Greeter.java"),
+        new("Erlang", "escript greeter.erl", ["escript"]),
+        new("Redis", "bash redis.sh", ["redis-server", "redis-cli"]),
+        new("memcached", "bash memcached.sh", ["memcached"]),
+        new("nginx", "bash nginx.sh", ["nginx", "curl"]),
+        new("MariaDB", "bash mariadb.sh", ["mariadbd", "mariadb"]),
+        new("PostgreSQL", "bash postgres.sh", ["pg_ctlcluster"]),
+        new("one etcd", "bash etcd.sh 1 1", ["etcd", "etcdctl"]),
+        new("three etcds", "bash etcd.sh 3 1", ["etcd", "etcdctl"]),
+        new("three etcds with eight clients", "bash etcd.sh 3 8", ["etcd", "etcdctl"]),
+        new("three etcds with four processors", "env GOMAXPROCS=4 bash etcd.sh 3 8", ["etcd", "etcdctl"]),
+    ];
 
-    private const string Redis = """
-        redis-server --save "" --port 7000 >/dev/null &
-        sleep 1
-        for i in 1 2 3; do (redis-cli -p 7000 incr visits; sleep 60; redis-cli -p 7000 incr visits) & done
-        sleep 100
-        redis-cli -p 7000 get visits
-        redis-cli -p 7000 shutdown nosave
-        wait
-        """;
+    private readonly string _folder = Directory.CreateTempSubdirectory("faultline-kinds-").FullName;
 
-    private const string Etcd = """
-        all=n1=http://127.0.0.1:7001,n2=http://127.0.0.1:7002,n3=http://127.0.0.1:7003
-        for i in 1 2 3; do
-          etcd --name n$i --data-dir /tmp/n$i --initial-cluster $all --log-level error \
-            --listen-peer-urls http://127.0.0.1:700$i --initial-advertise-peer-urls http://127.0.0.1:700$i \
-            --listen-client-urls http://127.0.0.1:800$i --advertise-client-urls http://127.0.0.1:800$i 2>/dev/null &
-        done
-        sleep 5
-        export ETCDCTL_API=3
-        etcdctl --endpoints=127.0.0.1:8001 put greeting hello
-        etcdctl --endpoints=127.0.0.1:8003 get greeting
-        """;
+    public static TheoryData<string> Quick => [.. Kinds[..4].Select(static kind => kind.Name)];
 
-    [Fact]
-    public void Python_with_threads() => AssertRepeats("python3", ["-c", Python], lines: 21);
+    public static TheoryData<string> Slow => [.. Kinds[4..].Select(static kind => kind.Name)];
 
-    [Fact]
-    public void Node_with_a_server_and_a_client() => AssertRepeats("node", ["-e", Node], lines: 3);
+    [Theory]
+    [MemberData(nameof(Quick))]
+    public Task A_seed_repeats(string kind) => AssertRepeatsAsync(kind, seeds: 2);
 
-    [Fact(Explicit = true)]
-    public void Redis_with_clients() => AssertRepeats("sh", ["-c", Redis], lines: 7, "redis-server");
+    [Theory(Explicit = true)]
+    [MemberData(nameof(Slow))]
+    public Task A_seed_of_a_larger_program_repeats(string kind) => AssertRepeatsAsync(kind, seeds: 2);
 
-    /// <summary>Three unmodified servers elect a leader and agree on a value.</summary>
-    [Fact(Explicit = true)]
-    public void A_cluster_of_etcd() => AssertRepeats("sh", ["-c", Etcd], lines: 3, "etcd", "etcdctl");
+    [Theory(Explicit = true)]
+    [Trait("size", "release")]
+    [MemberData(nameof(Quick))]
+    [MemberData(nameof(Slow))]
+    public Task Twenty_seeds_repeat(string kind) => AssertRepeatsAsync(kind, seeds: 20);
 
-    private static void AssertRepeats(string program, string[] arguments, int lines, params string[] others)
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    private static bool IsInstalled(string name) => Folders.Split(':').Any(folder => File.Exists(Path.Combine(folder, name)));
+
+    /// <summary>The two runs of a seed take place at the same time.</summary>
+    private async Task AssertRepeatsAsync(string name, ulong seeds)
     {
+        var kind = Kinds.Single(kind => kind.Name == name);
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        foreach (var name in (string[])[program, .. others]) Assert.SkipUnless(IsInstalled(name), $"{name} is not installed");
+        foreach (var program in kind.Needs) Assert.SkipUnless(IsInstalled(program), $"{program} is not installed");
+        await BuildAsync(kind);
+        var hashes = new HashSet<ulong>();
 
-        var (result, output) = Run(program, arguments, seed: 1);
-        var (repeated, same) = Run(program, arguments, seed: 1);
-        var (other, _) = Run(program, arguments, seed: 2);
+        for (ulong seed = 1; seed <= seeds; seed++)
+        {
+            var runs = await Task.WhenAll(Task.Run(() => Run(kind, seed)), Task.Run(() => Run(kind, seed)));
 
-        Assert.Equal(0, result.ExitCode);
-        Assert.Equal(lines, output.Count(static letter => letter == '\n'));
-        Assert.Equal((output, result.TraceHash), (same, repeated.TraceHash));
-        Assert.NotEqual(result.TraceHash, other.TraceHash);
-        Assert.Empty(result.Unrepeatable);
+            Assert.Equal(runs[0], runs[1]);
+            Assert.True(hashes.Add(runs[0].Hash), $"seed {seed} gives the run of an earlier one");
+        }
     }
 
-    private static (ProgramResult Result, string Output) Run(string program, string[] arguments, ulong seed)
+    private async Task BuildAsync(Kind kind)
     {
-        using var output = new MemoryStream();
-        var client = new ProgramOptions(program)
-        {
-            Arguments = arguments,
-            Environment = new Dictionary<string, string> { ["PATH"] = Environment.GetEnvironmentVariable("PATH")!, ["LC_ALL"] = "C" },
-            Folder = "/",
-        };
+        foreach (var file in Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "kinds"))) File.Copy(file, Path.Combine(_folder, Path.GetFileName(file)));
+
+        // Servers change their user.
+        using var build = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", $"chmod 755 . && {kind.Build}"]) { WorkingDirectory = _folder })!;
+        await build.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.Equal(0, build.ExitCode);
+    }
+
+    private (ulong Hash, string Output) Run(Kind kind, ulong seed)
+    {
+        var (output, errors) = (new StringBuilder(), new StringBuilder());
+        var variables = new Dictionary<string, string>(ProgramOptions.ShellVariables) { ["PATH"] = Folders, ["LC_ALL"] = "C" };
         var cluster = new ProgramCluster
         {
-            Clients = [client],
+            Clients = [new ProgramOptions("/bin/sh") { Arguments = ["-c", $"exec {kind.Command}"], Environment = variables, Folder = _folder }],
             Seed = seed,
-            Output = written => output.Write(written.IsError ? [] : written.Content.Span),
+            Output = written => (written.IsError ? errors : output).Append(Encoding.UTF8.GetString(written.Content.Span)),
         };
+
         var result = ProgramRunner.Run(cluster, TestContext.Current.CancellationToken);
-        return (result, Encoding.UTF8.GetString(output.ToArray()));
+
+        Assert.True(result.ExitCode == 0 && output.ToString().Split("hello").Length == 4, $"seed {seed}, exit code {result.ExitCode}:\n{output}\n{errors}");
+        Assert.Empty(result.Unrepeatable);
+        return (result.TraceHash, output.ToString());
     }
 
-    private static bool IsInstalled(string name) =>
-        Environment.GetEnvironmentVariable("PATH")!.Split(':').Any(folder => File.Exists(Path.Combine(folder, name)));
+    /// <summary>A kind of program.</summary>
+    /// <param name="Name">What it is.</param>
+    /// <param name="Command">What runs in the simulation.</param>
+    /// <param name="Needs">The programs that must be installed.</param>
+    /// <param name="Build">What runs before, outside.</param>
+    private sealed record Kind(string Name, string Command, string[] Needs, string Build = "true");
 }

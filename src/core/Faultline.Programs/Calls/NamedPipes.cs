@@ -14,8 +14,8 @@ internal sealed class NamedPipes(Machine machine)
     private const int ReadWrite = 2;
     private const int Nonblocking = 0x800;
 
-    /// <summary>What has been opened, by device and number of the file.</summary>
-    private readonly Dictionary<(ulong Device, ulong Number), ByteQueue> _pipes = [];
+    /// <summary>What has been opened, by its file.</summary>
+    private readonly Dictionary<FileNumber, ByteQueue> _pipes = [];
 
     /// <summary>Opens a path if it is a named pipe.</summary>
     /// <param name="thread">Who opens it.</param>
@@ -24,7 +24,9 @@ internal sealed class NamedPipes(Machine machine)
     /// <returns>The answer; null if it is something else.</returns>
     public Answer? Open(ProgramThread thread, string path, int flagsArgument)
     {
-        if (Find(thread, path) is not { } pipe) return null;
+        var folder = SandboxFiles.LinkOf(thread.Call == SystemCall.OpenAt ? thread.Int(0) : SandboxFiles.WorkingFolder);
+        var files = thread.Sandbox.Files;
+        if (files.StateAt(files.FullPath(thread.Tracee, path, folder)) is not { IsNamedPipe: true, Id: var pipe }) return null;
         if (!_pipes.TryGetValue(pipe, out var bytes) || (bytes.Reader is null && bytes.Writer is null))
             _pipes[pipe] = bytes = new ByteQueue(machine);
 
@@ -57,12 +59,6 @@ internal sealed class NamedPipes(Machine machine)
         end.Notify();
         foreach (var other in machine.Threads)
             other.MayGoOn |= other is { State: RunState.Blocked, Waiting: Waiting.OtherEnd } && other.Process.Host == host;
-    }
-
-    private static (ulong Device, ulong Number)? Find(ProgramThread thread, string path)
-    {
-        using var file = thread.Sandbox.Files.Open(thread.Sandbox.Files.FullPath(thread.Tracee, path), SandboxFiles.PathOnly);
-        return file is not null && SandboxFiles.StateOf(file) is { IsNamedPipe: true } state ? (state.Device, state.Number) : null;
     }
 
     /// <summary>Both ends in one file, as scripts open them to keep a pipe alive.</summary>

@@ -96,7 +96,7 @@ internal sealed class SocketCalls(Machine machine)
 
     private Answer Bind(ProgramThread thread, SimulatedSocket socket)
     {
-        var address = SocketAddress.Read(thread.Tracee, thread.Arguments[1], thread.Arguments[2]);
+        var address = SocketAddress.Read(thread, thread.Arguments[1], thread.Arguments[2]);
         if (address.Family != AddressFamily.Unix)
         {
             var result = socket.Bind(address);
@@ -106,14 +106,14 @@ internal sealed class SocketCalls(Machine machine)
 
         // The kernel creates the file by which others find the socket.
         if (thread.RunInKernel() != 0) return Machines.Answer.Done;
-        socket.Own = address;
+        socket.Own = SocketAddress.Read(thread, thread.Arguments[1], thread.Arguments[2]);
         if (socket is DatagramSocket) machine.Network.Add(socket);
         return Machines.Answer.Done;
     }
 
     private Answer Connect(ProgramThread thread, SimulatedSocket socket)
     {
-        var address = SocketAddress.Read(thread.Tracee, thread.Arguments[1], thread.Arguments[2]);
+        var address = SocketAddress.Read(thread, thread.Arguments[1], thread.Arguments[2]);
         if (socket is DatagramSocket datagram) return datagram.Connect(address);
         var stream = (StreamSocket)socket;
         var result = thread.IsFirstTry ? stream.Connect(address)
@@ -171,7 +171,7 @@ internal sealed class SocketCalls(Machine machine)
         ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, ulong address, ulong length)
     {
         var result = address != 0 && socket is DatagramSocket datagram
-            ? datagram.Send(thread, memory, SocketAddress.Read(thread.Tracee, address, length))
+            ? datagram.Send(thread, memory, SocketAddress.Read(thread, address, length))
             : socket.Write(thread, memory, flags);
         return thread.OrWait(socket, result, flags);
     }

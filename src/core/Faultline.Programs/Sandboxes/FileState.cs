@@ -32,6 +32,8 @@ internal readonly struct FileState
     /// <summary>Gets the real time of the last change of any kind (<c>ctime</c>), which no program can set.</summary>
     public (long Seconds, long Nanoseconds) Touched => (_touchedSeconds, _touchedNanoseconds);
 
+    public FileNumber Id => new(Device, Number);
+
     public bool IsFile => Kind == 0x8000;
 
     public bool IsFolder => Kind == 0x4000;
@@ -46,3 +48,8 @@ internal readonly struct FileState
     private int Kind =>
         BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[Processor.Own.Layout.ModeAt..]) & 0xf000;
 }
+
+/// <summary>Identifies a file, whatever its names are.</summary>
+/// <param name="Device">Its disk.</param>
+/// <param name="Number">Its number there.</param>
+internal readonly record struct FileNumber(ulong Device, ulong Number);

@@ -70,6 +70,13 @@ internal abstract unsafe class SandboxFiles : IDisposable
     /// <returns>The file; null if it cannot be opened.</returns>
     public abstract SafeFileHandle? Open(string path, int flags);
 
+    /// <summary>Gets what the kernel knows about the file to which a path of the sandbox leads; null if there is none.</summary>
+    public FileState? StateAt(string path)
+    {
+        using var file = Open(path, PathOnly);
+        return file is null ? null : StateOf(file);
+    }
+
     /// <summary>Opens the place of a file, folder or link that a program may have changed; null if it cannot have.</summary>
     public virtual SafeFileHandle? OpenChanged(string path) => Open(path, PathOnly | FollowsNoLink);
 

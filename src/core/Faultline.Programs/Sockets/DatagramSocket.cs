@@ -31,7 +31,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     public long Connect(SocketAddress address)
     {
         var isUnix = address.Family == AddressFamily.Unix;
-        if (isUnix && Machine.Network.Find<DatagramSocket>(Host, address) is null) return -ErrorNumber.NoFile;
+        if (isUnix && Machine.Network.Find<DatagramSocket>(Host, address) is null) return -address.Refusal;
         if (!isUnix && Machine.Guests is null && Machine.FindHost(Host, address.Ip) is null) return -ErrorNumber.Unreachable;
         Peer = address;
         BindFor(address);
@@ -56,7 +56,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
         var isUnix = to.Family == AddressFamily.Unix;
         var host = isUnix ? Host : Machine.FindHost(Host, to.Ip);
         if (host is null && Machine.Guests is null) return -ErrorNumber.Unreachable;
-        if (isUnix && Machine.Network.Find<DatagramSocket>(Host, to) is null) return -ErrorNumber.Refused;
+        if (isUnix && Machine.Network.Find<DatagramSocket>(Host, to) is null) return -to.Refusal;
         if (!isUnix) BindFor(to);
         Machine.Network.Add(this);
         var content = new byte[Math.Min(Length(memory), MaxBytes)];

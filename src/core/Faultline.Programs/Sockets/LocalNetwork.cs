@@ -52,7 +52,12 @@ internal sealed class LocalNetwork(GuestPrograms? guests)
     private static bool Matches(SimulatedSocket socket, SocketAddress address)
     {
         if (socket.Family == AddressFamily.Unix || address.Family == AddressFamily.Unix)
-            return socket.Own.Path == address.Path && socket.Family == address.Family;
+        {
+            // Many paths can lead to one file. An abstract name has none.
+            return socket.Family == address.Family && socket.Own.File == address.File
+                && (address.File is not null || socket.Own.Path == address.Path);
+        }
+
         if (socket.Own.Port != address.Port) return false;
 
         // An IPv6 socket also takes IPv4, unless the program wants otherwise.

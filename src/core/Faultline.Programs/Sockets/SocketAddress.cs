@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sockets;
@@ -21,11 +23,25 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
     private const int SixSize = 28;
     private const int RouteSize = 12;
 
+    /// <summary>The file to which the path leads, by which others find a Unix socket; null if there is none.</summary>
+    public FileNumber? File { get; init; }
+
+    /// <summary>The error for a Unix address at which nobody listens.</summary>
+    public int Refusal => File is null && Path is not ['\0', ..] ? ErrorNumber.NoFile : ErrorNumber.Refused;
+
     /// <summary>Whether the address is this host's own, which no other host can reach.</summary>
     public bool IsLoopback => Ip >> 24 == 127;
 
-    /// <summary>Reads an address from a program's memory.</summary>
-    public static SocketAddress Read(Tracee thread, ulong address, ulong length)
+    /// <summary>Reads an address from a program's memory, and finds the file that it names.</summary>
+    public static SocketAddress Read(ProgramThread thread, ulong address, ulong length)
+    {
+        var read = Read(thread.Tracee, address, length);
+        if (read.Path is not [not '\0', ..]) return read;
+        var path = thread.Sandbox.Files.FullPath(thread.Tracee, Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(read.Path)));
+        return read with { File = thread.Sandbox.Files.StateAt(path)?.Id };
+    }
+
+    private static SocketAddress Read(Tracee thread, ulong address, ulong length)
     {
         Span<byte> bytes = stackalloc byte[MaxBytes];
         bytes.Clear();

@@ -103,7 +103,7 @@ internal sealed class StreamSocket(Machine machine, ProgramHost host, AddressFam
         if (_state == ConnectionState.Failed) return -TakeError();
         if (address.Family == AddressFamily.Unix)
         {
-            if (Machine.Network.Find<StreamSocket>(Host, address) is not { } listener) return -ErrorNumber.NoFile;
+            if (Machine.Network.Find<StreamSocket>(Host, address) is not { } listener) return -address.Refusal;
             Peer = address;
             listener.Welcome(this, route: null);
             return 0;
