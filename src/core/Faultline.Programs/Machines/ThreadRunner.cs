@@ -179,8 +179,8 @@ internal sealed class ThreadRunner : IDisposable
                 thread.Tracee.ReadRegisters();
 
                 // None of these takes virtual time.
-                if (ProcessorReadings.TrySetTrap(thread) || thread.Tracee.Registers.Call == SystemCall.Protect) return false;
-                if (thread.Sandbox.TryFinishAlone(thread)) return false;
+                if (thread.Tracee.TryClearInterruption() || ProcessorReadings.TrySetTrap(thread)) return false;
+                if (thread.Tracee.Registers.Call == SystemCall.Protect || thread.Sandbox.TryFinishAlone(thread)) return false;
                 BeginCall(thread);
                 return true;
             case TraceEvent.Clone or TraceEvent.Fork or TraceEvent.VFork:
@@ -190,6 +190,9 @@ internal sealed class ThreadRunner : IDisposable
                 thread.Tracee.FinishCall(out _);
                 Begin(thread);
                 return true;
+            case TraceEvent.Stop:
+                // A second interruption, while the thread was being examined.
+                return false;
             case not TraceEvent.None:
                 return true;
         }

@@ -31,6 +31,8 @@ internal sealed unsafe class Tracee(int id)
     private const int OwnTracees = 0x20000000;
     private const int PageSize = 4096;
 
+    private bool _isInterrupted;
+
     /// <summary>Gets the thread's number. It changes where a thread other than the first one starts a new program.</summary>
     public int Id { get; set; } = id;
 
@@ -76,7 +78,22 @@ internal sealed unsafe class Tracee(int id)
     }
 
     /// <summary>Stops the thread as soon as possible, wherever it is.</summary>
-    public void Interrupt() => _ = Libc.Trace(InterruptThread, Id, null, null);
+    public void Interrupt()
+    {
+        _isInterrupted = true;
+        _ = Libc.Trace(InterruptThread, Id, null, null);
+    }
+
+    /// <summary>Takes the thread back from the call at which it has stopped, if an interruption may have come too late to stop it.</summary>
+    /// <returns>Whether it will make its call again.</returns>
+    /// <remarks>The kernel keeps such an interruption like a signal, which would break off the call.</remarks>
+    public bool TryClearInterruption()
+    {
+        if (!_isInterrupted) return false;
+        _isInterrupted = false;
+        PrepareRepeat(Registers.Call, Registers.Arguments);
+        return true;
+    }
 
     /// <summary>Lets the thread run until the next event.</summary>
     /// <param name="signal">A signal for it; 0 for none.</param>
