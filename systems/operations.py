@@ -5,6 +5,7 @@ import math
 import os
 import random
 import socket
+import sys
 import time
 
 CLIENT = socket.gethostname()
@@ -26,10 +27,11 @@ def sleep_until(moment):
     time.sleep(max(0, moment - now()))
 
 
-def turns(kinds, pause, until=math.inf):
+def turns(kinds, pause, until=math.inf, others=()):
     """Waits for each operation of this client, and yields its kind and a number that no other has.
 
     Kinds and pauses are random, until a moment. A script such as "5s c1 put, 7.5s c2 get" names the operations instead.
+    It may also name `others`, which another thread of the client does.
     """
     numbers = itertools.count(int(CLIENT[1:]) * 1_000_000)
     if SCRIPT == "random":
@@ -37,8 +39,14 @@ def turns(kinds, pause, until=math.inf):
             yield random.choice(kinds), next(numbers)
             time.sleep(random.uniform(0, pause))
         return
-    for moment, client, kind in map(str.split, SCRIPT.split(",") if SCRIPT != "none" else []):
-        if client == CLIENT and kind in kinds:
+    steps = [step for step in map(str.split, SCRIPT.split(",") if SCRIPT != "none" else []) if step[1] == CLIENT]
+    known = [*kinds, *others]
+    for step in steps:
+        if step[2] not in known:
+            print(f'the script has "{" ".join(step)}": with these options, write {" or ".join(dict.fromkeys(known))}', file=sys.stderr)
+            sys.exit(os.EX_USAGE)
+    for moment, _, kind in steps:
+        if kind in kinds:
             sleep_until(float(moment.removesuffix("s")))
             yield kind, next(numbers)
     if until < math.inf:

@@ -94,7 +94,7 @@ def read(reader, first):
 def rounds(kind, times, delay):
     """Yields the first of two rows at the moment at which they are written. Each fifth of a second has its own, for ten seconds."""
     if SCRIPT != "random":
-        yield from (2 * int(now() * 5 + 0.25) for _ in turns([kind], 0))
+        yield from (2 * int(now() * 5 + 0.25) for _ in turns([kind], 0, others=["write", "read"]))
         return
     for fifth in range(25, 75):
         sleep_until(fifth / 5 + random.uniform(0, delay))

@@ -13,7 +13,7 @@ public sealed class ContainerTests : IDisposable
         def control(*arguments): return libc.prctl(*map(ctypes.c_ulong, (*arguments, 0, 0, 0, 0)[:5]))
         for right in range(41):
             if not 0xa80425fb >> right & 1: control(24, right)
-        personality, mount, sethostname, unshare, setns = 135, 165, 170, 272, 308
+        personality, mount, sethostname, unshare, setns = (92, 40, 161, 97, 268) if os.uname().machine == "aarch64" else (135, 165, 170, 272, 308)
         rules = [(0x20, 0, 0, 0)]
         for call in personality, mount, sethostname, unshare, setns: rules += [(0x15, 0, 1, call), (6, 0, 0, 0x50001)]
         code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *rule) for rule in rules + [(6, 0, 0, 0x7fff0000)]))

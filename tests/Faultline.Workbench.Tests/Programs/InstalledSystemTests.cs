@@ -97,6 +97,18 @@ public sealed class InstalledSystemTests : IDisposable
     }
 
     [Fact]
+    public void A_step_that_the_chosen_client_cannot_do_is_refused()
+    {
+        SkipWhereImpossible();
+        Assert.SkipUnless(File.Exists("/usr/bin/etcd"), "etcd is not installed");
+        var settings = RunSetup.DefaultsOf("etcd") with { Options = new Dictionary<string, string> { ["script"] = "5s c1 put, 6s c2 add" } };
+
+        var error = Assert.Throws<BadInputException>(() => Runner.Run(RunSetup.Create(settings), new RunOptions()));
+
+        Assert.Equal("client c2 refuses its input: the script has \"6s c2 add\": with these options, write put or get", error.Message);
+    }
+
+    [Fact]
     public void Each_of_any_number_of_clients_gets_a_node_the_script_in_seconds_and_the_end_of_the_faults()
     {
         var system = InstalledSystems.Find("nats")!;

@@ -12,6 +12,9 @@ namespace Faultline.Workbench.Programs;
 /// <summary>Runs a system of programs, and checks what its clients have printed.</summary>
 internal static class ProgramRun
 {
+    /// <summary>The exit code with which programs say that they were used wrongly (<c>EX_USAGE</c>).</summary>
+    private const int WrongUse = 64;
+
     /// <summary>The beginning of a step in which a program prints a line.</summary>
     public const string Printed = "prints ";
 
@@ -104,6 +107,8 @@ internal static class ProgramRun
         if (result.Exits.FirstOrDefault(static exit => exit.ExitCode != 0) is { } failed)
         {
             var words = log.LastWords(failed.Host.ToString());
+            if (failed is { Host.IsClient: true, ExitCode: WrongUse } && words.Length > 0)
+                throw new BadInputException($"client {failed.Host} refuses its input: {words}");
             var end = $"the program of {system.Describe(failed.Host)} ended at {Duration.Format(failed.Time)} "
                 + $"with exit code {failed.ExitCode}" + (words.Length > 0 ? $": {words}" : "");
 
