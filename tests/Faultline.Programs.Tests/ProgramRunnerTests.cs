@@ -83,6 +83,23 @@ public sealed class ProgramRunnerTests : IDisposable
         Assert.Equal(("connected connected ECONNREFUSED ENOENT connected ECONNREFUSED\nENOENT\n", 0), (output, result.ExitCode));
     }
 
+    [Theory]
+    [InlineData("7f454c460101010000000000000000000200f300", "another processor")]
+    [InlineData("cffaedfe0c000001", "macOS")]
+    [InlineData("4d5a900003", "Windows")]
+    public void A_program_for_another_platform_is_refused_with_the_right_one(string beginning, string platform)
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
+        var path = Path.Combine(_folder, "program");
+        File.Copy("/bin/sh", path);
+        File.WriteAllBytes(path, Convert.FromHexString(beginning));
+
+        var error = Assert.Throws<ProgramException>(
+            () => ProgramRunner.Run(new ProgramCluster { Clients = [new ProgramOptions(path)] }, TestContext.Current.CancellationToken));
+
+        Assert.StartsWith($"{path} is a program for {platform}: build it for Linux on ", error.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_named_pipe_is_found_from_an_open_folder()
     {

@@ -1,4 +1,6 @@
+using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Processors;
 
 namespace Faultline.Programs;
 
@@ -20,7 +22,7 @@ internal static class ProgramFile
         var isPath = name.Contains('/', StringComparison.Ordinal);
         var places = isPath ? [folder] : (folders ?? DefaultPath).Split(':');
         var candidates = Array.ConvertAll(places, place => Path.GetFullPath(Path.Combine(place, name), folder));
-        if (candidates.FirstOrDefault(IsProgram) is { } found) return WithInterpreter(found);
+        if (candidates.FirstOrDefault(IsProgram) is { } found) return Examine(found);
         throw new ProgramException(
             isPath && Directory.Exists(candidates[0]) ? $"{candidates[0]} is a folder, not a program"
             : Array.Find(candidates, File.Exists) is { } file ? $"{file} is not executable: run `chmod +x {file}`"
@@ -29,14 +31,14 @@ internal static class ProgramFile
             : $"there is no program \"{name}\": install it, or write its path");
     }
 
-    /// <summary>For a script without its interpreter, the kernel would say that the script itself does not exist.</summary>
-    private static string WithInterpreter(string path)
+    /// <summary>Says why a file cannot start. For a script without its interpreter, the kernel would say that it does not exist.</summary>
+    private static string Examine(string path)
     {
         Span<byte> head = stackalloc byte[256];
         try
         {
             using var file = File.OpenHandle(path, share: FileShare.ReadWrite);
-            if (!head[..RandomAccess.Read(file, head, 0)].StartsWith("#!"u8)) return path;
+            head = head[..RandomAccess.Read(file, head, 0)];
         }
         catch (UnauthorizedAccessException)
         {
@@ -44,12 +46,30 @@ internal static class ProgramFile
             return path;
         }
 
+        var own = $"Linux on {(RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? "Arm64" : "x64")}";
+        if (OperatingSystem.IsLinux() && Processor.IsKnown && PlatformOf(head) is { } platform && platform != own)
+            throw new ProgramException($"{path} is a program for {platform}: build it for {own}");
+        if (!head.StartsWith("#!"u8)) return path;
         var interpreter = Encoding.UTF8.GetString(head[2..]).TrimStart(' ').Split(' ', '\t', '\n', '\0')[0];
         return !interpreter.StartsWith('/') || File.Exists(interpreter) ? path
             : throw new ProgramException(interpreter.EndsWith('\r')
                 ? $"{path} has the line ends of Windows: save it with those of Unix (LF)"
                 : $"{path} needs {interpreter}, which does not exist: install it, or change the script's first line");
     }
+
+    /// <summary>Gets for what a program was compiled, from the beginning of its file; null if it is no such file.</summary>
+    private static string? PlatformOf(ReadOnlySpan<byte> head) => head switch
+    {
+        [0x7f, (byte)'E', (byte)'L', (byte)'F', ..] and { Length: >= 20 } => BitConverter.ToUInt16(head[18..]) switch
+        {
+            0x3e => "Linux on x64",
+            0xb7 => "Linux on Arm64",
+            _ => "another processor",
+        },
+        [0xcf, 0xfa, 0xed, 0xfe, ..] => "macOS",
+        [(byte)'M', (byte)'Z', 0x90, 0, ..] => "Windows",
+        _ => null,
+    };
 
     private static bool IsProgram(string path) =>
         !OperatingSystem.IsWindows() && File.Exists(path) && (File.GetUnixFileMode(path) & Executable) != 0;

@@ -1,3 +1,4 @@
+using System.Text;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -106,6 +107,23 @@ public sealed class ProgramSystemTests : IDisposable
 
         Assert.Equal(expected, verdicts.FirstOrDefault(static verdict => verdict != Verdict.Held));
     }
+
+    [Theory]
+    [InlineData("yes", "has printed more than 5,000,000 lines or 500 MB")]
+    [InlineData("""{"type": "invoke", "f": "read", "f": "write"}""", "prints an operation that cannot be read")]
+    [InlineData("""{"type": "invoke", "f": "write", "value": "\ud800"}""", "prints an operation that cannot be read")]
+    [InlineData("""{"type": null, "f": "write"}""", "prints an operation that cannot be read")]
+    public void Output_that_is_too_much_or_unreadable_is_refused(string line, string sentence)
+    {
+        var command = line == "yes" ? line : $"python3 -c 'print(bytes.fromhex(\"{Convert.ToHexString(Encoding.UTF8.GetBytes(line))}\").decode())'";
+
+        Assert.Contains(sentence, Assert.Throws<BadInputException>(() => _store.Run("", command)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_line_of_a_log_may_have_a_field_twice() => Assert.Equal(
+        Verdict.Held,
+        _store.Run("", """python3 -c 'print("{\"level\":1,\"level\":2}")'""").Report.Promises.Single(static promise => promise.Name == "invariants").Result.Verdict);
 
     [Fact]
     public void A_client_that_fails_is_a_finding_with_its_last_words()

@@ -21,7 +21,7 @@ internal abstract class InstructionSet
     /// <param name="offset">The place of the code in that file.</param>
     public abstract CodeChanges Search(ReadOnlySpan<byte> code, CodeLayout? layout, long offset);
 
-    /// <summary>Changes <see cref="Tracee.Registers"/> as the next instruction would, if it is such a reading, or the mark of one.</summary>
+    /// <summary>Changes <see cref="Tracee.Registers"/> as the next instruction would, if it is a reading or its mark.</summary>
     /// <returns>Whether it is.</returns>
     public abstract bool TryAnswer(Tracee thread, Machine machine);
 

@@ -79,7 +79,8 @@ internal static class CallFilter
             new(JumpIfAbove, 0, 1, SystemCall.AccessAtWithFlags), new(Return, 0, 0, NotImplemented),
         ];
         foreach (var call in Numbers(Answered.Union(traced))) code.AddRange([new(JumpIfEqual, 0, 1, call), new(Return, 0, 0, Trace)]);
-        foreach (var call in Numbers(Missing.Union(refused))) code.AddRange([new(JumpIfEqual, 0, 1, call), new(Return, 0, 0, NotImplemented)]);
+        foreach (var call in Numbers(Missing.Union(refused)))
+            code.AddRange([new(JumpIfEqual, 0, 1, call), new(Return, 0, 0, NotImplemented)]);
 
         // New code can read the processor's cycle counter.
         var maps = Numbers([SystemCall.Protect, SystemCall.Map]);

@@ -84,7 +84,7 @@ internal sealed unsafe class Tracee(int id)
         _ = Libc.Trace(InterruptThread, Id, null, null);
     }
 
-    /// <summary>Takes the thread back from the call at which it has stopped, if an interruption may have come too late to stop it.</summary>
+    /// <summary>Takes the thread back from the call at which it has stopped, if an interruption may have come too late.</summary>
     /// <returns>Whether it will make its call again.</returns>
     /// <remarks>The kernel keeps such an interruption like a signal, which would break off the call.</remarks>
     public bool TryClearInterruption()

@@ -15,6 +15,10 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     /// <summary>The most characters of a host's log.</summary>
     private const int MaxLog = 4 << 20;
 
+    /// <summary>The most lines and bytes that a host may print in a run.</summary>
+    private const long MaxLines = 5_000_000, MaxBytes = 500_000_000;
+
+    private readonly Dictionary<NodeId, (long Lines, long Bytes)> _printed = [];
     private readonly Dictionary<(string Host, bool IsError), StringBuilder> _unfinished = [];
     private readonly SortedDictionary<string, StringBuilder> _logs = new(StringComparer.Ordinal);
     private readonly StringBuilder _history = new();
@@ -35,9 +39,10 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     public IReadOnlyDictionary<string, string> Logs => _logs.ToDictionary(static log => log.Key, static log => log.Value.ToString());
 
     /// <summary>Takes what a program has printed.</summary>
-    /// <exception cref="BadInputException">The order of its operations is lost.</exception>
+    /// <exception cref="BadInputException">It is too much, or no history.</exception>
     public void Add(ProgramOutput output)
     {
+        Count(output);
         var host = output.Host.ToString();
         var source = (host, output.IsError);
         if (!_unfinished.TryGetValue(source, out var text)) _unfinished[source] = text = new StringBuilder();
@@ -49,8 +54,8 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
         var invoked = new HashSet<int>();
         foreach (var line in lines[..^1])
         {
-            if (output.Host.IsClient && !output.IsError && TryReadOperation(line) is { } operation)
-                AddOperation(output.Host, output.Time, operation, invoked);
+            if (output.Host.IsClient && !output.IsError && IsOperation(line))
+                AddOperation(output.Host, output.Time, ReadOperation(output.Host, line), invoked);
             else
                 AddLine(output.Host, output.Time, line);
         }
@@ -60,17 +65,43 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     public string LastWords(string host) => (_logs.GetValueOrDefault(host)?.ToString() ?? "").Split('\n')
         .Select(static line => line[(line.IndexOf(' ') + 1)..].TrimEnd()).LastOrDefault(static words => words.Length > 0, "");
 
-    private static JsonObject? TryReadOperation(string line)
+    private static bool IsOperation(string line)
     {
-        if (!line.StartsWith('{')) return null;
+        if (!line.StartsWith('{')) return false;
         try
         {
-            return JsonNode.Parse(line) is JsonObject found && found.ContainsKey("type") && found.ContainsKey("f") ? found : null;
+            using var document = JsonDocument.Parse(line);
+            return document.RootElement.TryGetProperty("type", out _) && document.RootElement.TryGetProperty("f", out _);
         }
-        catch (JsonException)
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            return null;
+            return false;
         }
+    }
+
+    private static JsonObject ReadOperation(NodeId client, string line)
+    {
+        try
+        {
+            // Only writing shows half a character.
+            var operation = JsonNode.Parse(line, documentOptions: new() { AllowDuplicateProperties = false })!.AsObject();
+            _ = operation.ToJsonString();
+            return operation["type"] is not null ? operation : throw new JsonException("Its type is null.");
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            throw new BadInputException($"{client} prints an operation that cannot be read ({error.Message.TrimEnd('.')}): {line}", error);
+        }
+    }
+
+    private void Count(ProgramOutput output)
+    {
+        var (lines, bytes) = _printed.GetValueOrDefault(output.Host);
+        (lines, bytes) = _printed[output.Host] = (lines + output.Content.Span.Count((byte)'\n'), bytes + output.Content.Length);
+        if (lines <= MaxLines && bytes <= MaxBytes) return;
+        throw new BadInputException(string.Create(
+            CultureInfo.InvariantCulture,
+            $"{output.Host} has printed more than {MaxLines:N0} lines or {MaxBytes / 1_000_000} MB: let it print less"));
     }
 
     private void AddOperation(NodeId client, TimeSpan time, JsonObject operation, HashSet<int> invoked)
