@@ -46,6 +46,7 @@ public static class FaultlineApp
         new("Test programs in any language",
         [
             new("doctor", DoctorCommand.Help, DoctorCommand.Create),
+            new("init", InitCommand.Help, InitCommand.Create),
             new("maelstrom", MaelstromCommand.Help, MaelstromCommand.Create),
             new("grade", GradeCommand.Help, GradeCommand.Create),
         ]),
