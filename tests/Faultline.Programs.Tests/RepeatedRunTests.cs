@@ -99,6 +99,7 @@ public sealed class RepeatedRunTests : IDisposable
 
         Assert.True(result.ExitCode == 0 && output.ToString().Split("hello").Length == 4, $"seed {seed}, exit code {result.ExitCode}:\n{output}\n{errors}");
         Assert.Empty(result.Unrepeatable);
+        if (kind.Name is "C" or "Node") Assert.Equal(kind.Name == "Node" && MachineCheck.Result.ShowsCycleCounter, result.Warning is not null);
         return (result.TraceHash, output.ToString());
     }
 

@@ -28,22 +28,11 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     public IReadOnlyCollection<string> Unrepeatable { get; init; } = [];
 
     /// <summary>Gets a sentence that says why this run may not repeat; null if it does.</summary>
-    public string? Warning => WarningOf(Unrepeatable);
+    public string? Warning { get; init; }
 
     /// <summary>Gets the exit code of the first program that failed; 0 if all ended well, and null if none ended the run.</summary>
     public int? ExitCode =>
         End != ProgramEnd.Exited ? null : Exits.FirstOrDefault(static exit => exit.ExitCode != 0)?.ExitCode ?? 0;
-
-    /// <summary>Gets a sentence that says why a run may not repeat.</summary>
-    /// <param name="unrepeatable">The programs that had to be interrupted.</param>
-    /// <returns>The sentence; null if there are none.</returns>
-    public static string? WarningOf(IReadOnlyCollection<string> unrepeatable)
-    {
-        ArgumentNullException.ThrowIfNull(unrepeatable);
-        return unrepeatable.Count == 0
-            ? null
-            : $"this run may not repeat: {string.Join(", ", unrepeatable)} had to be interrupted during a long computation";
-    }
 }
 
 /// <summary>The end of a program.</summary>

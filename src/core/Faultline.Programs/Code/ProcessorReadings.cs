@@ -25,10 +25,16 @@ internal sealed class ProcessorReadings(Machine machine)
     private const int Writable = 2;
     private const int SharedOrAnonymous = 0x21;
 
+    /// <summary>On Arm64, the loader asks for checked branches in the code of a library with this flag.</summary>
+    private const int Guarded = 0x10;
+
     private static readonly InstructionSet Instructions = Processor.Own is Arm64Processor ? new Arm64Instructions() : new X64Instructions();
 
     /// <summary>Each installed file is searched only once.</summary>
     private static readonly ConcurrentDictionary<FilePart, CodeChanges> Known = [];
+
+    /// <summary>Gets the names of the programs that need the trap.</summary>
+    public SortedSet<string> Trapped { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Finds out whether the processor answers readings of its cycle counter, where the simulation should.</summary>
     /// <param name="process">A process that is of no use afterwards.</param>
@@ -46,6 +52,7 @@ internal sealed class ProcessorReadings(Machine machine)
         (process.NeedsTrap, process.IsDotNet) = (false, false);
         foreach (var region in MemoryRegion.Of(thread.Tracee).Where(static region => region.IsCode && region.Path is ['/', ..]))
             Replace(thread, region.Memory, region.Path, region.Offset);
+        if (process.NeedsTrap) Trapped.Add(process.Name);
         if (process.NeedsTrap == thread.HasTrap) return;
         thread.Tracee.Inject(SystemCall.ProcessControl, CounterMode, process.NeedsTrap ? Fails : Works);
         thread.HasTrap = process.NeedsTrap;
@@ -66,16 +73,17 @@ internal sealed class ProcessorReadings(Machine machine)
     }
 
     /// <summary>Gets whether the call at which a thread has stopped makes room for code that the program generates itself.</summary>
-    public static bool IsForOwnCode(in Registers call) => call.Call == SystemCall.Protect
+    public static bool IsForOwnCode(in Registers call) => (call.Call == SystemCall.Protect && (call.Arguments[2] & Guarded) == 0)
         || (call.Call == SystemCall.Map && CallFilter.Selects(call)
             && ((call.Arguments[2] & Writable) != 0 || (call.Arguments[3] & SharedOrAnonymous) != 0));
 
     /// <summary>Makes readings of the counter fail in a thread that has stopped at a call, if its process has come to need that.</summary>
     /// <returns>Whether the thread will make its call again.</returns>
-    public static bool TrySetTrap(ProgramThread thread)
+    public bool TrySetTrap(ProgramThread thread)
     {
         thread.Process.NeedsTrap |= !thread.Process.IsDotNet && IsForOwnCode(thread.Tracee.Registers);
         if (thread.HasTrap || !thread.Process.NeedsTrap) return false;
+        Trapped.Add(thread.Process.Name);
         thread.Tracee.InjectBeforeCall(SystemCall.ProcessControl, CounterMode, Fails);
         return thread.HasTrap = true;
     }

@@ -51,7 +51,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     }
 
     /// <summary>Gets a sentence that says why this run may not repeat; null if it does.</summary>
-    public string? Warning => ProgramResult.WarningOf(_runner!.Unrepeatable);
+    public string? Warning => _runner!.Warning;
 
     /// <summary>Starts the program of a host. A host keeps its files until the run ends.</summary>
     /// <param name="host">The host, which is up.</param>

@@ -37,7 +37,7 @@ internal sealed class SimulatedLineRun : LineRun
     }
 
     /// <inheritdoc/>
-    public override string? Warning => ProgramResult.WarningOf(_runner.Unrepeatable);
+    public override string? Warning => _runner.Warning;
 
     /// <inheritdoc/>
     public override void RunUntil(TimeSpan time) => _tracer.Do(() =>

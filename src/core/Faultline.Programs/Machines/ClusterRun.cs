@@ -76,6 +76,7 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
             Network = _world.NetworkCounters,
             Events = _world.Trace.Events,
             Unrepeatable = _runner.Unrepeatable,
+            Warning = _runner.Warning,
         };
     }
 

@@ -44,6 +44,16 @@ internal sealed class ThreadRunner : IDisposable
     /// <summary>Gets the names of programs whose run may not repeat.</summary>
     public IReadOnlyCollection<string> Unrepeatable => _loops.Unrepeatable;
 
+    /// <summary>Gets a sentence that says why the run may not repeat, and what to do; null if it does.</summary>
+    public string? Warning =>
+        Unrepeatable.Count > 0
+            ? $"this run may not repeat: {string.Join(", ", Unrepeatable)} had to be interrupted during a long computation; "
+                + "let it make a system call now and then, such as a short sleep"
+        : _readings.Trapped.Count > 0 && MachineCheck.Result.ShowsCycleCounter
+            ? $"this run may not repeat: {string.Join(", ", _readings.Trapped)} could read this machine's real cycle counter; "
+                + "if two runs of a seed have different hashes, use another machine"
+        : null;
+
     /// <summary>Starts the program of a host.</summary>
     /// <param name="host">The host.</param>
     /// <param name="files">Its standard files.</param>
@@ -179,7 +189,7 @@ internal sealed class ThreadRunner : IDisposable
                 thread.Tracee.ReadRegisters();
 
                 // None of these takes virtual time.
-                if (thread.Tracee.TryClearInterruption() || ProcessorReadings.TrySetTrap(thread)) return false;
+                if (thread.Tracee.TryClearInterruption() || _readings.TrySetTrap(thread)) return false;
                 if (thread.Tracee.Registers.Call == SystemCall.Protect || thread.Sandbox.TryFinishAlone(thread)) return false;
                 BeginCall(thread);
                 return true;
