@@ -112,10 +112,11 @@ internal sealed class ThreadRunner : IDisposable
             ReadClock(thread);
             if (status.Event == TraceEvent.Stop)
             {
-                // The tracer's own interruption leaves no trace, unless the thread waits in a loop.
+                // The tracer's own interruption leaves no trace, unless the thread waits in a loop. A second one can come meanwhile.
                 switch (_loops.Examine(thread, _watchdog.RunsFor, out status))
                 {
                     case LoopResult.Computes:
+                    case LoopResult.Stopped when status.Event == TraceEvent.Stop:
                         thread.Tracee.Resume();
                         continue;
                     case LoopResult.Waits:
@@ -200,9 +201,6 @@ internal sealed class ThreadRunner : IDisposable
                 thread.Tracee.FinishCall(out _);
                 Begin(thread);
                 return true;
-            case TraceEvent.Stop:
-                // A second interruption, while the thread was being examined.
-                return false;
             case not TraceEvent.None:
                 return true;
         }
