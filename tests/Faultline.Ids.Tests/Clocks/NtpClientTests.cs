@@ -34,6 +34,33 @@ public sealed class NtpClientTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_error_bound_holds_wherever_the_thread_is_held_up()
+    {
+        var machine = new HeldUp();
+        _serving = ServeAsync(answer =>
+        {
+            // The server is exact, and stamps whole seconds.
+            answer.AsSpan(4, 8).Clear();
+            var seconds = (ulong)(machine.Truth - new DateTimeOffset(1900, 1, 1, 0, 0, 0, TimeSpan.Zero)).TotalSeconds << 32;
+            BinaryPrimitives.WriteUInt64BigEndian(answer.AsSpan(32), seconds);
+            BinaryPrimitives.WriteUInt64BigEndian(answer.AsSpan(40), seconds);
+        });
+
+        for (var reading = 0; reading < 20; reading++)
+        {
+            var clock = new DisciplinedClock(machine);
+            var synchronizer = new TimeSynchronizer(clock, servers: 1);
+            machine.ReadingsLeft = reading;
+
+            synchronizer.Add(0, await NtpClient.QueryAsync((IPEndPoint)_server.LocalEndPoint!, clock, TimeSpan.FromMinutes(1), _ended.Token));
+            synchronizer.Update();
+
+            machine.ReadingsLeft = -1;
+            Assert.InRange((clock.GetUtcNow() - machine.Truth).Duration(), TimeSpan.Zero, synchronizer.Error);
+        }
+    }
+
+    [Fact]
     public async Task A_lost_request_is_sent_again()
     {
         var query = QueryAsync();
@@ -129,5 +156,21 @@ public sealed class NtpClientTests : IAsyncDisposable
         }
 
         return answer;
+    }
+
+    /// <summary>A machine whose clock is seven seconds behind, and on which time passes only before one reading of it.</summary>
+    private sealed class HeldUp : TimeProvider
+    {
+        public DateTimeOffset Truth { get; private set; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+        public int ReadingsLeft { get; set; } = -1;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override DateTimeOffset GetUtcNow() => Read().AddSeconds(-7);
+
+        public override long GetTimestamp() => Read().UtcTicks;
+
+        private DateTimeOffset Read() => ReadingsLeft-- == 0 ? Truth = Truth.AddSeconds(2) : Truth;
     }
 }

@@ -113,6 +113,13 @@ public sealed class DisciplinedClock : TimeProvider
         return Correction.Slewed;
     }
 
+    /// <summary>Gets what the clock shows at a timestamp. Between two readings, a thread can be held up for any time.</summary>
+    internal DateTimeOffset TimeAt(long timestamp)
+    {
+        var state = Volatile.Read(ref _state);
+        return new DateTimeOffset(Read(state, _machine.GetElapsedTime(state.At, timestamp).Ticks), TimeSpan.Zero);
+    }
+
     private long Elapsed(State state) => _machine.GetElapsedTime(state.At).Ticks;
 
     private long Read(State state, long elapsed) =>

@@ -67,7 +67,10 @@ public static class NtpClient
                 var request = new byte[PacketSize];
                 request[0] = VersionFourClient;
                 RandomNumberGenerator.Fill(request.AsSpan(40, 8));
-                requests[BinaryPrimitives.ReadUInt64BigEndian(request.AsSpan(40))] = (clock.GetUtcNow(), clock.GetTimestamp());
+
+                // In this order, a delay between the two readings makes the round trip seem longer, and never shorter.
+                var at = clock.GetTimestamp();
+                requests[BinaryPrimitives.ReadUInt64BigEndian(request.AsSpan(40))] = (clock.GetUtcNow(), at);
                 await socket.SendAsync(request, deadline.Token).ConfigureAwait(false);
                 using var patience = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token);
                 patience.CancelAfter(pause);

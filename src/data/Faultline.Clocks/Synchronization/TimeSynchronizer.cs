@@ -36,7 +36,14 @@ public sealed class TimeSynchronizer(DisciplinedClock clock, int servers, int dr
     /// The lead of the clock over the machine's monotonic clock, which is never corrected. Samples are stored relative to that clock, so
     /// that they stay valid when the clock is corrected.
     /// </summary>
-    private TimeSpan Lead => clock.GetUtcNow() - DateTimeOffset.UnixEpoch - Elapsed;
+    private TimeSpan Lead
+    {
+        get
+        {
+            var now = clock.GetTimestamp();
+            return clock.TimeAt(now) - DateTimeOffset.UnixEpoch - clock.GetElapsedTime(_start, now);
+        }
+    }
 
     /// <summary>Adds a sample.</summary>
     /// <param name="server">The server's index, starting with 0.</param>
