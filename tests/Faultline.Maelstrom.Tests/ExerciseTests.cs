@@ -45,6 +45,14 @@ public sealed class ExerciseTests : IDisposable
         Assert.Equal(reason is null ? null : 1ul, result.Failed?.Seed);
     }
 
+    [Fact]
+    public void A_solution_that_prints_without_end_gets_no_points()
+    {
+        var result = Assert.Single(Mark(Read(Echo), "python3", ["python/careless.py", "flood"]));
+
+        Assert.Equal((0, "n1 has printed more than 5,000,000 lines or 500 MB: let it print less"), (result.Points, result.Reason));
+    }
+
     /// <summary>The model solutions in two languages pass each exercise. A first idea of a beginner does not.</summary>
     [Theory(Explicit = true)]
     [Trait("size", "release")]

@@ -20,4 +20,7 @@ public sealed class BadInputException : Exception
     public BadInputException(string message, Exception innerException) : base(message, innerException)
     {
     }
+
+    /// <summary>Gets whether the input is a program that has gone past a limit while it ran.</summary>
+    internal bool IsPastLimit { get; init; }
 }

@@ -7,6 +7,8 @@ import threading
 mistake = sys.argv[1]
 if mistake == "greedy":
     bytearray(2 << 30)
+while mistake == "flood":
+    sys.stderr.write("x" * 1_000_000 + "\n")
 for number, line in enumerate(sys.stdin):
     message = json.loads(line)
     body = message["body"]

@@ -58,6 +58,10 @@ public static class Grading
         {
             return new PartResult(part, 0, $"not done within {Duration.Format(conditions.Limit)}", null);
         }
+        catch (BadInputException error) when (error.IsPastLimit)
+        {
+            return new PartResult(part, 0, error.Message, null);
+        }
     }
 }
 

@@ -99,9 +99,8 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
         var (lines, bytes) = _printed.GetValueOrDefault(output.Host);
         (lines, bytes) = _printed[output.Host] = (lines + output.Content.Span.Count((byte)'\n'), bytes + output.Content.Length);
         if (lines <= MaxLines && bytes <= MaxBytes) return;
-        throw new BadInputException(string.Create(
-            CultureInfo.InvariantCulture,
-            $"{output.Host} has printed more than {MaxLines:N0} lines or {MaxBytes / 1_000_000} MB: let it print less"));
+        var limit = string.Create(CultureInfo.InvariantCulture, $"{MaxLines:N0} lines or {MaxBytes / 1_000_000} MB");
+        throw new BadInputException($"{output.Host} has printed more than {limit}: let it print less") { IsPastLimit = true };
     }
 
     private void AddOperation(NodeId client, TimeSpan time, JsonObject operation, HashSet<int> invoked)
