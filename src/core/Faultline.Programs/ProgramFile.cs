@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text;
 using Faultline.Programs.Processors;
 
@@ -46,7 +45,7 @@ internal static class ProgramFile
             return path;
         }
 
-        var own = $"Linux on {(RuntimeInformation.ProcessArchitecture == Architecture.Arm64 ? "Arm64" : "x64")}";
+        var own = $"Linux on {(Processor.Own is Arm64Processor ? "Arm64" : "x64")}";
         if (OperatingSystem.IsLinux() && Processor.IsKnown && PlatformOf(head) is { } platform && platform != own)
             throw new ProgramException($"{path} is a program for {platform}: build it for {own}");
         if (!head.StartsWith("#!"u8)) return path;

@@ -21,7 +21,7 @@ internal sealed class CopiedFiles : SandboxFiles
     private readonly HashSet<string> _standIns = [];
 
     /// <summary>The disk and number that programs see for each file of the sandbox. The real ones depend on what else happens.</summary>
-    private readonly Dictionary<(ulong Device, ulong Number), (ulong Device, ulong Number)> _numbers = [];
+    private readonly Dictionary<FileNumber, FileNumber> _numbers = [];
     private ulong _created = 1UL << 31;
 
     /// <summary>Creates the files.</summary>
@@ -127,7 +127,7 @@ internal sealed class CopiedFiles : SandboxFiles
         _standIns.Remove(found.Path);
         _copied.Add(found.Path);
         var own = At(found.Path, isOwn: true);
-        _numbers[(own.State!.Value.Device, own.State.Value.Number)] = (state.Device, state.Number);
+        _numbers[own.State!.Value.Id] = state.Id;
         return own;
     }
 
@@ -145,12 +145,11 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Gives a file that a program has created the next number.</summary>
     public void Count(string real)
     {
-        if (StateOf(real) is { } state) _numbers[(state.Device, state.Number)] = (state.Device, ++_created);
+        if (StateOf(real) is { } state) _numbers[state.Id] = state.Id with { Number = ++_created };
     }
 
     /// <summary>Gets the disk and number of a file as programs see them; null if it is not the sandbox's own.</summary>
-    public (ulong Device, ulong Number)? NumberOf(ulong device, ulong number) =>
-        _numbers.TryGetValue((device, number), out var own) ? own : null;
+    public FileNumber? NumberOf(FileNumber real) => _numbers.TryGetValue(real, out var own) ? own : null;
 
     private string WithoutRoot(string path) => !IsIn(path, _root) ? path : path == _root ? "/" : path[_root.Length..];
 

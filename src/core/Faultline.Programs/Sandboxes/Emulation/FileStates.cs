@@ -21,8 +21,7 @@ internal static class FileStates
             case SystemCall.GetFileState or SystemCall.GetLinkState or SystemCall.GetOpenFileState or SystemCall.GetFileStateAt:
                 // The kernel's `stat` begins with the disk and the number.
                 var state = arguments[call.Number == SystemCall.GetFileStateAt ? 2 : 1];
-                var (device, number) = thread.Read<(ulong, ulong)>(state);
-                if (files.NumberOf(device, number) is not { } own) break;
+                if (files.NumberOf(thread.Read<FileNumber>(state)) is not { } own) break;
                 thread.Write(state, own);
                 thread.Write(state + (ulong)Processor.Own.Layout.OwnerAt, (identity.User, identity.Group));
                 break;
@@ -30,7 +29,7 @@ internal static class FileStates
                 // Its `statx` has the owner at 20, the number at 32, and the two halves of the disk at 136.
                 state = arguments[4];
                 var (major, minor) = thread.Read<(uint, uint)>(state + 136);
-                if (files.NumberOf(Join(major, minor), thread.Read<ulong>(state + 32)) is not { } full) break;
+                if (files.NumberOf(new FileNumber(Join(major, minor), thread.Read<ulong>(state + 32))) is not { } full) break;
                 thread.Write(state + 20, (identity.User, identity.Group));
                 thread.Write(state + 32, full.Number);
                 thread.Write(state + 136, Split(full.Device));
