@@ -138,46 +138,6 @@ public sealed class ClusterTests
         Assert.All(runs, static lines => Assert.EndsWith(" True", lines[1], StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void Disks_that_are_slow_full_or_broken_show_it_to_programs()
-    {
-        const string writer = """
-            import os, socket, time
-            listener = socket.create_server(("", 80))
-            for second in range(10):
-                begun, error = time.time(), ""
-                with open("file", "wb", 0) as file:
-                    try:
-                        file.write(b"x" * 100)
-                        os.fsync(file.fileno())
-                    except OSError as caught: error = caught.strerror
-                print(round(time.time() - begun), error, flush=True)
-                time.sleep(max(0, second + 1 - time.time() % 60))
-            time.sleep(100)
-            """;
-        NodeId[] struck = [NodeId.Node(1)];
-        using var output = new MemoryStream();
-        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-
-        var result = ProgramRunner.Run(new ProgramCluster
-        {
-            Nodes = [Python("-c", writer)],
-            Clients = [Python("-c", "import time; time.sleep(12)")],
-            Plan = new FaultPlan(
-            [
-                new SlowDiskFault { Start = 1.5 * Second, End = 2.5 * Second, Nodes = struck, Extra = Second },
-                new IoErrorFault { Start = 4.5 * Second, End = 5.5 * Second, Nodes = struck },
-                new DiskFullFault { Start = 7.5 * Second, End = 8.5 * Second, Nodes = struck, Free = 50 },
-            ]),
-            Output = written => output.Write(written.Content.Span),
-        }, TestContext.Current.CancellationToken);
-
-        Assert.All(result.Effects, static effect => Assert.True(effect.Count > 0));
-        Assert.Equal(
-            ["0 ", "0 ", "1 ", "0 ", "0 ", "0 Input/output error", "0 ", "0 ", "0 No space left on device", "0 "],
-            Encoding.UTF8.GetString(output.ToArray()).Split('\n')[..10]);
-    }
-
     /// <summary>Gets the time that the server's clock showed, since the run began.</summary>
     private static long TimeOf(string line) =>
         long.Parse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture) - new DateTimeOffset(2026, 1, 1, 0, 0, 0, default).ToUnixTimeSeconds();

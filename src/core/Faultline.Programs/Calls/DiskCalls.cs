@@ -2,6 +2,7 @@ using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
+using Faultline.Simulation.Faults;
 
 namespace Faultline.Programs.Calls;
 
@@ -11,18 +12,26 @@ internal sealed class DiskCalls(Machine machine)
 {
     public Answer? Answer(ProgramThread thread)
     {
-        var disk = thread.Process.Host.Host.Disk;
+        var host = thread.Process.Host;
+        var disk = host.Host.Disk;
         switch (thread.Call)
         {
             case SystemCall.Sync or SystemCall.SyncContent when thread.IsFirstTry:
-                if (disk.FailsToSync()) return -ErrorNumber.InputOutput;
+                if (disk.Fails() is { } error)
+                {
+                    error.Add(EffectUnit.BytesLost, host.Unsynced?.FailSync(thread) ?? 0);
+                    host.DiskError = error;
+                    return -ErrorNumber.InputOutput;
+                }
+
                 Observe(thread);
                 if (thread.RunInKernel() < 0) return Machines.Answer.Done;
 
                 // The data is safe before the program knows it.
                 return machine.Wait(thread, Waiting.Disk, disk.Sync(machine.Now / Machine.Tick) * Machine.Tick);
             case SystemCall.Write or SystemCall.WriteBlocks or SystemCall.WriteAt or SystemCall.WriteBlocksAt or SystemCall.Allocate
-                when disk.IsImpaired && IsOnDisk(thread) && !disk.Add(LengthOf(thread)):
+                when disk.IsImpaired && disk.Refuses(GrowthOf(thread)) is { } full:
+                host.DiskError = full;
                 return -ErrorNumber.NoSpace;
             default:
                 if (thread.IsFirstTry) Observe(thread);
@@ -36,13 +45,18 @@ internal sealed class DiskCalls(Machine machine)
         FileTimes.Observe(thread);
     }
 
-    private static bool IsOnDisk(ProgramThread thread) => thread.Process.Files[thread.Int(0)] is null
-        && SandboxFiles.PathOf(thread.Tracee, thread.Int(0)) is { } path && thread.Sandbox.Files.IsOnDisk(path);
-
-    private static long LengthOf(ProgramThread thread) => thread.Call switch
+    /// <summary>Gets by how many bytes a call makes a file on the disk longer. Overwriting needs no room, as on ext4 and XFS.</summary>
+    private static long GrowthOf(ProgramThread thread)
     {
-        SystemCall.Allocate => (long)thread.Arguments[3],
-        SystemCall.Write or SystemCall.WriteAt => (long)thread.Arguments[2],
-        _ => thread.ReadBlocks(thread.Arguments[1], thread.Arguments[2]).Sum(static block => (long)block.Length),
-    };
+        if (FileInformation.Of(thread) is not { } information) return 0;
+        var link = thread.Tracee.ProcessFile(FormattableString.Invariant($"fd/{thread.Int(0)}"));
+        using var file = SandboxFiles.OpenLink(link, SandboxFiles.PathOnly);
+        if (file is null || !thread.Sandbox.Files.IsOnDisk(SandboxFiles.PathOf(file))) return 0;
+        var size = SandboxFiles.StateOf(file)!.Value.Size;
+        var part = information.PartOf(thread, size);
+
+        // The kernel refuses a place or a length that is negative.
+        if ((part.Address | part.Length) > long.MaxValue) return 0;
+        return (long)Math.Min(part.Length, Math.Max(part.Address + part.Length, (ulong)size) - (ulong)size);
+    }
 }

@@ -2,6 +2,7 @@ using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
+using Microsoft.Win32.SafeHandles;
 using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
@@ -103,16 +104,29 @@ internal sealed class FileTimes(Machine machine)
         _written = null;
     }
 
+    /// <summary>Lets the simulator change files or folders, which keep their virtual times.</summary>
+    public static void Keep(SafeFileHandle[] files, Action change)
+    {
+        var dates = Array.ConvertAll(files, static file => (File.GetLastWriteTimeUtc(file) - DateTime.UnixEpoch).Ticks * Machine.Tick);
+        change();
+        foreach (var (file, date) in files.Zip(dates)) Set(file, date);
+    }
+
     private static bool IsChangeOfOpenFile(int call) => call is SystemCall.Write or SystemCall.WriteBlocks or SystemCall.WriteAt
         or SystemCall.WriteBlocksAt or SystemCall.Truncate or SystemCall.Allocate;
 
-    private unsafe void Set(ProgramThread thread, FileChange change)
+    private void Set(ProgramThread thread, FileChange change)
     {
         using var file = change.Path is { } path
             ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fd/{change.Descriptor}")), SandboxFiles.PathOnly);
         if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < machine.RealStart) return;
-        var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(change.Date), TimeValue.Nanoseconds(change.Date) };
+        Set(file, change.Date);
+    }
+
+    private static unsafe void Set(SafeFileHandle file, long date)
+    {
+        var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(date), TimeValue.Nanoseconds(date) };
         byte none = 0;
         _ = Libc.Call(SystemCall.SetFileTimesExactly, file.DangerousGetHandle(), (long)&none, (long)times, Itself);
     }

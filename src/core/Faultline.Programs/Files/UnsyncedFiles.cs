@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
@@ -8,7 +7,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>What the programs of a host have changed in files and not synced yet: a power loss takes it back.</summary>
+/// <summary>What the programs of a host have changed in files and not synced yet: a power loss or a failed sync takes it back.</summary>
 /// <remarks>
 /// Each file keeps its first changes, as many as the seed wants, and loses the later ones. A renamed file has its old name again, unless
 /// anything was synced afterwards: file systems write their journal then. Not followed: memory maps, and files that were removed.
@@ -18,8 +17,6 @@ namespace Faultline.Programs.Files;
 internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposable
 {
     private const int Truncates = 0x200;
-    private const int Appends = 0x400;
-    private const int SyncsEachWrite = 0x1000;
 
     private readonly List<ChangedFile> _files = [];
     private readonly List<Rename> _renames = [];
@@ -32,14 +29,14 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
             case SystemCall.Write or SystemCall.WriteBlocks or SystemCall.WriteAt or SystemCall.WriteBlocksAt:
                 Write(thread);
                 break;
-            case SystemCall.Truncate when Find(thread, InformationOf(thread)) is { } file:
-                file.Change(thread.Arguments[1], long.MaxValue);
+            case SystemCall.Truncate when Find(thread, FileInformation.Of(thread)) is { } file:
+                file.Resize(thread.Arguments[1]);
                 break;
             case SystemCall.TruncateAtPath:
-                Find(files.Open(thread.ReadPath(0, null), SandboxFiles.ReadWrite))?.Change(thread.Arguments[1], long.MaxValue);
+                Find(files.Open(thread.ReadPath(0, null), SandboxFiles.ReadWrite))?.Resize(thread.Arguments[1]);
                 break;
-            case SystemCall.Allocate when Find(thread, InformationOf(thread)) is { } file:
-                file.Change(0, 0);
+            case SystemCall.Allocate when Find(thread, FileInformation.Of(thread)) is { } file:
+                file.Resize(long.MaxValue);
                 break;
             case SystemCall.Create:
             case SystemCall.Open when (thread.Int(1) & Truncates) != 0:
@@ -55,7 +52,7 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
                 Add(thread.ReadPath(1, 0), thread.ReadPath(3, 2));
                 break;
             case SystemCall.Sync or SystemCall.SyncContent:
-                if (Known(InformationOf(thread)) is { } synced) Forget(synced);
+                if (Known(FileInformation.Of(thread)) is { } synced) Forget(synced);
                 ForgetRenames();
                 break;
             case SystemCall.SyncAll or SystemCall.SyncDisk:
@@ -68,9 +65,19 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     /// <returns>The number of lost bytes.</returns>
     public long LosePower()
     {
-        var lost = _files.Sum(file => file.Restore(random.Below(file.Changes.Count + 1)));
+        var lost = _files.Sum(file => file.Restore(random, keepsLength: false));
         foreach (var rename in Enumerable.Reverse(_renames)) rename.Restore();
         Dispose();
+        return lost;
+    }
+
+    /// <summary>A sync fails: as on ext4, the file keeps its length, and no later sync brings back what is lost.</summary>
+    /// <returns>The number of lost bytes.</returns>
+    public long FailSync(ProgramThread thread)
+    {
+        if (Known(FileInformation.Of(thread)) is not { } file) return 0;
+        var lost = file.Restore(random, keepsLength: true);
+        Forget(file);
         return lost;
     }
 
@@ -86,24 +93,11 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
 
     private void Write(ProgramThread thread)
     {
-        if (InformationOf(thread) is not { } information || (information.Flags & SyncsEachWrite) != 0) return;
-        if (Find(thread, information) is not { } file) return;
-        var isOfBlocks = thread.Call is SystemCall.WriteBlocks or SystemCall.WriteBlocksAt;
-        var length = isOfBlocks
-            ? thread.ReadBlocks(thread.Arguments[1], thread.Arguments[2]).Sum(static block => (long)block.Length)
-            : (long)thread.Arguments[2];
-        var place = (information.Flags & Appends) != 0 ? file.Length
-            : thread.Call is SystemCall.WriteAt or SystemCall.WriteBlocksAt ? (long)thread.Arguments[3]
-            : information.Position;
-        file.Change((ulong)place, length);
+        if (FileInformation.Of(thread) is { SyncsEachWrite: false } information && Find(thread, information) is { } file)
+            file.Write(information.PartOf(thread, file.Length));
     }
 
-    /// <summary>Describes the file behind the first argument of a call; null if it is simulated or not open.</summary>
-    private static FileInformation? InformationOf(ProgramThread thread) => thread.Process.Files[thread.Int(0)] is null
-        ? FileInformation.Of(thread.Tracee.ProcessFile(string.Create(CultureInfo.InvariantCulture, $"fdinfo/{thread.Int(0)}")))
-        : null;
-
-    private ChangedFile? Known(FileInformation? information) => _files.Find(file => file.Id == information?.Id);
+    private ChangedFile? Known(FileInformation? information) => _files.Find(file => file.Information.Id == information?.Id);
 
     /// <summary>Finds the file behind the first argument of a call; null if it is simulated or the kernel's.</summary>
     private ChangedFile? Find(ProgramThread thread, FileInformation? information)
@@ -124,12 +118,12 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
 
         information ??= FileInformation.Of(Own(handle, "fdinfo"))!;
         var known = Known(information);
-        if (known is null) _files.Add(known = new ChangedFile(information.Id, handle));
+        if (known is null) _files.Add(known = new ChangedFile(information, handle));
         else handle.Dispose();
         return known;
     }
 
-    private void Truncate(string path) => Find(files.Open(path, SandboxFiles.ReadWrite))?.Change(0, long.MaxValue);
+    private void Truncate(string path) => Find(files.Open(path, SandboxFiles.ReadWrite))?.Resize(0);
 
     private void Add(string from, string to)
     {
@@ -161,40 +155,50 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     }
 
     /// <summary>A file with changes.</summary>
-    private sealed class ChangedFile(FileId id, SafeFileHandle handle)
+    private sealed class ChangedFile(FileInformation information, SafeFileHandle handle)
     {
-        public FileId Id { get; } = id;
+        /// <summary>What was there before each change, and the number of bytes that it wrote.</summary>
+        private readonly List<(long Length, long Place, byte[] Content, long Written)> _changes = [];
+
+        public FileInformation Information { get; } = information;
 
         public SafeFileHandle Handle { get; } = handle;
 
         public long Length => RandomAccess.GetLength(Handle);
 
-        /// <summary>Gets what was there before each change: the length of the file, and the bytes at a place.</summary>
-        public List<(long Length, long Place, byte[] Content)> Changes { get; } = [];
+        /// <summary>Keeps what a write will overwrite.</summary>
+        public void Write(Block part) => Keep(part, written: (long)part.Length);
 
-        /// <summary>Keeps what a change will overwrite.</summary>
-        public void Change(ulong place, long length)
+        /// <summary>Keeps the length, and what lies behind the new end.</summary>
+        public void Resize(ulong end) => Keep(new Block(end, long.MaxValue), written: 0);
+
+        /// <summary>Takes back all changes except for the first ones. The file keeps its virtual time.</summary>
+        /// <param name="random">Chooses how many changes stay.</param>
+        /// <param name="keepsLength">Whether lost bytes at the end become zeros.</param>
+        /// <returns>The number of written bytes that are lost.</returns>
+        public long Restore(Prng random, bool keepsLength)
         {
-            var before = Length;
-            var start = (long)Math.Min(place, (ulong)before);
-            var content = new byte[Math.Min(length, before - start)];
-            RandomAccess.Read(Handle, content, start);
-            Changes.Add((before, start, content));
+            var (lost, last) = (_changes[random.Below(_changes.Count + 1)..], Length);
+            FileTimes.Keep([Handle], () =>
+            {
+                foreach (var (length, place, content, _) in Enumerable.Reverse(lost))
+                {
+                    RandomAccess.SetLength(Handle, length);
+                    RandomAccess.Write(Handle, content, place);
+                }
+
+                if (keepsLength) RandomAccess.SetLength(Handle, last);
+            });
+            return lost.Sum(static change => change.Written);
         }
 
-        /// <summary>Takes back all changes except for the first ones.</summary>
-        public long Restore(int kept)
+        private void Keep(Block part, long written)
         {
-            long lost = 0;
-            for (var i = Changes.Count - 1; i >= kept; i--)
-            {
-                var (length, place, content) = Changes[i];
-                lost += Math.Max(content.Length, Length - length);
-                RandomAccess.SetLength(Handle, length);
-                RandomAccess.Write(Handle, content, place);
-            }
-
-            return lost;
+            var before = Length;
+            var start = (long)Math.Min(part.Address, (ulong)before);
+            var content = new byte[Math.Min(part.Length, (ulong)(before - start))];
+            RandomAccess.Read(Handle, content, start);
+            _changes.Add((before, start, content, written));
         }
     }
 
@@ -207,11 +211,15 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
         public void Restore()
         {
             if (!File.Exists(To.Path)) return;
-            File.Move(To.Path, From.Path, overwrite: true);
-            if (Former is null) return;
-            var content = new byte[RandomAccess.GetLength(Former)];
-            RandomAccess.Read(Former, content, 0);
-            File.WriteAllBytes(To.Path, content);
+            FileTimes.Keep([From.Folder, To.Folder], () =>
+            {
+                File.Move(To.Path, From.Path, overwrite: true);
+                if (Former is null) return;
+                var content = new byte[RandomAccess.GetLength(Former)];
+                RandomAccess.Read(Former, content, 0);
+                File.WriteAllBytes(To.Path, content);
+                File.SetLastWriteTimeUtc(To.Path, File.GetLastWriteTimeUtc(Former));
+            });
         }
 
         public void Dispose()
@@ -227,26 +235,5 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     {
         /// <summary>Gets a path that means this place for the tracer.</summary>
         public string Path => $"{Own(Folder, "fd")}/{Name}";
-    }
-
-    /// <summary>A file system, and the number of a file in it.</summary>
-    private readonly record struct FileId(long Mount, long Number);
-
-    /// <summary>What the kernel says of an open file.</summary>
-    private sealed record FileInformation(long Position, long Flags, FileId Id)
-    {
-        /// <summary>Reads it, with few system calls because each write of a program needs it.</summary>
-        /// <returns>Null if the file is not open.</returns>
-        public static FileInformation? Of(string path)
-        {
-            using var file = SandboxFiles.OpenLink(path, SandboxFiles.ReadOnly);
-            if (file is null) return null;
-            Span<byte> bytes = stackalloc byte[256];
-
-            // The first lines are pos, flags, mnt_id and ino.
-            var words = Encoding.ASCII.GetString(bytes[..RandomAccess.Read(file, bytes, 0)]).Split('\t', '\n');
-            long Number(int line, int radix = 10) => Convert.ToInt64(words[(2 * line) + 1], radix);
-            return new FileInformation(Number(0), Number(1, radix: 8), new FileId(Number(2), Number(3)));
-        }
     }
 }

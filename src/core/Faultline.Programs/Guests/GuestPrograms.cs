@@ -185,7 +185,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
         new(BinaryPrimitives.ReverseEndianness(address.Ip), address.Port);
 
     private HostProgram Create(NodeId id, ProgramOptions program, string names) =>
-        new(_machine, _runner!, new ProgramHost(_machine, id, program, names, losesPower: true), _output);
+        new(_machine, _runner!, new ProgramHost(_machine, id, program, names, losesWrites: true), _output);
 
     /// <summary>Does something to programs, after which they may go on.</summary>
     private void Do(Action action)

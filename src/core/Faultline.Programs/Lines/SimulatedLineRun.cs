@@ -73,7 +73,7 @@ internal sealed class SimulatedLineRun : LineRun
     {
         _runner = new ThreadRunner(_machine, _cancellation);
         foreach (var id in cluster.Nodes)
-            _hosts.Add(id, new ProgramHost(_machine, id, system.ProgramOf(cluster, id), names: "", losesPower: false, FileSpace));
+            _hosts.Add(id, new ProgramHost(_machine, id, system.ProgramOf(cluster, id), names: "", losesWrites: false, FileSpace));
     }
 
     private void Start(ProgramHost host, LineNode node, ByteQueue input, LineBuffer output)

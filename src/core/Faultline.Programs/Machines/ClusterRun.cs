@@ -43,8 +43,9 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
             var names = HostNames(all);
             foreach (var (id, program) in all)
             {
-                var losesPower = cluster.Plan.Faults.Any(fault => fault is PowerLossFault power && power.Nodes.Contains(id));
-                var host = new ProgramHost(_machine, id, program, names, losesPower);
+                var losesWrites = cluster.Plan.Faults.OfType<HostFault>()
+                    .Any(fault => fault is PowerLossFault or IoErrorFault && fault.Nodes.Contains(id));
+                var host = new ProgramHost(_machine, id, program, names, losesWrites);
                 _programs.Add(id, new HostProgram(_machine, _runner, host, cluster.Output));
             }
         }

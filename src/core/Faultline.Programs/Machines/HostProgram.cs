@@ -1,19 +1,28 @@
 using System.Text;
 using Faultline.Programs.Files;
 using Faultline.Programs.Tracing;
+using Faultline.Simulation.Faults;
 
 namespace Faultline.Programs.Machines;
 
 /// <summary>The program of a host: it starts with the host, and again after a crash.</summary>
+/// <remarks>
+/// To stop is a correct answer to an error of the disk, which etcd and PostgreSQL give. Such a program starts again as well, as under
+/// systemd. If it fails without a new error, that counts.
+/// </remarks>
 /// <param name="machine">The simulation.</param>
 /// <param name="runner">Runs its threads.</param>
 /// <param name="host">Its host.</param>
 /// <param name="output">Takes what it writes.</param>
 internal sealed class HostProgram(Machine machine, ThreadRunner runner, ProgramHost host, Action<ProgramOutput> output)
 {
+    private static readonly byte[] GaveUp = "faultline: the program ended after an error of its disk, and starts again in 1 s\n"u8.ToArray();
+
     private readonly byte[] _readyText = Encoding.UTF8.GetBytes(host.Program.ReadyText ?? "");
     private ProgramProcess? _process;
     private bool _hasSaidReady;
+    private bool _isToEnd;
+    private int _lives;
 
     public ProgramHost Host { get; } = host;
 
@@ -36,20 +45,41 @@ internal sealed class HostProgram(Machine machine, ThreadRunner runner, ProgramH
             [1] = new StandardOutput(machine, content => Write(content, isError: false)),
             [2] = new StandardOutput(machine, content => Write(content, isError: true)),
         };
-        _process = runner.Start(Host, files);
+        (Host.DiskError, _isToEnd) = (null, false);
+        var process = _process = runner.Start(Host, files);
+        process.Ended = () =>
+        {
+            if (_process == process && process.ExitCode != 0 && !_isToEnd && Host.DiskError is { } error) StartAgain(error);
+        };
     }
 
     /// <summary>Asks the program to end.</summary>
     public void Stop()
     {
+        _isToEnd = true;
         if (_process is { HasEnded: false } process) runner.Send(process, Signals.Terminate);
     }
 
     /// <summary>Ends the program and all that it has started.</summary>
     public void Kill()
     {
-        _process = null;
+        (_process, _lives) = (null, _lives + 1);
         runner.Kill(Host);
+    }
+
+    private void StartAgain(FaultEffect error)
+    {
+        _process = null;
+        output(new ProgramOutput(TimeSpan.FromTicks(machine.Now / Machine.Tick), Host.Host.Id, IsError: true, GaveUp));
+        var life = _lives;
+        machine.After(Machine.Second, () =>
+        {
+            // A crash of the host or a request to end may have come between.
+            if (life != _lives || _isToEnd) return;
+            Kill();
+            error.Add(EffectUnit.Restarts, 1);
+            Start();
+        });
     }
 
     private void Write(ReadOnlyMemory<byte> content, bool isError)

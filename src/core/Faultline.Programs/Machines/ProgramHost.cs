@@ -22,10 +22,10 @@ internal sealed class ProgramHost : IDisposable
     /// <param name="id">The same host in the simulated world, whose faults strike it.</param>
     /// <param name="program">What will run on it.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
-    /// <param name="losesPower">Whether to follow what a power loss would take back.</param>
+    /// <param name="losesWrites">Whether to follow what a power loss or a failed sync would take back.</param>
     /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesPower, int fileSpace = FileSpace)
+    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesWrites, int fileSpace = FileSpace)
     {
         (_machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         Address = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(id).GetAddressBytes());
@@ -34,7 +34,7 @@ internal sealed class ProgramHost : IDisposable
         Sandbox = MachineCheck.Result.RemedyForNamespaces is null
             ? new KernelSandbox(name, names, fileSpace, hasTemporaryFiles, program.LikelyFolders)
             : new EmulatedSandbox(name, names, hasTemporaryFiles);
-        Unsynced = losesPower ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
+        Unsynced = losesWrites ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
         machine.Hosts.Add(this);
     }
 
@@ -53,8 +53,11 @@ internal sealed class ProgramHost : IDisposable
 
     public HostClock Clock { get; }
 
-    /// <summary>Gets what a power loss takes back; null if none is planned.</summary>
+    /// <summary>Gets what a power loss or a failed sync takes back; null if neither is planned.</summary>
     public UnsyncedFiles? Unsynced { get; }
+
+    /// <summary>Gets or sets the last fault of the disk that has refused a call since the program started; null for none.</summary>
+    public FaultEffect? DiskError { get; set; }
 
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
     public bool IsPaused => Host.PausedUntil > _machine.Now / Machine.Tick;

@@ -106,21 +106,14 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Gets whether a fault affects the disk.</summary>
     internal bool IsImpaired => Impairments.Count > 0;
 
-    /// <summary>Returns whether a sync of a file that the simulation does not keep fails.</summary>
-    internal bool FailsToSync() => Fails() is not null;
-
     /// <summary>Adds bytes to files that the simulation does not keep.</summary>
-    /// <returns>False if there is no room for them.</returns>
-    internal bool Add(long bytes)
+    /// <returns>The fault that leaves no room for them; null if they were added.</returns>
+    internal FaultEffect? Refuses(long bytes)
     {
-        if (ShortageOf(bytes) is { } fault)
-        {
-            fault.Add(EffectUnit.RequestsFailed, 1);
-            return false;
-        }
-
-        _foreign += bytes;
-        return true;
+        var fault = ShortageOf(bytes);
+        if (fault is null) _foreign += bytes;
+        else fault.Add(EffectUnit.RequestsFailed, 1);
+        return fault;
     }
 
     /// <summary>Syncs a file that the simulation does not keep.</summary>
@@ -287,7 +280,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     }
 
     /// <summary>The fault that makes a request fail; null if none does.</summary>
-    private FaultEffect? Fails()
+    internal FaultEffect? Fails()
     {
         foreach (var impairment in Impairments)
         {
