@@ -1,11 +1,15 @@
 """Runs a PostgreSQL server, and replaces the primary when it is gone: python3 node.py postgres n2 on postgresql.conf
 
-PostgreSQL leaves the failover to others, so each node looks after it, as tools such as Patroni do: if nobody has been the primary for
-three seconds, the replica with the most data is promoted. An earlier primary starts again as a replica, with a copy of the new data.
+PostgreSQL leaves the failover to others, so each node looks after it, as tools such as Patroni do. If nobody has been the primary for
+three seconds, both replicas leave it for good, so that it can acknowledge nothing more. Only then is the one with the most data promoted.
+An earlier primary starts again as a replica, with a copy of the new data.
 """
+import collections
+import contextlib
 import io
 import os
 import shutil
+import signal
 import socket
 import subprocess
 import sys
@@ -19,19 +23,23 @@ from operations import Refused
 PROGRAM, NAME, COMMIT, CONFIG = sys.argv[1:]
 PROGRAMS = os.path.dirname(os.path.realpath(shutil.which(PROGRAM)))
 DATA = "/tmp/data"
+COPY = "/tmp/copy"
 COPIES = 5433
-PRIMARY = f"host={','.join(SERVERS)} user=postgres target_session_attrs=read-write connect_timeout=2"
 SETTINGS = f"""
 listen_addresses = '*'
 unix_socket_directories = ''
-primary_conninfo = '{PRIMARY}'
 synchronous_standby_names = 'ANY 1 (*)'
 synchronous_commit = {COMMIT}
 """
 STATE = """
 select case when pg_is_in_recovery() then '' else left(pg_walfile_name(pg_current_wal_lsn()), 8) end,
-       greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'
+       current_setting('node.timeline', true), pg_last_wal_replay_lsn() - '0/0', current_setting('primary_conninfo') = '',
+       not exists (select from pg_stat_wal_receiver)
+           and exists (select from pg_stat_activity where wait_event = 'RecoveryRetrieveRetryInterval')
 """
+
+# A replica is still when it has applied all that it has, and gets no more.
+Replica = collections.namedtuple("Replica", "timeline position name has_left is_still")
 
 
 def command(program, *arguments):
@@ -48,24 +56,30 @@ def create():
         file.write("host all,replication all all trust\n")
     with open(f"{DATA}/postgresql.conf", "a") as file, open(CONFIG) as config:
         file.write(config.read() + SETTINGS)
+    os.sync()
 
 
 def copy():
-    """Copies the data of the present primary as soon as there is one."""
+    """Replaces the data by a copy from the present primary, as soon as there is one."""
     while True:
-        shutil.rmtree(DATA, ignore_errors=True)
+        shutil.rmtree(COPY, ignore_errors=True)
         try:
             primaries, _ = states()
-            with socket.create_connection((max(primaries, key=primaries.get), COPIES), timeout=10) as source:
+            primary = max(primaries, key=primaries.get)
+            with socket.create_connection((primary, COPIES), timeout=10) as source:
                 with tarfile.open(fileobj=source.makefile("rb"), mode="r|") as archive:
-                    archive.extractall(DATA)
+                    archive.extractall(COPY)
             break
         except (OSError, ValueError, tarfile.TarError):
             time.sleep(0.5)
-    open(f"{DATA}/standby.signal", "w").close()
-    os.chmod(DATA, 0o700)
+    open(f"{COPY}/standby.signal", "w").close()
+    follow(primary, primaries[primary], COPY)
+    os.chmod(COPY, 0o700)
     if os.getuid() == 0:
-        subprocess.run(["chown", "-R", "postgres:postgres", DATA], check=True)
+        subprocess.run(["chown", "-R", "postgres:postgres", COPY], check=True)
+    shutil.rmtree(DATA, ignore_errors=True)
+    os.rename(COPY, DATA)
+    os.sync()
 
 
 def serve_copies():
@@ -100,32 +114,59 @@ def add(archive, name, content):
         archive.addfile(entry, io.BytesIO(content))
 
 
+def follow(primary, timeline, data=DATA):
+    """Lets the replica take data from one primary only, or from nobody."""
+    source = f"host={primary} user=postgres connect_timeout=2" if primary else ""
+    with open(f"{data}/next.conf", "w") as file:
+        file.write(f"primary_conninfo = '{source}'\nnode.timeline = {timeline}\n")
+        file.flush()
+        os.fsync(file.fileno())
+    os.rename(f"{data}/next.conf", f"{data}/postgresql.auto.conf")
+    os.sync()
+
+
 def start():
-    """Starts the server with its data. Only a replica may go on with those that it had."""
-    if NAME == "n1" and not os.path.exists(DATA):
-        create()
-    elif not os.path.exists(f"{DATA}/standby.signal"):
-        copy()
+    """Starts the server with its data."""
+    if not os.path.exists(DATA):
+        (create if NAME == "n1" else copy)()
     if os.path.exists(f"{DATA}/postmaster.pid"):
         os.remove(f"{DATA}/postmaster.pid")
     return subprocess.Popen(command("postgres"))
 
 
 def states():
-    """The timeline of each primary, and the position of each replica."""
+    """The timeline of each primary, and the state of each replica."""
     primaries, replicas = {}, {}
     for name in SERVERS:
         try:
-            timeline, position = Connection(name, timeout=0.3).ask(STATE)[0]
+            connections[name] = connections.get(name) or Connection(name, timeout=0.3)
+            timeline, followed, position, has_left, is_still = connections[name].ask(STATE)[0]
             if timeline:
-                primaries[name] = timeline
+                primaries[name] = int(timeline, 16)
             else:
-                replicas[name] = int(position), name
+                replicas[name] = Replica(int(followed), int(position), name, has_left == "t", is_still == "t")
         except (OSError, Refused):
-            pass
+            connections.pop(name, None)
     return primaries, replicas
 
 
+def look_after_replica(primaries, replicas, is_orphan):
+    """Follows a newer primary, leaves the present one, or becomes the next."""
+    own = replicas[NAME]
+    others = [replica for replica in replicas.values() if replica is not own]
+    newest = max(primaries, key=primaries.get, default=None)
+    if newest and primaries[newest] > own.timeline:
+        follow(newest, primaries[newest])
+        server.send_signal(signal.SIGHUP)
+    elif not own.has_left:
+        if any(is_orphan or (other.has_left and other.timeline == own.timeline) for other in others):
+            follow(None, own.timeline)
+            server.send_signal(signal.SIGHUP)
+    elif others and all(replica.has_left and replica.is_still for replica in replicas.values()) and own > max(others):
+        Connection(NAME, timeout=10).ask("select pg_promote()")
+
+
+connections = {}
 threading.Thread(target=serve_copies, daemon=True).start()
 server, seen = start(), time.monotonic()
 while server.poll() is None:
@@ -133,10 +174,12 @@ while server.poll() is None:
     primaries, replicas = states()
     if primaries:
         seen = time.monotonic()
-        if NAME in primaries and primaries[NAME] < max(primaries.values()):
-            server.send_signal(2)
-            server.wait()
-            server = start()
-    elif time.monotonic() - seen > 3 and len(replicas) > 1 and max(replicas, key=replicas.get) == NAME:
-        Connection(NAME, timeout=10).ask("select pg_promote()")
+    if NAME in replicas:
+        with contextlib.suppress(OSError, Refused):
+            look_after_replica(primaries, replicas, is_orphan=time.monotonic() - seen > 3)
+    elif NAME in primaries and primaries[NAME] < max(primaries.values()):
+        server.send_signal(signal.SIGINT)
+        server.wait()
+        copy()
+        server = start()
 sys.exit(f"the server has ended with exit code {server.returncode}")
