@@ -1,5 +1,6 @@
 summary: One beanstalkd server, a work queue that writes its jobs to a log
 install: apt-get install beanstalkd
+variables: fixed
 
 options:
   program:

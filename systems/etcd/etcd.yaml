@@ -1,5 +1,6 @@
 summary: Three etcd servers that keep keys, leases and locks
 install: apt-get install etcd-server
+variables: fixed
 
 options:
   program:

@@ -1,5 +1,6 @@
 summary: Three MariaDB servers with Galera, each of which takes writes
 install: apt-get install mariadb-server galera-4 rsync iproute2
+variables: fixed
 
 options:
   program:

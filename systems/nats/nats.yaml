@@ -1,5 +1,6 @@
 summary: Three NATS servers that keep a stream on all of them, with JetStream
 install: apt-get install nats-server
+variables: fixed
 
 options:
   program:
@@ -20,9 +21,6 @@ nodes:
   command: >
     {program} --name {name} --config {config} --addr 0.0.0.0 --port 4222
     --cluster_name nats --cluster nats://0.0.0.0:6222 --routes nats://n1:6222,nats://n2:6222,nats://n3:6222
-  environment:
-    # Debian puts the program into /usr/sbin, where ordinary users do not look.
-    PATH: /usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin
   ready: port 4222
 
 clients:

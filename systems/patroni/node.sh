@@ -1,8 +1,12 @@
 # Starts etcd and Patroni on one machine, and Patroni starts PostgreSQL: sh node.sh patroni n2 10.0.0.2 true
-etcd --name "$2" --data-dir etcd --log-level error --logger zap --pre-vote --heartbeat-interval 200 \
-    --listen-peer-urls "http://$3:2380" --initial-advertise-peer-urls "http://$3:2380" \
-    --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls "http://$3:2379" \
-    --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380 &
+# etcd ends after an error of its disk, and starts again as under systemd.
+while true; do
+    etcd --name "$2" --data-dir etcd --log-level error --logger zap --pre-vote --heartbeat-interval 200 \
+        --listen-peer-urls "http://$3:2380" --initial-advertise-peer-urls "http://$3:2380" \
+        --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls "http://$3:2379" \
+        --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380
+    sleep 1
+done &
 cat >/tmp/patroni.yml <<END
 scope: main
 name: $2

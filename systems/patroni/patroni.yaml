@@ -1,5 +1,6 @@
 summary: Three PostgreSQL servers, whose primary Patroni chooses with etcd
 install: apt-get install patroni python3-etcd postgresql etcd-server
+variables: fixed
 
 options:
   program:

@@ -1,5 +1,6 @@
 summary: A PostgreSQL primary and two streaming replicas, one of which takes over when the primary is gone
 install: apt-get install postgresql
+variables: fixed
 
 options:
   program:

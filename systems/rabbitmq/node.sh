@@ -24,4 +24,7 @@ ulimit -n 1024
 
 # A new server that cannot join the first one would form a cluster of its own.
 until [ "$2" = n1 ] || [ -d data ] || : 2>/dev/null </dev/tcp/n1/5672; do sleep 0.5; done
-exec "$1"
+
+# The script ends with exit code 0 even if the server has failed.
+"$1"
+exit 1

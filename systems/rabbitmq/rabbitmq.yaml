@@ -1,5 +1,6 @@
 summary: Three RabbitMQ servers with a replicated queue
 install: apt-get install rabbitmq-server
+variables: fixed
 
 options:
   program:

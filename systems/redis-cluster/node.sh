@@ -13,5 +13,8 @@ if [ ! -f nodes.conf ]; then
     echo "vars currentEpoch 3 lastVoteEpoch 0" >>nodes.conf
     sync nodes.conf
 fi
+
+# Redis refuses a log that a failed sync has damaged. Its documents advise this repair.
+[ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
 exec "$1" --bind 0.0.0.0 --protected-mode no --save "" --appendonly yes --appendfsync always --repl-diskless-sync-delay 0 \
     --cluster-enabled yes --cluster-node-timeout 2000

@@ -1,5 +1,6 @@
 summary: Three Redis masters that share the keys, each with a replica
 install: apt-get install redis-server
+variables: fixed
 
 options:
   program:

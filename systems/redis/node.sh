@@ -20,5 +20,8 @@ sentinel down-after-milliseconds main 2000
 sentinel failover-timeout main 10000
 END
 fi
+
+# Redis refuses a log that a failed sync has damaged. Its documents advise this repair.
+[ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
 "$1" sentinel.conf --sentinel &
 exec "$1" server.conf

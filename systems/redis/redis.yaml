@@ -1,5 +1,6 @@
 summary: Three machines, each with a Redis server and a Sentinel
 install: apt-get install redis-server
+variables: fixed
 
 options:
   program:

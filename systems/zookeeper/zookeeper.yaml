@@ -1,5 +1,6 @@
 summary: Three ZooKeeper servers that keep nodes of a tree
 install: apt-get install zookeeper
+variables: fixed
 
 options:
   program:
@@ -9,6 +10,10 @@ options:
     default: synced
     values: [plain, synced]
     summary: Whether clients call sync before each read
+  trust-empty:
+    default: "false"
+    values: ["true", "false"]
+    summary: snapshot.trust.empty; with true a server starts from its log if it has no snapshot
   config:
     type: file
     default: zoo.cfg
@@ -21,7 +26,7 @@ options:
 
 nodes:
   count: 3
-  command: sh node.sh {program} {number} {config}
+  command: sh node.sh {program} {number} {config} {trust-empty}
   ready: port 2181
 
 clients:

@@ -47,6 +47,40 @@ public sealed class InstalledSystemTests : IDisposable
     }
 
     [Fact]
+    public void No_installed_system_gets_a_variable_of_the_shell()
+    {
+        var ofShell = ProgramOptions.ShellVariables.Keys.Except(["PATH", "HOME", "PYTHONPATH", "PYTHONUNBUFFERED"]).ToList();
+
+        var programs = InstalledSystems.Names.Select(static name => InstalledSystems.Find(name)!)
+            .SelectMany(static system => system.Nodes.Concat(system.Clients));
+
+        Assert.Subset(ProgramSystem.Read(Write("")).Nodes[0].Environment.Keys.ToHashSet(), ofShell.ToHashSet());
+        Assert.All(programs, program =>
+        {
+            Assert.Empty(program.Environment.Keys.Intersect(ofShell));
+            Assert.StartsWith("/usr/local/bin:/usr/bin:/bin:/usr/", program.Environment["PATH"], StringComparison.Ordinal);
+            Assert.Equal("/tmp", program.Environment["HOME"]);
+        });
+    }
+
+    [Fact]
+    public void Variables_are_fixed_or_those_of_the_shell() => Assert.EndsWith(
+        "variables cannot be \"none\": write shell or fixed",
+        Assert.Throws<BadInputException>(() => Scenario.Read(Write("variables: none\n"))).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_missing_client_is_not_blamed_on_the_system()
+    {
+        SkipWhereImpossible();
+        var path = Write("install: apt-get install store\n");
+        File.WriteAllText(path, File.ReadAllText(path).Replace("\"true\"", "no-such-python", StringComparison.Ordinal));
+
+        Assert.EndsWith(
+            "store.yaml cannot start: there is no program \"no-such-python\": install it, or write its path",
+            Assert.Throws<BadInputException>(() => RunSetup.Create(Scenario.Read(path).Settings)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_program_that_a_script_starts_is_missed_too()
     {
         SkipWhereImpossible();

@@ -173,16 +173,22 @@ internal sealed class ProgramSystem : SystemDefinition
     private string? MissingProgram(RunSettings settings)
     {
         if (Install is null) return null;
+        if (Missing(Clients) is { } ofClients) return $"the clients of {Name} cannot start: {ofClients}";
+        return Missing(Started(settings)) is not { } missing ? null
+            : settings.Options.ContainsKey(ProgramOption) ? $"--{ProgramOption}: {missing}"
+            : $"{Name} is not installed: run `{Install}`, or give the path of your own build with --{ProgramOption}";
+    }
+
+    private static string? Missing(IEnumerable<ProgramOptions> programs)
+    {
         try
         {
-            foreach (var program in Started(settings)) program.FindFile();
+            foreach (var program in programs) program.FindFile();
             return null;
         }
         catch (ProgramException error)
         {
-            return settings.Options.ContainsKey(ProgramOption)
-                ? $"--{ProgramOption}: {error.Message}"
-                : $"{Name} is not installed: run `{Install}`, or give the path of your own build with --{ProgramOption}";
+            return error.Message;
         }
     }
 

@@ -15,7 +15,8 @@ internal static partial class ProgramSystemReader
     public const string Form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
 
     /// <summary>The entries that only such files have, or that mean something else there.</summary>
-    public static readonly string[] Entries = ["nodes", "clients", "check", "model", "initial", "options", "install", "calm", "quiet"];
+    public static readonly string[] Entries =
+        ["nodes", "clients", "check", "model", "initial", "options", "install", "variables", "calm", "quiet"];
 
     /// <summary>The maximum number of nodes, and of clients.</summary>
     public const int MaxPrograms = 99;
@@ -24,6 +25,13 @@ internal static partial class ProgramSystemReader
     private const string NoCheck = "none";
 
     private const int MaxPort = 65_535;
+
+    /// <summary>The variables of programs whose runs must repeat in any shell.</summary>
+    private static readonly Dictionary<string, string> FixedVariables = new()
+    {
+        ["PATH"] = "/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin",
+        ["HOME"] = "/tmp",
+    };
 
     /// <summary>Whether a scenario names programs, and no system that is built in.</summary>
     public static bool HasPrograms(YamlMap file) =>
@@ -45,13 +53,15 @@ internal static partial class ProgramSystemReader
         };
         foreach (var option in options) texts.Add(option.Option.Name, run is null ? option.Option.Default : option.ValueIn(run));
         _ = Guarantees(file, texts);
-        ProgramOptions[] nodes = [.. Hosts(file, "nodes").Select((host, place) => ReadProgram(host, NodeId.Node(place + 1), texts))];
+        var variables = Variables(file);
+        ProgramOptions[] nodes =
+            [.. Hosts(file, "nodes").Select((host, place) => ReadProgram(host, NodeId.Node(place + 1), texts, variables))];
         var clients = new List<ProgramOptions>();
         foreach (var (place, host) in Hosts(file, "clients", run?.Clients).Index())
         {
             var node = place % nodes.Length;
             texts["node"] = nodes[node].HostName ?? NodeId.Node(node + 1).ToString();
-            clients.Add(ReadProgram(host, NodeId.Client(place + 1), texts));
+            clients.Add(ReadProgram(host, NodeId.Client(place + 1), texts, variables));
         }
 
         var names = nodes.Concat(clients).Select(static program => program.HostName).OfType<string>();
@@ -75,6 +85,13 @@ internal static partial class ProgramSystemReader
             ? name
             : throw file.Error(file.Find("model")!, $"model cannot be \"{name}\": write one of {string.Join(", ", known)}");
     }
+
+    private static IReadOnlyDictionary<string, string> Variables(YamlMap file) => file.Text("variables") switch
+    {
+        null or "shell" => ProgramOptions.ShellVariables,
+        "fixed" => FixedVariables,
+        var other => throw file.Error(file.Find("variables")!, $"variables cannot be \"{other}\": write shell or fixed"),
+    };
 
     private static TimeSpan Time(YamlMap file, string entry) => file.Value(entry, FaultTimes.Usual, TryTime, Duration.Form);
 
@@ -124,7 +141,9 @@ internal static partial class ProgramSystemReader
         return hosts[..(wanted ?? hosts.Count)];
     }
 
-    private static ProgramOptions ReadProgram((YamlMap Map, string Suffix) entry, NodeId host, IReadOnlyDictionary<string, string> options)
+    private static ProgramOptions ReadProgram(
+        (YamlMap Map, string Suffix) entry, NodeId host, IReadOnlyDictionary<string, string> options,
+        IReadOnlyDictionary<string, string> variables)
     {
         var (map, suffix) = entry;
         map.Needed("command");
@@ -141,7 +160,7 @@ internal static partial class ProgramSystemReader
             ["address"] = ProgramCluster.AddressOf(host).ToString(),
         };
         foreach (var (option, value) in options) texts.Add(option, value);
-        var environment = ProgramOptions.ShellVariables.ToDictionary();
+        var environment = variables.ToDictionary();
 
         // Whoever buffers the lines of a history mixes up their order.
         environment.TryAdd("PYTHONUNBUFFERED", "1");
