@@ -16,6 +16,9 @@ while true; do
     elif [ -f data/ibdata1 ]; then
         # After a crash only InnoDB knows the last transaction. galera_recovery does the same.
         start=$($server --wsrep-recover 2>&1 | sed -n 's/.*Recovered position: */--wsrep-start-position=/p')
+    else
+        # New servers that call each other at the same moment can need ten seconds to join.
+        sleep $((${address##*.} - 1))
     fi
     $server $start
     start=

@@ -39,4 +39,9 @@ END
 # PostgreSQL refuses to run as root.
 [ "$(id -u)" != 0 ] || user="setpriv --reuid=postgres --regid=postgres --clear-groups"
 cd /tmp
-HOME=/tmp exec $user "$1" /tmp/patroni.yml
+
+# Patroni can end when it reaches no etcd. Debian's systemd unit starts it again, too.
+while true; do
+    $user "$1" /tmp/patroni.yml
+    sleep 1
+done

@@ -25,6 +25,8 @@ ulimit -n 1024
 # A new server that cannot join the first one would form a cluster of its own.
 until [ "$2" = n1 ] || [ -d data ] || : 2>/dev/null </dev/tcp/n1/5672; do sleep 0.5; done
 
-# The script ends with exit code 0 even if the server has failed.
-"$1"
-exit 1
+# A server gives up if it loses the others while it starts. Debian's systemd unit starts it again, too.
+while true; do
+    "$1"
+    sleep 1
+done

@@ -4,5 +4,5 @@ options:
   script: 8s c1 add, 9s c1 add, 9.5s c1 add
 faults:
   - { kind: power-loss, start: 10s, end: 11s, nodes: [n1, n2, n3] }
-seed: 5
+seed: 4
 expect: broken

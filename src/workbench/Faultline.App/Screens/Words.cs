@@ -20,7 +20,8 @@ public static class Words
     /// <summary>How much virtual time has passed in how much real time.</summary>
     public static string Speed(TimeSpan virtualTime, TimeSpan wallTime) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{virtualTime.TotalSeconds:N0} s of virtual time in {wallTime.TotalSeconds:N1} s, {virtualTime / wallTime:N0} times as fast");
+        $"{virtualTime.TotalSeconds:N0} s of virtual time in {wallTime.TotalSeconds:N1} s, "
+        + $"{Math.Round(virtualTime / wallTime, virtualTime < wallTime ? 2 : 0):#,0.##} times as fast");
 
     /// <summary>A verdict in a sentence.</summary>
     public static string Verdict(Verdict verdict) => verdict switch

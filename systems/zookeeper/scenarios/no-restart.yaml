@@ -1,0 +1,8 @@
+summary: A new server does not sync its first snapshot, so after a power loss it refuses to start
+system: zookeeper
+options:
+  script: 6s c1 put, 16s c1 get
+faults:
+  - { kind: power-loss, start: 8s, end: 9s, nodes: [n1, n2, n3] }
+seed: 1
+expect: broken
