@@ -20,7 +20,8 @@ nodes:
   count: 3
   command: sh node.sh {program} {name} {address} {synchronous}
   environment:
-    PATH: /usr/local/bin:/usr/bin:/bin:/usr/lib/postgresql/18/bin:/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin
+    # In /usr/bin, Debian has Perl scripts with the names of these programs, which are much slower.
+    PATH: /usr/lib/postgresql/18/bin:/usr/lib/postgresql/17/bin:/usr/lib/postgresql/16/bin:/usr/lib/postgresql/15/bin:/usr/local/bin:/usr/bin:/bin
   ready: port 5432
 
 clients:

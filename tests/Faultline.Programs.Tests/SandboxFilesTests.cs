@@ -52,6 +52,22 @@ public sealed class SandboxFilesTests
         Assert.Equal('4', Guid.Parse(first[^2]).ToString()[14]);
     }
 
+    /// <summary>Patroni compares the start of a process with the time in PostgreSQL's file, and started a second server without end.</summary>
+    [Fact]
+    public void Processes_have_the_virtual_time_of_their_start()
+    {
+        const string program = """
+            sleep 60
+            sleep 1000 &
+            sleep 30
+            start=$(cut -d ' ' -f 22 /proc/$!/stat)
+            date -u -d @$(($(sed -n 's/^btime //p' /proc/stat) + start / 100)) '+%F %T'
+            echo $(($(cut -d . -f 1 /proc/uptime) - start / 100))
+            """;
+
+        Assert.Equal(["2026-01-01 00:01:00", "30"], Shell(program));
+    }
+
     /// <summary>The real numbers grow with each other sandbox, and a longer line once gave a program in Go another run.</summary>
     [Fact]
     public void Mounts_have_numbers_of_their_own() =>

@@ -3,12 +3,17 @@ using System.Text.RegularExpressions;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
+using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
 /// <summary>Files of <c>/proc</c> whose numbers change all the time, such as the free memory: here they stand still.</summary>
+/// <remarks>The times at which the host and its processes started are virtual: programs tell processes apart by them.</remarks>
 internal static partial class FixedText
 {
+    /// <summary>The unit of times in these files, in nanoseconds.</summary>
+    private const long Jiffy = Machine.Second / 100;
+
     private const string RandomId = "/proc/sys/kernel/random/uuid";
 
     private static readonly string[] OfTheMachine =
@@ -27,10 +32,10 @@ internal static partial class FixedText
     /// <summary>Puts fixed content behind a descriptor with which a thread has just opened such a file.</summary>
     public static void Replace(ProgramThread thread, int descriptor, string path, ulong name)
     {
-        var content = File.ReadAllText(thread.Tracee.ProcessFile(FormattableString.Invariant($"fd/{descriptor}")));
+        var content = File.ReadAllText(thread.Tracee.ProcessFile(Invariant($"fd/{descriptor}")));
         var closedOnStart = thread.Tracee.Inject(SystemCall.DescriptorControl, descriptor, 1);
         var memory = (int)thread.Tracee.Inject(SystemCall.OpenMemory, (long)name, 0);
-        var link = thread.Tracee.ProcessFile(FormattableString.Invariant($"fd/{memory}"));
+        var link = thread.Tracee.ProcessFile(Invariant($"fd/{memory}"));
         using (var file = SandboxFiles.OpenLink(link, SandboxFiles.ReadWrite))
             RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
         thread.Tracee.Inject(SystemCall.DuplicateToWithFlags, memory, descriptor, closedOnStart == 1 ? SandboxFiles.ClosedOnStart : 0);
@@ -47,22 +52,35 @@ internal static partial class FixedText
         if (path.EndsWith("/status", StringComparison.Ordinal))
         {
             content = Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
-            return ProcessNumbers().Replace(content, number => Own(number.Value));
+            return ProcessNumbers().Replace(content, number => Own(reader.Host, number.Value));
         }
 
-        if (!path.EndsWith("/stat", StringComparison.Ordinal) || path == "/proc/stat")
-            return Numbers().Replace(Columns().Replace(content, " "), "4000000");
+        if (path.EndsWith("/stat", StringComparison.Ordinal) && path != "/proc/stat") return FixProcess(reader, content);
+        var clock = reader.Host.Clock;
+        if (path == "/proc/uptime") return Invariant($"{clock.SinceBoot / Jiffy / 100m:0.00} 0.00\n");
+        return Numbers().Replace(Columns().Replace(content, " "), "4000000")
+            .Replace("btime 4000000", Invariant($"btime {(clock.Date - clock.SinceBoot) / Machine.Second}"), StringComparison.Ordinal);
+    }
+
+    private static string FixProcess(ProgramProcess reader, string content)
+    {
+        const int startField = 20;
+        var host = reader.Host;
 
         // After the program's name come its state and the numbers of its parent, group and session, which are the sandbox's.
         var name = content.LastIndexOf(')') + 1;
-        var fields = content[name..].Split(' ');
+        if (name == 0) return Numbers().Replace(content, "1000");
+        var (fields, space) = (content[name..].Split(' '), content.IndexOf(' ', StringComparison.Ordinal));
         for (var i = 7; i < fields.Length; i++) fields[i] = Numbers().Replace(fields[i], "1000");
-        for (var i = 2; i < Math.Min(5, fields.Length); i++) fields[i] = Own(fields[i]);
-        return Numbers().Replace(content[..name], number => Own(number.Value), count: 1) + string.Join(' ', fields);
-
-        string Own(string real) =>
-            int.TryParse(real, out var number) ? FormattableString.Invariant($"{reader.Host.Sandbox.NumberFor(number)}") : real;
+        for (var i = 2; i < 5; i++) fields[i] = Own(host, fields[i]);
+        var number = Own(host, content[..space]);
+        var thread = reader.Machine.Threads.Find(thread => thread.Process.Host == host && Invariant($"{thread.OwnId}") == number);
+        fields[startField] = Invariant($"{(thread?.Process.Started ?? Machine.BootTime) / Jiffy}");
+        return number + content[space..name] + string.Join(' ', fields);
     }
+
+    private static string Own(ProgramHost host, string real) =>
+        int.TryParse(real, out var number) ? Invariant($"{host.Sandbox.NumberFor(number)}") : real;
 
     /// <summary>
     /// The kernel numbers mounts and their devices for the whole machine, so they depend on what else runs. Go, Java and .NET programs read
@@ -71,7 +89,7 @@ internal static partial class FixedText
     private static string Renumber(string content)
     {
         var (mounts, devices) = (new List<string>(), new List<string>());
-        return MountNumbers().Replace(content, line => FormattableString.Invariant(
+        return MountNumbers().Replace(content, line => Invariant(
             $"{NumberOf(line.Groups[1], mounts)} {NumberOf(line.Groups[2], mounts)} 0:{NumberOf(line.Groups[3], devices)}"));
 
         static int NumberOf(Group real, List<string> known)

@@ -23,6 +23,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public ProgramProcess? Parent { get; } = parent;
 
+    /// <summary>Gets when it was created, in nanoseconds since its host was switched on.</summary>
+    public long Started { get; } = host.Clock.SinceBoot;
+
     public DescriptorTable Files { get; set; } = files;
 
     /// <summary>Gets the threads that have not ended.</summary>
