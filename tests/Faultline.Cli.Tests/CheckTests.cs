@@ -28,6 +28,20 @@ public sealed class CheckTests : IDisposable
     }
 
     [Fact]
+    public void A_long_answer_does_not_fill_the_screen()
+    {
+        var adds = Enumerable.Range(1, 2_000).Select(static element =>
+            $"{{:process 0 :type :invoke :f :add :value {element}}}\n{{:process 0 :type :ok :f :add :value {element}}}\n");
+        var read = $"{{:process 0 :type :invoke :f :read}}\n{{:process 0 :type :ok :f :read :value [{string.Join(' ', Enumerable.Range(2, 1_999))}]}}";
+
+        var outcome = _faultline.Run("check", _faultline.Write("set.edn", string.Concat(adds) + read), "--model", "set");
+
+        Assert.Equal(1, outcome.ExitCode);
+        Assert.Contains("… (", outcome.Output, StringComparison.Ordinal);
+        Assert.InRange(outcome.Output.Length, 1, 4_000);
+    }
+
+    [Fact]
     public void The_same_history_holds_for_less() =>
         Assert.Equal(0, _faultline.Run("check", _faultline.Write("stale.edn", Stale), "--consistency", "sequential").ExitCode);
 

@@ -68,7 +68,7 @@ internal static class RunScreen
                 new Text(entry.Outcome == Model.Operations.OperationOutcome.Ok ? Duration.Format(entry.Completed.Time) : "open"),
                 new Text(entry.ProcessName),
                 new Text(entry.Operation.ToString()!),
-                new Text(entry.Answer));
+                Words.Answer(entry));
         }
 
         AnsiConsole.Write(table);

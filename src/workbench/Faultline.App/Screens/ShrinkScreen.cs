@@ -71,7 +71,7 @@ internal static class ShrinkScreen
         {
             table.AddRow(
                 new Text(Duration.Format(entry.Scheduled)), new Text($"c{(entry.Process % shrunk.After.Clients) + 1}"),
-                new Text(entry.Operation.ToString()!), new Text(entry.Answer));
+                new Text(entry.Operation.ToString()!), Words.Answer(entry));
         }
 
         AnsiConsole.Write(table);

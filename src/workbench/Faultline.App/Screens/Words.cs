@@ -10,6 +10,8 @@ namespace Faultline.App.Screens;
 /// <summary>Formats numbers, verdicts and operations for the terminal.</summary>
 public static class Words
 {
+    private const int MaxAnswerLength = 200;
+
     /// <summary>Looks like the markup <c>[grey]</c>, which is slow the first time: it looks through the names of all colours.</summary>
     private static readonly Style Grey = new(Color.Grey);
 
@@ -18,10 +20,14 @@ public static class Words
         $"{Figures.Count(ok)} ok, {Figures.Count(failed)} failed, {Figures.Count(unknown)} unknown";
 
     /// <summary>How much virtual time has passed in how much real time.</summary>
-    public static string Speed(TimeSpan virtualTime, TimeSpan wallTime) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{virtualTime.TotalSeconds:N0} s of virtual time in {wallTime.TotalSeconds:N1} s, "
-        + $"{Math.Round(virtualTime / wallTime, virtualTime < wallTime ? 2 : 0):#,0.##} times as fast");
+    public static string Speed(TimeSpan virtualTime, TimeSpan wallTime) =>
+        string.Create(CultureInfo.InvariantCulture, $"{virtualTime.TotalSeconds:N0} s of virtual time in {wallTime.TotalSeconds:N1} s")
+        + (Figures.Speed(virtualTime, wallTime) is { } speed ? $", {speed}" : "");
+
+    /// <summary>The answer of an operation in a table. A set of a thousand elements would fill several screens.</summary>
+    internal static Text Answer(HistoryEntry entry) => new(entry.Answer is { Length: > MaxAnswerLength } answer
+        ? $"{answer[..MaxAnswerLength]}… ({Figures.Count(answer.Length - MaxAnswerLength, "more character")})"
+        : entry.Answer);
 
     /// <summary>A verdict in a sentence.</summary>
     public static string Verdict(Verdict verdict) => verdict switch
