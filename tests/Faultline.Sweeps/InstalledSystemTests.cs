@@ -64,7 +64,8 @@ public sealed class InstalledSystemTests
         {
             setup = RunSetup.Create(settings, plan);
         }
-        catch (BadInputException error) when (error.Message.Contains("is not installed", StringComparison.Ordinal))
+        catch (BadInputException error) when (error.Message.Contains("is not installed", StringComparison.Ordinal)
+            || error.Message.Contains("no program \"python3\"", StringComparison.Ordinal))
         {
             Assert.Skip(error.Message);
         }

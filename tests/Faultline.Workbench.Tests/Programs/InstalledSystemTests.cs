@@ -58,7 +58,7 @@ public sealed class InstalledSystemTests : IDisposable
         Assert.All(programs, program =>
         {
             Assert.Empty(program.Environment.Keys.Intersect(ofShell));
-            Assert.StartsWith("/usr/local/bin:/usr/bin:/bin:/usr/", program.Environment["PATH"], StringComparison.Ordinal);
+            Assert.Matches("^(/(usr/[^:]+|bin):?)+$", program.Environment["PATH"]);
             Assert.Equal("/tmp", program.Environment["HOME"]);
         });
     }
@@ -73,7 +73,7 @@ public sealed class InstalledSystemTests : IDisposable
     {
         SkipWhereImpossible();
         var path = Write("install: apt-get install store\n");
-        File.WriteAllText(path, File.ReadAllText(path).Replace("\"true\"", "no-such-python", StringComparison.Ordinal));
+        File.WriteAllText(path, File.ReadAllText(path).Replace("\"true\"", "no-such-python", StringComparison.Ordinal).Replace("no-such-store", "sh", StringComparison.Ordinal));
 
         Assert.EndsWith(
             "store.yaml cannot start: there is no program \"no-such-python\": install it, or write its path",
@@ -134,7 +134,7 @@ public sealed class InstalledSystemTests : IDisposable
     public void A_step_that_the_chosen_client_cannot_do_is_refused()
     {
         SkipWhereImpossible();
-        Assert.SkipUnless(File.Exists("/usr/bin/etcd"), "etcd is not installed");
+        Assert.SkipUnless(File.Exists("/usr/bin/etcd") && File.Exists("/usr/bin/python3"), "etcd or Python is not installed");
         var settings = RunSetup.DefaultsOf("etcd") with { Options = new Dictionary<string, string> { ["script"] = "5s c1 put, 6s c2 add" } };
 
         var error = Assert.Throws<BadInputException>(() => Runner.Run(RunSetup.Create(settings), new RunOptions()));

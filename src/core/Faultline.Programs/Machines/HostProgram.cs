@@ -16,7 +16,8 @@ namespace Faultline.Programs.Machines;
 /// <param name="output">Takes what it writes.</param>
 internal sealed class HostProgram(Machine machine, ThreadRunner runner, ProgramHost host, Action<ProgramOutput> output)
 {
-    private static readonly byte[] GaveUp = "faultline: the program ended after an error of its disk, and starts again in 1 s\n"u8.ToArray();
+    private static readonly byte[] GaveUp =
+        "faultline: the program ended after an error of its disk, and starts again in 1 s\n"u8.ToArray();
 
     private readonly byte[] _readyText = Encoding.UTF8.GetBytes(host.Program.ReadyText ?? "");
     private ProgramProcess? _process;

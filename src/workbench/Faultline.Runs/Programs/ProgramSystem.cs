@@ -173,9 +173,10 @@ internal sealed class ProgramSystem : SystemDefinition
     private string? MissingProgram(RunSettings settings)
     {
         if (Install is null) return null;
-        if (Missing(Clients) is { } ofClients) return $"the clients of {Name} cannot start: {ofClients}";
-        return Missing(Started(settings)) is not { } missing ? null
-            : settings.Options.ContainsKey(ProgramOption) ? $"--{ProgramOption}: {missing}"
+        if (Missing(Started(settings).Except(Clients)) is not { } missing)
+            return Missing(Clients) is { } ofClients ? $"the clients of {Name} cannot start: {ofClients}" : null;
+        return settings.Options.ContainsKey(ProgramOption)
+            ? $"--{ProgramOption}: {missing}"
             : $"{Name} is not installed: run `{Install}`, or give the path of your own build with --{ProgramOption}";
     }
 
