@@ -21,7 +21,7 @@ internal static class CompareCommand
     };
 
     private static readonly Option<string?> Program = CommandOption.Create<string?>(
-        "--program", "A,B", "Programs of an installed system such as etcd, to compare its versions (default: the one in PATH)");
+        "--program", "A,B", "Programs of an installed system such as etcd, to compare its versions (default: the installed one)");
 
     private static readonly Option<string[]> Set = new("--set")
     {

@@ -50,7 +50,7 @@ internal sealed class RunArguments
 
     private readonly Option<string?> _program = new("--program")
     {
-        Description = "Program of an installed system such as etcd: another version, or your own build (default: the one in PATH)",
+        Description = "Program of an installed system such as etcd: another version, or your own build (default: the installed one)",
         HelpName = "PATH",
     };
 
