@@ -49,7 +49,7 @@ internal sealed class DiskCalls(Machine machine)
     private static long GrowthOf(ProgramThread thread)
     {
         if (FileInformation.Of(thread) is not { } information) return 0;
-        var link = thread.Tracee.ProcessFile(FormattableString.Invariant($"fd/{thread.Int(0)}"));
+        var link = thread.Tracee.DescriptorLink(thread.Int(0));
         using var file = SandboxFiles.OpenLink(link, SandboxFiles.PathOnly);
         if (file is null || !thread.Sandbox.Files.IsOnDisk(SandboxFiles.PathOf(file))) return 0;
         var size = SandboxFiles.StateOf(file)!.Value.Size;

@@ -3,7 +3,6 @@ using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
-using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
@@ -119,7 +118,7 @@ internal sealed class FileTimes(Machine machine)
     {
         using var file = change.Path is { } path
             ? thread.Sandbox.Files.OpenChanged(path)
-            : SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fd/{change.Descriptor}")), SandboxFiles.PathOnly);
+            : SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(change.Descriptor), SandboxFiles.PathOnly);
         if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < machine.RealStart) return;
         Set(file, change.Date);
     }

@@ -32,10 +32,10 @@ internal static partial class FixedText
     /// <summary>Puts fixed content behind a descriptor with which a thread has just opened such a file.</summary>
     public static void Replace(ProgramThread thread, int descriptor, string path, ulong name)
     {
-        var content = File.ReadAllText(thread.Tracee.ProcessFile(Invariant($"fd/{descriptor}")));
+        var content = File.ReadAllText(thread.Tracee.DescriptorLink(descriptor));
         var closedOnStart = thread.Tracee.Inject(SystemCall.DescriptorControl, descriptor, 1);
         var memory = (int)thread.Tracee.Inject(SystemCall.OpenMemory, (long)name, 0);
-        var link = thread.Tracee.ProcessFile(Invariant($"fd/{memory}"));
+        var link = thread.Tracee.DescriptorLink(memory);
         using (var file = SandboxFiles.OpenLink(link, SandboxFiles.ReadWrite))
             RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
         thread.Tracee.Inject(SystemCall.DuplicateToWithFlags, memory, descriptor, closedOnStart == 1 ? SandboxFiles.ClosedOnStart : 0);

@@ -103,7 +103,7 @@ internal sealed class UnsyncedFiles(SandboxFiles files, Prng random) : IDisposab
     private ChangedFile? Find(ProgramThread thread, FileInformation? information)
     {
         if (information is null) return null;
-        var link = thread.Tracee.ProcessFile(string.Create(CultureInfo.InvariantCulture, $"fd/{thread.Int(0)}"));
+        var link = thread.Tracee.DescriptorLink(thread.Int(0));
         return Known(information) ?? Find(SandboxFiles.OpenLink(link, SandboxFiles.ReadWrite), information);
     }
 

@@ -86,7 +86,7 @@ internal abstract unsafe class SandboxFiles : IDisposable
 
     /// <summary>Gets the path of a file that a program has open, as the kernel names it to the tracer; null if it is not open.</summary>
     public static string? PathOf(Tracee thread, int descriptor) =>
-        LinkTarget(thread.ProcessFile(FormattableString.Invariant($"fd/{descriptor}")));
+        LinkTarget(thread.DescriptorLink(descriptor));
 
     /// <summary>Reads where a link leads; null if there is no link.</summary>
     public static string? LinkTarget(string path)

@@ -51,7 +51,7 @@ internal sealed unsafe class ClockPage : SafeHandle
     {
         const int allowsSeals = 2, addSeals = 1033, keepsSize = 7;
         var descriptor = program.Inject(SystemCall.OpenMemory, (long)emptyText, allowsSeals);
-        using var file = SandboxFiles.OpenLink(program.ProcessFile(FormattableString.Invariant($"fd/{descriptor}")), SandboxFiles.ReadWrite)
+        using var file = SandboxFiles.OpenLink(program.DescriptorLink(descriptor), SandboxFiles.ReadWrite)
             ?? throw new ProgramException("a program cannot get its clock: too many files are open");
         RandomAccess.SetLength(file, Size);
 

@@ -314,6 +314,9 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>Gets the path of a file about the thread below <c>/proc</c>.</summary>
     public string ProcessFile(string name) => string.Create(CultureInfo.InvariantCulture, $"/proc/{Id}/{name}");
 
+    /// <summary>Gets the kernel's link to a file that the thread has open.</summary>
+    public string DescriptorLink(long descriptor) => ProcessFile(string.Create(CultureInfo.InvariantCulture, $"fd/{descriptor}"));
+
     /// <summary>Gives the kernel an order for the thread (<c>ptrace(2)</c>).</summary>
     public void Order(int order, void* address = null, void* data = null)
     {
