@@ -1,5 +1,6 @@
 """Uses etcd through one of its servers, and prints each operation: python3 client.py keys n1"""
 import base64
+import contextlib
 import json
 import sys
 import threading
@@ -56,10 +57,8 @@ def use_locks(is_guarded):
 
 def keep_alive(lease):
     while lease:
-        try:
+        with contextlib.suppress(OSError, IndexError):
             ask("lease/keepalive", ID=lease[0], timeout=0.5)
-        except (OSError, IndexError):
-            pass
         time.sleep(0.5)
 
 
@@ -82,24 +81,26 @@ def store(elements, lock):
 
 def watch_leader():
     """Ends this client with an error if a leader steps down that had a majority, since the third server has returned."""
-    leader, since, missing = None, 0, 0
+    leader, since, confirmed, missing = None, 0, 0, 0
     while True:
         time.sleep(0.3)
-        terms, leads = {}, []
+        claims, leads = {}, None
         for server in ("n1", "n2", "n3"):
-            try:
+            with contextlib.suppress(OSError):
                 status = ask("maintenance/status", server, timeout=0.05)
-                terms[server] = status["raftTerm"]
-                leads += [server] if status.get("leader") == status["header"]["member_id"] else []
-            except OSError:
-                pass
+                claims[server] = status.get("leader") == status["header"]["member_id"]
+                if claims[server]:
+                    ask("kv/range", server, timeout=0.05, key=encode("x"))  # It answers only after it has heard from a majority.
+                    leads = server
         now = time.monotonic()
-        missing = now if len(terms) < 3 else missing
-        if leader in terms and leader not in leads and now - since > 3 and now - missing < 2:
+        missing = now if len(claims) < 3 else missing
+
+        # A leader that has lost its majority steps down as well, but only after a second.
+        if claims.get(leader) is False and now - since > 3 and now - confirmed < 0.7 and now - missing < 2:
             sys.exit(f"{leader} had a majority for 3 s, but had to step down when the third server returned")
-        has_majority = leads and list(terms.values()).count(terms[leads[0]]) >= 2
-        if not has_majority or leads[0] != leader:
-            leader, since = leads[0] if has_majority else None, now
+        if leads != leader:
+            leader, since = leads, now
+        confirmed = now
 
 
 if CLIENT.endswith("locks"):
