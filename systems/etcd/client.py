@@ -5,6 +5,7 @@ import json
 import sys
 import threading
 import time
+from http.client import HTTPConnection, HTTPException
 from urllib.request import urlopen
 
 from operations import Refused, operate, turns
@@ -79,16 +80,27 @@ def store(elements, lock):
         time.sleep(0.2)
 
 
+def claims_to_lead(connection):
+    """Asks a server over a connection that stays open, so that its restart shows as an error."""
+    try:
+        connection.request("POST", "/v3/maintenance/status", b"{}")
+        status = json.load(connection.getresponse())
+        return status.get("leader") == status["header"]["member_id"]
+    except (OSError, HTTPException, KeyError) as error:
+        connection.close()
+        raise ConnectionError from error
+
+
 def watch_leader():
     """Ends this client with an error if a leader steps down that had a majority, since the third server has returned."""
+    connections = {server: HTTPConnection(server, 2379, timeout=0.05) for server in ("n1", "n2", "n3")}
     leader, since, confirmed, missing = None, 0, 0, 0
     while True:
         time.sleep(0.3)
         claims, leads = {}, None
-        for server in ("n1", "n2", "n3"):
+        for server, connection in connections.items():
             with contextlib.suppress(OSError):
-                status = ask("maintenance/status", server, timeout=0.05)
-                claims[server] = status.get("leader") == status["header"]["member_id"]
+                claims[server] = claims_to_lead(connection)
                 if claims[server]:
                     ask("kv/range", server, timeout=0.05, key=encode("x"))  # It answers only after it has heard from a majority.
                     leads = server
