@@ -183,6 +183,31 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Theory]
+    [InlineData("none")]
+    [InlineData("linearizable")]
+    public void A_cluster_that_faults_keep_from_forming_decides_nothing(string check)
+    {
+        var path = Path.Combine(_store.Folder, "late.yaml");
+        File.WriteAllText(path, $$"""
+            nodes:
+              command: sh -c 'test -f begun || { touch begun; sleep 5; echo up; }; sleep 100'
+              ready: output up
+            clients:
+              command: "true"
+            check: {{check}}
+            faults: [{ kind: crash, start: 2s, end: 3s, nodes: [n1] }]
+            for: 20s
+            """);
+        ProgramStore.SkipWhereImpossible();
+        var scenario = Scenario.Read(path);
+
+        var report = Runner.Run(RunSetup.Create(scenario.Settings, scenario.Plan), new RunOptions()).Report;
+
+        Assert.All(report.Promises, static promise => Assert.Equal(Verdict.Undecided, promise.Result.Verdict));
+        Assert.Contains("n1 did not get ready under faults", report.Promises[^1].Result.Detail, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("nodes:\n  command: a\n", "needs an entry clients")]
     [InlineData("nodes:\n  comand: a\nclients:\n  command: b\n", "line 2, column 3: \"comand\" has no meaning")]
     [InlineData("nodes:\n  count: 3\nclients:\n  command: b\n", "line 2, column 3: the entry command is missing")]

@@ -63,7 +63,7 @@ internal sealed class ClusterRun : WorldObserver, IDisposable
     public ProgramResult Run()
     {
         var limit = Math.Min(_cluster.Limit.Ticks, long.MaxValue / Machine.Tick) * Machine.Tick;
-        var end = (ProgramEnd)_machine.Run(_runner, limit, IsDone);
+        var end = _machine.Run(_runner, limit, IsDone);
         CountPresentOutages();
         return new ProgramResult(end, _machine.Hash, TimeSpan.FromTicks(_machine.Now / Machine.Tick))
         {

@@ -119,16 +119,16 @@ internal sealed class Machine(World world, CallLog log)
     /// <param name="limit">The virtual time at which to stop.</param>
     /// <param name="isDone">The condition.</param>
     /// <returns>Why it ended.</returns>
-    public RunEnd Run(ThreadRunner runner, long limit, Func<bool> isDone)
+    public ProgramEnd Run(ThreadRunner runner, long limit, Func<bool> isDone)
     {
         while (true)
         {
             World.RunUntil(new TimeSpan(Now / Tick));
             if (World.Finding is { } finding) throw new ProgramException(finding.Message);
-            if (isDone()) return RunEnd.Finished;
-            if (Now >= limit) return RunEnd.TimeLimit;
+            if (isDone()) return ProgramEnd.Exited;
+            if (Now >= limit) return ProgramEnd.TimeLimit;
             if (TakeTurn(runner)) continue;
-            if (World.Events.Count == 0) return RunEnd.Deadlock;
+            if (World.Events.Count == 0) return ProgramEnd.Deadlock;
             Now = Math.Min(World.Events.NextTime * Tick, limit);
         }
     }
@@ -165,14 +165,4 @@ internal sealed class Machine(World world, CallLog log)
 
     /// <summary>Gets whether the world has an event for which the programs have to stop.</summary>
     public bool IsEventDue => World.Events.Count > 0 && World.Events.NextTime * Tick <= Now;
-}
-
-/// <summary>Why a run ended.</summary>
-internal enum RunEnd
-{
-    Finished,
-    TimeLimit,
-
-    /// <summary>Every thread waits, and nothing can wake one.</summary>
-    Deadlock,
 }

@@ -121,9 +121,18 @@ internal static class ProgramRun
             return new RunEnd(end, failed.Time, IsStopped: false);
         }
 
-        var finding = result.NotReady.Count > 0
-            ? $"no client has started, because {string.Join(" and ", result.NotReady.Select(system.Describe))} did not get ready: "
-                + "a node is ready when it listens at a port, or as its entry `ready` says"
+        var notReady = $"no client has started, because {string.Join(" and ", result.NotReady.Select(system.Describe))} did not get ready";
+
+        // Few systems promise to form a cluster under faults.
+        if (result.NotReady.Count > 0 && result.Effects.Any(static effect => effect.Count > 0))
+        {
+            return new RunEnd(null, null, IsStopped: false)
+            {
+                Obstacle = $"{notReady} under faults: try --faults none, or give the nodes more time without faults with the entry `calm`",
+            };
+        }
+
+        var finding = result.NotReady.Count > 0 ? $"{notReady}: a node is ready when it listens at a port, or as its entry `ready` says"
             : result.End == ProgramEnd.Deadlock ? "every program waits, and nothing can wake one: a deadlock"
             : null;
         return new RunEnd(finding, finding is null ? null : result.VirtualTime, IsStopped: false);

@@ -62,7 +62,7 @@ internal sealed class ProgramSystem : SystemDefinition
     public required IReadOnlyList<DeclaredOption> Declared { get; init; }
 
     /// <summary>The times without faults.</summary>
-    public required FaultTimes Times { get; init; }
+    public required FaultFreeTimes Times { get; init; }
 
     /// <summary>The default settings of its runs, where its file sets none.</summary>
     public RunSettings Defaults => new()

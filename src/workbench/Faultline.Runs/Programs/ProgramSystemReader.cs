@@ -46,7 +46,7 @@ internal static partial class ProgramSystemReader
         if (!HasPrograms(file))
             throw new BadInputException($"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
         var options = DeclaredOption.ReadAll(file);
-        var times = new FaultTimes(Time(file, "calm"), Time(file, "quiet"));
+        var times = new FaultFreeTimes(Time(file, "calm"), Time(file, "quiet"));
         OrderedDictionary<string, string> texts = new()
         {
             ["until"] = (run is null ? 0 : times.EndIn(run).TotalSeconds).ToString("0.###", CultureInfo.InvariantCulture),
@@ -93,7 +93,7 @@ internal static partial class ProgramSystemReader
         var other => throw file.Error(file.Find("variables")!, $"variables cannot be \"{other}\": write shell or fixed"),
     };
 
-    private static TimeSpan Time(YamlMap file, string entry) => file.Value(entry, FaultTimes.Usual, TryTime, Duration.Form);
+    private static TimeSpan Time(YamlMap file, string entry) => file.Value(entry, FaultFreeTimes.Usual, TryTime, Duration.Form);
 
     /// <summary>Reads the names of the guarantees that are checked on what the clients have done.</summary>
     public static string[] Guarantees(YamlMap file, IReadOnlyDictionary<string, string> options)

@@ -18,14 +18,14 @@ internal static class GuaranteeChecks
             stage("checking " + promise.Name);
             terms.Stop.ThrowIfCancellationRequested();
             var isProgress = Guarantees.IsOfProgress(promise);
-            var result = isProgress && (end.Finding is not null || end.IsStopped)
-                ? new CheckResult(Verdict.Undecided, "the run stopped early")
+            var result = end.Obstacle is not null ? new CheckResult(Verdict.Undecided, "no client has started")
+                : isProgress && (end.Finding is not null || end.IsStopped) ? new CheckResult(Verdict.Undecided, "the run stopped early")
                 : checker?.Conclude(history) ?? Guarantees.Check(promise, setup, history, terms);
             reports.Add(new PromiseReport(promise.Name, promise.Statement, excess?.Excuse(result, found: null, isProgress) ?? result));
         }
 
-        var invariants = end.Finding is { } finding
-            ? new CheckResult(Verdict.Broken, finding) { ShownAt = end.FoundAt }
+        var invariants = end.Finding is { } finding ? new CheckResult(Verdict.Broken, finding) { ShownAt = end.FoundAt }
+            : end.Obstacle is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle)
             : new CheckResult(Verdict.Held, "none was broken");
         reports.Add(new PromiseReport(
             Invariants, "no node fails an assertion",
@@ -44,4 +44,8 @@ internal static class GuaranteeChecks
 /// </param>
 /// <param name="FoundAt">The time at which that was found; null if unknown.</param>
 /// <param name="IsStopped">Whether it was stopped early.</param>
-internal sealed record RunEnd(string? Finding, TimeSpan? FoundAt, bool IsStopped);
+internal sealed record RunEnd(string? Finding, TimeSpan? FoundAt, bool IsStopped)
+{
+    /// <summary>Why no client has started, if that is nobody's mistake. Such a run decides nothing.</summary>
+    public string? Obstacle { get; init; }
+}

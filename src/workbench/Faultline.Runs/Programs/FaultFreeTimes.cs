@@ -5,7 +5,7 @@ namespace Faultline.Workbench.Programs;
 /// <summary>The times without drawn faults that programs need, whichever kinds the user chooses. A profile can have its own.</summary>
 /// <param name="Calm">The time to start.</param>
 /// <param name="Quiet">The time to recover at the end of a run.</param>
-internal sealed record FaultTimes(TimeSpan Calm, TimeSpan Quiet)
+internal sealed record FaultFreeTimes(TimeSpan Calm, TimeSpan Quiet)
 {
     /// <summary>Each of both, unless a file has its own.</summary>
     public static readonly TimeSpan Usual = TimeSpan.FromSeconds(2);
