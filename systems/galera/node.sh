@@ -1,5 +1,5 @@
 # Runs a MariaDB server with Galera, and starts it again when it gives up, as systemd does: sh node.sh mariadbd 10.0.0.2 my.cnf OPTIONS
-program=$1 address=$2 config=$3
+program=$1 address=$2 config=$3 recovery=$PWD/recovery.py
 shift 3
 
 # Galera's copies with rsync do not work as root.
@@ -20,7 +20,15 @@ while true; do
         # New servers that call each other at the same moment can need ten seconds to join.
         sleep $((${address##*.} - 1))
     fi
-    $server $start
+    $server $start &
+    if [ "${start%=*}" = --wsrep-start-position ] && python3 "$recovery" $! "$start"; then
+        kill -9 $!
+        wait
+        rm -f data/gvwstate.dat
+        $user sed -i 's/safe_to_bootstrap: 0/safe_to_bootstrap: 1/' data/grastate.dat
+        $server $start --wsrep-new-cluster &
+    fi
+    wait
     start=
     sleep 1
 done
