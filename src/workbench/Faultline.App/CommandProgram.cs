@@ -1,5 +1,7 @@
 using System.CommandLine;
+using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using System.Runtime.InteropServices;
 using Faultline.App.Commands;
 using Faultline.App.Screens;
 using Faultline.Jobs;
@@ -12,6 +14,9 @@ namespace Faultline.App;
 /// <summary>Runs the command that the arguments name. Bad input gets one sentence and an exit code of its own.</summary>
 public static class CommandProgram
 {
+    /// <summary>The time in which a command that is no service must end after it was stopped.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
     /// <summary>Runs a command until it ends or the user stops it.</summary>
     /// <param name="root">The program, with its commands.</param>
     /// <param name="args">The arguments; without any, the help is printed.</param>
@@ -21,15 +26,6 @@ public static class CommandProgram
         // Before the first socket: what a node or a client does when bytes come is short, and another thread is a detour.
         Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
         Console.OutputEncoding = System.Text.Encoding.UTF8;
-
-        // Never disposed: a second signal may come while the process ends.
-        var stop = new CancellationTokenSource();
-        Console.CancelKeyPress += (_, pressed) =>
-        {
-            pressed.Cancel = true;
-            stop.Cancel();
-        };
-
         CommandHelp.AddTo(root);
 
         // A value may begin with an @, and does not name a file with more arguments then.
@@ -40,11 +36,28 @@ public static class CommandProgram
             return args is [MaelstromCommand.Name, ..] ? MaelstromCommand.BadInput : ExitCode.BadInput;
         }
 
+        // Never disposed: a second signal may come while the process ends.
+        var stop = new CancellationTokenSource();
+        Console.CancelKeyPress += (_, pressed) =>
+        {
+            pressed.Cancel = true;
+            stop.Cancel();
+        };
+
+        // Only asynchronous commands can be cancelled. SIGTERM ends the others at once.
+        using var terminate = parsed.Action is not AsynchronousCommandLineAction ? null : PosixSignalRegistration.Create(
+            PosixSignal.SIGTERM, signal =>
+            {
+                signal.Cancel = true;
+                stop.Cancel();
+            });
         try
         {
-            var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false };
-            if (parsed.CommandResult.Command is ServiceCommand) configuration.ProcessTerminationTimeout = Timeout.InfiniteTimeSpan;
-            return await parsed.InvokeAsync(configuration, stop.Token).ConfigureAwait(false);
+            // The parser's own handler of signals can crash at a second one, and `timeout` sends two.
+            var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null };
+            var command = parsed.InvokeAsync(configuration, stop.Token);
+            if (!command.IsCompleted && parsed.CommandResult.Command is not ServiceCommand) command = EndSoonAsync(command, stop.Token);
+            return await command.ConfigureAwait(false);
         }
         catch (Exception error) when (IsBadInput(error))
         {
@@ -56,6 +69,14 @@ public static class CommandProgram
             WriteError(error is StoppedException ? Words.Text($"stopped: {error.Message}") : "stopped");
             return ExitCode.Stopped;
         }
+    }
+
+    /// <summary>Waits for a command, but after a stop only briefly.</summary>
+    private static async Task<int> EndSoonAsync(Task<int> command, CancellationToken stop)
+    {
+        await Task.WhenAny(command, Task.Delay(Timeout.Infinite, stop)).ConfigureAwait(false);
+        await Task.WhenAny(command, Task.Delay(Patience, CancellationToken.None)).ConfigureAwait(false);
+        return command.IsCompleted ? await command.ConfigureAwait(false) : ExitCode.Stopped;
     }
 
     /// <summary>An error of a service has its severity in systemd's journal as well.</summary>

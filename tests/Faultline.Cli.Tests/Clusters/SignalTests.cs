@@ -32,6 +32,22 @@ public sealed class SignalTests : IDisposable
         Assert.Equal(130, command.ExitCode);
     }
 
+    /// <summary>The first line of progress shows that the campaign has begun. `timeout` sends SIGTERM twice.</summary>
+    [Fact(Explicit = true)]
+    public async Task A_stopped_campaign_names_the_seeds_that_did_not_hold()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signals");
+        using var command = Process.Start(_faultline.Start(
+            "run", "kv-async", "--check", "linearizable", "--for", "60s", "--seeds", "1..1000000", "--keep-going", "--threads", "1"))!;
+        await command.StandardError.ReadLineAsync(TestContext.Current.CancellationToken);
+
+        Process.Start("/bin/sh", ["-c", $"kill {command.Id}; sleep 0.001; kill {command.Id}"]).WaitForExit();
+        var said = await command.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
+        await command.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Matches(@"(?m)^stopped: [0-9,]+ of 1,000,000 seeds done, [0-9,]+ not held: [0-9]+.*\n\z", said);
+    }
+
     /// <summary>systemd names the device and inode of the stream that goes to its journal.</summary>
     [Theory]
     [InlineData("0:$(stat -L -c %i /proc/self/fd/3)", "<3>there is no file missing.yaml\n")]

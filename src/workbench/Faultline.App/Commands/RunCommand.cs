@@ -110,9 +110,11 @@ internal static class RunCommand
         {
             seeds = seeds with { Objectives = request.Objectives };
             void Show(SeedReport seed) => line.Show(seed, seeds.Count);
-            report = farm is null
-                ? Campaign.Run(request.Settings, seeds, Show, cancellation)
-                : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation);
+            report = await StoppedException.ExplainAsync(
+                () => Task.FromResult(farm is null
+                    ? Campaign.Run(request.Settings, seeds, Show, cancellation)
+                    : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation)),
+                () => line.SeedsSoFar(seeds.Count)).ConfigureAwait(false);
         }
 
         RunFolder? folder = null;

@@ -11,15 +11,17 @@ namespace Faultline.App.Screens;
 /// <summary>A progress line on standard error, if a person is watching.</summary>
 public sealed class ProgressLine : IDisposable
 {
+    private const int MaxNamedSeeds = 20;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PlainPause = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly bool _live = !Console.IsErrorRedirected;
+    private readonly List<ulong> _notHeld = [];
     private TimeSpan _shownAt = TimeSpan.MinValue;
     private int _width;
     private int _seeds;
-    private int _notHeld;
 
     /// <summary>Shows how far a run is.</summary>
     public void Show(RunProgress progress)
@@ -40,10 +42,18 @@ public sealed class ProgressLine : IDisposable
     public void Show(SeedReport seed, int count)
     {
         _seeds++;
-        if (seed.NotHeld.Count > 0) _notHeld++;
+        if (seed.NotHeld.Count > 0) _notHeld.Add(seed.Seed);
         Show(string.Create(
             CultureInfo.InvariantCulture,
-            $"seed {seed.Seed}: {_seeds:N0} of {count:N0} done, {_notHeld:N0} not held, {_watch.Elapsed.TotalSeconds:N0} s"));
+            $"seed {seed.Seed}: {_seeds:N0} of {count:N0} done, {_notHeld.Count:N0} not held, {_watch.Elapsed.TotalSeconds:N0} s"));
+    }
+
+    /// <summary>Says what a campaign has found before it was stopped.</summary>
+    internal string SeedsSoFar(int count)
+    {
+        var done = $"{Figures.Count(_seeds)} of {Figures.Count(count, "seed")} done, {Figures.Count(_notHeld.Count)} not held";
+        var named = string.Join(", ", _notHeld.Order().Take(MaxNamedSeeds)) + (_notHeld.Count > MaxNamedSeeds ? " and more" : "");
+        return _notHeld.Count == 0 ? done : $"{done}: {named}";
     }
 
     /// <summary>Shows the progress of a program that runs with many seeds.</summary>
