@@ -35,8 +35,9 @@ options:
 nodes:
   count: 3
   command: >
-    sh node.sh {program} {address} {config} --innodb-flush-log-at-trx-commit={flush} --wsrep-sync-wait={sync-wait}
+    python3 node.py {program} {address} {config} --innodb-flush-log-at-trx-commit={flush} --wsrep-sync-wait={sync-wait}
     --loose-innodb-snapshot-isolation={snapshot-isolation}
+  environment: { PYTHONPATH: .. }
   ready: port 3306
 
 clients:
