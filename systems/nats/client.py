@@ -9,6 +9,7 @@ import time
 from operations import UNTIL, Refused, operate, turns
 
 SERVERS = sorted(["n1", "n2", "n3"], key=lambda server: server != sys.argv[1])
+MARK = 0
 
 
 class Connection:
@@ -51,23 +52,26 @@ def connect():
 
 
 def publish(connection, element):
+    """Returns the place of the message in the stream."""
     answer = connection.request("set", str(element))
     if "error" in answer:
         raise ConnectionError(answer["error"]["description"])
+    return answer["seq"]
 
 
 def read_all(connection):
     """All messages of the stream, or None as long as there is no answer to each request."""
+    end = publish(connection, MARK)  # A server that knows no leader names its own end of the stream, which can be an old one.
     state = connection.request("$JS.API.STREAM.INFO.set").get("state")
     if not state:
         return None
     elements = []
-    for number in range(max(1, state["first_seq"]), state["last_seq"] + 1):
+    for number in range(max(1, state["first_seq"]), end + 1):
         answer = connection.request("$JS.API.STREAM.MSG.GET.set", json.dumps({"seq": number}))
         if "message" not in answer:
             return None
         elements.append(int(base64.b64decode(answer["message"]["data"])))
-    return elements
+    return [element for element in elements if element != MARK]
 
 
 def until_answered(act):
@@ -87,7 +91,7 @@ connection = None
 for _, element in turns(["add"], 0.6, until=UNTIL):
     try:
         connection = connection or connect()
-        if not operate("add", element, lambda: publish(connection, element) or True):
+        if not operate("add", element, lambda: publish(connection, element)):
             connection = None
     except OSError:
         pass
