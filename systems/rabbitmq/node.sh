@@ -15,6 +15,12 @@ if [ ! -d modules ]; then
     mkdir modules plugins
     ln -sf "$plugins"/*/ebin/*.beam /usr/lib/erlang/lib/*/ebin/*.beam modules
     ln -s "$plugins"/rabbit-* plugins
+
+    # RabbitMQ compiles each module that a library lists, to see whether it has a step of the start. Only its own ones have. With empty
+    # lists the others are compiled when they are used.
+    cp "$plugins"/*/ebin/*.app /usr/lib/erlang/lib/*/ebin/*.app modules
+    rm modules/rabbit*.app
+    sed -i -z -E 's/\{modules,[^]]*\]/{modules, []/' modules/*.app
 fi
 export RABBITMQ_SERVER_CODE_PATH="$PWD/modules" RABBITMQ_PLUGINS_DIR="$PWD/plugins" RABBITMQ_ENABLED_PLUGINS_FILE="$PWD/enabled"
 export HOME="$PWD" RABBITMQ_NODENAME="rabbit@$2" RABBITMQ_CONFIG_FILE="$PWD/rabbitmq.config" RABBITMQ_MNESIA_BASE="$PWD/data"
