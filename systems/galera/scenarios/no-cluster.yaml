@@ -5,4 +5,5 @@ options:
 faults:
   - { kind: power-loss, start: 10s, end: 13.2s, nodes: [n1] }
   - { kind: power-loss, start: 13.2s, end: 15.4s, nodes: [n2] }
+  - { kind: power-loss, start: 24.2s, end: 27s, nodes: [n2] }
 seed: 22
