@@ -22,6 +22,7 @@ internal sealed class ThreadRunner : IDisposable
     private readonly Machine _machine;
     private readonly ProcessorReadings _readings;
     private readonly Watchdog _watchdog;
+    private readonly TracerProcessor? _processor;
     private readonly CallTable _calls;
     private readonly FileTimes _times;
     private readonly LoopDetector _loops;
@@ -33,7 +34,7 @@ internal sealed class ThreadRunner : IDisposable
     public ThreadRunner(Machine machine, CancellationToken cancellation)
     {
         (_machine, _watchdog) = (machine, new Watchdog(cancellation));
-        TracerProcessor.KeepOne();
+        _processor = TracerProcessor.KeepOne();
         StopSignals.TurnOff();
         _readings = new ProcessorReadings(machine);
         _times = new FileTimes(machine);
@@ -157,6 +158,7 @@ internal sealed class ThreadRunner : IDisposable
     {
         _watchdog.Dispose();
         foreach (var host in _machine.Hosts) host.Dispose();
+        _processor?.Dispose();
     }
 
     /// <summary>Waits until a process that has been killed has ended.</summary>
