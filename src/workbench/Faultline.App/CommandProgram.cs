@@ -1,7 +1,5 @@
 using System.CommandLine;
-using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using System.Runtime.InteropServices;
 using Faultline.App.Commands;
 using Faultline.App.Screens;
 using Faultline.Jobs;
@@ -36,28 +34,10 @@ public static class CommandProgram
             return args is [MaelstromCommand.Name, ..] ? MaelstromCommand.BadInput : ExitCode.BadInput;
         }
 
-        // Never disposed: a second signal may come while the process ends.
-        var stop = new CancellationTokenSource();
-        Console.CancelKeyPress += (_, pressed) =>
-        {
-            pressed.Cancel = true;
-            stop.Cancel();
-        };
-
-        // Only asynchronous commands can be cancelled. SIGTERM ends the others at once.
-        using var terminate = parsed.Action is not AsynchronousCommandLineAction ? null : PosixSignalRegistration.Create(
-            PosixSignal.SIGTERM, signal =>
-            {
-                signal.Cancel = true;
-                stop.Cancel();
-            });
         try
         {
-            // The parser's own handler of signals can crash at a second one, and `timeout` sends two.
-            var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null };
-            var command = parsed.InvokeAsync(configuration, stop.Token);
-            if (!command.IsCompleted && parsed.CommandResult.Command is not ServiceCommand) command = EndSoonAsync(command, stop.Token);
-            return await command.ConfigureAwait(false);
+            var patience = parsed.CommandResult.Command is ServiceCommand ? Timeout.InfiniteTimeSpan : Patience;
+            return await StoppableCommand.RunAsync(parsed, patience).ConfigureAwait(false);
         }
         catch (Exception error) when (IsBadInput(error))
         {
@@ -69,14 +49,6 @@ public static class CommandProgram
             WriteError(error is StoppedException ? Words.Text($"stopped: {error.Message}") : "stopped");
             return ExitCode.Stopped;
         }
-    }
-
-    /// <summary>Waits for a command, but after a stop only briefly.</summary>
-    private static async Task<int> EndSoonAsync(Task<int> command, CancellationToken stop)
-    {
-        await Task.WhenAny(command, Task.Delay(Timeout.Infinite, stop)).ConfigureAwait(false);
-        await Task.WhenAny(command, Task.Delay(Patience, CancellationToken.None)).ConfigureAwait(false);
-        return command.IsCompleted ? await command.ConfigureAwait(false) : ExitCode.Stopped;
     }
 
     /// <summary>An error of a service has its severity in systemd's journal as well.</summary>

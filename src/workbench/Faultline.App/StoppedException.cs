@@ -3,7 +3,7 @@ namespace Faultline.App;
 /// <summary>The user has stopped a command that may have changed something.</summary>
 internal sealed class StoppedException : OperationCanceledException
 {
-    private StoppedException(string message, Exception cause) : base(message, cause)
+    public StoppedException(string message, Exception cause) : base(message, cause)
     {
     }
 

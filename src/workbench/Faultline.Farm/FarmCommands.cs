@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using System.Text.Json;
+using Faultline.App;
 using Faultline.Farm.Coordinating;
 using Faultline.Farm.Sending;
 using Faultline.Farm.Working;
@@ -32,11 +33,7 @@ internal static class FarmCommands
         {
             if (parsed.Errors is [var first, ..])
                 throw new FarmException($"{first.Message.TrimEnd('.')}: see `faultline {parsed.CommandResult.Command.Name} --help`");
-            return await parsed.InvokeAsync(new InvocationConfiguration
-            {
-                EnableDefaultExceptionHandler = false,
-                ProcessTerminationTimeout = ShutdownTime,
-            });
+            return await StoppableCommand.RunAsync(parsed, ShutdownTime);
         }
         catch (Exception error) when (error is FarmException or SetupException)
         {

@@ -110,11 +110,16 @@ internal static class RunCommand
         {
             seeds = seeds with { Objectives = request.Objectives };
             void Show(SeedReport seed) => line.Show(seed, seeds.Count);
-            report = await StoppedException.ExplainAsync(
-                () => Task.FromResult(farm is null
+            try
+            {
+                report = farm is null
                     ? Campaign.Run(request.Settings, seeds, Show, cancellation)
-                    : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation)),
-                () => line.SeedsSoFar(seeds.Count)).ConfigureAwait(false);
+                    : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation);
+            }
+            catch (OperationCanceledException error)
+            {
+                throw new StoppedException(line.SeedsSoFar(seeds.Count), error);
+            }
         }
 
         RunFolder? folder = null;

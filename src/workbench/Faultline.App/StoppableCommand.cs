@@ -1,0 +1,46 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+using System.Runtime.InteropServices;
+
+namespace Faultline.App;
+
+/// <summary>Runs a command that signals can stop. The parser's own handler can crash at a second signal, and `timeout` sends two.</summary>
+internal static class StoppableCommand
+{
+    private const int Interrupted = 130;
+    private const int Terminated = 143;
+
+    /// <summary>Runs the command, and cancels it at Ctrl+C or SIGTERM.</summary>
+    /// <param name="parsed">The command with its arguments.</param>
+    /// <param name="patience">How long it may take to end after that.</param>
+    /// <returns>Its exit code, or that of the signal if it does not end in time.</returns>
+    public static async Task<int> RunAsync(ParseResult parsed, TimeSpan patience)
+    {
+        // Never disposed: a second signal may come while the process ends.
+        var stop = new CancellationTokenSource();
+        var code = Interrupted;
+        void Stop(PosixSignalContext signal)
+        {
+            signal.Cancel = true;
+            if (signal.Signal == PosixSignal.SIGTERM) code = Terminated;
+            stop.Cancel();
+        }
+
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+        using var quit = PosixSignalRegistration.Create(PosixSignal.SIGQUIT, Stop);
+
+        // Only asynchronous commands can be cancelled. SIGTERM ends the others at once.
+        using var terminate =
+            parsed.Action is AsynchronousCommandLineAction ? PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop) : null;
+        var configuration = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null };
+        var command = parsed.InvokeAsync(configuration, stop.Token);
+        if (!command.IsCompleted) await WaitAsync(command, patience, stop.Token).ConfigureAwait(false);
+        return command.IsCompleted ? await command.ConfigureAwait(false) : code;
+    }
+
+    private static async Task WaitAsync(Task command, TimeSpan patience, CancellationToken stop)
+    {
+        await Task.WhenAny(command, Task.Delay(Timeout.Infinite, stop)).ConfigureAwait(false);
+        await Task.WhenAny(command, Task.Delay(patience, CancellationToken.None)).ConfigureAwait(false);
+    }
+}
