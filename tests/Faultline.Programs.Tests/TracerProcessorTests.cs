@@ -24,16 +24,14 @@ public sealed class TracerProcessorTests
     public void A_processor_is_free_again_after_a_run()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "programs run on Linux");
-        int[] allowed = [Environment.ProcessId * 100 + 10_002, Environment.ProcessId * 100 + 10_003];
-        new TracerProcessor(allowed).Dispose();
 
-        // A process that another test is just starting holds a copy of the socket for a moment.
-        Assert.True(SpinWait.SpinUntil(IsFirstFree, TimeSpan.FromMinutes(1)));
-
-        bool IsFirstFree()
+        // A process that another test is just starting can hold a copy of the socket. So there are many tries, each with new processors.
+        Assert.Contains(Enumerable.Range(1, 49), static attempt =>
         {
-            using var next = new TracerProcessor(allowed);
-            return next.Number == allowed[0];
-        }
+            var first = Environment.ProcessId * 100 + 10_000 + 2 * attempt;
+            new TracerProcessor([first, first + 1]).Dispose();
+            using var next = new TracerProcessor([first, first + 1]);
+            return next.Number == first;
+        });
     }
 }
