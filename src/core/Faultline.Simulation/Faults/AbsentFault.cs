@@ -16,9 +16,6 @@ public sealed record AbsentFault : OutageFault
     public const string Name = "absent";
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override IReadOnlyList<NodeId> NotYetThere => Start == TimeSpan.Zero && When is null ? Nodes : [];
 
     /// <summary>

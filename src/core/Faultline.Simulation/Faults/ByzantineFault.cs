@@ -64,9 +64,6 @@ public sealed record EquivocationFault : OccasionalLie
     public required IReadOnlyList<NodeId> Towards { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => $"{base.Where}, towards {string.Join(' ', Towards)}";
 
     internal static EquivocationFault? Draw(FaultDraw draw)
@@ -96,9 +93,6 @@ public sealed record AlterFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "alter";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static AlterFault Draw(FaultDraw draw) => new()
     {
         Start = draw.Start,
@@ -117,9 +111,6 @@ public sealed record OldContentFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "old-content";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static OldContentFault Draw(FaultDraw draw) => new()
     {
         Start = draw.Start,
@@ -137,9 +128,6 @@ public sealed record ReplayFault : OccasionalLie
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "replay";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     internal static ReplayFault Draw(FaultDraw draw) => new()
     {
@@ -162,9 +150,6 @@ public sealed record ForgedSenderFault : OccasionalLie
 
     /// <summary>The node whose name is used; null for any.</summary>
     public NodeId? As { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => As is { } name ? $"{base.Where}, as {name}" : base.Where;
@@ -196,9 +181,6 @@ public sealed record WrongComputationFault : OccasionalLie
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "wrong-computation";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     internal static WrongComputationFault Draw(FaultDraw draw) => new()
     {

@@ -24,9 +24,6 @@ public sealed record CongestedLinksFault : Fault
     public required QueueLimit Queue { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => (Node, Peer) switch
     {
         ({ } node, { } peer) => $"links between {node} and {peer}",

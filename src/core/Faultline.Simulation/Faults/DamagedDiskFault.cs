@@ -20,9 +20,6 @@ public sealed record DiskCorruptionFault : HostFault
     public string? File { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override IReadOnlyList<NodeId> DamagedDisks => Nodes;
 
     [JsonIgnore]
@@ -57,9 +54,6 @@ public sealed record DiskLossFault : OutageFault
     /// <summary>Whether an operator formats the new disk as for a new node, which the node is not. Default: false.</summary>
     /// <remarks>It counts for the members that the cluster began with. Others always get an empty disk, as operators are told.</remarks>
     public bool Formatted { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override IReadOnlyList<NodeId> DamagedDisks => Nodes;

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Simulation.Faults;
@@ -11,9 +10,6 @@ public sealed record DeployFault : OutageFault
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "deploy";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     /// <summary>Draws all nodes or one.</summary>
     internal static DeployFault Draw(FaultDraw draw)

@@ -28,9 +28,6 @@ public sealed record DiskFullFault : DiskFault
     public long Free { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => FormattableString.Invariant($"{base.Where}, {Free:N0} bytes free");
 
     internal static DiskFullFault Draw(FaultDraw draw) => new()
@@ -60,9 +57,6 @@ public sealed record IoErrorFault : DiskFault
 
     /// <summary>The probability that a request fails. Default: always.</summary>
     public Chance? Chance { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{base.Where}, {Likely}";
@@ -95,9 +89,6 @@ public sealed record SlowDiskFault : DiskFault
 
     /// <summary>The latency to add after multiplying. Default: 0.</summary>
     public TimeSpan Extra { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{base.Where}, {(Times, Extra) switch

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.Json.Serialization;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Networks;
@@ -50,6 +51,9 @@ namespace Faultline.Simulation.Faults;
 [JsonDerivedType(typeof(MemoryPressureFault), MemoryPressureFault.Name)]
 public abstract record Fault
 {
+    private static readonly Dictionary<Type, string> KindsByType = typeof(Fault).GetCustomAttributes<JsonDerivedTypeAttribute>()
+        .ToDictionary(static kind => kind.DerivedType, static kind => (string)kind.TypeDiscriminator!);
+
     /// <summary>When the fault begins.</summary>
     [JsonPropertyOrder(-2)]
     public required TimeSpan Start { get; init; }
@@ -77,7 +81,7 @@ public abstract record Fault
 
     /// <summary>The name of the fault kind.</summary>
     [JsonIgnore]
-    public abstract string Kind { get; }
+    public virtual string Kind => KindsByType[GetType()];
 
     /// <summary>A short text that describes which hosts or links the fault affects, and how severely.</summary>
     [JsonIgnore]

@@ -18,9 +18,6 @@ public sealed record FlappingFault : Fault
     public required TimeSpan Period { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => $"{string.Join(" then ", Nodes)}, {Duration.Format(Period)} each";
 
     internal static FlappingFault? Draw(FaultDraw draw)

@@ -32,9 +32,6 @@ public sealed record FloodFault : Fault
     public IReadOnlyList<NodeId>? Clients { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => string.Create(
         CultureInfo.InvariantCulture, $"{Node} from {(Clients is null ? $"a crowd of {CrowdSize}" : string.Join(' ', Clients))}, {Rate}/s");
 

@@ -64,9 +64,6 @@ public sealed record CrashFault : OutageFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "crash";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static CrashFault Draw(FaultDraw draw) => Create(draw, draw.OneNode());
 
     internal static CrashFault Create(FaultDraw draw, NodeId node) => new() { Start = draw.Start, End = draw.End, Nodes = [node] };
@@ -89,9 +86,6 @@ public sealed record PowerLossFault : OutageFault
     /// not affected. Default: false.
     /// </summary>
     public bool AtWrite { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
@@ -144,9 +138,6 @@ public sealed record PauseFault : OutageFault
     /// </summary>
     public bool TimersLast { get; init; }
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
         if (TimersLast) yield return this with { TimersLast = false };
@@ -172,9 +163,6 @@ public sealed record ClockJumpFault : HostFault
 
     /// <summary>The size of the jump; negative for a jump back.</summary>
     public required TimeSpan Jump { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{base.Where} by {Model.Clocks.Duration.Format(Jump)}";
@@ -220,9 +208,6 @@ public sealed record ClockDriftFault : HostFault
 
     /// <summary>The drift in parts per million; negative if the clock is slow.</summary>
     public required int PerMillion { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => FormattableString.Invariant($"{base.Where} by {PerMillion / 10_000m:0.####}%");

@@ -70,9 +70,6 @@ public sealed record LossFault : LinkFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "loss";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static LossFault Draw(FaultDraw draw) => new()
     {
         Start = draw.Start,
@@ -89,9 +86,6 @@ public sealed record DuplicationFault : LinkFault
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "duplication";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     internal static DuplicationFault Draw(FaultDraw draw) => new()
     {
@@ -134,9 +128,6 @@ public sealed record ReorderingFault : DelayFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "reordering";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static ReorderingFault Draw(FaultDraw draw) => new()
     {
         Start = draw.Start,
@@ -153,9 +144,6 @@ public sealed record SlowLinksFault : DelayFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "slow-links";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static SlowLinksFault Draw(FaultDraw draw) => new()
     {
         Start = draw.Start,
@@ -171,9 +159,6 @@ public sealed record CorruptionFault : LinkFault
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "corruption";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     internal static CorruptionFault Draw(FaultDraw draw) => new()
     {

@@ -20,9 +20,6 @@ public sealed record MemoryPressureFault : HostFault
     public TimeSpan? RestartAfter { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => FormattableString.Invariant($"{base.Where}, {Headroom:N0} bytes free");
 
     internal static MemoryPressureFault Draw(FaultDraw draw) => new()

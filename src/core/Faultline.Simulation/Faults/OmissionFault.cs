@@ -27,9 +27,6 @@ public sealed record SilentFault : OmissionFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "silent";
 
-    [JsonIgnore]
-    public override string Kind => Name;
-
     internal static SilentFault Draw(FaultDraw draw) => new() { Start = draw.Start, End = draw.End, Nodes = [draw.OneLiar()] };
 
     private protected override Lie LieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
@@ -44,9 +41,6 @@ public sealed record SilentTowardsFault : OmissionFault
 
     /// <summary>The receivers that get nothing.</summary>
     public required IReadOnlyList<NodeId> Towards { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{base.Where} towards {string.Join(' ', Towards)}";
@@ -80,9 +74,6 @@ public sealed record HeldBackFault : OmissionFault
 
     /// <summary>The maximum delay of a message. It waits longer if an earlier message to the same host is still held back.</summary>
     public required TimeSpan Delay { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{base.Where} by up to {Duration.Format(Delay)}";

@@ -43,9 +43,6 @@ public sealed record PartialPartitionFault : Fault
     public required IReadOnlyList<Cut> Cuts { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => string.Join(' ', Cuts);
 
     internal static PartialPartitionFault? Draw(FaultDraw draw) =>

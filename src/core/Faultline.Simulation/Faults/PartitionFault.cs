@@ -32,9 +32,6 @@ public sealed record PartitionFault : Fault
     public PartitionShape? Shape { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => $"{string.Join(' ', Side)} {(OneWay ? "-/->" : "|")} {string.Join(' ', Other)}";
 
     [JsonIgnore]

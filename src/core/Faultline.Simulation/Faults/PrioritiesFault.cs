@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Worlds;
 
@@ -16,9 +15,6 @@ public sealed record PrioritiesFault : DelayFault
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "priorities";
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     internal static PrioritiesFault Draw(FaultDraw draw) => new()
     {

@@ -47,9 +47,6 @@ public sealed record RouterDeathFault : RoutingFault
     public required Vertex Router { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => Router.ToString();
 
     private protected override IReadOnlyList<Vertex> Ends => [Router];
@@ -78,9 +75,6 @@ public sealed record BlackHoleFault : RoutingFault
 
     /// <summary>The receiver whose messages are dropped; null for all.</summary>
     public NodeId? To { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{At}{Of(To)}";
@@ -113,9 +107,6 @@ public sealed record RoutingLoopFault : RoutingFault
 
     /// <summary>The receiver whose messages are affected; null for all.</summary>
     public NodeId? To { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{At} and {Other}{Of(To)}";
@@ -159,9 +150,6 @@ public sealed record StaleRoutesFault : RoutingFault
     public const string Name = "stale-routes";
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => "all routes";
 
     private protected override IReadOnlyList<Vertex> Ends => [];
@@ -195,9 +183,6 @@ public sealed record AsymmetricPathFault : RoutingFault
 
     /// <summary>The neighbour to which they are forwarded instead.</summary>
     public required Vertex Via { get; init; }
-
-    [JsonIgnore]
-    public override string Kind => Name;
 
     [JsonIgnore]
     public override string Where => $"{At} to {To} via {Via}";

@@ -17,9 +17,6 @@ public sealed record SlowCpuFault : HostFault
     public required TimeSpan Step { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => $"{base.Where} by {Duration.Format(Step)} a step";
 
     internal static SlowCpuFault Draw(FaultDraw draw) => new()

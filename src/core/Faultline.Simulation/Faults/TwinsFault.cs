@@ -21,9 +21,6 @@ public sealed record TwinsFault : ByzantineFault
     public required IReadOnlyList<NodeId> Towards { get; init; }
 
     [JsonIgnore]
-    public override string Kind => Name;
-
-    [JsonIgnore]
     public override string Where => $"{base.Where} towards {string.Join(' ', Towards)}";
 
     internal static TwinsFault? Draw(FaultDraw draw)
