@@ -30,7 +30,5 @@ public sealed record AbsentFault : OutageFault
         return new() { Start = draw.Start, End = draw.End, Nodes = members[..(1 + draw.Random.Below((members.Length + 3) / 4))] };
     }
 
-    internal static AbsentFault Create(FaultDraw draw, NodeId node) => new() { Start = draw.Start, End = draw.End, Nodes = [node] };
-
     private protected override Action Strike(Host host, World world, FaultEffect effect) => Leave(host, world, effect);
 }

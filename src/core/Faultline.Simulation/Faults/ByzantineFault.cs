@@ -70,14 +70,7 @@ public sealed record EquivocationFault : OccasionalLie
     {
         var liar = draw.OneLiar();
         if (draw.SomeOthers(liar) is not { Count: > 0 } towards) return null;
-        return new EquivocationFault
-        {
-            Start = draw.Start,
-            End = draw.End,
-            Nodes = [liar],
-            Towards = towards,
-            Chance = draw.Chance(minPercent: 1, maxPercent: 100),
-        };
+        return draw.At<EquivocationFault>(liar) with { Towards = towards, Chance = draw.Chance(minPercent: 1, maxPercent: 100) };
     }
 
     private protected override string? ValidateCore(Cluster cluster) =>
@@ -93,13 +86,7 @@ public sealed record AlterFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "alter";
 
-    internal static AlterFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
-        Chance = draw.Chance(minPercent: 1, maxPercent: 50),
-    };
+    internal static AlterFault Draw(FaultDraw draw) => draw.Lie<AlterFault>(minPercent: 1, maxPercent: 50);
 
     private protected override Lie AnyLieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
         new FieldChange(effect, random, Chance, Falsifying(liar, world, random));
@@ -111,13 +98,7 @@ public sealed record OldContentFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "old-content";
 
-    internal static OldContentFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
-        Chance = draw.Chance(minPercent: 5, maxPercent: 100),
-    };
+    internal static OldContentFault Draw(FaultDraw draw) => draw.Lie<OldContentFault>(minPercent: 5, maxPercent: 100);
 
     private protected override Lie AnyLieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
         new OldContent(effect, random, Chance, Falsifying(liar, world, random));
@@ -129,13 +110,7 @@ public sealed record ReplayFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "replay";
 
-    internal static ReplayFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
-        Chance = draw.Chance(minPercent: 5, maxPercent: 100),
-    };
+    internal static ReplayFault Draw(FaultDraw draw) => draw.Lie<ReplayFault>(minPercent: 5, maxPercent: 100);
 
     private protected override Lie AnyLieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
         new Repetition(
@@ -154,13 +129,7 @@ public sealed record ForgedSenderFault : OccasionalLie
     [JsonIgnore]
     public override string Where => As is { } name ? $"{base.Where}, as {name}" : base.Where;
 
-    internal static ForgedSenderFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
-        Chance = draw.Chance(minPercent: 5, maxPercent: 100),
-    };
+    internal static ForgedSenderFault Draw(FaultDraw draw) => draw.Lie<ForgedSenderFault>(minPercent: 5, maxPercent: 100);
 
     private protected override string? ValidateCore(Cluster cluster)
     {
@@ -182,13 +151,7 @@ public sealed record WrongComputationFault : OccasionalLie
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "wrong-computation";
 
-    internal static WrongComputationFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
-        Chance = draw.Chance(minPercent: 5, maxPercent: 100),
-    };
+    internal static WrongComputationFault Draw(FaultDraw draw) => draw.Lie<WrongComputationFault>(minPercent: 5, maxPercent: 100);
 
     private protected override Lie AnyLieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
         new WrongResult(effect, random, Chance, Falsifying(liar, world, random, resultsOnly: true));

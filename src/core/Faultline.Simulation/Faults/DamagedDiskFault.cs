@@ -26,11 +26,8 @@ public sealed record DiskCorruptionFault : HostFault
     public override string Where => FormattableString.Invariant(
         $"{base.Where}, {SectorDamageConverter.InWords(Damage)} in {Sectors ?? 1} sectors of {File ?? "any file"}");
 
-    internal static DiskCorruptionFault Draw(FaultDraw draw) => new()
+    internal static DiskCorruptionFault Draw(FaultDraw draw) => draw.At<DiskCorruptionFault>(draw.OneVictim()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneVictim()],
         Sectors = draw.Random.Below(8) + 1,
         Damage = draw.Random.Pick(Enum.GetValues<SectorDamage>()),
     };
@@ -60,7 +57,7 @@ public sealed record DiskLossFault : OutageFault
 
     /// <summary>Every other disk is formatted. The start decides that, so that each seed still draws the same faults.</summary>
     internal static DiskLossFault Draw(FaultDraw draw) =>
-        Create(draw, draw.OneVictim()) with { Formatted = draw.FormatsDisks && draw.Start.Ticks % 2 == 1 };
+        draw.At<DiskLossFault>(draw.OneVictim()) with { Formatted = draw.FormatsDisks && draw.Start.Ticks % 2 == 1 };
 
     [JsonIgnore]
     public override string Where => base.Where + (Formatted ? ", formatted" : "");
@@ -70,8 +67,6 @@ public sealed record DiskLossFault : OutageFault
         if (Formatted) yield return this with { Formatted = false };
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
-
-    internal static DiskLossFault Create(FaultDraw draw, NodeId node) => new() { Start = draw.Start, End = draw.End, Nodes = [node] };
 
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {

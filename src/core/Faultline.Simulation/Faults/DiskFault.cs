@@ -30,11 +30,8 @@ public sealed record DiskFullFault : DiskFault
     [JsonIgnore]
     public override string Where => FormattableString.Invariant($"{base.Where}, {Free:N0} bytes free");
 
-    internal static DiskFullFault Draw(FaultDraw draw) => new()
+    internal static DiskFullFault Draw(FaultDraw draw) => draw.At<DiskFullFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Free = draw.Random.Below(2) == 0 ? 0 : draw.Random.Below(64 * 1024),
     };
 
@@ -61,11 +58,8 @@ public sealed record IoErrorFault : DiskFault
     [JsonIgnore]
     public override string Where => $"{base.Where}, {Likely}";
 
-    internal static IoErrorFault Draw(FaultDraw draw) => new()
+    internal static IoErrorFault Draw(FaultDraw draw) => draw.At<IoErrorFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Chance = draw.Random.Below(4) == 0 ? Model.Randomness.Chance.Always : draw.Chance(minPercent: 1, maxPercent: 50),
     };
 
@@ -98,11 +92,8 @@ public sealed record SlowDiskFault : DiskFault
         ({ } times, var extra) => FormattableString.Invariant($"{times} times as long, and {Duration.Format(extra)} more"),
     }}";
 
-    internal static SlowDiskFault Draw(FaultDraw draw) => new()
+    internal static SlowDiskFault Draw(FaultDraw draw) => draw.At<SlowDiskFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Times = draw.Random.Below(100) + 2,
     };
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Faultline.Simulation.Networks;
 
 namespace Faultline.Simulation.Faults;
@@ -9,6 +10,8 @@ namespace Faultline.Simulation.Faults;
 /// <param name="End">The end of the fault.</param>
 internal sealed record FaultDraw(Prng Random, Cluster Cluster, TimeSpan Start, TimeSpan End)
 {
+    private const DynamicallyAccessedMemberTypes Constructor = DynamicallyAccessedMemberTypes.PublicParameterlessConstructor;
+
     /// <summary>The network; null for a mesh.</summary>
     public NetworkGraph? Graph { get; init; }
 
@@ -26,6 +29,17 @@ internal sealed record FaultDraw(Prng Random, Cluster Cluster, TimeSpan Start, T
     /// contradict them, and be a liar.
     /// </summary>
     public bool FormatsDisks { get; init; }
+
+    /// <summary>A fault of one node. The caller adds the members of its kind.</summary>
+    public T At<[DynamicallyAccessedMembers(Constructor)] T>(NodeId node) where T : HostFault => Blank<T>() with { Nodes = [node] };
+
+    /// <summary>A fault of one node's links or of all links, with a random chance. The caller adds the members of its kind.</summary>
+    public T OnLinks<[DynamicallyAccessedMembers(Constructor)] T>(int minPercent, int maxPercent) where T : LinkFault =>
+        Blank<T>() with { Node = OneNodeOrAll(), Chance = Chance(minPercent, maxPercent) };
+
+    /// <summary>A lie of one liar, with a random chance.</summary>
+    public T Lie<[DynamicallyAccessedMembers(Constructor)] T>(int minPercent, int maxPercent) where T : OccasionalLie =>
+        At<T>(OneLiar()) with { Chance = Chance(minPercent, maxPercent) };
 
     public NodeId OneNode() => Random.Pick(Cluster.Nodes);
 
@@ -60,4 +74,8 @@ internal sealed record FaultDraw(Prng Random, Cluster Cluster, TimeSpan Start, T
     public TimeSpan EitherWay(TimeSpan time) => Random.Below(2) == 0 ? time : -time;
 
     public TimeSpan Between(TimeSpan least, TimeSpan most) => Random.Between(least, most);
+
+    /// <summary>A fault that has only its times. The constraint <c>new()</c> does not admit types with required members.</summary>
+    private T Blank<[DynamicallyAccessedMembers(Constructor)] T>() where T : Fault =>
+        Activator.CreateInstance<T>() with { Start = Start, End = End };
 }

@@ -94,13 +94,13 @@ public static class FaultKinds
         new(CrashFault.Name, "node", "a process crashes and restarts", CrashFault.Draw)
         {
             MeanPause = TimeSpan.FromSeconds(25),
-            TakeAway = CrashFault.Create,
+            TakeAway = static (draw, node) => draw.At<CrashFault>(node),
         },
         new(AbsentFault.Name, "node", "a node shuts down gracefully and returns, or joins late", AbsentFault.Draw)
         {
             Longest = TimeSpan.FromSeconds(60),
-            TakeAway = AbsentFault.Create,
-            KeepAway = AbsentFault.Create,
+            TakeAway = static (draw, node) => draw.At<AbsentFault>(node),
+            KeepAway = static (draw, node) => draw.At<AbsentFault>(node),
             InAll = static tolerance => tolerance.AbsentNodes > 0,
         },
         new(DeployFault.Name, "deployment", "nodes shut down gracefully and start again, one after another", DeployFault.Draw)
@@ -115,7 +115,7 @@ public static class FaultKinds
         new(PauseFault.Name, "node", "a process pauses", PauseFault.Draw)
         {
             Longest = TimeSpan.FromSeconds(4),
-            TakeAway = PauseFault.Create,
+            TakeAway = static (draw, node) => draw.At<PauseFault>(node),
         },
         new(MemoryPressureFault.Name, "node", "low memory; a process that exceeds its limit is killed", MemoryPressureFault.Draw),
         new(DiskFullFault.Name, "disk", "a full disk", DiskFullFault.Draw),
@@ -128,7 +128,7 @@ public static class FaultKinds
         },
         new(DiskLossFault.Name, "disk", "a disk is lost; the node returns with an empty one", DiskLossFault.Draw)
         {
-            TakeAway = DiskLossFault.Create,
+            TakeAway = static (draw, node) => draw.At<DiskLossFault>(node),
             DamagesDisks = true,
             InAll = static tolerance => tolerance.DamagedDisks > 0,
         },

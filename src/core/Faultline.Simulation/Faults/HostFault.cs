@@ -64,9 +64,7 @@ public sealed record CrashFault : OutageFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "crash";
 
-    internal static CrashFault Draw(FaultDraw draw) => Create(draw, draw.OneNode());
-
-    internal static CrashFault Create(FaultDraw draw, NodeId node) => new() { Start = draw.Start, End = draw.End, Nodes = [node] };
+    internal static CrashFault Draw(FaultDraw draw) => draw.At<CrashFault>(draw.OneNode());
 
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
@@ -144,9 +142,7 @@ public sealed record PauseFault : OutageFault
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 
-    internal static PauseFault Draw(FaultDraw draw) => Create(draw, draw.OneNode());
-
-    internal static PauseFault Create(FaultDraw draw, NodeId node) => new() { Start = draw.Start, End = draw.End, Nodes = [node] };
+    internal static PauseFault Draw(FaultDraw draw) => draw.At<PauseFault>(draw.OneNode());
 
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
@@ -173,11 +169,8 @@ public sealed record ClockJumpFault : HostFault
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 
-    internal static ClockJumpFault Draw(FaultDraw draw) => new()
+    internal static ClockJumpFault Draw(FaultDraw draw) => draw.At<ClockJumpFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Jump = draw.EitherWay(draw.Between(TimeSpan.FromMilliseconds(1), TimeSpan.FromSeconds(60))),
     };
 
@@ -218,11 +211,8 @@ public sealed record ClockDriftFault : HostFault
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 
-    internal static ClockDriftFault Draw(FaultDraw draw) => new()
+    internal static ClockDriftFault Draw(FaultDraw draw) => draw.At<ClockDriftFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         PerMillion = (draw.Random.Below(MaxDrawn) + 1) * (draw.Random.Below(2) == 0 ? 1 : -1),
     };
 

@@ -70,13 +70,7 @@ public sealed record LossFault : LinkFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "loss";
 
-    internal static LossFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Node = draw.OneNodeOrAll(),
-        Chance = draw.Chance(minPercent: 1, maxPercent: 30),
-    };
+    internal static LossFault Draw(FaultDraw draw) => draw.OnLinks<LossFault>(minPercent: 1, maxPercent: 30);
 
     private protected override LinkImpairment Impairment(FaultEffect effect) => new(effect) { Loss = Chance };
 }
@@ -87,13 +81,7 @@ public sealed record DuplicationFault : LinkFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "duplication";
 
-    internal static DuplicationFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Node = draw.OneNodeOrAll(),
-        Chance = draw.Chance(minPercent: 1, maxPercent: 50),
-    };
+    internal static DuplicationFault Draw(FaultDraw draw) => draw.OnLinks<DuplicationFault>(minPercent: 1, maxPercent: 50);
 
     private protected override LinkImpairment Impairment(FaultEffect effect) => new(effect) { Duplication = Chance };
 }
@@ -128,12 +116,8 @@ public sealed record ReorderingFault : DelayFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "reordering";
 
-    internal static ReorderingFault Draw(FaultDraw draw) => new()
+    internal static ReorderingFault Draw(FaultDraw draw) => draw.OnLinks<ReorderingFault>(minPercent: 5, maxPercent: 50) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Node = draw.OneNodeOrAll(),
-        Chance = draw.Chance(minPercent: 5, maxPercent: 50),
         Delay = draw.Between(TimeSpan.FromMilliseconds(2), TimeSpan.FromMilliseconds(500)),
     };
 }
@@ -160,13 +144,7 @@ public sealed record CorruptionFault : LinkFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "corruption";
 
-    internal static CorruptionFault Draw(FaultDraw draw) => new()
-    {
-        Start = draw.Start,
-        End = draw.End,
-        Node = draw.OneNodeOrAll(),
-        Chance = draw.Chance(minPercent: 1, maxPercent: 20),
-    };
+    internal static CorruptionFault Draw(FaultDraw draw) => draw.OnLinks<CorruptionFault>(minPercent: 1, maxPercent: 20);
 
     private protected override LinkImpairment Impairment(FaultEffect effect) => new(effect) { Corruption = Chance };
 }

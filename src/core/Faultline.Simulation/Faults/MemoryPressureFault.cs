@@ -22,11 +22,8 @@ public sealed record MemoryPressureFault : HostFault
     [JsonIgnore]
     public override string Where => FormattableString.Invariant($"{base.Where}, {Headroom:N0} bytes free");
 
-    internal static MemoryPressureFault Draw(FaultDraw draw) => new()
+    internal static MemoryPressureFault Draw(FaultDraw draw) => draw.At<MemoryPressureFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Headroom = draw.Random.Below(1 << 14),
     };
 

@@ -27,7 +27,7 @@ public sealed record SilentFault : OmissionFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "silent";
 
-    internal static SilentFault Draw(FaultDraw draw) => new() { Start = draw.Start, End = draw.End, Nodes = [draw.OneLiar()] };
+    internal static SilentFault Draw(FaultDraw draw) => draw.At<SilentFault>(draw.OneLiar());
 
     private protected override Lie LieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
         new Silence(effect, towards: null);
@@ -48,9 +48,7 @@ public sealed record SilentTowardsFault : OmissionFault
     internal static SilentTowardsFault? Draw(FaultDraw draw)
     {
         var liar = draw.OneLiar();
-        return draw.SomeOthers(liar) is { Count: > 0 } towards
-            ? new SilentTowardsFault { Start = draw.Start, End = draw.End, Nodes = [liar], Towards = towards }
-            : null;
+        return draw.SomeOthers(liar) is { Count: > 0 } towards ? draw.At<SilentTowardsFault>(liar) with { Towards = towards } : null;
     }
 
     private protected override string? ValidateCore(Cluster cluster) =>
@@ -84,11 +82,8 @@ public sealed record HeldBackFault : OmissionFault
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 
-    internal static HeldBackFault Draw(FaultDraw draw) => new()
+    internal static HeldBackFault Draw(FaultDraw draw) => draw.At<HeldBackFault>(draw.OneLiar()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneLiar()],
         Delay = draw.Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(1)),
     };
 

@@ -16,12 +16,8 @@ public sealed record PrioritiesFault : DelayFault
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "priorities";
 
-    internal static PrioritiesFault Draw(FaultDraw draw) => new()
+    internal static PrioritiesFault Draw(FaultDraw draw) => draw.OnLinks<PrioritiesFault>(minPercent: 5, maxPercent: 50) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Node = draw.OneNodeOrAll(),
-        Chance = draw.Chance(minPercent: 5, maxPercent: 50),
         Delay = draw.Between(TimeSpan.FromMilliseconds(5), TimeSpan.FromMilliseconds(1_000)),
     };
 

@@ -19,11 +19,8 @@ public sealed record SlowCpuFault : HostFault
     [JsonIgnore]
     public override string Where => $"{base.Where} by {Duration.Format(Step)} a step";
 
-    internal static SlowCpuFault Draw(FaultDraw draw) => new()
+    internal static SlowCpuFault Draw(FaultDraw draw) => draw.At<SlowCpuFault>(draw.OneNode()) with
     {
-        Start = draw.Start,
-        End = draw.End,
-        Nodes = [draw.OneNode()],
         Step = draw.Between(TimeSpan.FromMicroseconds(100), TimeSpan.FromMilliseconds(10)),
     };
 
