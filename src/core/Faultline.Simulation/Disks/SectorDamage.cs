@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Faultline.Simulation.Networks;
 
 namespace Faultline.Simulation.Disks;
 
@@ -18,22 +19,19 @@ public enum SectorDamage
 }
 
 /// <summary>Converts a kind of damage to and from text such as <c>bit-flips</c>.</summary>
-public sealed class SectorDamageConverter : JsonConverter<SectorDamage>
+public sealed class SectorDamageConverter()
+    : TextConverter<SectorDamage>(TryParse, "bit-flips, garbage or misdirected", "a valid kind of sector damage")
 {
     private static readonly string[] Words = ["bit-flips", "garbage", "misdirected"];
-
-    public override SectorDamage Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
-    {
-        var text = reader.TokenType == JsonTokenType.String ? reader.GetString() : null;
-        var damage = Array.IndexOf(Words, text);
-        return damage >= 0
-            ? (SectorDamage)damage
-            : throw new JsonException(
-                $"\"{text}\" is not a valid kind of sector damage: write {string.Join(", ", Words[..^1])} or {Words[^1]}");
-    }
 
     public override void Write(Utf8JsonWriter writer, SectorDamage value, JsonSerializerOptions options) =>
         writer.WriteStringValue(InWords(value));
 
     internal static string InWords(SectorDamage damage) => Words[(int)damage];
+
+    private static bool TryParse(string? text, out SectorDamage damage)
+    {
+        damage = (SectorDamage)Array.IndexOf(Words, text);
+        return damage >= 0;
+    }
 }

@@ -89,7 +89,7 @@ public sealed record AlterFault : OccasionalLie
     internal static AlterFault Draw(FaultDraw draw) => draw.Lie<AlterFault>(minPercent: 1, maxPercent: 50);
 
     private protected override Lie AnyLieOf(NodeId liar, World world, FaultEffect effect, Prng random) =>
-        new FieldChange(effect, random, Chance, Falsifying(liar, world, random));
+        new FieldChange(effect, EffectUnit.MessagesAltered, random, Chance, Falsifying(liar, world, random));
 }
 
 /// <summary>A node sends messages with content of its earlier ones, such as the value of a key before the last write.</summary>

@@ -24,12 +24,7 @@ public sealed record CongestedLinksFault : Fault
     public required QueueLimit Queue { get; init; }
 
     [JsonIgnore]
-    public override string Where => (Node, Peer) switch
-    {
-        ({ } node, { } peer) => $"links between {node} and {peer}",
-        ({ } node, null) => $"links of {node}",
-        _ => "all links",
-    } + $", {Bandwidth}, {Queue}";
+    public override string Where => $"{LinkFault.NameOfLinks(Node, Peer)}, {Bandwidth}, {Queue}";
 
     internal static CongestedLinksFault Draw(FaultDraw draw)
     {

@@ -63,9 +63,7 @@ public sealed record IoErrorFault : DiskFault
         Chance = draw.Random.Below(4) == 0 ? Model.Randomness.Chance.Always : draw.Chance(minPercent: 1, maxPercent: 50),
     };
 
-    private protected override string? ValidateCore(Cluster cluster) => Likely.PerMillion is <= 0 or > 1_000_000
-        ? $"a chance of {Likely} is not above 0% and at most 100%"
-        : base.ValidateCore(cluster);
+    private protected override string? ValidateCore(Cluster cluster) => Unlikely(Likely) ?? base.ValidateCore(cluster);
 
     private protected override DiskImpairment Impairment(Host host, FaultEffect effect) => new(effect) { Failure = Likely };
 

@@ -22,7 +22,10 @@ public abstract record LinkFault : Fault
     [JsonIgnore]
     public override string Where => Message is null ? $"{Links}, {Chance}" : $"{Links}, {Chance} of {Message}";
 
-    private string Links => (Node, Peer) switch
+    private string Links => NameOfLinks(Node, Peer);
+
+    /// <summary>Names the links between two ends, those of one end, or all.</summary>
+    internal static string NameOfLinks(Vertex? one, Vertex? other) => (one, other) switch
     {
         ({ } node, { } peer) => $"links between {node} and {peer}",
         ({ } node, null) => $"links of {node}",

@@ -1,4 +1,3 @@
-using Faultline.Model.Operations;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Simulation.Lies;
@@ -9,10 +8,14 @@ namespace Faultline.Simulation.Lies;
 /// <param name="liar">The lying node, in whose name the result is signed.</param>
 internal sealed class Falsification(Alteration alteration, World world, NodeId liar)
 {
-    /// <summary>Falsifies a message.</summary>
-    /// <param name="honest">The true message.</param>
-    /// <returns>The false message; null if there is nothing to change, or if the new signature undoes the change.</returns>
-    public Message? Of(Message honest) => alteration.Of(honest) is { } altered ? world.Messages.Sealed(liar, honest, altered) : null;
+    /// <summary>Falsifies a message, or a result for a user who asked the lying node itself; such results are not signed.</summary>
+    /// <param name="honest">The true message or result.</param>
+    /// <returns>The false one; null if there is nothing to change, or if the new signature undoes the change.</returns>
+    public T? Of<T>(T honest) where T : class
+    {
+        var altered = alteration.Of(honest);
+        return honest is Message truth && altered is Message lie ? world.Messages.Sealed(liar, truth, lie) as T : altered;
+    }
 
     /// <summary>Falsifies a message by content of an earlier one.</summary>
     /// <param name="honest">The true message.</param>
@@ -20,9 +23,4 @@ internal sealed class Falsification(Alteration alteration, World world, NodeId l
     /// <returns>The false message; null if it would be the true one.</returns>
     public Message? Of(Message honest, Message earlier) =>
         alteration.Mixed(honest, earlier) is { } mixed ? world.Messages.Sealed(liar, honest, mixed) : null;
-
-    /// <summary>Falsifies a result for a user who asked the lying node itself; such results are not signed.</summary>
-    /// <param name="honest">The true result.</param>
-    /// <returns>The false result; null if there is nothing to change.</returns>
-    public OperationResult? Of(OperationResult honest) => alteration.Of(honest);
 }

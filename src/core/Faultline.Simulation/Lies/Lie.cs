@@ -93,19 +93,17 @@ internal sealed class Equivocation(
     }
 }
 
-/// <summary>Changes one field of a message.</summary>
-internal sealed class FieldChange(FaultEffect effect, Prng random, Chance chance, Falsification falsification) : Lie
+/// <summary>Changes one field of a message, and counts that in a unit.</summary>
+internal class FieldChange(FaultEffect effect, EffectUnit unit, Prng random, Chance chance, Falsification falsification) : Lie
 {
-    public override void Tell(in Sending honest, List<Sending> told)
-    {
-        if (!random.Happens(chance) || falsification.Of(honest.Message) is not { } other)
-        {
-            told.Add(honest);
-            return;
-        }
+    public override void Tell(in Sending honest, List<Sending> told) => told.Add(honest with { Message = Changed(honest.Message) });
 
-        effect.Add(EffectUnit.MessagesAltered, 1);
-        told.Add(honest with { Message = other });
+    /// <summary>A false message or result in place of an honest one, as often as the chance says.</summary>
+    protected T Changed<T>(T honest) where T : class
+    {
+        if (!random.Happens(chance) || falsification.Of(honest) is not { } other) return honest;
+        effect.Add(unit, 1);
+        return other;
     }
 }
 
@@ -180,26 +178,10 @@ internal sealed class Forgery(FaultEffect effect, Prng random, Chance chance, IR
 }
 
 /// <summary>Sends well-formed messages with wrong results.</summary>
-internal sealed class WrongResult(FaultEffect effect, Prng random, Chance chance, Falsification falsification) : Lie
+internal sealed class WrongResult(FaultEffect effect, Prng random, Chance chance, Falsification falsification)
+    : FieldChange(effect, EffectUnit.WrongResults, random, chance, falsification)
 {
-    public override void Tell(in Sending honest, List<Sending> told)
-    {
-        var wrong = random.Happens(chance) ? falsification.Of(honest.Message) : null;
-        Count(wrong);
-        told.Add(wrong is null ? honest : honest with { Message = wrong });
-    }
-
-    public override OperationResult Answer(OperationResult honest)
-    {
-        var wrong = random.Happens(chance) ? falsification.Of(honest) : null;
-        Count(wrong);
-        return wrong ?? honest;
-    }
-
-    private void Count(object? wrong)
-    {
-        if (wrong is not null) effect.Add(EffectUnit.WrongResults, 1);
-    }
+    public override OperationResult Answer(OperationResult honest) => Changed(honest);
 }
 
 /// <summary>Delays all messages: each waits for a random time, and none overtakes an earlier one.</summary>
