@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Model.Collections;
 using Faultline.Model.Operations;
 
 namespace Faultline.Model.Keys;
@@ -121,15 +122,8 @@ internal sealed class ChangeHistory(int capacity)
     /// <summary>The changes from a revision on.</summary>
     private ReadOnlySpan<Item> From(long revision)
     {
-        var (low, high) = (_start, _items.Count);
-        while (low < high)
-        {
-            var middle = low + ((high - low) / 2);
-            if (_items[middle].Revision < revision) low = middle + 1;
-            else high = middle;
-        }
-
-        return CollectionsMarshal.AsSpan(_items)[low..];
+        ReadOnlySpan<Item> items = CollectionsMarshal.AsSpan(_items)[_start..];
+        return items[items.CountWhile(revision, static (item, first) => item.Revision < first)..];
     }
 
     private void ForgetPast()

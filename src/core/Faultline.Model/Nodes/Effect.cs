@@ -47,7 +47,6 @@ public enum EffectKind : byte
 /// <remarks>Fields that no kind uses together share their place: a node requests several effects in each step.</remarks>
 public struct Effect
 {
-    private object? _payload;
     private ReadOnlyMemory<byte> _bytes;
     private long _more;
     private NodeEventKind _event;
@@ -65,54 +64,50 @@ public struct Effect
     public long Number { get; internal set; }
 
     /// <summary>A message, a result or a reason.</summary>
-    public object? Payload
-    {
-        readonly get => _payload;
-        internal set => _payload = value;
-    }
+    public object? Payload { get; internal set; }
 
     /// <summary>The timer set or cancelled.</summary>
     public TimerKey Timer
     {
-        readonly get => new((_payload as TimerKind)!, _more);
-        internal set => (_payload, _more) = value;
+        readonly get => new((Payload as TimerKind)!, _more);
+        internal set => (Payload, _more) = value;
     }
 
     /// <summary>The file meant.</summary>
     public StorageFile File
     {
-        readonly get => (_payload as StorageFile ?? (_payload as LongContent)?.File)!;
-        internal set => _payload = value;
+        readonly get => (Payload as StorageFile ?? (Payload as LongContent)?.File)!;
+        internal set => Payload = value;
     }
 
     /// <summary>The bytes to write.</summary>
     public ReadOnlyMemory<byte> Bytes
     {
-        readonly get => _payload is LongContent content ? content.Whole : _bytes;
+        readonly get => Payload is LongContent content ? content.Whole : _bytes;
         internal set => _bytes = value;
     }
 
     /// <summary>The bytes to write, in the parts in which the node gave them.</summary>
-    public readonly IEnumerable<ReadOnlyMemory<byte>> Parts => _payload is LongContent content ? content.Parts : [_bytes];
+    public readonly IEnumerable<ReadOnlyMemory<byte>> Parts => Payload is LongContent content ? content.Parts : [_bytes];
 
     /// <summary>The event for observers.</summary>
     public NodeEvent Event
     {
         readonly get
         {
-            var (text, proof) = _payload is Proven proven ? (proven.Text, proven.Proof) : (_payload as string, null);
+            var (text, proof) = Payload is Proven proven ? (proven.Text, proven.Proof) : (Payload as string, null);
             return new NodeEvent(_event, Number, unchecked((ulong)_more), text, proof);
         }
 
         internal set
         {
             (_event, Number, _more) = (value.Kind, value.Index, unchecked((long)value.Digest));
-            _payload = value.Proof is { } proof ? new Proven(value.Text, proof) : value.Text;
+            Payload = value.Proof is { } proof ? new Proven(value.Text, proof) : value.Text;
         }
     }
 
     /// <summary>Sets a file and the parts of its new content.</summary>
-    internal void Set(StorageFile file, IEnumerable<ReadOnlyMemory<byte>> parts) => _payload = new LongContent(file, parts);
+    internal void Set(StorageFile file, IEnumerable<ReadOnlyMemory<byte>> parts) => Payload = new LongContent(file, parts);
 
     /// <summary>The new content of a file, which may be too long for one array.</summary>
     private sealed record LongContent(StorageFile File, IEnumerable<ReadOnlyMemory<byte>> Parts)

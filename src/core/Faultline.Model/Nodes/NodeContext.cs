@@ -110,33 +110,20 @@ public sealed class NodeContext(NodeId self, Prng random)
     public void Write(StorageFile file, long offset, ReadOnlyMemory<byte> bytes)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
-        ref var effect = ref Add(EffectKind.Write);
-        effect.File = file;
-        effect.Number = offset;
-        effect.Bytes = bytes;
+        Add(EffectKind.Write, file, offset).Bytes = bytes;
     }
 
     /// <summary>Makes all earlier writes to a file durable, then calls <see cref="Node.OnStorage"/>.</summary>
     /// <param name="file">The file.</param>
     /// <param name="token">A value that the completion returns.</param>
-    public void Sync(StorageFile file, long token)
-    {
-        ref var effect = ref Add(EffectKind.Sync);
-        effect.File = file;
-        effect.Number = token;
-    }
+    public void Sync(StorageFile file, long token) => Add(EffectKind.Sync, file, token);
 
     /// <summary>
     /// Reads a whole file, then calls <see cref="Node.OnStorage"/> with its bytes. What the node wrote before a restart is durable by then.
     /// </summary>
     /// <param name="file">The file.</param>
     /// <param name="token">A value that the completion returns.</param>
-    public void Read(StorageFile file, long token)
-    {
-        ref var effect = ref Add(EffectKind.Read);
-        effect.File = file;
-        effect.Number = token;
-    }
+    public void Read(StorageFile file, long token) => Add(EffectKind.Read, file, token);
 
     /// <summary>
     /// Replaces a whole file, atomically and durably (a temporary file, synced and renamed over it), then calls
@@ -145,13 +132,7 @@ public sealed class NodeContext(NodeId self, Prng random)
     /// <param name="file">The file. Later writes to it go to the new content.</param>
     /// <param name="bytes">The new content. Do not change it afterwards.</param>
     /// <param name="token">A value that the completion returns.</param>
-    public void Replace(StorageFile file, ReadOnlyMemory<byte> bytes, long token)
-    {
-        ref var effect = ref Add(EffectKind.Replace);
-        effect.File = file;
-        effect.Number = token;
-        effect.Bytes = bytes;
-    }
+    public void Replace(StorageFile file, ReadOnlyMemory<byte> bytes, long token) => Add(EffectKind.Replace, file, token).Bytes = bytes;
 
     /// <summary>
     /// Replaces a whole file as <see cref="Replace(StorageFile, ReadOnlyMemory{byte}, long)"/> does, by content that may be too long for
@@ -163,23 +144,13 @@ public sealed class NodeContext(NodeId self, Prng random)
     /// times, and must always be the same.
     /// </param>
     /// <param name="token">A value that the completion returns.</param>
-    public void Replace(StorageFile file, IEnumerable<ReadOnlyMemory<byte>> parts, long token)
-    {
-        ref var effect = ref Add(EffectKind.Replace);
-        effect.Set(file, parts);
-        effect.Number = token;
-    }
+    public void Replace(StorageFile file, IEnumerable<ReadOnlyMemory<byte>> parts, long token) =>
+        Add(EffectKind.Replace, file, token).Set(file, parts);
 
     /// <summary>Completes a client request.</summary>
     /// <param name="request">The request's number.</param>
     /// <param name="result">The result for the client.</param>
-    public void Complete(long request, OperationResult result)
-    {
-        ref var effect = ref Add(EffectKind.Complete);
-        effect.Number = request;
-        effect.Outcome = OperationOutcome.Ok;
-        effect.Payload = result;
-    }
+    public void Complete(long request, OperationResult result) => End(request, OperationOutcome.Ok, result);
 
     /// <summary>Fails a client request.</summary>
     /// <param name="request">The request's number.</param>
@@ -190,10 +161,7 @@ public sealed class NodeContext(NodeId self, Prng random)
     public void Abandon(long request, OperationOutcome outcome, string reason)
     {
         ArgumentOutOfRangeException.ThrowIfEqual(outcome, OperationOutcome.Ok);
-        ref var effect = ref Add(EffectKind.Complete);
-        effect.Number = request;
-        effect.Outcome = outcome;
-        effect.Payload = reason;
+        End(request, outcome, reason);
     }
 
     /// <summary>Reports an event to observers, such as checkers. It does not influence the run.</summary>
@@ -212,6 +180,22 @@ public sealed class NodeContext(NodeId self, Prng random)
     /// </summary>
     /// <param name="members">The members. A list with a lower version than an earlier one is ignored.</param>
     public void ShowMembers(MemberList members) => Add(EffectKind.Members).Payload = members;
+
+    private void End(long request, OperationOutcome outcome, object resultOrReason)
+    {
+        ref var effect = ref Add(EffectKind.Complete);
+        effect.Number = request;
+        effect.Outcome = outcome;
+        effect.Payload = resultOrReason;
+    }
+
+    private ref Effect Add(EffectKind kind, StorageFile file, long offsetOrToken)
+    {
+        ref var effect = ref Add(kind);
+        effect.File = file;
+        effect.Number = offsetOrToken;
+        return ref effect;
+    }
 
     private ref Effect Add(EffectKind kind)
     {

@@ -20,7 +20,6 @@ public sealed class DiskFile
     private byte[]? _image;
     private bool _isShared;
     private bool _exists;
-    private long _issued;
     private long _inherited;
     private long _refusedFrom = long.MaxValue;
     private StorageStatus _failure;
@@ -29,7 +28,7 @@ public sealed class DiskFile
     public long Length { get; private set; }
 
     /// <summary>The number of the newest change; a sync makes everything up to it durable.</summary>
-    public long Issued => _issued;
+    public long Issued { get; private set; }
 
     /// <summary>Whether a power loss could take something back.</summary>
     public bool HasUnsyncedWrites => _pending.Count > 0;
@@ -53,8 +52,8 @@ public sealed class DiskFile
     /// <param name="by">The fault that filled the disk.</param>
     public void Refuse(FaultEffect by)
     {
-        _issued++;
-        if (RefusedBy is null) (_refusedFrom, RefusedBy) = (_issued, by);
+        Issued++;
+        if (RefusedBy is null) (_refusedFrom, RefusedBy) = (Issued, by);
         by.Add(EffectUnit.WritesRefused, 1);
     }
 
@@ -90,7 +89,7 @@ public sealed class DiskFile
     {
         var image = Image(length);
         if (length < Length) image.AsSpan((int)length, (int)(Length - length)).Clear();
-        _pending.Add(new Change(++_issued, false, length, default) { Resizes = true });
+        _pending.Add(new Change(++Issued, false, length, default) { Resizes = true });
         Length = length;
     }
 
@@ -98,7 +97,7 @@ public sealed class DiskFile
     public void Replace(ReadOnlyMemory<byte> bytes)
     {
         _image = null;
-        _pending.Add(new Change(++_issued, true, 0, bytes));
+        _pending.Add(new Change(++Issued, true, 0, bytes));
         Length = bytes.Length;
     }
 
@@ -135,8 +134,7 @@ public sealed class DiskFile
         Failures++;
         _failure = StorageStatus.Failed;
         var lost = Survive(CountUpTo(upTo), random);
-        _image = null;
-        Length = VisibleLength();
+        RefreshContent();
         return lost;
     }
 
@@ -148,8 +146,7 @@ public sealed class DiskFile
         _failure = StorageStatus.Failed;
         var first = _pending.FindIndex(change => change.Number == number);
         var lost = first < 0 ? 0 : DropFrom(first);
-        _image = null;
-        Length = VisibleLength();
+        RefreshContent();
         return lost;
     }
 
@@ -183,21 +180,17 @@ public sealed class DiskFile
         }
 
         ForgetRefusals();
-        _image = null;
-        _inherited = _issued;
-        Length = VisibleLength();
+        _inherited = Issued;
+        RefreshContent();
     }
 
     /// <summary>Handles a power loss: a random part of the changes that were not durable survives.</summary>
     /// <returns>The number of lost bytes of unsynced writes.</returns>
-    public long LosePower(Prng random) => LosePower(random, keepsNothing: false);
-
-    internal long LosePower(Prng random, bool keepsNothing)
+    public long LosePower(Prng random, bool keepsNothing)
     {
         var lost = keepsNothing ? DropFrom(0) : Survive(_pending.Count, random);
         ForgetRefusals();
-        _image = null;
-        Length = _durableLength;
+        RefreshContent();
         return lost;
     }
 
@@ -259,7 +252,7 @@ public sealed class DiskFile
 
     private void Add(long offset, ReadOnlyMemory<byte> bytes)
     {
-        _pending.Add(new Change(++_issued, false, offset, bytes));
+        _pending.Add(new Change(++Issued, false, offset, bytes));
         Length = Math.Max(Length, offset + bytes.Length);
     }
 
@@ -288,16 +281,16 @@ public sealed class DiskFile
 
     private void ForgetRefusals() => (_refusedFrom, RefusedBy) = (long.MaxValue, null);
 
-    private long VisibleLength()
+    /// <summary>Lets readers see what is left after changes were lost.</summary>
+    private void RefreshContent()
     {
-        long length = _durableLength;
+        _image = null;
+        Length = _durableLength;
         foreach (var change in _pending)
         {
             var end = change.Offset + change.Bytes.Length;
-            length = change.Replaces || change.Resizes ? end : Math.Max(length, end);
+            Length = change.Replaces || change.Resizes ? end : Math.Max(Length, end);
         }
-
-        return length;
     }
 
     private void Apply(in Change change)

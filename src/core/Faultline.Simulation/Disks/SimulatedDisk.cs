@@ -140,11 +140,9 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         foreach (var file in _files.Values) file.Crash(random);
     }
 
-    /// <summary>Handles a power loss; see <see cref="DiskFile.LosePower(Prng)"/>.</summary>
+    /// <summary>Handles a power loss; see <see cref="DiskFile.LosePower"/>.</summary>
     /// <returns>The number of lost bytes of unsynced writes.</returns>
-    public long LosePower() => LosePower(keepsNothing: false);
-
-    internal long LosePower(bool keepsNothing)
+    public long LosePower(bool keepsNothing = false)
     {
         _powerCycle++;
         _busyUntil = 0;

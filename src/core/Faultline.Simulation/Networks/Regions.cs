@@ -38,10 +38,7 @@ internal static class Regions
         for (var place = 0; place < nodes.Count; place++)
         {
             // The region that lags most behind its share gets the next node.
-            var region = 0;
-            for (var other = 1; other < Count; other++)
-                if (Lag(other) > Lag(region))
-                    region = other;
+            var region = Enumerable.Range(0, Count).MaxBy(Lag);
             counts[region]++;
             var half = TimeSpan.FromMilliseconds(Latencies[region][region] / 2.0);
             yield return Access(nodes[place], Vertex.Router(region + 1), half, Uploads[region]);

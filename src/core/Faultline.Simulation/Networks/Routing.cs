@@ -84,7 +84,7 @@ internal sealed class Routing
                 if (isCut(from, to))
                     cut.Add((from, to));
         _newest = new RouteTable(_graph, down, (from, to) => cut.Contains((from, to)));
-        if (Stale.Count == 0) _used = _newest;
+        CatchUp();
     }
 
     /// <summary>Uses the newest routes, unless a fault still keeps the old ones.</summary>

@@ -52,7 +52,7 @@ internal sealed class Corpus<T>
         Features += unknown;
         if ((4 * unknown) + more < MinGain) return false;
         _entries.Add(new Entry(trial, news));
-        if (_entries.Count > MaxEntries) _entries.RemoveAt(Weakest());
+        if (_entries.Count > MaxEntries) _entries.RemoveAt(_entries.Index().MinBy(entry => Weight(entry.Item)).Index);
         return true;
     }
 
@@ -76,18 +76,6 @@ internal sealed class Corpus<T>
         var rarity = 0L;
         foreach (var feature in entry.News) rarity += 1_000_000 / _runs[feature];
         return 1 + (rarity / (1 + entry.Picked));
-    }
-
-    private int Weakest()
-    {
-        var (weakest, least) = (0, long.MaxValue);
-        for (var i = 0; i < _entries.Count; i++)
-        {
-            var weight = Weight(_entries[i]);
-            if (weight < least) (weakest, least) = (i, weight);
-        }
-
-        return weakest;
     }
 
     private sealed record Entry(T Trial, IReadOnlyList<int> News)

@@ -1,9 +1,4 @@
 namespace Faultline.Simulation.Worlds;
 
 /// <summary>A member of the crowd that sends floods: it waits for nothing and ignores all messages.</summary>
-internal sealed class CrowdMember : Node
-{
-    public override void OnStart(NodeContext context)
-    {
-    }
-}
+internal sealed class CrowdMember : Node;

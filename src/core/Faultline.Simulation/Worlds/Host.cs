@@ -33,16 +33,13 @@ internal sealed class Host(NodeId id, int index, SimulatedDisk disk)
     /// <summary>The timers that are set, each with the setting that is valid. Enumerated only in the order of the settings.</summary>
     public Dictionary<TimerKey, TimerSetting> Timers { get; } = [];
 
-    /// <summary>The number of faults that keep the host down; it starts when none is left.</summary>
-    public int Outages { get; set; }
-
-    /// <summary>The number of these that are power failures, during which the machine itself does not respond either.</summary>
+    /// <summary>The number of outages that are power failures, during which the machine itself does not respond either.</summary>
     public int BlackOuts { get; set; }
 
     /// <summary>Takes the host down when its process has ended, which was asked to; null if it was not.</summary>
     public Action? Ending { get; set; }
 
-    /// <summary>The effects of the current outages; a message that finds the host down counts for the first.</summary>
+    /// <summary>The effects of the faults that keep the host down; a message that finds it down counts for the first.</summary>
     public List<FaultEffect> OutageEffects { get; } = [];
 
     /// <summary>The effects of the clock faults of the moment.</summary>

@@ -158,7 +158,7 @@ internal sealed class HostSteps
 
     private void Start(Host host)
     {
-        if (host.Outages > 0 || host.IsUp) return;
+        if (host.OutageEffects.Count > 0 || host.IsUp) return;
         host.Incarnation++;
         host.Node = host.IsOfCrowd ? new CrowdMember() : _options.CreateNode(host.Id);
         var stream = ((long)host.Index << 32) | (uint)host.Incarnation;

@@ -14,17 +14,16 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
     public Action TakeDown(Host host, FaultEffect effect, bool losesPower = false)
     {
         var since = events.Now;
-        host.Outages++;
         if (losesPower) host.BlackOuts++;
         host.OutageEffects.Add(effect);
         if (host.Node is { } node) End(host, node);
         return () =>
         {
             effect.Add(EffectUnit.TicksDown, events.Now - since);
-            host.OutageEffects.Remove(effect);
+            var wasOut = host.OutageEffects.Remove(effect);
             if (losesPower) host.BlackOuts--;
-            Invariant.Holds(host.Outages > 0 && !host.IsUp, $"a host is down as long as a fault lasts: {host.Id} is up");
-            if (--host.Outages > 0) return;
+            Invariant.Holds(wasOut && !host.IsUp, $"a host is down as long as a fault lasts: {host.Id} is up");
+            if (host.OutageEffects.Count > 0) return;
             effect.Add(host.Incarnation == 0 ? EffectUnit.Joins : EffectUnit.Restarts, 1);
             events.Start(host);
             messages.NoticeChangeOfRoutes();
@@ -120,7 +119,7 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
     /// <summary>Answers for a host whose process is gone, if the machine still has power.</summary>
     private void AnswerForNobody(Host host, in WorldEvent item)
     {
-        if (kernel is null || host.BlackOuts > 0 || host.Outages == 0) return;
+        if (kernel is null || host.BlackOuts > 0 || host.OutageEffects.Count == 0) return;
         if (messages.Read(item) is { } message && kernel.OnMissed(message) is { } answer)
             messages.Send(host, new Sending(host.Id, hosts[item.Source].Id, answer));
     }
