@@ -33,7 +33,7 @@ internal sealed class CopyKind
     public string? Objection { get; }
 
     /// <summary>Makes the fields of a copy refer to copies; null if there are no references.</summary>
-    public FieldFix? Fix { get; }
+    public Action<object, GraphCopy>? Fix { get; }
 
     /// <summary>Whether it is a dictionary or set that finds its copied keys only after it is filled again.</summary>
     public bool HasHashedKeys { get; }

@@ -8,26 +8,25 @@ namespace Faultline.Exploring.Copies;
 
 /// <summary>Makes the fields of a copied object refer to copies.</summary>
 /// <remarks>Code for each type is generated once, because reflection is too slow.</remarks>
-internal abstract class FieldFix
+internal static class FieldFix
 {
-    private static readonly ConcurrentDictionary<Type, FieldFix?> Known = new();
+    private static readonly ConcurrentDictionary<Type, Action<object, GraphCopy>?> Known = new();
 
     private static readonly MethodInfo Map =
         typeof(GraphCopy).GetMethod(nameof(GraphCopy.Map), BindingFlags.Instance | BindingFlags.NonPublic)!;
 
-    /// <summary>Replaces the references in the fields of an object.</summary>
-    public abstract void Apply(object copy, GraphCopy graph);
+    private delegate void ItemFix<T>(ref T item, GraphCopy graph);
 
     /// <summary>The fix for a type; null if its objects refer to nothing that can change.</summary>
-    public static FieldFix? For(Type type) => Known.GetOrAdd(type, static type =>
+    public static Action<object, GraphCopy>? For(Type type) => Known.GetOrAdd(type, static type =>
     {
         if (!HasReferences(type)) return null;
-        if (!type.IsArray) return new OfObject(type);
+        if (!type.IsArray) return Compile<Action<object, GraphCopy>>(type, argument: typeof(object));
         var item = type.GetElementType()!;
         if (!type.IsSZArray) throw new NotSupportedException($"arrays such as {type} are not copied");
-        return item.IsValueType
-            ? (FieldFix)Activator.CreateInstance(typeof(OfStructs<>).MakeGenericType(item))!
-            : new OfReferences();
+        if (!item.IsValueType) return FixReferences;
+        var create = typeof(FieldFix).GetMethod(nameof(ForStructs), BindingFlags.Static | BindingFlags.NonPublic)!;
+        return (Action<object, GraphCopy>)create.MakeGenericMethod(item).Invoke(null, null)!;
     });
 
     /// <summary>Whether objects or values of a type refer to something that can change.</summary>
@@ -66,62 +65,35 @@ internal abstract class FieldFix
         }
     }
 
-    private static DynamicMethod Method(Type argument) =>
-        new("fix", typeof(void), [argument, typeof(GraphCopy)], typeof(FieldFix).Module, skipVisibility: true);
-
-    private sealed class OfObject : FieldFix
+    /// <summary>Generates the fix for an object, or for a struct that is passed in a box or by reference.</summary>
+    private static TFix Compile<TFix>(Type type, Type argument) where TFix : Delegate
     {
-        private readonly Action<object, GraphCopy> _fix;
-
-        public OfObject(Type type)
-        {
-            var method = Method(typeof(object));
-            var code = method.GetILGenerator();
-            var place = code.DeclareLocal(type.IsValueType ? type.MakeByRefType() : type);
-            code.Emit(OpCodes.Ldarg_0);
-            if (type.IsValueType) code.Emit(OpCodes.Unbox, type);
-            code.Emit(OpCodes.Stloc, place);
-            Emit(code, type, place);
-            code.Emit(OpCodes.Ret);
-            _fix = method.CreateDelegate<Action<object, GraphCopy>>();
-        }
-
-        public override void Apply(object copy, GraphCopy graph) => _fix(copy, graph);
+        var method = new DynamicMethod("fix", typeof(void), [argument, typeof(GraphCopy)], typeof(FieldFix).Module, skipVisibility: true);
+        var code = method.GetILGenerator();
+        var place = code.DeclareLocal(type.IsValueType ? type.MakeByRefType() : type);
+        code.Emit(OpCodes.Ldarg_0);
+        if (type.IsValueType && !argument.IsByRef) code.Emit(OpCodes.Unbox, type);
+        code.Emit(OpCodes.Stloc, place);
+        Emit(code, type, place);
+        code.Emit(OpCodes.Ret);
+        return method.CreateDelegate<TFix>();
     }
 
-    private sealed class OfReferences : FieldFix
+    private static void FixReferences(object copy, GraphCopy graph)
     {
-        public override void Apply(object copy, GraphCopy graph)
-        {
-            var items = MemoryMarshal.CreateSpan(
-                ref Unsafe.As<byte, object?>(ref MemoryMarshal.GetArrayDataReference((Array)copy)), ((Array)copy).Length);
-            foreach (ref var item in items)
-                if (item is not null)
-                    item = graph.Map(item);
-        }
+        var items = MemoryMarshal.CreateSpan(
+            ref Unsafe.As<byte, object?>(ref MemoryMarshal.GetArrayDataReference((Array)copy)), ((Array)copy).Length);
+        foreach (ref var item in items)
+            if (item is not null)
+                item = graph.Map(item);
     }
 
-    private sealed class OfStructs<T> : FieldFix
+    private static Action<object, GraphCopy> ForStructs<T>()
     {
-        private delegate void Fix(ref T item, GraphCopy graph);
-
-        private readonly Fix _fix;
-
-        public OfStructs()
+        var fix = Compile<ItemFix<T>>(typeof(T), argument: typeof(T).MakeByRefType());
+        return (copy, graph) =>
         {
-            var method = Method(typeof(T).MakeByRefType());
-            var code = method.GetILGenerator();
-            var place = code.DeclareLocal(typeof(T).MakeByRefType());
-            code.Emit(OpCodes.Ldarg_0);
-            code.Emit(OpCodes.Stloc, place);
-            Emit(code, typeof(T), place);
-            code.Emit(OpCodes.Ret);
-            _fix = method.CreateDelegate<Fix>();
-        }
-
-        public override void Apply(object copy, GraphCopy graph)
-        {
-            foreach (ref var item in ((T[])copy).AsSpan()) _fix(ref item, graph);
-        }
+            foreach (ref var item in ((T[])copy).AsSpan()) fix(ref item, graph);
+        };
     }
 }

@@ -8,7 +8,7 @@ namespace Faultline.Exploring.Copies;
 public sealed class GraphCopy
 {
     private readonly Dictionary<object, object> _copies = new(ReferenceEqualityComparer.Instance);
-    private readonly Queue<(object Copy, FieldFix Fix)> _open = new();
+    private readonly Queue<(object Copy, Action<object, GraphCopy> Fix)> _open = new();
     private readonly List<object> _hashed = [];
 
     /// <summary>The number of objects so far.</summary>
@@ -39,7 +39,7 @@ public sealed class GraphCopy
     public T Copy<T>(T original) where T : class
     {
         var copy = Map(original);
-        while (_open.TryDequeue(out var open)) open.Fix.Apply(open.Copy, this);
+        while (_open.TryDequeue(out var open)) open.Fix(open.Copy, this);
         foreach (var collection in _hashed) HashedKeys.Refill(collection);
         _hashed.Clear();
         return (T)copy!;

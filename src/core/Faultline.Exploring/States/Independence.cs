@@ -195,26 +195,20 @@ internal sealed class Independence(SmallCase small, HostSteps steps)
                 causes[repeated]++;
 
         // What follows from an event that happens once happens once too, if nothing else leads to it.
-        var once = new EventSet();
-        var open = new Stack<int>(_first);
-        while (open.TryPop(out var from))
-        {
-            if (from >= next.Length || causes[from] != 1 || once.Contains(from)) continue;
-            once.Add(from);
-            foreach (var to in next[from].Members()) open.Push(to);
-        }
-
-        return once;
+        return Reached(next, one => causes[one] == 1);
     }
 
     /// <summary>The events that can happen although one does not.</summary>
-    private EventSet Without(EventSet[] next, int one)
+    private EventSet Without(EventSet[] next, int one) => Reached(next, other => other != one);
+
+    /// <summary>The events that can be reached from the start through some of them only.</summary>
+    private EventSet Reached(EventSet[] next, Func<int, bool> isAllowed)
     {
         var reached = new EventSet();
         var open = new Stack<int>(_first);
         while (open.TryPop(out var from))
         {
-            if (from == one || from >= next.Length || reached.Contains(from)) continue;
+            if (from >= next.Length || !isAllowed(from) || reached.Contains(from)) continue;
             reached.Add(from);
             foreach (var to in next[from].Members()) open.Push(to);
         }
