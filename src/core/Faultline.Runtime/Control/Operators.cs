@@ -12,6 +12,8 @@ namespace Faultline.Runtime.Control;
 /// <param name="credentials">The operators' certificate; null for unencrypted connections.</param>
 public sealed class Operators(IReadOnlyDictionary<NodeId, EndPoint> nodes, Credentials? credentials)
 {
+    private const int MaxAnswerBytes = 8 << 20;
+
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<NodeId, string> _silences = [];
@@ -73,10 +75,10 @@ public sealed class Operators(IReadOnlyDictionary<NodeId, EndPoint> nodes, Crede
     public async Task<long> CopyFilesAsync(NodeId node, Func<string, Stream> open, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(open);
-        var connection = await OrderConnection.OpenAsync(nodes[node], Identity.From(node), credentials, cancellation).ConfigureAwait(false);
+        var connection = await ConnectAsync(node, cancellation).ConfigureAwait(false);
         await using (connection.ConfigureAwait(false))
         {
-            if (await connection.AskAsync(new HoldFiles(), cancellation).ConfigureAwait(false) is not FilesHeld held)
+            if (await AskAsync(connection, new HoldFiles(), cancellation).ConfigureAwait(false) is not FilesHeld held)
                 throw new IOException($"{node} cannot copy its files");
             for (var file = 0; file < held.Names.Length; file++)
             {
@@ -86,7 +88,7 @@ public sealed class Operators(IReadOnlyDictionary<NodeId, EndPoint> nodes, Crede
                     for (var offset = 0L; offset < held.Lengths[file];)
                     {
                         var order = new AskFilePart(held.Number, file, offset);
-                        var answer = await connection.AskAsync(order, cancellation).ConfigureAwait(false);
+                        var answer = await AskAsync(connection, order, cancellation).ConfigureAwait(false);
                         if (answer is not FilePart { Bytes: { Length: > 0 } part })
                             throw new IOException($"{node} no longer holds the files: another has begun to copy them");
                         await copy.WriteAsync(part, cancellation).ConfigureAwait(false);
@@ -121,7 +123,26 @@ public sealed class Operators(IReadOnlyDictionary<NodeId, EndPoint> nodes, Crede
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(MaxWait);
-        var connection = await OrderConnection.OpenAsync(nodes[node], Identity.From(node), credentials, limit.Token).ConfigureAwait(false);
-        await using (connection.ConfigureAwait(false)) return await connection.AskAsync(order, limit.Token).ConfigureAwait(false);
+        var connection = await ConnectAsync(node, limit.Token).ConfigureAwait(false);
+        await using (connection.ConfigureAwait(false)) return await AskAsync(connection, order, limit.Token).ConfigureAwait(false);
+    }
+
+    private Task<Stream> ConnectAsync(NodeId node, CancellationToken cancellation) =>
+        Hello.ConnectAsync(nodes[node], Identity.Operator, Identity.From(node), credentials, cancellation);
+
+    /// <summary>Gives an order on a connection and waits for its answer.</summary>
+    private static async Task<ControlMessage> AskAsync(Stream connection, ControlMessage order, CancellationToken cancellation)
+    {
+        var bytes = ControlMessage.Encode(order);
+        var frame = new byte[Frame.HeadBytes + bytes.Length];
+        Frame.WriteHead(frame, default, default, bytes.Length);
+        bytes.CopyTo(frame, Frame.HeadBytes);
+        await connection.WriteAsync(frame, cancellation).ConfigureAwait(false);
+        var head = new byte[Frame.HeadBytes];
+        await connection.ReadExactlyAsync(head, cancellation).ConfigureAwait(false);
+        Frame.TryRead(head, MaxAnswerBytes, out _, out var length);
+        var answer = new byte[length - Frame.HeadBytes];
+        await connection.ReadExactlyAsync(answer, cancellation).ConfigureAwait(false);
+        return ControlMessage.TryDecode(answer, out var message) ? message : throw new FrameException("the answer cannot be read");
     }
 }

@@ -46,13 +46,7 @@ public sealed class Credentials : IDisposable
     /// <param name="shown">The certificate; null if none was presented.</param>
     /// <returns>The identity with its access rights.</returns>
     /// <exception cref="AuthenticationException">The certificate is not valid here; the message gives the reason.</exception>
-    public Identity Identify(X509Certificate2? shown)
-    {
-        var verdict = new Verdict(Current().Trust, null);
-        verdict.Accepts(shown);
-        verdict.ThrowObjection();
-        return verdict.Peer!.Value;
-    }
+    public Identity Identify(X509Certificate2? shown) => new Verdict(Current().Trust, null).Identify(shown);
 
     /// <summary>
     /// Creates the TLS options of one server connection with the same rules. Use <see cref="Identify"/> to get the client's identity.

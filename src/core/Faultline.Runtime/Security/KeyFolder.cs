@@ -143,13 +143,8 @@ public sealed class KeyFolder(string path)
         var file = FileOf(identity.Name, "crt");
         if (Trust.EndOf(certificate) is var end && end <= Clock.GetUtcNow())
             throw new SetupException($"{file} ended on {end:yyyy-MM-dd}: run `faultline keys renew` where the authority's key is");
-        return SetupException.Guard(file, () =>
-        {
-            var verdict = new Verdict(trust, identity);
-            verdict.Accepts(certificate);
-            verdict.ThrowObjection();
-            return new Credentials.Proof(verdict.Peer!.Value, certificate, trust);
-        });
+        return SetupException.Guard(
+            file, () => new Credentials.Proof(new Verdict(trust, identity).Identify(certificate), certificate, trust));
     }
 
     private static Identity IdentityIn(string file)

@@ -22,6 +22,11 @@ internal sealed class Verdict(Trust trust, Identity? expected)
         return _objection is null;
     }
 
+    /// <summary>The identity in a certificate that is shown outside of a handshake.</summary>
+    /// <exception cref="AuthenticationException">The certificate is not valid; the message gives the reason.</exception>
+    public Identity Identify(X509Certificate2? shown) =>
+        Judge(shown) is { } objection ? throw new AuthenticationException(objection) : Peer!.Value;
+
     /// <summary>Throws the reason why the certificate was refused, if it was.</summary>
     public void ThrowObjection()
     {

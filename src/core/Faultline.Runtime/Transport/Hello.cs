@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using Faultline.Runtime.Security;
 
@@ -11,6 +13,26 @@ internal static class Hello
     private const int MaxNameBytes = 32;
 
     private static ReadOnlySpan<byte> Version => "FAULTL01"u8;
+
+    /// <summary>Connects to a node, and makes sure that it is the one.</summary>
+    public static async Task<Stream> ConnectAsync(
+        EndPoint address, Identity self, Identity node, Credentials? credentials, CancellationToken cancellation)
+    {
+        var socket = await Sockets.ConnectAsync(address, cancellation).ConfigureAwait(false);
+        Stream stream = new NetworkStream(socket, ownsSocket: true);
+        try
+        {
+            if (credentials is not null) stream = await credentials.ConnectAsync(stream, node, cancellation).ConfigureAwait(false);
+            await SayAsync(stream, self, cancellation).ConfigureAwait(false);
+            await HearAsync(stream, node, cancellation).ConfigureAwait(false);
+            return stream;
+        }
+        catch
+        {
+            await stream.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
 
     /// <summary>Sends our identity.</summary>
     public static async Task SayAsync(Stream stream, Identity self, CancellationToken cancellation)

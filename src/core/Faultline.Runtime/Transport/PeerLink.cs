@@ -90,27 +90,15 @@ internal sealed class PeerLink(NodeId peer, EndPoint address, NetworkOptions opt
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(options.HandshakeTimeout);
-        Stream? opened = null;
         try
         {
-            Stream stream = new NetworkStream(await Sockets.ConnectAsync(address, limit.Token).ConfigureAwait(false), ownsSocket: true);
-            opened = stream;
             var identity = Identity.From(peer);
-            if (options.Credentials is { } credentials)
-                opened = stream = await credentials.ConnectAsync(stream, identity, limit.Token).ConfigureAwait(false);
-            await Hello.SayAsync(stream, options.Self, limit.Token).ConfigureAwait(false);
-            var heard = await Hello.HearAsync(stream, identity, limit.Token).ConfigureAwait(false);
-            return new SecureConnection(stream, heard, _outbox, traffic);
+            var stream = await Hello.ConnectAsync(address, options.Self, identity, options.Credentials, limit.Token).ConfigureAwait(false);
+            return new SecureConnection(stream, identity, _outbox, traffic);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            opened?.Dispose();
             throw new IOException($"no answer within {options.HandshakeTimeout.TotalSeconds:0.#} s");
-        }
-        catch
-        {
-            opened?.Dispose();
-            throw;
         }
     }
 }
