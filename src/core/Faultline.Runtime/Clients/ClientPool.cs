@@ -131,12 +131,7 @@ public sealed class ClientPool : IAsyncDisposable
 
     /// <summary>Counts the messages that injected faults have affected so far.</summary>
     /// <returns>The counts.</returns>
-    public Task<StruckMessages> StruckAsync()
-    {
-        var struck = new TaskCompletionSource<StruckMessages>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _loop.Call(() => struck.SetResult(_network.Struck));
-        return WaitAsync(struck.Task);
-    }
+    public Task<StruckMessages> StruckAsync() => WaitAsync(_loop.CallAsync(() => _network.Struck));
 
     /// <summary>Stops the clients. Open operations get no result.</summary>
     public async ValueTask DisposeAsync()

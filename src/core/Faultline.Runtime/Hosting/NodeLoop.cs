@@ -80,6 +80,14 @@ public sealed class NodeLoop
     /// <summary>Runs an action on the loop, between two steps.</summary>
     public void Call(Action action) => _mailbox.Post(new LoopEvent(LoopEventKind.Call, null, What: action));
 
+    /// <summary>Computes something on the loop, between two steps. The task never completes if the loop stops first.</summary>
+    internal Task<T> CallAsync<T>(Func<T> work)
+    {
+        var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        Call(() => done.SetResult(work()));
+        return done.Task;
+    }
+
     /// <summary>Runs an action on the loop after a delay; to be called on the loop.</summary>
     public void Later(TimeSpan delay, Action action) => _timers.Set(action, Now + delay.Ticks);
 

@@ -1,5 +1,7 @@
 using System.Diagnostics.Metrics;
 using Faultline.Model.Operations;
+using Faultline.Runtime.Hosting;
+using Faultline.Runtime.Security;
 using Faultline.Runtime.Transport;
 
 namespace Faultline.Runtime.Nodes;
@@ -14,7 +16,6 @@ internal sealed class NodeMetrics : IDisposable
     };
 
     private readonly KeyValuePair<string, object?> _node;
-    private readonly NodeWatch _watch;
     private readonly Meter _meter;
     private readonly Histogram<double> _requests;
     private readonly Histogram<double> _turns;
@@ -26,9 +27,9 @@ internal sealed class NodeMetrics : IDisposable
     private long _timesFull;
     private long _timesFailed;
 
-    public NodeMetrics(NodeId node, NodeWatch watch)
+    public NodeMetrics(NodeId node)
     {
-        (_node, _watch) = (new("node", node.ToString()), watch);
+        _node = new("node", node.ToString());
         _meter = new Meter(NodeServer.MeterName, null, [_node]);
         _requests = Time("faultline.request.duration", "Time from a client's request to the node's response, including redirects.");
         _turns = Time("faultline.loop.turn", "Duration of one turn of the event loop.");
@@ -43,29 +44,35 @@ internal sealed class NodeMetrics : IDisposable
             "faultline.disk.errors",
             () => Both("error.type", ("full", Volatile.Read(ref _timesFull)), ("failed", Volatile.Read(ref _timesFailed))),
             "{error}", "Failed writes and syncs.");
-        Gauge("faultline.leads", () => _watch.Leads ? 1 : 0, null, "1 if the node is the leader, else 0.");
-        Gauge("faultline.log.commit_index", () => _watch.CommitIndex, "{entry}", "Highest log index that the node knows to be committed.");
-        Gauge("faultline.disk.used", () => _watch.Disk?.Space.Used ?? 0, "By", "Size of the node's files.");
-        Gauge("faultline.disk.free", () => _watch.DiskFree(), "By", "Free space on the node's disk.");
-        Gauge("faultline.memory.used", () => _watch.Memory().Used, "By", "Memory used by the node's data, as the node counts it.");
-        Gauge("faultline.memory.limit", () => _watch.Memory().Limit, "By", "Memory that the node's data may use.");
-        Gauge("faultline.refuses_writes", () => _watch.WriteRefusal is null ? 0 : 1, null, "1 while writes are refused, else 0.");
+    }
+
+    /// <summary>Adds the metrics that are read from the parts of a node.</summary>
+    public void Observe(HostedNode hosted, NodeWatch watch, Traffic traffic, Credentials? credentials, Func<long> diskFree)
+    {
+        Gauge("faultline.leads", () => watch.Leads ? 1 : 0, null, "1 if the node is the leader, else 0.");
+        Gauge("faultline.log.commit_index", () => watch.CommitIndex, "{entry}", "Highest log index that the node knows to be committed.");
+        Gauge("faultline.disk.used", () => hosted.Disk!.Space.Used, "By", "Size of the node's files.");
+        Gauge("faultline.disk.free", diskFree, "By", "Free space on the node's disk.");
+        Gauge("faultline.memory.used", () => hosted.Node.MemoryInUse, "By", "Memory used by the node's data, as the node counts it.");
+        Gauge("faultline.memory.limit", () => hosted.Context.MemoryBudget, "By", "Memory that the node's data may use.");
+        Gauge("faultline.refuses_writes", () => watch.WriteRefusal is null ? 0 : 1, null, "1 while writes are refused, else 0.");
         _meter.CreateObservableGauge(
-            "faultline.members", Members, "{member}", "Members of the cluster as the node knows them: voters and learners.");
+            "faultline.members", () => Members(watch.Members), "{member}", "Members of the cluster as the node knows them: voters and learners.");
         _meter.CreateObservableGauge(
-            "faultline.certificate.remaining", Certificate, "s", "Time until the node's certificate or authority expires.");
-        Gauge("faultline.connections", () => _watch.Traffic?.Connections ?? 0, "{connection}", "Open connections.");
-        Sum("faultline.disk.written", () => _watch.DiskWritten, "By", "Bytes written to the node's files.");
-        Count("faultline.messages.sent", static traffic => traffic.MessagesSent, "{message}", "Messages that the node tried to send.");
-        Count("faultline.messages.received", static traffic => traffic.MessagesReceived, "{message}", "Messages that came.");
-        Count("faultline.messages.dropped", static traffic => traffic.MessagesDropped, "{message}", "Messages that could not be sent.");
-        Count("faultline.network.sent", static traffic => traffic.BytesSent, "By", "Bytes sent, before encryption.");
-        Count("faultline.network.received", static traffic => traffic.BytesReceived, "By", "Bytes received, after decryption.");
-        Count("faultline.refused", static traffic => traffic.Refused, "{refusal}", "Connections and messages that were refused.");
+            "faultline.certificate.remaining", () => Remaining(credentials?.Expiry), "s",
+            "Time until the node's certificate or authority expires.");
+        Gauge("faultline.connections", () => traffic.Connections, "{connection}", "Open connections.");
+        Sum("faultline.disk.written", () => watch.DiskWritten, "By", "Bytes written to the node's files.");
+        Sum("faultline.messages.sent", () => traffic.MessagesSent, "{message}", "Messages that the node tried to send.");
+        Sum("faultline.messages.received", () => traffic.MessagesReceived, "{message}", "Messages that came.");
+        Sum("faultline.messages.dropped", () => traffic.MessagesDropped, "{message}", "Messages that could not be sent.");
+        Sum("faultline.network.sent", () => traffic.BytesSent, "By", "Bytes sent, before encryption.");
+        Sum("faultline.network.received", () => traffic.BytesReceived, "By", "Bytes received, after decryption.");
+        Sum("faultline.refused", () => traffic.Refused, "{refusal}", "Connections and messages that were refused.");
 
         // The names of version 0.1.0, for one version more.
-        Count("faultline.bytes.sent", static traffic => traffic.BytesSent, "By", "Use faultline.network.sent.");
-        Count("faultline.bytes.received", static traffic => traffic.BytesReceived, "By", "Use faultline.network.received.");
+        Sum("faultline.bytes.sent", () => traffic.BytesSent, "By", "Use faultline.network.sent.");
+        Sum("faultline.bytes.received", () => traffic.BytesReceived, "By", "Use faultline.network.received.");
     }
 
     public void Answered(TimeSpan took) => _requests.Record(took.TotalSeconds, _node);
@@ -96,17 +103,14 @@ internal sealed class NodeMetrics : IDisposable
     private void Sum(string name, Func<long> read, string unit, string description) =>
         _meter.CreateObservableCounter(name, () => new Measurement<long>(read(), _node), unit, description);
 
-    private Measurement<long>[] Certificate() =>
-        _watch.SecondsOfCertificate is { } seconds ? [new Measurement<long>(seconds, _node)] : [];
+    private Measurement<long>[] Remaining(CertificateExpiry? expiry) =>
+        expiry is null ? [] : [new Measurement<long>((long)(expiry.End - TimeProvider.System.GetUtcNow()).TotalSeconds, _node)];
 
-    private Measurement<long>[] Members() => _watch.Members is { Members: var members }
+    private Measurement<long>[] Members(MemberList? known) => known is { Members: var members }
         ? Both("role", ("voter", members.Count(static one => one.Role == MemberRole.Voter)),
             ("learner", members.Count(static one => one.Role == MemberRole.Learner)))
         : [];
 
     private Measurement<long>[] Both(string label, params (string Kind, long Number)[] counts) =>
         [.. counts.Select(count => new Measurement<long>(count.Number, _node, new(label, count.Kind)))];
-
-    private void Count(string name, Func<Traffic, long> read, string unit, string description) =>
-        Sum(name, () => _watch.Traffic is { } traffic ? read(traffic) : 0, unit, description);
 }

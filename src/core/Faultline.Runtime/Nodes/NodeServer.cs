@@ -50,13 +50,10 @@ public sealed class NodeServer : IAsyncDisposable
         _node = _loop.Add(system.CreateNode(config.ClusterOf(directory.Owner.Voters), config.Node), config.Node, _disk);
         _node.Context.MemoryBudget = MemoryLimit.Budget;
         watch.MembersChanged = RememberMembers;
-        watch.Traffic = _network.Traffic;
         watch.Disk = _disk;
-        watch.Credentials = credentials;
         if (credentials is not null) _certificates = new CertificateWatch(credentials, config.Clock, log);
-        watch.DiskFree = DiskFree;
-        watch.Memory = () => (_node.Node.MemoryInUse, _node.Context.MemoryBudget);
         watch.Awaits = () => _node.Node.Awaits;
+        watch.Metrics.Observe(_node, watch, _network.Traffic, credentials, DiskFree);
     }
 
     /// <summary>The address on which it listens.</summary>
@@ -269,9 +266,9 @@ public sealed class NodeServer : IAsyncDisposable
         switch (order)
         {
             case AskStatus:
-                return await OnLoopAsync(Status).ConfigureAwait(false);
+                return await _loop.CallAsync(Status).ConfigureAwait(false);
             case AskDetails:
-                return await OnLoopAsync(Details).ConfigureAwait(false);
+                return await _loop.CallAsync(Details).ConfigureAwait(false);
             case HoldFiles:
                 return await HoldFilesAsync().ConfigureAwait(false);
             case AskFilePart part:
@@ -280,7 +277,7 @@ public sealed class NodeServer : IAsyncDisposable
                 var fault = new LinkFault(
                     link.IsCut, link.IsDeaf, link.LossPerMillion, link.CopiesPerMillion, new TimeSpan(link.MinDelayTicks),
                     new TimeSpan(link.MaxDelayTicks));
-                return await OnLoopAsync(() =>
+                return await _loop.CallAsync(() =>
                 {
                     if (link.IsCut) _cut.Add(link.Peer);
                     else _cut.Remove(link.Peer);
@@ -310,7 +307,7 @@ public sealed class NodeServer : IAsyncDisposable
         // First how far the log is decided, then the files: all of that is in them.
         var commitIndex = _watch.CommitIndex;
         var held = new TaskCompletionSource<HeldFiles>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await OnLoopAsync(() => 0).ConfigureAwait(false);
+        await _loop.CallAsync(() => 0).ConfigureAwait(false);
         _disk.Call(() => held.SetResult(new HeldFiles(_directory.Files)));
         Interlocked.Exchange(ref _held, await held.Task.ConfigureAwait(false))?.Dispose();
         _loop.Call(() => _loop.Later(MaxHold, ReleaseFiles));
@@ -379,17 +376,10 @@ public sealed class NodeServer : IAsyncDisposable
     private async Task<string?> AskAsync(Func<string?> question)
     {
         if (Ended.IsCompleted) return "the node has stopped";
-        var answer = OnLoopAsync(question);
+        var answer = _loop.CallAsync(question);
         await Task.WhenAny(answer, Task.Delay(MaxTurn)).ConfigureAwait(false);
         return answer.IsCompleted
             ? await answer.ConfigureAwait(false)
             : $"the node does not answer within {MaxTurn.TotalSeconds:0} s";
-    }
-
-    private Task<T> OnLoopAsync<T>(Func<T> work)
-    {
-        var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _loop.Call(() => done.SetResult(work()));
-        return done.Task;
     }
 }

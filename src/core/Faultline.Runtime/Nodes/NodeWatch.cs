@@ -1,15 +1,13 @@
 using System.Diagnostics;
 using Faultline.Model.Operations;
 using Faultline.Runtime.Hosting;
-using Faultline.Runtime.Security;
 using Faultline.Runtime.Storage;
-using Faultline.Runtime.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Faultline.Runtime.Nodes;
 
 /// <summary>Tracks a node's status: the leader, the progress of the log, the state of the disk. Logs what an operator must know.</summary>
-internal sealed class NodeWatch : LoopWatch, IDisposable
+internal sealed class NodeWatch(NodeId self, ILogger log, Action<NodeEvent>? emitted) : LoopWatch, IDisposable
 {
     private const int MaxAsked = 100_000;
 
@@ -22,9 +20,6 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
     private static readonly TimeSpan TellAgainAfter = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<NodeId, long> _asked = [];
-    private readonly Action<NodeEvent>? _emitted;
-    private readonly ILogger _log;
-    private readonly NodeMetrics _metrics;
     private string? _writeRefusal;
     private bool _leads;
     private long _commitIndex;
@@ -36,28 +31,13 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
     private long? _toldOfSync;
     private long? _toldOfTurn;
 
-    public NodeWatch(NodeId node, ILogger log, Action<NodeEvent>? emitted)
-    {
-        (_log, _emitted) = (log, emitted);
-        _metrics = new NodeMetrics(node, this);
-    }
-
-    public Traffic? Traffic { get; set; }
+    public NodeMetrics Metrics { get; } = new(self);
 
     /// <summary>The node's disk, with its <see cref="NodeDisk.Trouble"/>.</summary>
     public NodeDisk? Disk { get; set; }
 
-    /// <summary>The node's certificates, with their <see cref="Credentials.Expiry"/>; null for connections in the clear.</summary>
-    public Credentials? Credentials { get; set; }
-
     /// <summary>Gets what the node waits for before it can take part; null for nothing.</summary>
     public Func<string?> Awaits { get; set; } = static () => null;
-
-    /// <summary>Gets the free bytes on the device of the node's folder.</summary>
-    public Func<long> DiskFree { get; set; } = static () => 0;
-
-    /// <summary>Gets the memory that the node's state uses, and what it may use, in bytes.</summary>
-    public Func<(long Used, long Limit)> Memory { get; set; } = static () => (0, 0);
 
     /// <summary>Why writes are refused; null if they are accepted. A change is logged.</summary>
     public string? WriteRefusal
@@ -66,15 +46,11 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
         set
         {
             if (value == _writeRefusal) return;
-            if (value is not null) _log.RefusesWrites(value);
-            else _log.AcceptsWrites();
+            if (value is not null) log.RefusesWrites(value);
+            else log.AcceptsWrites();
             Volatile.Write(ref _writeRefusal, value);
         }
     }
-
-    /// <summary>Seconds until the certificate ends that ends first; null for connections in the clear.</summary>
-    public long? SecondsOfCertificate =>
-        Credentials?.Expiry is { } expiry ? (long)(expiry.End - TimeProvider.System.GetUtcNow()).TotalSeconds : null;
 
     /// <summary>The members as the node knows them; null where it does not say it.</summary>
     public MemberList? Members { get; private set; }
@@ -111,18 +87,18 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
                 break;
             case NodeEventKind.BecameLeader:
                 Volatile.Write(ref _leads, true);
-                _metrics.Elected();
-                _log.Leads(nodeEvent.Text);
+                Metrics.Elected();
+                log.Leads(nodeEvent.Text);
                 break;
             case NodeEventKind.SteppedDown:
                 Volatile.Write(ref _leads, false);
-                _log.LeadsNoMore(nodeEvent.Text);
+                log.LeadsNoMore(nodeEvent.Text);
                 break;
             case NodeEventKind.SnapshotTaken:
-                _metrics.TookSnapshot();
+                Metrics.TookSnapshot();
                 break;
             case NodeEventKind.SnapshotInstalled:
-                _metrics.InstalledSnapshot();
+                Metrics.InstalledSnapshot();
                 Reach(nodeEvent.Index);
                 break;
             case NodeEventKind.Recovered:
@@ -130,15 +106,15 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
                 _hasRecovered = true;
                 break;
             case NodeEventKind.Damaged:
-                _log.MemoryIsLost(Awaits() is { } awaited ? $"{nodeEvent.Text}; it waits for {awaited}" : nodeEvent.Text);
+                log.MemoryIsLost(Awaits() is { } awaited ? $"{nodeEvent.Text}; it waits for {awaited}" : nodeEvent.Text);
                 break;
             case NodeEventKind.Rejoined:
-                _log.MemoryIsBack(nodeEvent.Index);
+                log.MemoryIsBack(nodeEvent.Index);
                 Reach(nodeEvent.Index);
                 break;
         }
 
-        _emitted?.Invoke(nodeEvent);
+        emitted?.Invoke(nodeEvent);
     }
 
     public override void OnMembers(NodeId node, MemberList members)
@@ -146,16 +122,16 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
         if (Members is { } known && members.Version <= known.Version) return;
         Members = members;
         if (members.Version == 0) return;
-        _log.MembersAre(string.Join(", ", members.Members.Where(static member => member.Role != MemberRole.Removed)));
+        log.MembersAre(string.Join(", ", members.Members.Where(static member => member.Role != MemberRole.Removed)));
         IsRemoved = members.RoleOf(node) == MemberRole.Removed;
-        if (IsRemoved) _log.IsRemoved();
+        if (IsRemoved) log.IsRemoved();
         MembersChanged?.Invoke(members);
     }
 
     public override void OnStorage(NodeId node, in StorageCompletion completion)
     {
         if (completion.Request == StorageRequest.Read) (_isReading, _bytesRead) = (true, _bytesRead + completion.Content.Length);
-        if (completion.Status is StorageStatus.Full or StorageStatus.Failed) _metrics.DiskFailed(completion.Status == StorageStatus.Full);
+        if (completion.Status is StorageStatus.Full or StorageStatus.Failed) Metrics.DiskFailed(completion.Status == StorageStatus.Full);
     }
 
     public override void OnAsked(NodeId client)
@@ -167,27 +143,27 @@ internal sealed class NodeWatch : LoopWatch, IDisposable
 
     public override void OnAnswered(NodeId client)
     {
-        if (_asked.Remove(client, out var since)) _metrics.Answered(Stopwatch.GetElapsedTime(since));
+        if (_asked.Remove(client, out var since)) Metrics.Answered(Stopwatch.GetElapsedTime(since));
     }
 
     public override void OnTurn(int events, TimeSpan took)
     {
-        if (!_isReading && IsWorthTelling(took, ref _toldOfTurn)) _log.SlowTurn(took.TotalSeconds);
+        if (!_isReading && IsWorthTelling(took, ref _toldOfTurn)) log.SlowTurn(took.TotalSeconds);
         if (_hasRecovered && !_isReading) ForgetFiles();
         _isReading = false;
-        _metrics.Turned(events, took);
+        Metrics.Turned(events, took);
     }
 
     /// <summary>Records a completed sync; on the disk's thread.</summary>
     public void Synced(TimeSpan took, long bytes)
     {
-        if (IsWorthTelling(took, ref _toldOfSync)) _log.SlowSync(bytes >> 10, took.TotalSeconds);
-        _metrics.Synced(took);
+        if (IsWorthTelling(took, ref _toldOfSync)) log.SlowSync(bytes >> 10, took.TotalSeconds);
+        Metrics.Synced(took);
         Volatile.Write(ref _diskWritten, _diskWritten + bytes);
         Volatile.Write(ref _syncCount, _syncCount + 1);
     }
 
-    public void Dispose() => _metrics.Dispose();
+    public void Dispose() => Metrics.Dispose();
 
     private static bool IsWorthTelling(TimeSpan took, ref long? toldAt)
     {
