@@ -106,7 +106,10 @@ public static partial class NodeHost
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(metrics.LocalEndPoint!));
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => metrics);
         builder.Services.AddRouting();
-        builder.Services.AddHealthChecks().AddCheck<NodeService>(Ready).AddCheck<NodeLiveness>(Live);
+        builder.Services.AddHealthChecks().AddCheck<NodeService>(Ready).AddAsyncCheck(Live, async () =>
+            await server.FindStandstillAsync().ConfigureAwait(false) is { } standstill
+                ? HealthCheckResult.Unhealthy(standstill)
+                : HealthCheckResult.Healthy());
         builder.Services.AddOpenTelemetry()
             .ConfigureResource(static resource => resource.AddService("faultline"))
             .WithMetrics(static meters =>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Faultline.Model.Keys;
 using Faultline.Model.Operations;
 using Faultline.Runtime.Security;
@@ -38,17 +37,16 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
     }
 
     /// <summary>Writes an answer as one line of JSON.</summary>
-    public static async Task AnswerAsync<T>(HttpContext context, int status, T answer, Func<KeysJson, JsonTypeInfo<T>> type)
+    public static async Task AnswerAsync(HttpContext context, int status, object answer)
     {
         context.Response.StatusCode = status;
         context.Response.ContentType = "application/json";
-        await JsonSerializer.SerializeAsync(context.Response.Body, answer, type(KeysJson.Readable), context.RequestAborted)
+        await JsonSerializer.SerializeAsync(context.Response.Body, answer, answer.GetType(), KeysJson.Readable, context.RequestAborted)
             .ConfigureAwait(false);
         await context.Response.WriteAsync("\n", context.RequestAborted).ConfigureAwait(false);
     }
 
-    private static Task OkAsync<T>(HttpContext context, T answer, Func<KeysJson, JsonTypeInfo<T>> type) =>
-        AnswerAsync(context, StatusCodes.Status200OK, answer, type);
+    private static Task OkAsync(HttpContext context, object answer) => AnswerAsync(context, StatusCodes.Status200OK, answer);
 
     private async Task GetAsync(HttpContext context)
     {
@@ -63,8 +61,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
                 new ErrorAnswer($"key {key} does not exist{(context.Request.Query.Count == 0 ? "" : $" at revision {page.Revision}")}"));
         }
 
-        await OkAsync(context, ItemAnswer.From(page.Items[0]) with { Revision = page.Revision }, static json => json.ItemAnswer)
-            .ConfigureAwait(false);
+        await OkAsync(context, ItemAnswer.From(page.Items[0]) with { Revision = page.Revision }).ConfigureAwait(false);
     }
 
     private async Task ListAsync(HttpContext context)
@@ -79,7 +76,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
         if (KeysRequest.Flag(context, "countOnly"))
         {
             var count = (KvCount)await AskAsync(context, new KvRead(start, end, 1, revision, KvDetail.Count)).ConfigureAwait(false);
-            await OkAsync(context, new CountAnswer(count.Revision, count.Count), static json => json.CountAnswer).ConfigureAwait(false);
+            await OkAsync(context, new CountAnswer(count.Revision, count.Count)).ConfigureAwait(false);
             return;
         }
 
@@ -88,7 +85,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
         var page = (KvPage)await AskAsync(context, read).ConfigureAwait(false);
         var items = page.Items.Select(ItemAnswer.From).Select(item => keysOnly ? item with { Value = null } : item);
         var answer = new ListAnswer(page.Revision, [.. items], page.More ? page.Items[^1].Key : null);
-        await OkAsync(context, answer, static json => json.ListAnswer).ConfigureAwait(false);
+        await OkAsync(context, answer).ConfigureAwait(false);
     }
 
     private async Task PutAsync(HttpContext context)
@@ -135,7 +132,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
         }
 
         var answer = new WriteAnswer(commit.Revision, action.Kind == KvActionKind.Delete ? commit.Outcomes[0].Deleted : null);
-        await OkAsync(context, answer, static json => json.WriteAnswer).ConfigureAwait(false);
+        await OkAsync(context, answer).ConfigureAwait(false);
     }
 
     private async Task TransactAsync(HttpContext context)
@@ -143,7 +140,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
         KeysRequest.AllowOnly(context);
         var transaction = await KeysRequest.TransactionAsync(context, userOf(context)).ConfigureAwait(false);
         var commit = (KvCommit)await AskAsync(context, transaction).ConfigureAwait(false);
-        await OkAsync(context, TransactionJson.AnswerOf(transaction, commit), static json => json.TxnAnswer).ConfigureAwait(false);
+        await OkAsync(context, TransactionJson.AnswerOf(transaction, commit)).ConfigureAwait(false);
     }
 
     private async Task ListLeasesAsync(HttpContext context)
@@ -152,7 +149,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
         var list = new KvLeaseList(KeysRequest.Number(context, "after") ?? 0);
         var leases = (KvLeases)await AskAsync(context, list).ConfigureAwait(false);
         var answer = new LeasesAnswer([.. leases.Items.Select(LeaseAnswer.From)], leases.More ? leases.Items[^1].Lease : null);
-        await OkAsync(context, answer, static json => json.LeasesAnswer).ConfigureAwait(false);
+        await OkAsync(context, answer).ConfigureAwait(false);
     }
 
     private async Task GrantAsync(HttpContext context)
@@ -173,7 +170,7 @@ internal sealed class KeysApi(KeysClients clients, KeysWatches watches, Func<Htt
     private async Task AnswerLeaseAsync(HttpContext context, KeySpaceOperation operation)
     {
         var lease = (KvLease)await AskAsync(context, operation).ConfigureAwait(false);
-        await OkAsync(context, LeaseAnswer.From(lease), static json => json.LeaseAnswer).ConfigureAwait(false);
+        await OkAsync(context, LeaseAnswer.From(lease)).ConfigureAwait(false);
     }
 
     private async Task WatchAsync(HttpContext context)

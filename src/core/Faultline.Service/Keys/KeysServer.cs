@@ -165,7 +165,7 @@ internal sealed partial class KeysServer : IHostedService, IDisposable
 #pragma warning restore CA1031
 
         if (answer is null || context.Response.HasStarted) return;
-        await KeysApi.AnswerAsync(context, status, answer, static json => json.ErrorAnswer).ConfigureAwait(false);
+        await KeysApi.AnswerAsync(context, status, answer).ConfigureAwait(false);
     }
 
     /// <summary>Gets the sender with its permissions. It is cached per connection, which has a single sender.</summary>

@@ -39,7 +39,7 @@ internal sealed class KeysWatches(Func<KvWatch, Task<Ending>> ask, Task leaving)
                 var ending = leaving.IsCompleted ? Left(next) : await asked.ConfigureAwait(false);
                 if (ending.Result is not KvChanges changes)
                 {
-                    await WriteErrorAsync(context, new ErrorAnswer((ending.Result as KvRefused)?.Reason ?? ending.Reason!), gone)
+                    await WriteLineAsync(context, new ErrorAnswer((ending.Result as KvRefused)?.Reason ?? ending.Reason!), gone)
                         .ConfigureAwait(false);
                     return;
                 }
@@ -50,7 +50,7 @@ internal sealed class KeysWatches(Func<KvWatch, Task<Ending>> ask, Task leaving)
         }
         catch (RefusedException refused)
         {
-            await WriteErrorAsync(context, refused.Answer, gone).ConfigureAwait(false);
+            await WriteLineAsync(context, refused.Answer, gone).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -77,20 +77,16 @@ internal sealed class KeysWatches(Func<KvWatch, Task<Ending>> ask, Task leaving)
         // Report progress even without changes: a client that continues from there has less to scan, and its revision is less likely to be
         // compacted.
         if (changes.Next - 1 is var seen && seen > (revisions.LastOrDefault()?.Revision ?? 0)) revisions.Add(new RevisionAnswer(seen, []));
-        foreach (var revision in revisions)
-        {
-            await WriteLineAsync(context, JsonSerializer.SerializeToUtf8Bytes(revision, KeysJson.Readable.RevisionAnswer), cancellation)
-                .ConfigureAwait(false);
-        }
+        foreach (var revision in revisions) await WriteLineAsync(context, revision, cancellation).ConfigureAwait(false);
 
         await context.Response.Body.FlushAsync(cancellation).ConfigureAwait(false);
     }
 
-    private static Task WriteErrorAsync(HttpContext context, ErrorAnswer error, CancellationToken cancellation) =>
-        WriteLineAsync(context, JsonSerializer.SerializeToUtf8Bytes(error, KeysJson.Readable.ErrorAnswer), cancellation);
-
-    private static async Task WriteLineAsync(HttpContext context, byte[] json, CancellationToken cancellation) =>
-        await context.Response.Body.WriteAsync((byte[])[.. json, (byte)'\n'], cancellation).ConfigureAwait(false);
+    private static ValueTask WriteLineAsync(HttpContext context, object answer, CancellationToken cancellation)
+    {
+        byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(answer, answer.GetType(), KeysJson.Readable), (byte)'\n'];
+        return context.Response.Body.WriteAsync(line, cancellation);
+    }
 
     private static async Task<ChangeAnswer> AnswerOfAsync(KvChange change, Func<KvRead, Task<KeySpaceResult>>? readPrevious)
     {
