@@ -57,7 +57,8 @@ internal sealed class NodeMetrics : IDisposable
         Gauge("faultline.memory.limit", () => hosted.Context.MemoryBudget, "By", "Memory that the node's data may use.");
         Gauge("faultline.refuses_writes", () => watch.WriteRefusal is null ? 0 : 1, null, "1 while writes are refused, else 0.");
         _meter.CreateObservableGauge(
-            "faultline.members", () => Members(watch.Members), "{member}", "Members of the cluster as the node knows them: voters and learners.");
+            "faultline.members", () => Members(watch.Members), "{member}",
+            "Members of the cluster as the node knows them: voters and learners.");
         _meter.CreateObservableGauge(
             "faultline.certificate.remaining", () => Remaining(credentials?.Expiry), "s",
             "Time until the node's certificate or authority expires.");

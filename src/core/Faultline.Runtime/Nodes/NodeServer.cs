@@ -50,7 +50,6 @@ public sealed class NodeServer : IAsyncDisposable
         _node = _loop.Add(system.CreateNode(config.ClusterOf(directory.Owner.Voters), config.Node), config.Node, _disk);
         _node.Context.MemoryBudget = MemoryLimit.Budget;
         watch.MembersChanged = RememberMembers;
-        watch.Disk = _disk;
         if (credentials is not null) _certificates = new CertificateWatch(credentials, config.Clock, log);
         watch.Awaits = () => _node.Node.Awaits;
         watch.Metrics.Observe(_node, watch, _network.Traffic, credentials, DiskFree);
@@ -188,7 +187,7 @@ public sealed class NodeServer : IAsyncDisposable
     /// <returns>A short description of the problem; null if the node is healthy.</returns>
     public async Task<string?> FindTroubleAsync()
     {
-        var trouble = await AskAsync(() => _watch.DiskTrouble ?? Trouble()).ConfigureAwait(false);
+        var trouble = await AskAsync(() => DiskProblem() ?? Trouble()).ConfigureAwait(false);
         return IsReading ? "the node is still reading its data" : trouble;
     }
 
@@ -327,7 +326,7 @@ public sealed class NodeServer : IAsyncDisposable
         Cut = [.. _cut],
         CanServe = CanServe(),
         Awaits = _node.Node.Awaits,
-        DiskTrouble = _watch.DiskTrouble,
+        DiskTrouble = DiskProblem(),
         DiskFree = DiskFree(),
         CommitIndex = _watch.CommitIndex,
         Members = _watch.Members,
@@ -342,6 +341,11 @@ public sealed class NodeServer : IAsyncDisposable
         : _node.Node.Awaits is { } awaited ? $"the node waits for {awaited}"
         : CanServe() ? null
         : "the node knows no leader";
+
+    /// <summary>The problem with the disk; null if it accepts writes.</summary>
+    private string? DiskProblem() => _disk.Trouble is not { } trouble ? null
+        : trouble.IsFull ? "the disk is full"
+        : $"the disk fails: {trouble.Error}";
 
     private string? FindWriteRefusal()
     {

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Faultline.Runtime.Nodes;
 
-/// <summary>Tracks a node's status: the leader, the progress of the log, the state of the disk. Logs what an operator must know.</summary>
+/// <summary>Tracks a node's status: the leader, the progress of the log, the work of the disk. Logs what an operator must know.</summary>
 internal sealed class NodeWatch(NodeId self, ILogger log, Action<NodeEvent>? emitted) : LoopWatch, IDisposable
 {
     private const int MaxAsked = 100_000;
@@ -32,9 +32,6 @@ internal sealed class NodeWatch(NodeId self, ILogger log, Action<NodeEvent>? emi
     private long? _toldOfTurn;
 
     public NodeMetrics Metrics { get; } = new(self);
-
-    /// <summary>The node's disk, with its <see cref="NodeDisk.Trouble"/>.</summary>
-    public NodeDisk? Disk { get; set; }
 
     /// <summary>Gets what the node waits for before it can take part; null for nothing.</summary>
     public Func<string?> Awaits { get; set; } = static () => null;
@@ -72,11 +69,6 @@ internal sealed class NodeWatch(NodeId self, ILogger log, Action<NodeEvent>? emi
     public long DiskWritten => Volatile.Read(ref _diskWritten);
 
     public long Syncs => Volatile.Read(ref _syncCount);
-
-    /// <summary>The problem with the disk; null if it accepts writes.</summary>
-    public string? DiskTrouble => Disk?.Trouble is not { } trouble ? null
-        : trouble.IsFull ? "the disk is full"
-        : $"the disk fails: {trouble.Error}";
 
     public override void OnEmitted(NodeId node, in NodeEvent nodeEvent)
     {

@@ -78,7 +78,6 @@ internal sealed class KeysWatches(Func<KvWatch, Task<Ending>> ask, Task leaving)
         // compacted.
         if (changes.Next - 1 is var seen && seen > (revisions.LastOrDefault()?.Revision ?? 0)) revisions.Add(new RevisionAnswer(seen, []));
         foreach (var revision in revisions) await WriteLineAsync(context, revision, cancellation).ConfigureAwait(false);
-
         await context.Response.Body.FlushAsync(cancellation).ConfigureAwait(false);
     }
 
