@@ -1,4 +1,5 @@
 using System.Net;
+using Faultline.Runtime;
 
 namespace Faultline.Serving;
 
@@ -16,8 +17,37 @@ public abstract class ServedSystem
     public abstract int DefaultPort { get; }
 
     /// <summary>Starts its nodes.</summary>
-    /// <exception cref="Runtime.SetupException">Something of the request cannot be used; the message is for the user.</exception>
+    /// <exception cref="SetupException">Something of the request cannot be used; the message is for the user.</exception>
     public abstract RunningSystem Start(ServeRequest request);
+
+    /// <summary>Gets the requested number of nodes.</summary>
+    /// <exception cref="SetupException">The system does not run with so many.</exception>
+    private protected static int NodesOf(SystemDefinition system, ServeRequest request)
+    {
+        var nodes = request.Nodes ?? system.DefaultNodes;
+        if (nodes < system.LeastNodes || nodes > system.MostNodes)
+            throw new SetupException($"{nodes} nodes are not possible: {system.Name} runs with {system.LeastNodes} to {system.MostNodes}");
+        return nodes;
+    }
+
+    /// <summary>Creates a cluster with the user's options, and checks them.</summary>
+    /// <exception cref="SetupException">An option is invalid, or needs more nodes.</exception>
+    private protected static Cluster CreateCluster(
+        SystemDefinition system, int nodes, int clients, IReadOnlyDictionary<string, string> options)
+    {
+        try
+        {
+            var cluster = Cluster.Create(nodes, clients, system.RealOptions(options));
+
+            // A system reads all its options to state its guarantees.
+            _ = system.Promises(cluster);
+            return cluster;
+        }
+        catch (ArgumentException error)
+        {
+            throw new SetupException(error.Message, error);
+        }
+    }
 }
 
 /// <summary>The user's settings for a served system.</summary>

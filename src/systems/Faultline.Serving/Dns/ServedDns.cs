@@ -27,47 +27,26 @@ internal sealed class ServedDns : ServedSystem
         if (zones.GroupBy(static zone => zone.Origin).FirstOrDefault(static same => same.Count() > 1) is { } twice)
             throw new SetupException($"two files have the zone {twice.Key}: leave one out");
         var system = zones.Length == 0 ? new DnsSystem() : new DnsSystem(zones);
-        if (request.Nodes is { } nodes && (nodes < system.LeastNodes || nodes > system.MostNodes))
-            throw new SetupException($"{nodes} nodes are not possible: {system.Name} runs with {system.LeastNodes} to {system.MostNodes}");
-        var (cluster, world) = Create(system, request);
-        var sockets = new SortedDictionary<NodeId, IServedNetwork>();
+        var cluster = CreateCluster(system, NodesOf(system, request), 1, request.Options);
+        var world = new DnsWorld(cluster);
+        using var sockets = new OpenSockets<DnsSockets>();
         var addresses = new List<ServedAddress>();
         var port = request.Port;
-        try
-        {
-            // With any free port, the users' address says which one all others take.
-            foreach (var node in cluster.Nodes.OrderBy(node => node != world.Resolvers[0]))
-            {
-                var own = new IPAddress(DnsWorld.AddressOf(node));
-                var opened = new DnsSockets(node, own, node == world.Resolvers[0] ? [request.Address, own] : [own], port);
-                sockets.Add(node, opened);
-                port = opened.Port;
-                var shown = node == world.Resolvers[0] ? request.Address : own;
-                addresses.Add(new ServedAddress(RoleOf(world, node), new IPEndPoint(shown, port)));
-            }
 
-            var name = zones.Length == 0 ? "www.example.test" : $"{zones[0].Origin} SOA";
-            var example = string.Create(CultureInfo.InvariantCulture, $"dig @{request.Address} -p {port} {name}");
-            return RunningSystem.Start(system, cluster, sockets, addresses, example);
-        }
-        catch
+        // With any free port, the users' address says which one all others take.
+        foreach (var node in cluster.Nodes.OrderBy(node => node != world.Resolvers[0]))
         {
-            foreach (var opened in sockets.Values) opened.Dispose();
-            throw;
+            var own = new IPAddress(DnsWorld.AddressOf(node));
+            var opened = new DnsSockets(node, own, node == world.Resolvers[0] ? [request.Address, own] : [own], port);
+            sockets.Add(node, opened);
+            port = opened.Port;
+            var shown = node == world.Resolvers[0] ? request.Address : own;
+            addresses.Add(new ServedAddress(RoleOf(world, node), new IPEndPoint(shown, port)));
         }
-    }
 
-    private static (Cluster Cluster, DnsWorld World) Create(DnsSystem system, ServeRequest request)
-    {
-        try
-        {
-            var cluster = Cluster.Create(request.Nodes ?? system.DefaultNodes, 1, system.RealOptions(request.Options));
-            return (cluster, new DnsWorld(cluster));
-        }
-        catch (ArgumentException error)
-        {
-            throw new SetupException(error.Message, error);
-        }
+        var name = zones.Length == 0 ? "www.example.test" : $"{zones[0].Origin} SOA";
+        var example = string.Create(CultureInfo.InvariantCulture, $"dig @{request.Address} -p {port} {name}");
+        return sockets.Start(system, cluster, addresses, example);
     }
 
     private static Zone Read(string path)

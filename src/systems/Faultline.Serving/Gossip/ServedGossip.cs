@@ -27,7 +27,7 @@ internal sealed class ServedGossip : ServedSystem
         if (request.Files.Count > 0) throw new SetupException($"gossip serves no files: leave out {request.Files[0]}");
         if (!request.Address.Equals(IPAddress.Loopback))
             throw new SetupException("every node of gossip has a loopback address of its own: leave out --listen");
-        var cluster = CreateCluster(system, request, count);
+        var cluster = CreateCluster(system, count, 0, request.Options);
         for (var tries = 1; ; tries++)
         {
             try
@@ -43,32 +43,23 @@ internal sealed class ServedGossip : ServedSystem
 
     private static RunningSystem Start(GossipSystem system, Cluster cluster, ServedNames names)
     {
-        var sockets = new SortedDictionary<NodeId, IServedNetwork>();
-        try
-        {
-            var settings = new GossipSettings(cluster.Options);
-            var isTable = settings.Protocol == GossipSettings.Kademlia;
-            var watch = new MembershipWatch(cluster.Nodes.Count, knowsAll: settings.Protocol == GossipSettings.Swim);
-            foreach (var node in cluster.Nodes) sockets.Add(node, new GossipSockets(node, names, watch.Report));
-            ServedAddress[] addresses =
-            [
-                .. cluster.Nodes.Take(settings.Seeds)
-                    .Select(node => new ServedAddress($"{node} (seed)", GossipSockets.AddressOf(names, node))),
-            ];
-            var restarts = new Restarts(
-                node => new GossipSockets(node, names, watch.Report), watch, watch.News, watch.OnKilled,
-                isTable ? ReadAboutValue : ReadAnnouncement,
-                isTable
-                    ? "Type `put KEY VALUE` to store a value, and `get KEY` to find it."
-                    : "Type `say hello` to announce something to all.");
-            return RunningSystem.Start(
-                system, cluster, sockets, addresses, $"serf agent -bind 127.0.0.1 -join {addresses[0].Address}", restarts);
-        }
-        catch
-        {
-            foreach (var opened in sockets.Values) opened.Dispose();
-            throw;
-        }
+        using var sockets = new OpenSockets<GossipSockets>();
+        var settings = new GossipSettings(cluster.Options);
+        var isTable = settings.Protocol == GossipSettings.Kademlia;
+        var watch = new MembershipWatch(cluster.Nodes.Count, knowsAll: settings.Protocol == GossipSettings.Swim);
+        foreach (var node in cluster.Nodes) sockets.Add(node, new GossipSockets(node, names, watch.Report));
+        ServedAddress[] addresses =
+        [
+            .. cluster.Nodes.Take(settings.Seeds)
+                .Select(node => new ServedAddress($"{node} (seed)", GossipSockets.AddressOf(names, node))),
+        ];
+        var restarts = new Restarts(
+            node => new GossipSockets(node, names, watch.Report), watch, watch.News, watch.OnKilled,
+            isTable ? ReadAboutValue : ReadAnnouncement,
+            isTable
+                ? "Type `put KEY VALUE` to store a value, and `get KEY` to find it."
+                : "Type `say hello` to announce something to all.");
+        return sockets.Start(system, cluster, addresses, $"serf agent -bind 127.0.0.1 -join {addresses[0].Address}", restarts);
     }
 
     private static Announce? ReadAnnouncement(string command) =>
@@ -86,19 +77,5 @@ internal sealed class ServedGossip : ServedSystem
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         return ((IPEndPoint)socket.LocalEndPoint!).Port;
-    }
-
-    private static Cluster CreateCluster(GossipSystem system, ServeRequest request, int count)
-    {
-        try
-        {
-            var cluster = Cluster.Create(count, 0, system.RealOptions(request.Options));
-            _ = new GossipSettings(cluster.Options);
-            return cluster;
-        }
-        catch (ArgumentException error)
-        {
-            throw new SetupException(error.Message, error);
-        }
     }
 }

@@ -28,30 +28,25 @@ internal sealed class ServedMail : ServedSystem
             throw new SetupException($"two files have a server for {twice.Key}: leave one out");
         var nodes = transports.Select(static (transport, place) => (transport.Key, NodeId.Node(FirstOfOthers + place))).ToDictionary();
         var system = new MailSystem(nodes);
-        if (request.Nodes is { } wanted && (wanted < system.LeastNodes || wanted > system.MostNodes))
-            throw new SetupException($"{wanted} nodes are not possible: {system.Name} runs with {system.LeastNodes} to {system.MostNodes}");
-        var (cluster, world) = Create(system, request, nodes);
+
+        // Tests send the same mail again and again, and expect each one to arrive.
+        var options = new Dictionary<string, string>(request.Options);
+        options.TryAdd("drop-doubles", "off");
+        var cluster = CreateCluster(system, NodesOf(system, request), 1, options);
+        var world = new MailWorld(cluster, nodes);
         var servers = new Dictionary<NodeId, IPEndPoint>();
         foreach (var (domain, server) in transports) servers.Add(nodes[domain], server);
         var loops = new ConcurrentDictionary<NodeId, NodeLoop>();
-        var sockets = cluster.Nodes.ToDictionary(static node => node, node => new MailSockets(node, world.Settings, servers, loops));
-        try
-        {
-            var addresses = Listen(world, request, sockets, servers);
-            var port = addresses[0].Address.Port.ToString(CultureInfo.InvariantCulture);
-            var networks = sockets.ToDictionary(static pair => pair.Key, static pair => (IServedNetwork)pair.Value);
-            var example = $"swaks --server {request.Address} --port {port} --from a@x.test --to b@y.test";
-            return RunningSystem.Start(system, cluster, networks, addresses, example);
-        }
-        catch
-        {
-            foreach (var opened in sockets.Values) opened.Dispose();
-            throw;
-        }
+        using var sockets = new OpenSockets<MailSockets>();
+        foreach (var node in cluster.Nodes) sockets.Add(node, new MailSockets(node, world.Settings, servers, loops));
+        var addresses = Listen(world, request, sockets, servers);
+        var port = addresses[0].Address.Port.ToString(CultureInfo.InvariantCulture);
+        var example = $"swaks --server {request.Address} --port {port} --from a@x.test --to b@y.test";
+        return sockets.Start(system, cluster, addresses, example);
     }
 
     private static List<ServedAddress> Listen(
-        MailWorld world, ServeRequest request, Dictionary<NodeId, MailSockets> sockets, Dictionary<NodeId, IPEndPoint> servers)
+        MailWorld world, ServeRequest request, OpenSockets<MailSockets> sockets, Dictionary<NodeId, IPEndPoint> servers)
     {
         var first = sockets[world.Servers[0]];
         var mail = first.ListenForMail(new IPEndPoint(request.Address, request.Port));
@@ -67,22 +62,5 @@ internal sealed class ServedMail : ServedSystem
         }
 
         return addresses;
-    }
-
-    private static (Cluster Cluster, MailWorld World) Create(
-        MailSystem system, ServeRequest request, IReadOnlyDictionary<string, NodeId> transports)
-    {
-        try
-        {
-            // Tests send the same mail again and again, and expect each one to arrive.
-            var options = new Dictionary<string, string>(request.Options);
-            options.TryAdd("drop-doubles", "off");
-            var cluster = Cluster.Create(request.Nodes ?? system.DefaultNodes, 1, system.RealOptions(options));
-            return (cluster, new MailWorld(cluster, transports));
-        }
-        catch (ArgumentException error)
-        {
-            throw new SetupException(error.Message, error);
-        }
     }
 }

@@ -27,30 +27,21 @@ internal sealed class ServedOffload : ServedSystem
         var servers = request.Nodes ?? system.DefaultNodes;
         if (servers < 1 || servers + Devices > system.MostNodes)
             throw new SetupException($"{servers} servers are not possible: offload runs with 1 to {system.MostNodes - Devices}");
-        var cluster = Create(system, servers + Devices, request);
-        var sockets = new SortedDictionary<NodeId, SpeechSockets>();
-        try
+        var cluster = CreateCluster(system, servers + Devices, 1, request.Options);
+        using var sockets = new OpenSockets<SpeechSockets>();
+        foreach (var node in cluster.Nodes)
         {
-            foreach (var node in cluster.Nodes)
-            {
-                var port = sockets.Values.FirstOrDefault()?.Address.Port ?? 0;
-                sockets.Add(node, new SpeechSockets(node, system.Codec, port));
-            }
+            var port = sockets.Values.FirstOrDefault()?.Address.Port ?? 0;
+            sockets.Add(node, new SpeechSockets(node, system.Codec, port));
+        }
 
-            var devices = sockets.Skip(servers).Select(static pair => (pair.Key, pair.Value)).ToArray();
-            var page = Listen(request, devices);
-            devices[0].Value.Page = page;
-            var networks = sockets.ToDictionary(static pair => pair.Key, static pair => (IServedNetwork)pair.Value);
-            var addresses = new List<ServedAddress> { new("sound files (HTTP)", page.Address) };
-            addresses.AddRange(sockets.Take(servers).Select(static pair => new ServedAddress($"server {pair.Key}", pair.Value.Address)));
-            var example = string.Create(CultureInfo.InvariantCulture, $"curl --data-binary @FILE.wav http://{page.Address}");
-            return RunningSystem.Start(system, cluster, networks, addresses, example);
-        }
-        catch
-        {
-            foreach (var opened in sockets.Values) opened.Dispose();
-            throw;
-        }
+        var devices = sockets.Skip(servers).Select(static pair => (pair.Key, pair.Value)).ToArray();
+        var page = Listen(request, devices);
+        devices[0].Value.Page = page;
+        var addresses = new List<ServedAddress> { new("sound files (HTTP)", page.Address) };
+        addresses.AddRange(sockets.Take(servers).Select(static pair => new ServedAddress($"server {pair.Key}", pair.Value.Address)));
+        var example = string.Create(CultureInfo.InvariantCulture, $"curl --data-binary @FILE.wav http://{page.Address}");
+        return sockets.Start(system, cluster, addresses, example);
     }
 
     private static SpeechPage Listen(ServeRequest request, (NodeId Node, SpeechSockets Sockets)[] devices)
@@ -63,20 +54,6 @@ internal sealed class ServedOffload : ServedSystem
         {
             var cause = error.GetBaseException() as SocketException ?? new SocketException((int)SocketError.AddressAlreadyInUse);
             throw ConnectionListener.Explain(cause, request.Address.ToString(), request.Port);
-        }
-    }
-
-    private static Cluster Create(OffloadSystem system, int nodes, ServeRequest request)
-    {
-        try
-        {
-            var cluster = Cluster.Create(nodes, 1, system.RealOptions(request.Options));
-            _ = new OffloadSettings(cluster.Options);
-            return cluster;
-        }
-        catch (ArgumentException error)
-        {
-            throw new SetupException(error.Message, error);
         }
     }
 }
