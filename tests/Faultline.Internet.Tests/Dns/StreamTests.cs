@@ -21,8 +21,8 @@ public sealed class StreamTests
         listener.Start();
         var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await client.ConnectAsync(listener.LocalEndpoint, cancellation);
-        await using var reader = new DnsStream(client, NodeId.Node(1));
-        await using var writer = new DnsStream(await listener.AcceptSocketAsync(cancellation), NodeId.Client(1));
+        await using var reader = new DnsStream(client);
+        await using var writer = new DnsStream(await listener.AcceptSocketAsync(cancellation));
 
         writer.Send(new DnsMessage
         {

@@ -21,15 +21,11 @@ internal sealed class DnsStream : IAsyncDisposable
     private readonly Channel<DnsMessage> _outgoing = Channel.CreateBounded<DnsMessage>(MaxWaiting);
     private readonly Task _writing;
 
-    public DnsStream(Socket socket, NodeId peer)
+    public DnsStream(Socket socket)
     {
-        Peer = peer;
         _stream = new NetworkStream(socket, ownsSocket: true);
         _writing = WriteAsync();
     }
-
-    /// <summary>The node at the other end.</summary>
-    public NodeId Peer { get; }
 
     /// <summary>Sends a message, unless the other end has stopped reading.</summary>
     public void Send(DnsMessage message)

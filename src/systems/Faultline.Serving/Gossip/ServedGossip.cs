@@ -9,7 +9,7 @@ namespace Faultline.Serving.Gossip;
 /// <summary>Members on loopback addresses of their own. Serf and other programs with memberlist can join them.</summary>
 internal sealed class ServedGossip : ServedSystem
 {
-    /// <summary>Each has a thread and two sockets.</summary>
+    /// <summary>Each has two threads and two sockets.</summary>
     private const int MaxNodes = 250;
 
     private const int Tries = 20;

@@ -3,23 +3,23 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Faultline.Internet.Phone.Wire;
-using Faultline.Runtime;
 using Faultline.Runtime.Hosting;
 
 namespace Faultline.Serving.Phone;
 
 /// <summary>The sockets of a switch: for phones, over UDP and TCP, and for other switches.</summary>
-internal sealed class PhoneSockets : IServedNetwork
+/// <param name="self">The switch.</param>
+/// <param name="address">The address for phones; port 0 for any free one.</param>
+/// <param name="phones">The addresses of phones.</param>
+/// <param name="others">All switches.</param>
+/// <exception cref="Runtime.SetupException">The port is in use, or the address is not one of this machine.</exception>
+internal sealed class PhoneSockets(NodeId self, IPEndPoint address, PhoneAddresses phones, IReadOnlyDictionary<NodeId, PhoneSockets> others)
+    : IServedNetwork
 {
     private const int MaxConnections = 1000;
-    private const int Tries = 20;
 
-    private readonly NodeId _self;
-    private readonly PhoneAddresses _phones;
-    private readonly IReadOnlyDictionary<NodeId, PhoneSockets> _others;
-    private readonly DatagramSocket _forPhones;
-    private readonly ConnectionListener _forStreams;
-    private readonly DatagramSocket _forSwitches;
+    private readonly TwinPort _forPhones = TwinPort.Open([address.Address], address.Port, MaxConnections)[0];
+    private readonly DatagramSocket _forSwitches = new(new IPEndPoint(IPAddress.Loopback, 0));
     private readonly TrunkCodec _codec = new();
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
@@ -27,20 +27,7 @@ internal sealed class PhoneSockets : IServedNetwork
     private readonly ConcurrentDictionary<NodeId, SipStream> _streams = new();
     private NodeLoop? _loop;
 
-    /// <summary>Opens the sockets.</summary>
-    /// <param name="self">The switch.</param>
-    /// <param name="address">The address for phones; port 0 for any free one.</param>
-    /// <param name="phones">The addresses of phones.</param>
-    /// <param name="others">All switches.</param>
-    /// <exception cref="SetupException">The port is in use, or the address is not one of this machine.</exception>
-    public PhoneSockets(NodeId self, IPEndPoint address, PhoneAddresses phones, IReadOnlyDictionary<NodeId, PhoneSockets> others)
-    {
-        (_self, _phones, _others) = (self, phones, others);
-        (_forPhones, _forStreams) = Open(address);
-        _forSwitches = new DatagramSocket(new IPEndPoint(IPAddress.Loopback, 0));
-    }
-
-    public IPEndPoint Address => _forPhones.Address;
+    public IPEndPoint Address => _forPhones.Datagrams.Address;
 
     /// <summary>The address for other switches.</summary>
     private IPEndPoint TrunkAddress => _forSwitches.Address;
@@ -48,12 +35,12 @@ internal sealed class PhoneSockets : IServedNetwork
     public void Start(NodeLoop loop)
     {
         _loop = loop;
-        _forPhones.Start($"{_self} for phones", (bytes, from) =>
+        _forPhones.Datagrams.Start($"{self} for phones", (bytes, from) =>
         {
             if (!loop.IsFull()) OnPhone(bytes, from, stream: null);
         });
-        _forStreams.Start(ServeAsync);
-        _forSwitches.Start($"{_self} for switches", OnSwitch);
+        _forPhones.Connections.Start(ServeAsync);
+        _forSwitches.Start($"{self} for switches", OnSwitch);
     }
 
     public void Send(NodeId from, NodeId to, Message message)
@@ -61,9 +48,9 @@ internal sealed class PhoneSockets : IServedNetwork
         if (message is SipMessage sip)
         {
             if (_streams.TryGetValue(to, out var stream)) stream.Send(sip);
-            else if (!_phones.IsStream(to) && _phones.TryFind(to, out var address)) _forPhones.Send(SipText.Write(sip), address);
+            else if (!phones.IsStream(to) && phones.TryFind(to, out var place)) _forPhones.Datagrams.Send(SipText.Write(sip), place);
         }
-        else if (_others.TryGetValue(to, out var other))
+        else if (others.TryGetValue(to, out var other))
         {
             _buffer.ResetWrittenCount();
             _codec.Encode(message, _buffer);
@@ -74,34 +61,13 @@ internal sealed class PhoneSockets : IServedNetwork
     public void Dispose()
     {
         _forPhones.Dispose();
-        _forStreams.Dispose();
         _forSwitches.Dispose();
-    }
-
-    /// <summary>Opens the same port for UDP and TCP.</summary>
-    private static (DatagramSocket Datagrams, ConnectionListener Streams) Open(IPEndPoint address)
-    {
-        for (var tries = 1; ; tries++)
-        {
-            DatagramSocket? datagrams = null;
-            try
-            {
-                datagrams = new DatagramSocket(address);
-                return (datagrams, new ConnectionListener(datagrams.Address, MaxConnections));
-            }
-            catch (SocketException error)
-            {
-                datagrams?.Dispose();
-                if (address.Port == 0 && tries < Tries) continue;
-                throw ConnectionListener.Explain(error, address.Address.ToString(), address.Port);
-            }
-        }
     }
 
     private async Task ServeAsync(Socket socket)
     {
         var from = (IPEndPoint)socket.RemoteEndPoint!;
-        var phone = _phones.PhoneAt(from, isStream: true);
+        var phone = phones.PhoneAt(from, isStream: true);
         using var stream = _streams[phone] = new SipStream(socket);
         try
         {
@@ -129,13 +95,13 @@ internal sealed class PhoneSockets : IServedNetwork
             if (via["rport"] is null) from = new IPEndPoint(from.Address, via.Port);
         }
 
-        _loop!.Deliver(stream ?? _phones.PhoneAt(from, isStream: false), _self, message);
+        _loop!.Deliver(stream ?? phones.PhoneAt(from, isStream: false), self, message);
     }
 
     private void OnSwitch(ReadOnlySpan<byte> bytes, IPEndPoint from)
     {
-        foreach (var (node, other) in _others)
+        foreach (var (node, other) in others)
             if (other.TrunkAddress.Equals(from) && _codec.TryDecode(bytes, out var message))
-                _loop!.Deliver(node, _self, message);
+                _loop!.Deliver(node, self, message);
     }
 }
