@@ -12,7 +12,7 @@ public sealed class SpeechPageTests
     [Fact]
     public async Task Without_memory_a_user_is_asked_to_try_again_later()
     {
-        using var page = SpeechPage.Start(new IPEndPoint(IPAddress.Loopback, 0), []);
+        using var page = new SpeechPage(new IPEndPoint(IPAddress.Loopback, 0), []);
         using var http = new HttpClient();
         using var greedy = new ConnectionMemory();
         ConnectionMemoryTests.Exhaust(greedy);

@@ -9,13 +9,12 @@ public sealed class ArenaSite : IAsyncDisposable
     private const string Game = "/play";
 
     private readonly ArenaGame _game;
-    private readonly DatagramPlayers? _datagrams;
     private readonly LinkSettings _link;
     private readonly CancellationTokenSource _stop = new();
+    private DatagramPlayers? _datagrams;
     private PageServer? _pages;
 
-    private ArenaSite(ArenaGame game, DatagramPlayers? datagrams, LinkSettings link) =>
-        (_game, _datagrams, _link) = (game, datagrams, link);
+    private ArenaSite(ArenaGame game, LinkSettings link) => (_game, _link) = (game, link);
 
     /// <summary>The address of the page.</summary>
     public Uri Address => _pages!.Address;
@@ -34,21 +33,10 @@ public sealed class ArenaSite : IAsyncDisposable
     /// <exception cref="Runtime.SetupException">The port is in use, or the address is not one of this machine.</exception>
     public static async Task<ArenaSite> StartAsync(IPEndPoint address, int bots, LinkSettings link, int? datagramPort = null)
     {
-        var game = new ArenaGame(bots);
-        DatagramPlayers? datagrams;
+        var site = new ArenaSite(new ArenaGame(bots), link);
         try
         {
-            datagrams = datagramPort is { } port ? new DatagramPlayers(new IPEndPoint(address.Address, port), game) : null;
-        }
-        catch
-        {
-            await game.DisposeAsync().ConfigureAwait(false);
-            throw;
-        }
-
-        var site = new ArenaSite(game, datagrams, link);
-        try
-        {
+            if (datagramPort is { } port) site._datagrams = new DatagramPlayers(new IPEndPoint(address.Address, port), site._game);
             site._pages = await PageServer.StartAsync(address, "arena.html", site.PlayAsync).ConfigureAwait(false);
         }
         catch

@@ -1,20 +1,13 @@
 using System.Net;
-using System.Net.Sockets;
 using Faultline.Runtime.Transport;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Hosting.Server;
-using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Faultline.Serving.Arena;
 
 /// <summary>Serves the files of the arena's pages, but only to requests for its own address.</summary>
 public sealed class PageServer : IAsyncDisposable
 {
-    private const string Nobody = "'none'";
-
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _app;
@@ -22,10 +15,10 @@ public sealed class PageServer : IAsyncDisposable
     private PageServer(WebApplication app) => _app = app;
 
     /// <summary>The address of the page.</summary>
-    public Uri Address { get; private init; } = null!;
+    public Uri Address { get; private set; } = null!;
 
     /// <summary>The sites that may show the page in a frame, as in a content security policy.</summary>
-    internal string Framers { get; set; } = Nobody;
+    internal string Framers { get; set; } = "'none'";
 
     /// <summary>Starts the server.</summary>
     /// <param name="address">The address; with port 0 any free port.</param>
@@ -34,36 +27,18 @@ public sealed class PageServer : IAsyncDisposable
     /// <exception cref="Runtime.SetupException">The port is in use, or the address is not one of this machine.</exception>
     public static async Task<PageServer> StartAsync(IPEndPoint address, string page, Func<HttpContext, Task<bool>> answer)
     {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.Limits.MaxConcurrentConnections = Descriptors.ForPages;
-            kestrel.Limits.MaxConcurrentUpgradedConnections = Descriptors.ForPages;
-            kestrel.Listen(address);
-        });
-        var app = builder.Build();
+        var app = HttpHost.Create(address, static limits => limits.MaxConcurrentUpgradedConnections = Descriptors.ForPages);
         app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = Silence, KeepAliveTimeout = Silence });
-        PageServer? server = null;
-        app.Run(Guard.Report(context => AnswerAsync(context, page, server?.Framers ?? Nobody, answer)));
-        try
-        {
-            await app.StartAsync().ConfigureAwait(false);
-        }
-        catch (Exception error) when (error is IOException or SocketException)
-        {
-            await app.DisposeAsync().ConfigureAwait(false);
-            var cause = error.GetBaseException() as SocketException ?? new SocketException((int)SocketError.AddressAlreadyInUse);
-            throw ConnectionListener.Explain(cause, address.Address.ToString(), address.Port);
-        }
-
-        var addresses = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses;
-        return server = new PageServer(app) { Address = new Uri(addresses.Single()) };
+        var server = new PageServer(app);
+        server.Address = await HttpHost.StartAsync(app, address, context => server.AnswerAsync(context, page, answer))
+            .ConfigureAwait(false);
+        return server;
     }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private static async Task AnswerAsync(HttpContext context, string page, string framers, Func<HttpContext, Task<bool>> answer)
+    private async Task AnswerAsync(HttpContext context, string page, Func<HttpContext, Task<bool>> answer)
     {
         var (request, headers) = (context.Request, context.Response.Headers);
 
@@ -71,7 +46,7 @@ public sealed class PageServer : IAsyncDisposable
         var host = new HostString(request.Headers.Host.ToString());
         headers.CacheControl = "no-store";
         headers.ContentSecurityPolicy =
-            $"default-src 'self'; img-src 'self' data:; connect-src 'self' ws://{host.Value}; frame-ancestors {framers}";
+            $"default-src 'self'; img-src 'self' data:; connect-src 'self' ws://{host.Value}; frame-ancestors {Framers}";
         headers["Referrer-Policy"] = "no-referrer";
         headers.XContentTypeOptions = "nosniff";
 

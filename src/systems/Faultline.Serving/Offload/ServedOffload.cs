@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using Faultline.Internet.Offload;
 using Faultline.Runtime;
 
@@ -36,24 +35,11 @@ internal sealed class ServedOffload : ServedSystem
         }
 
         var devices = sockets.Skip(servers).Select(static pair => (pair.Key, pair.Value)).ToArray();
-        var page = Listen(request, devices);
+        var page = new SpeechPage(new IPEndPoint(request.Address, request.Port), devices);
         devices[0].Value.Page = page;
         var addresses = new List<ServedAddress> { new("sound files (HTTP)", page.Address) };
         addresses.AddRange(sockets.Take(servers).Select(static pair => new ServedAddress($"server {pair.Key}", pair.Value.Address)));
         var example = string.Create(CultureInfo.InvariantCulture, $"curl --data-binary @FILE.wav http://{page.Address}");
         return sockets.Start(system, cluster, addresses, example);
-    }
-
-    private static SpeechPage Listen(ServeRequest request, (NodeId Node, SpeechSockets Sockets)[] devices)
-    {
-        try
-        {
-            return SpeechPage.Start(new IPEndPoint(request.Address, request.Port), devices);
-        }
-        catch (IOException error)
-        {
-            var cause = error.GetBaseException() as SocketException ?? new SocketException((int)SocketError.AddressAlreadyInUse);
-            throw ConnectionListener.Explain(cause, request.Address.ToString(), request.Port);
-        }
     }
 }
