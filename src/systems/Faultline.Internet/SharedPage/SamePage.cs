@@ -1,4 +1,3 @@
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Shared;
 using Faultline.Model.Operations;
@@ -10,15 +9,9 @@ namespace Faultline.Internet.SharedPage;
 /// </summary>
 /// <param name="times">The times of the run's faults.</param>
 /// <param name="bound">The time after an edit and the last fault by which every user must see it.</param>
-internal sealed class SamePage(FaultTimes times, TimeSpan bound) : INodeEventChecker
+internal sealed class SamePage(FaultTimes times, TimeSpan bound) : RunCheck
 {
-    private readonly Violations _violations = new();
-
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
-    {
-    }
-
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         var looks = 0L;
         var edits = history.Entries.Where(static entry => entry.Operation is CounterAdd or SetAdd or SetRemove).ToList();
@@ -31,7 +24,7 @@ internal sealed class SamePage(FaultTimes times, TimeSpan bound) : INodeEventChe
             looks++;
         }
 
-        return _violations.Conclude(looks, "looks at the page");
+        return Violations.Conclude(looks, "looks at the page");
     }
 
     /// <summary>Whether every user must see an edit by now.</summary>
@@ -67,12 +60,12 @@ internal sealed class SamePage(FaultTimes times, TimeSpan bound) : INodeEventChe
             var added = group.LastOrDefault(edit => edit.Operation is SetAdd && IsKnown(edit, look));
             if (added is null || group.Any(edit => edit.Operation is SetRemove && edit.Invoked < look.Completed
                 && (!edit.HasEnded || edit.Completed > added.Invoked))) continue;
-            _violations.Add(
+            Violations.Add(
                 look.Completed.Time, () => $"{Who(look)} did not see \"{group.Key}\", which was there since {Time(added)}", added, look);
         }
     }
 
-    private void Add(HistoryEntry look, string what) => _violations.Add(look.Completed.Time, () => $"{Who(look)} {what}", look);
+    private void Add(HistoryEntry look, string what) => Violations.Add(look.Completed.Time, () => $"{Who(look)} {what}", look);
 
     private static string Who(HistoryEntry look) => $"at {Time(look)}, {look.Who}";
 

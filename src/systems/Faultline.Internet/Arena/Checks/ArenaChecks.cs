@@ -1,5 +1,4 @@
 using System.Globalization;
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Arena.Rules;
 using Faultline.Internet.Shared;
@@ -8,25 +7,23 @@ using Faultline.Model.Operations;
 namespace Faultline.Internet.Arena.Checks;
 
 /// <summary>Checks that every player decodes each snapshot as the server encoded it. Also reports the hit rate and the bandwidth.</summary>
-internal sealed class SameGame : INodeEventChecker
+internal sealed class SameGame : RunCheck
 {
-    private readonly Violations _violations = new();
     private long _looked;
     private long _bytes;
     private long _seconds;
     private long _behindCover;
     private long _wayBack;
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent.Kind != NodeEventKind.Counted) return;
-        switch (nodeEvent.Text)
+        switch (text)
         {
             case ArenaEvents.Snapshots:
                 _looked += nodeEvent.Index;
                 break;
             case ArenaEvents.Diverged:
-                _violations.Add(time, () => $"{node} has read another state than the server has written");
+                Violations.Add(time, () => $"{node} has read another state than the server has written");
                 break;
             case ArenaEvents.Sent:
                 _bytes += nodeEvent.Index;
@@ -39,7 +36,7 @@ internal sealed class SameGame : INodeEventChecker
         }
     }
 
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         var shots = history.Entries.Select(static entry => entry.Result).OfType<ShotResult>().ToArray();
         var hits = shots.Length == 0 ? "" : string.Create(
@@ -50,7 +47,7 @@ internal sealed class SameGame : INodeEventChecker
         var cover = _behindCover == 0 ? "" : string.Create(
             CultureInfo.InvariantCulture,
             $"; {_behindCover:N0} hits behind cover, {units:0} units from where the target was by then");
-        return _violations.Conclude(_looked, "snapshots" + hits + bytes + cover);
+        return Violations.Conclude(_looked, "snapshots" + hits + bytes + cover);
     }
 }
 
@@ -58,20 +55,18 @@ internal sealed class SameGame : INodeEventChecker
 /// Checks that prediction never has to be corrected, and that other players move smoothly as long as snapshots arrive regularly. After a
 /// gap they may jump, which is only reported.
 /// </summary>
-internal sealed class NoJumps : INodeEventChecker
+internal sealed class NoJumps : RunCheck
 {
     /// <summary>A quarter of a player's width.</summary>
     private const int Max = ArenaRules.Radius / 2;
 
-    private readonly Violations _violations = new();
     private long _looked;
     private long _jump;
     private long _stutter;
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent.Kind != NodeEventKind.Counted) return;
-        switch (nodeEvent.Text)
+        switch (text)
         {
             case ArenaEvents.Snapshots:
                 _looked += nodeEvent.Index;
@@ -82,24 +77,24 @@ internal sealed class NoJumps : INodeEventChecker
             case ArenaEvents.Stuttered:
                 var jump = nodeEvent.Index;
                 _stutter = Math.Max(_stutter, jump);
-                if (jump > Max) _violations.Add(time, () => $"{node} saw another player jump by {Units(jump)} units");
+                if (jump > Max) Violations.Add(time, () => $"{node} saw another player jump by {Units(jump)} units");
                 break;
             case ArenaEvents.Corrected:
                 var distance = nodeEvent.Index;
-                _violations.Add(time, () => $"{node} was moved by {Units(distance)} units");
+                Violations.Add(time, () => $"{node} was moved by {Units(distance)} units");
                 break;
         }
     }
 
-    public CheckResult Conclude(History history) =>
-        _violations.Conclude(
+    public override CheckResult Conclude(History history) =>
+        Violations.Conclude(
             _looked, $"snapshots; the largest jump was {Units(_stutter)} units, and {Units(_jump)} after a gap of more than 100 ms");
 
     private static string Units(long distance) => (distance / (double)ArenaRules.Unit).ToString("0.#", CultureInfo.InvariantCulture);
 }
 
 /// <summary>Checks that a cheat does not get more kills than it would by playing well.</summary>
-internal sealed class FairPlay(int players) : INodeEventChecker
+internal sealed class FairPlay(int players) : RunCheck
 {
     /// <summary>The minimum number of kills for a verdict; with fewer, the outcome is mostly chance.</summary>
     private const int Min = 50;
@@ -109,12 +104,12 @@ internal sealed class FairPlay(int players) : INodeEventChecker
 
     private readonly int[] _kills = new int[players];
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent is { Kind: NodeEventKind.Counted, Text: ArenaEvents.Killed }) _kills[nodeEvent.Index]++;
+        if (text == ArenaEvents.Killed) _kills[nodeEvent.Index]++;
     }
 
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         var mean = _kills.SkipLast(1).DefaultIfEmpty().Average();
         var words = string.Create(

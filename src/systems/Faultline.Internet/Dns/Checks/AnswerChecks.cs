@@ -1,4 +1,3 @@
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Dns.Wire;
 using Faultline.Internet.Dns.Zones;
@@ -8,15 +7,13 @@ using Faultline.Model.Operations;
 namespace Faultline.Internet.Dns.Checks;
 
 /// <summary>Compares the users' answers with the versions that the owners of the names have published.</summary>
-internal abstract class AnswerCheck(DnsWorld world) : INodeEventChecker
+internal abstract class AnswerCheck(DnsWorld world) : RunCheck
 {
     protected ZoneTimeline Timeline { get; } = new(world);
 
-    protected Violations Violations { get; } = new();
+    public override void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent) => Timeline.Observe(node, time, nodeEvent);
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent) => Timeline.Observe(node, time, nodeEvent);
-
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         var looked = 0;
         foreach (var entry in history.Entries)

@@ -45,10 +45,9 @@ internal sealed class FalseDeaths : HealthCheck
 
     public override CheckResult Conclude(History history)
     {
-        var result = Violations.Conclude((long)RunTime.TotalMinutes, "minutes of members");
         var perDay = RunTime > TimeSpan.Zero ? _false / RunTime.TotalDays : 0;
         var deaths = FormattableString.Invariant($"; {_false:N0} false deaths in all, {perDay:N0} per member and day");
-        return result with { Detail = result.Detail + deaths };
+        return Violations.Conclude((long)RunTime.TotalMinutes, "minutes of members", deaths);
     }
 
     protected override void OnStart(NodeId node, TimeSpan time)
@@ -83,11 +82,8 @@ internal sealed class FalseAlarms : HealthCheck
     private readonly Dictionary<(NodeId, NodeId), int> _alarms = [];
     private long _all;
 
-    public override CheckResult Conclude(History history)
-    {
-        var result = Violations.Conclude((long)RunTime.TotalMinutes, "minutes of members");
-        return result with { Detail = result.Detail + FormattableString.Invariant($"; {_all:N0} false alarms") };
-    }
+    public override CheckResult Conclude(History history) =>
+        Violations.Conclude((long)RunTime.TotalMinutes, "minutes of members", FormattableString.Invariant($"; {_all:N0} false alarms"));
 
     protected override void OnAccusation(NodeId node, TimeSpan time, NodeId member)
     {

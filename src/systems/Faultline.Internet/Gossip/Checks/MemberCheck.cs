@@ -1,20 +1,15 @@
-using Faultline.Checking.Decisions;
-using Faultline.Checking.Verdicts;
 using Faultline.Internet.Gossip.Wire;
 using Faultline.Internet.Shared;
 
 namespace Faultline.Internet.Gossip.Checks;
 
 /// <summary>Reads the counts that nodes report (<see cref="GossipEvents"/>).</summary>
-internal abstract class MemberCheck : INodeEventChecker
+internal abstract class MemberCheck : RunCheck
 {
-    protected Violations Violations { get; } = new();
-
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent.Kind != NodeEventKind.Counted) return;
         var (count, about) = (nodeEvent.Index, (long)nodeEvent.Digest);
-        switch (nodeEvent.Text)
+        switch (text)
         {
             case GossipEvents.Start:
                 OnStart(node, time);
@@ -36,8 +31,6 @@ internal abstract class MemberCheck : INodeEventChecker
                 break;
         }
     }
-
-    public abstract CheckResult Conclude(History history);
 
     /// <summary>A node starts, and has forgotten everything.</summary>
     protected virtual void OnStart(NodeId node, TimeSpan time)

@@ -56,8 +56,7 @@ internal sealed class FlatLoad : MemberCheck
                 Violations.Add(last, () => FormattableString.Invariant($"{node} sent {rate:0.#} packets a second; {Limit} are allowed"));
         }
 
-        var result = Violations.Conclude(_sent.Count, "members");
-        return result with { Detail = result.Detail + FormattableString.Invariant($"; the busiest sent {most:0.#} packets a second") };
+        return Violations.Conclude(_sent.Count, "members", FormattableString.Invariant($"; the busiest sent {most:0.#} packets a second"));
     }
 
     protected override void OnPackets(NodeId node, TimeSpan time, long packets, int answered)

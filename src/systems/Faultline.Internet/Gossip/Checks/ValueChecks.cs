@@ -1,4 +1,3 @@
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Shared;
 using Faultline.Model.Operations;
@@ -6,15 +5,9 @@ using Faultline.Model.Operations;
 namespace Faultline.Internet.Gossip.Checks;
 
 /// <summary>Checks the values that users read from the hash table.</summary>
-internal abstract class ValueCheck : INodeEventChecker
+internal abstract class ValueCheck : RunCheck
 {
-    protected Violations Violations { get; } = new();
-
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
-    {
-    }
-
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         var reads = 0;
         foreach (var entry in history.Entries)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Mail.Store;
 using Faultline.Internet.Mail.Wire;
@@ -9,17 +8,13 @@ using Faultline.Model.Operations;
 namespace Faultline.Internet.Mail.Checks;
 
 /// <summary>Compares the mails that users have sent with those that arrived in mailboxes.</summary>
-internal abstract class MailCheck(MailWorld world) : INodeEventChecker
+internal abstract class MailCheck(MailWorld world) : RunCheck
 {
     protected MailWorld World => world;
 
     protected MailLog Log { get; } = new();
 
-    protected Violations Violations { get; } = new();
-
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent) => Log.Observe(node, time, nodeEvent);
-
-    public abstract CheckResult Conclude(History history);
+    public override void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent) => Log.Observe(node, time, nodeEvent);
 
     /// <summary>The mails that servers have accepted, with each accepted recipient.</summary>
     protected IEnumerable<TakenMail> Taken(History history)
@@ -155,20 +150,20 @@ internal sealed class GenuineMail(MailWorld world) : MailCheck(world)
 }
 
 /// <summary>Checks that no more mails wait in a server than its limit.</summary>
-internal sealed class BoundedQueue(MailWorld world) : INodeEventChecker
+internal sealed class BoundedQueue(MailWorld world) : RunCheck
 {
-    private readonly Violations _violations = new();
     private long _looked;
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent is not { Kind: NodeEventKind.Counted, Text: MailEvents.Waiting, Index: var count }) return;
+        if (text != MailEvents.Waiting) return;
+        var count = nodeEvent.Index;
         _looked++;
 
         // For each mail, one report may wait as well.
         if (count > 2L * world.Settings.MostQueued)
-            _violations.Add(time, () => $"{count} mails wait in {node}; {world.Settings.MostQueued} may");
+            Violations.Add(time, () => $"{count} mails wait in {node}; {world.Settings.MostQueued} may");
     }
 
-    public CheckResult Conclude(History history) => _violations.Conclude(_looked, "mails to send on");
+    public override CheckResult Conclude(History history) => Violations.Conclude(_looked, "mails to send on");
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Shared;
 using Faultline.Model.Operations;
@@ -28,7 +27,7 @@ internal static class SpeechChecks
 /// <summary>
 /// Checks that users get a text or an error before the deadline. Also reports the latency, and where recordings were recognized.
 /// </summary>
-internal sealed class AnswersInTime(TimeSpan deadline, FaultTimes times) : INodeEventChecker
+internal sealed class AnswersInTime(TimeSpan deadline, FaultTimes times) : RunCheck
 {
     /// <summary>Clocks of devices may run slow by so much.</summary>
     private const double Drift = 1.01;
@@ -40,18 +39,17 @@ internal sealed class AnswersInTime(TimeSpan deadline, FaultTimes times) : INode
     private long _energy;
     private int _ended;
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent is not { Kind: NodeEventKind.Counted, Text: { } text }) return;
         if (text == OffloadEvents.Clip) _begun[node] = time;
         else if (text == OffloadEvents.Energy) (_energy, _ended) = (_energy + nodeEvent.Index, _ended + 1);
         else if (text.StartsWith(OffloadEvents.Words, StringComparison.Ordinal) && _begun.Remove(node, out var begun))
             _firstWords.Add(time - begun);
     }
 
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
-        var (violations, looked, onDevice) = (new Violations(), 0, 0);
+        var (looked, onDevice) = (0, 0);
         var delays = new List<TimeSpan>();
         foreach (var entry in history.Entries)
         {
@@ -59,7 +57,7 @@ internal sealed class AnswersInTime(TimeSpan deadline, FaultTimes times) : INode
             if (!entry.HasEnded && time < deadline) continue;
             looked++;
             if (time > Drift * deadline)
-                violations.Add(entry.Invoked.Time + deadline, static () => "a user had neither a text nor an error at the deadline", entry);
+                Violations.Add(entry.Invoked.Time + deadline, static () => "a user had neither a text nor an error at the deadline", entry);
             if (entry.Result is not RecognizedSpeech text) continue;
             delays.Add(time);
             if (text.Place == RecognizedSpeech.Device) onDevice++;
@@ -78,32 +76,30 @@ internal sealed class AnswersInTime(TimeSpan deadline, FaultTimes times) : INode
             sli += FormattableString.Invariant($"; {_firstWords.Count:N0} users saw the first words after p50 {middle:0.##} s");
         }
 
-        return violations.Conclude(looked, "recordings" + sli);
+        return Violations.Conclude(looked, "recordings" + sli);
 
         double At(double share) => delays[(int)(share * (delays.Count - 1))].TotalSeconds;
     }
 }
 
 /// <summary>Few recordings go to a second server.</summary>
-internal sealed class FewHedges : INodeEventChecker
+internal sealed class FewHedges : RunCheck
 {
     /// <summary>Besides the first one of each device, one recording in this many may be sent twice.</summary>
     private const int Share = 20;
 
-    private readonly Violations _violations = new();
     private readonly Dictionary<NodeId, (long Clips, long Hedges)> _counts = [];
     private long _looked;
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent.Kind != NodeEventKind.Counted) return;
         var (clips, hedges) = _counts.GetValueOrDefault(node);
-        if (nodeEvent.Text == OffloadEvents.Clip) (clips, _looked) = (clips + 1, _looked + 1);
-        else if (nodeEvent.Text == OffloadEvents.Hedge) hedges++;
+        if (text == OffloadEvents.Clip) (clips, _looked) = (clips + 1, _looked + 1);
+        else if (text == OffloadEvents.Hedge) hedges++;
         _counts[node] = (clips, hedges);
         if (hedges * Share > clips + Share)
-            _violations.Add(time, () => $"{node} has sent {hedges} of {clips} recordings to a second server");
+            Violations.Add(time, () => $"{node} has sent {hedges} of {clips} recordings to a second server");
     }
 
-    public CheckResult Conclude(History history) => _violations.Conclude(_looked, "recordings");
+    public override CheckResult Conclude(History history) => Violations.Conclude(_looked, "recordings");
 }

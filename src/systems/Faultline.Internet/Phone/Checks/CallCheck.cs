@@ -1,4 +1,3 @@
-using Faultline.Checking.Decisions;
 using Faultline.Checking.Verdicts;
 using Faultline.Internet.Phone.Switches;
 using Faultline.Internet.Shared;
@@ -7,7 +6,7 @@ namespace Faultline.Internet.Phone.Checks;
 
 /// <summary>Reads the events of phones and switches (<see cref="PhoneEvents"/>), and tracks which of them has which call.</summary>
 /// <param name="times">The times of the run's faults.</param>
-internal abstract class CallCheck(FaultTimes times) : INodeEventChecker
+internal abstract class CallCheck(FaultTimes times) : RunCheck
 {
     /// <summary>
     /// After the last fault, everything must have come right within this time: both ends of a call ask for each other until then.
@@ -22,17 +21,14 @@ internal abstract class CallCheck(FaultTimes times) : INodeEventChecker
     /// <summary>The time at which the last fault had healed, including switches that reset themselves; zero if there was none.</summary>
     protected TimeSpan Healed { get; private set; } = times.Healed;
 
-    protected Violations Violations { get; } = new();
-
     /// <summary>All calls, in the order in which they began.</summary>
     protected List<CallState> Calls { get; } = [];
 
     /// <summary>The time of the last event; at the end that of the run.</summary>
     protected TimeSpan Now { get; private set; }
 
-    public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
+    protected override void OnCounted(NodeId node, TimeSpan time, string text, in NodeEvent nodeEvent)
     {
-        if (nodeEvent is not { Kind: NodeEventKind.Counted, Text: { } text }) return;
         Now = time;
         var space = text.IndexOf(' ', StringComparison.Ordinal);
         var (what, id) = space < 0 ? (text, "") : (text[..space], text[(space + 1)..]);
@@ -67,7 +63,7 @@ internal abstract class CallCheck(FaultTimes times) : INodeEventChecker
         OnEvent(node, what, id, nodeEvent);
     }
 
-    public CheckResult Conclude(History history)
+    public override CheckResult Conclude(History history)
     {
         if (times.End != TimeSpan.MaxValue) Now = times.End;
         return ConcludeAll(history);

@@ -54,16 +54,12 @@ internal sealed class SoonHeard(FaultTimes times) : CallCheck(times)
         foreach (var call in Calls.Where(static call => !call.HasHeard && !call.Caller.IsNone && call.Phones.Contains(call.Caller)))
             Judge(call, Now - call.DialledAt);
         _waits.Sort();
-        var result = Violations.Conclude(_waits.Count, "calls");
-        if (_waits.Count == 0) return result;
+        if (_waits.Count == 0) return Violations.Conclude(0, "calls");
         var placed = history.Entries.Where(static entry => entry.Operation is PlaceCall && entry.HasEnded).ToArray();
         var blocked = 100.0 * placed.Count(static entry => entry.Outcome != OperationOutcome.Ok) / Math.Max(1, placed.Length);
-        return result with
-        {
-            Detail = result.Detail + FormattableString.Invariant(
-                $"; 95% heard something within {_waits[(int)(0.95 * (_waits.Count - 1))] / 1000.0:0.###} s; ")
-                + FormattableString.Invariant($"{blocked:0.##}% blocked; {_dropped:N0} of {_connected:N0} dropped"),
-        };
+        var slow = _waits[(int)(0.95 * (_waits.Count - 1))] / 1000.0;
+        return Violations.Conclude(_waits.Count, "calls", FormattableString.Invariant(
+            $"; 95% heard something within {slow:0.###} s; {blocked:0.##}% blocked; {_dropped:N0} of {_connected:N0} dropped"));
     }
 
     protected override void OnEvent(NodeId node, string what, string id, in NodeEvent nodeEvent)
@@ -148,12 +144,8 @@ internal sealed class OwnResets(FaultTimes times) : CallCheck(times)
     private int _resets;
     private TimeSpan _last;
 
-    protected override CheckResult ConcludeAll(History history)
-    {
-        var result = Violations.Conclude(Calls.Count, "calls");
-        var resets = FormattableString.Invariant($"; {_resets:N0} resets, the last one after {_last.TotalSeconds:0} s");
-        return result with { Detail = result.Detail + resets };
-    }
+    protected override CheckResult ConcludeAll(History history) => Violations.Conclude(
+        Calls.Count, "calls", FormattableString.Invariant($"; {_resets:N0} resets, the last one after {_last.TotalSeconds:0} s"));
 
     protected override void OnEvent(NodeId node, string what, string id, in NodeEvent nodeEvent)
     {
