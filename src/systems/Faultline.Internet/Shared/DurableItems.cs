@@ -24,6 +24,7 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
     private readonly FrameFile _frames = new(first, second);
     private readonly ArrayBufferWriter<byte> _batch = new();
     private readonly SortedDictionary<long, TItem> _items = [];
+    private readonly Queue<(long Position, Action<NodeContext> Then)> _waiting = new();
     private long _written;
     private Queue<long>? _toCopy;
     private long _copied;
@@ -37,12 +38,6 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
 
     /// <summary>The items by their numbers, in order.</summary>
     public IReadOnlyDictionary<long, TItem> Items => _items;
-
-    /// <summary>The position of the last commit.</summary>
-    public long Appended => _frames.Appended;
-
-    /// <summary>The position up to which everything is durable.</summary>
-    public long Durable => _frames.Durable;
 
     /// <summary>
     /// The reason why the disk accepts no writes at the moment: <see cref="StorageStatus.Full"/> or failed; otherwise ok.
@@ -62,8 +57,13 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
     public static InitialFile Format(StorageFile first) => new(first, FrameFile.Format());
 
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
-    public void CheckInvariants() => Invariant.Holds(
-        _items.Count > 0 ? Bytes >= 0 : Bytes == 0, $"the size of a queue is that of its items: {Bytes} bytes in {_items.Count}");
+    public void CheckInvariants()
+    {
+        Invariant.Holds(
+            _items.Count > 0 ? Bytes >= 0 : Bytes == 0, $"the size of a queue is that of its items: {Bytes} bytes in {_items.Count}");
+        Invariant.Holds(
+            !_waiting.TryPeek(out var next) || next.Position > _frames.Durable, $"nothing waits for what is durable: {_waiting.Count} do");
+    }
 
     /// <summary>Reads the items; <see cref="OnStorage"/> takes them.</summary>
     public void Load(NodeContext context) => _frames.Load(context);
@@ -101,12 +101,24 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
         return position;
     }
 
+    /// <summary>Runs an action once all commits so far are durable.</summary>
+    public void WhenDurable(NodeContext context, Action<NodeContext> then)
+    {
+        if (_frames.Durable >= _frames.Appended) then(context);
+        else _waiting.Enqueue((_frames.Appended, then));
+    }
+
     /// <summary>Handles a disk completion.</summary>
     public void OnStorage(NodeContext context, in StorageCompletion completion)
     {
         if (completion.Request != StorageRequest.Read) _frames.OnStorage(context, completion);
         else if (_frames.Recover(context, completion) is { } content) Load(content);
         if (IsReady) Rewrite(context);
+        while (_waiting.TryPeek(out var next) && next.Position <= _frames.Durable)
+        {
+            _waiting.Dequeue();
+            next.Then(context);
+        }
     }
 
     /// <summary>Passes on a timer if it belongs to the journal.</summary>

@@ -6,7 +6,7 @@ using Faultline.Internet.Shared;
 namespace Faultline.Internet.Mail.Store;
 
 /// <summary>The mails of a server: those in its mailboxes, and those to forward. No mail is reported before it is durable.</summary>
-internal sealed class MailStore
+internal sealed class MailStore(MailWorld world, NodeId self)
 {
     /// <summary>All mails are in memory, and their file is read as one piece.</summary>
     private const long MaxBytes = 500_000_000;
@@ -17,19 +17,9 @@ internal sealed class MailStore
     private static readonly StorageFile First = new("mail");
     private static readonly StorageFile Second = new("mail-2");
 
-    private readonly MailWorld _world;
-    private readonly NodeId _self;
-    private readonly DurableItems<StoredMail> _items;
+    private readonly DurableItems<StoredMail> _items = new(First, Second, world.Settings.RewriteAfter, StoredMail.Read);
     private readonly BoundedCache<(string MessageId, string Mailbox), bool> _known = new(MaxRemembered);
-    private readonly Queue<(long Position, Action<NodeContext> Then)> _waiting = new();
-    private bool _isReady;
     private long _last;
-
-    public MailStore(MailWorld world, NodeId self)
-    {
-        (_world, _self) = (world, self);
-        _items = new DurableItems<StoredMail>(First, Second, world.Settings.RewriteAfter, StoredMail.Read);
-    }
 
     /// <summary>The content of a disk before the first start.</summary>
     public static InitialFile Format => DurableItems<StoredMail>.Format(First);
@@ -43,10 +33,10 @@ internal sealed class MailStore
     /// <summary>The total size of the mails in bytes.</summary>
     public long Bytes => _items.Bytes;
 
-    private MailSettings Settings => _world.Settings;
+    private MailSettings Settings => world.Settings;
 
     /// <summary>Whether mails can be taken, and were read if there are any.</summary>
-    public bool IsReady => _isReady;
+    public bool IsReady => _items.IsReady;
 
     /// <summary>The mails by their numbers.</summary>
     public IReadOnlyDictionary<long, StoredMail> Mails => _items.Items;
@@ -56,7 +46,7 @@ internal sealed class MailStore
     /// return their mail.
     /// </summary>
     public SmtpReply? Refusal =>
-        !_isReady ? new SmtpReply(451, "4.3.0 The server is starting")
+        !IsReady ? new SmtpReply(451, "4.3.0 The server is starting")
         : _items.Trouble == StorageStatus.Full || _items.Bytes > MaxBytes ? Refuse(452, "4.3.1 The disk is full")
         : _items.Trouble != StorageStatus.Ok ? Refuse(451, "4.3.0 The disk fails at the moment")
         : Waiting >= Settings.MostQueued && Settings.Mistake != MailSettings.EndlessQueue ? new SmtpReply(452, "4.3.1 Too many mails wait")
@@ -77,15 +67,11 @@ internal sealed class MailStore
 
     public void OnStorage(NodeContext context, in StorageCompletion completion)
     {
+        var wasReady = IsReady;
         _items.OnStorage(context, completion);
-        if (!_isReady && _items.IsReady) Recover(context);
+        if (!wasReady && IsReady) Recover(context);
         else if (_items.Damage is { } damage && completion.Request == StorageRequest.Read)
             context.Emit(new NodeEvent(NodeEventKind.Damaged, Text: damage + "; it takes no mail"));
-        while (_waiting.TryPeek(out var next) && next.Position <= _items.Durable)
-        {
-            _waiting.Dequeue();
-            next.Then(context);
-        }
     }
 
     /// <summary>Accepts a mail.</summary>
@@ -101,7 +87,7 @@ internal sealed class MailStore
             answer = static _ => { };
         }
 
-        if (mail.States.All(static state => state == RecipientState.Gone)) WhenDurable(context, _items.Appended, answer);
+        if (mail.States.All(static state => state == RecipientState.Gone)) _items.WhenDurable(context, answer);
         else Put(context, mail, answer);
     }
 
@@ -159,18 +145,13 @@ internal sealed class MailStore
     private void Put(NodeContext context, StoredMail mail, Action<NodeContext> answer)
     {
         _items.Put(mail.Number, mail);
-        WhenDurable(context, _items.Commit(context), context =>
+        _items.Commit(context);
+        _items.WhenDurable(context, context =>
         {
             MailEvents.Tell(context, mail);
             answer(context);
             if (mail.IsQueued) Queued(context, mail);
         });
-    }
-
-    private void WhenDurable(NodeContext context, long position, Action<NodeContext> then)
-    {
-        if (position <= _items.Durable) then(context);
-        else _waiting.Enqueue((position, then));
     }
 
     /// <summary>Numbers a mail, and decides for each recipient what to do with it.</summary>
@@ -180,7 +161,7 @@ internal sealed class MailStore
         mail.Begin(context.Clock.GetTimestamp());
         for (var i = 0; i < mail.Recipients.Length; i++)
         {
-            if (!_world.IsHome(_self, mail.Recipients[i].Domain) || !_world.HasUser(mail.Recipients[i])) continue;
+            if (!world.IsHome(self, mail.Recipients[i].Domain) || !world.HasUser(mail.Recipients[i])) continue;
             var isKnown = !Remember(mail, mail.Recipients[i]) && Settings.DropsDoubles;
             mail.States[i] = isKnown ? RecipientState.Gone : RecipientState.InMailbox;
         }
@@ -206,12 +187,12 @@ internal sealed class MailStore
     /// </summary>
     private StoredMail CreateReport(NodeContext context, StoredMail mail, IReadOnlyList<DeliveryFailure> failures)
     {
-        var host = MailWorld.HostOf(_self);
+        var host = MailWorld.HostOf(self);
         var postmaster = MailAddress.PostmasterOf(host);
         if (mail.Sender is not { } sender)
             return StoredMail.Create(new MailEnvelope("", "", [postmaster.ToString()]), mail.Content);
-        var recipient = _world.NextOf(_self, sender);
-        if (_world.IsHome(_self, recipient.Domain) && !_world.HasUser(recipient)) recipient = postmaster;
+        var recipient = world.NextOf(self, sender);
+        if (world.IsHome(self, recipient.Domain) && !world.HasUser(recipient)) recipient = postmaster;
         var id = string.Create(CultureInfo.InvariantCulture, $"{mail.Number}.{context.Random.NextUInt64():x}@{host}");
         var report = DeliveryReport.Write(host, id, context.Clock.GetUtcNow(), sender, failures, mail.Content.Span);
         return StoredMail.Create(new MailEnvelope("", id, [recipient.ToString()]), report);
@@ -219,7 +200,6 @@ internal sealed class MailStore
 
     private void Recover(NodeContext context)
     {
-        _isReady = true;
         context.Emit(new NodeEvent(NodeEventKind.Recovered, _items.Items.Count));
         foreach (var (number, mail) in _items.Items.ToArray())
         {

@@ -6,23 +6,17 @@ using Faultline.Internet.Shared;
 namespace Faultline.Internet.Phone.Charges;
 
 /// <summary>An answered call for which the caller pays, on the disk of the caller's switch.</summary>
-internal sealed class Charge : IDurableItem
+internal sealed class Charge(byte[] bytes) : IDurableItem
 {
     private const long Open = -1;
 
     private long _ticks = Open;
 
-    private Charge(byte[] bytes)
-    {
-        Bytes = bytes;
-        CallId = Encoding.UTF8.GetString(bytes).Split('\n')[^1];
-    }
-
     /// <summary>Its number on this switch.</summary>
     public long Number { get; set; }
 
     /// <summary>The id that phones give the call.</summary>
-    public string CallId { get; }
+    public string CallId { get; } = Encoding.UTF8.GetString(bytes).Split('\n')[^1];
 
     /// <summary>The duration of the call; null while it lasts. Zero if it is unknown because the switch failed.</summary>
     public TimeSpan? Lasted
@@ -31,7 +25,7 @@ internal sealed class Charge : IDurableItem
         set => _ticks = value?.Ticks ?? Open;
     }
 
-    public ReadOnlyMemory<byte> Bytes { get; }
+    public ReadOnlyMemory<byte> Bytes => bytes;
 
     /// <summary>Begins to charge for a call.</summary>
     /// <param name="caller">The address of the caller.</param>
@@ -40,9 +34,6 @@ internal sealed class Charge : IDurableItem
     /// <param name="callId">The id of the call.</param>
     public static Charge Create(string caller, string called, DateTimeOffset answered, string callId) =>
         new(Encoding.UTF8.GetBytes($"{answered.ToString("O", CultureInfo.InvariantCulture)}\n{caller}\n{called}\n{callId}"));
-
-    /// <summary>A charge that was read from the disk.</summary>
-    public static Charge Read(byte[] bytes) => new(bytes);
 
     public byte[] SaveState()
     {

@@ -16,8 +16,7 @@ internal sealed class ChargeBook
     private static readonly StorageFile First = new("charges");
     private static readonly StorageFile Second = new("charges-2");
 
-    private readonly DurableItems<Charge> _items = new(First, Second, RewriteAfter, Charge.Read);
-    private readonly Queue<(long Position, Action<NodeContext> Then)> _waiting = new();
+    private readonly DurableItems<Charge> _items = new(First, Second, RewriteAfter, static bytes => new Charge(bytes));
 
     /// <summary>The actions that wait until the disk has been read; null afterwards.</summary>
     private Queue<Action<NodeContext>>? _early = new();
@@ -30,13 +29,7 @@ internal sealed class ChargeBook
     private bool IsDamaged => _items.Damage is not null;
 
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
-    public void CheckInvariants()
-    {
-        _items.CheckInvariants();
-        Invariant.Holds(
-            IsDamaged || !_waiting.TryPeek(out var next) || next.Position > _items.Durable,
-            $"nothing waits for what is durable: {_waiting.Count} do");
-    }
+    public void CheckInvariants() => _items.CheckInvariants();
 
     public void OnStart(NodeContext context) => _items.Load(context);
 
@@ -50,12 +43,6 @@ internal sealed class ChargeBook
             _early = null;
             Recover(context);
             foreach (var action in early) action(context);
-        }
-
-        while (_waiting.TryPeek(out var next) && next.Position <= _items.Durable)
-        {
-            _waiting.Dequeue();
-            next.Then(context);
         }
     }
 
@@ -92,8 +79,8 @@ internal sealed class ChargeBook
     /// <summary>Runs an action once everything before it is durable.</summary>
     public void WhenDurable(NodeContext context, Action<NodeContext> then) => Do(context, context =>
     {
-        if (IsDamaged || _items.Durable >= _items.Appended) then(context);
-        else _waiting.Enqueue((_items.Appended, then));
+        if (IsDamaged) then(context);
+        else _items.WhenDurable(context, then);
     });
 
     private void Do(NodeContext context, Action<NodeContext> action)
