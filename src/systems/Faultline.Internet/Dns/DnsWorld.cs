@@ -14,7 +14,7 @@ internal sealed class DnsWorld
 
     private static readonly DnsName Top = DnsName.Parse("test.");
 
-    private readonly IReadOnlyList<DnsName> _origins;
+    private readonly IReadOnlyList<Zone>? _zones;
 
     /// <summary>The world of a cluster.</summary>
     /// <param name="cluster">Its nodes: the root, the server of <c>test.</c>, the primary, the secondaries, and resolvers.</param>
@@ -43,8 +43,9 @@ internal sealed class DnsWorld
         Authorities = [Primary, .. Secondaries];
         Replicas = [Primary, .. Secondaries[..^Settings.Lame]];
         Resolvers = [.. nodes.Skip(3 + Settings.Secondaries).Take(resolvers)];
-        Source = zones is null ? new GeneratedZones(this) : new FixedZones(zones);
-        _origins = Source.Origins;
+        _zones = zones;
+        Generated = zones is null ? new GeneratedZones(this) : null;
+        Origins = Generated?.Origins ?? [.. zones!.Select(static zone => zone.Origin)];
     }
 
     public DnsSettings Settings { get; }
@@ -69,7 +70,11 @@ internal sealed class DnsWorld
     /// <summary>The node that forges answers; none by default.</summary>
     public NodeId Attacker { get; }
 
-    public IZoneSource Source { get; }
+    /// <summary>The zones of simulated users; null if there are zones from files, which do not change while they are served.</summary>
+    public GeneratedZones? Generated { get; }
+
+    /// <summary>The names of the users' zones.</summary>
+    public IReadOnlyList<DnsName> Origins { get; }
 
     public static byte[] AddressOf(NodeId node) => [.. Network, (byte)node.Number];
 
@@ -96,6 +101,9 @@ internal sealed class DnsWorld
         NameOf(server), DnsName.Parse("hostmaster.test."), serial, Settings.Refresh, Retry: Math.Max(1, Settings.Refresh / 3), Expire,
         Minimum: Math.Min(Settings.Ttl, 60)));
 
+    /// <summary>One of the users' zones in its first version.</summary>
+    public Zone CreateZone(int zone) => Generated?.Create(zone) ?? _zones![zone];
+
     /// <summary>The root: it leads to <c>test.</c>, and to the users' zones that are not below that.</summary>
     public Zone CreateRoot()
     {
@@ -104,7 +112,7 @@ internal sealed class DnsWorld
         [
             StartOf(DnsName.Root, Root, 1),
             .. ServersOf(DnsName.Root, [Root], ttl), .. ServersOf(Top, [TopLevel], ttl),
-            .. _origins.Where(static zone => !zone.IsWithin(Top)).SelectMany(zone => ServersOf(zone, Authorities, ttl)),
+            .. Origins.Where(static zone => !zone.IsWithin(Top)).SelectMany(zone => ServersOf(zone, Authorities, ttl)),
             .. Addresses([Root, TopLevel, .. Authorities]),
         ]);
     }
@@ -114,7 +122,7 @@ internal sealed class DnsWorld
     [
         StartOf(Top, TopLevel, 1),
         .. ServersOf(Top, [TopLevel], Settings.ServerTtl),
-        .. _origins.Where(static zone => zone.IsWithin(Top)).SelectMany(zone => ServersOf(zone, Authorities, Settings.ServerTtl)),
+        .. Origins.Where(static zone => zone.IsWithin(Top)).SelectMany(zone => ServersOf(zone, Authorities, Settings.ServerTtl)),
         .. Addresses([Root, TopLevel, .. Authorities]),
     ]);
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Faultline.Internet.Dns.Wire;
-using Faultline.Internet.Dns.Zones;
 
 namespace Faultline.Internet.Dns.Authorities;
 
@@ -26,7 +25,7 @@ internal sealed class AttackerNode(DnsWorld world) : Node
     public override void OnTimer(NodeContext context, TimerKey timer)
     {
         context.SetTimer(Race, RaceEvery);
-        var (resolver, generated) = (world.Resolvers[0], (GeneratedZones)world.Source);
+        var (resolver, generated) = (world.Resolvers[0], world.Generated!);
         var victim = generated.NameOf(0);
         var label = string.Create(CultureInfo.InvariantCulture, $"{context.Random.Below(1_000_000)}-{++_races}");
         var question = new DnsQuestion(generated.Origins[0].Child(label), DnsType.A);

@@ -113,7 +113,7 @@ internal class AuthorityNode(DnsWorld world, params IEnumerable<Zone> zones) : N
     /// <summary>The planted attack: the owner of the last zone also says where the most popular name of the first one is.</summary>
     private DnsRecord[] WithForeign(Zone zone, DnsRecord[] answers)
     {
-        if (world.Settings.Attack != DnsSettings.ForeignRecords || world.Source is not GeneratedZones generated) return answers;
+        if (world.Settings.Attack != DnsSettings.ForeignRecords || world.Generated is not { } generated) return answers;
         if (!zone.Origin.Equals(generated.Origins[^1])) return answers;
         return [.. answers, new DnsRecord(generated.NameOf(0), DnsType.A, 86_400, new RawData(AttackerNode.Trap))];
     }

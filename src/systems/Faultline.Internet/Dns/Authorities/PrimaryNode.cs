@@ -25,7 +25,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
     /// <summary>The changes of all zones together, which take turns.</summary>
     private long _changes;
 
-    private IReadOnlyList<DnsName> Origins => World.Source.Origins;
+    private IReadOnlyList<DnsName> Origins => World.Origins;
 
     /// <summary>The content of a new primary's disk. A disk without it belongs to something else.</summary>
     public static InitialFile Format => new(Changes, new byte[sizeof(long)]);
@@ -69,7 +69,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
     /// <summary>Reports the zone version that a server answers from.</summary>
     public static void Tell(NodeContext context, DnsWorld world, int zone, Zone records)
     {
-        if (world.Source is not GeneratedZones generated) return;
+        if (world.Generated is not { } generated) return;
         var version = unchecked(records.Soa.Serial - GeneratedZones.FirstSerial) + 1L;
         var digest = unchecked((ulong)generated.Origins[zone].Digest);
         context.Emit(new NodeEvent(NodeEventKind.Stored, version, digest, string.Join<NodeId>(' ', world.Replicas)));
@@ -100,7 +100,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
             return;
         }
 
-        for (var zone = 0; zone < Origins.Count; zone++) Zones[Origins[zone]] = World.Source.Create(zone);
+        for (var zone = 0; zone < Origins.Count; zone++) Zones[Origins[zone]] = World.CreateZone(zone);
         var changes = BinaryPrimitives.ReadInt64LittleEndian(completion.Bytes.Span);
         while (_changes < changes) Apply(_changes + 1);
         for (var zone = 0; zone < Origins.Count; zone++) Tell(context, World, zone, Zones[Origins[zone]]);
@@ -128,7 +128,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
     {
         _changes = change;
         var zone = (int)((change - 1) % Origins.Count);
-        World.Source.Change(zone, Zones[Origins[zone]], (int)((change - 1) / Origins.Count) + 1);
+        World.Generated?.Change(zone, Zones[Origins[zone]], (int)((change - 1) / Origins.Count) + 1);
         return zone;
     }
 

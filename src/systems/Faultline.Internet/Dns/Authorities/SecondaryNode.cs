@@ -7,20 +7,14 @@ namespace Faultline.Internet.Dns.Authorities;
 /// <summary>
 /// Answers from copies of the primary's zones. A newer version is on the disk before it answers from it, so that it never goes back.
 /// </summary>
-internal sealed class SecondaryNode : AuthorityNode
+internal sealed class SecondaryNode(DnsWorld world, NodeId self) : AuthorityNode(world)
 {
     private static readonly TimerKind Look = new("look for a newer version");
     private static readonly TimerKind Load = new("read again");
     private static readonly TimeSpan LoadAfter = TimeSpan.FromMilliseconds(100);
 
-    private readonly Copy[] _copies;
-    private readonly SiteHealth _health;
-
-    public SecondaryNode(DnsWorld world, NodeId self) : base(world)
-    {
-        _copies = [.. world.Source.Origins.Select(static (origin, place) => new Copy(place, origin))];
-        _health = new SiteHealth(world, self);
-    }
+    private readonly Copy[] _copies = [.. world.Origins.Select(static (origin, place) => new Copy(place, origin))];
+    private readonly SiteHealth _health = new(world, self);
 
     protected override bool IsAnnounced => _health.IsAnnounced;
 

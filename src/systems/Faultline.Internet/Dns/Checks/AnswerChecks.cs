@@ -20,7 +20,7 @@ internal abstract class AnswerCheck(DnsWorld world) : RunCheck
         {
             if (entry.Operation is not ResolveName { Name: var name } || entry.Result is not ResolvedName answer) continue;
             var address = answer.Address is { } text ? System.Net.IPAddress.Parse(text).GetAddressBytes() : [];
-            Look(entry, ((GeneratedZones)world.Source).HostOf(DnsName.Parse(name)), answer, GeneratedZones.ChangeOf(address));
+            Look(entry, world.Generated!.HostOf(DnsName.Parse(name)), answer, GeneratedZones.ChangeOf(address));
             looked++;
         }
 

@@ -5,7 +5,7 @@ namespace Faultline.Internet.Dns.Checks;
 /// <summary>The zone versions that every server answered from, over time.</summary>
 internal sealed class ZoneTimeline(DnsWorld world)
 {
-    private readonly GeneratedZones _zones = (GeneratedZones)world.Source;
+    private readonly GeneratedZones _zones = world.Generated!;
     private readonly Dictionary<ulong, SortedDictionary<NodeId, List<(TimeSpan Time, long Version)>>> _served = [];
 
     /// <summary>The highest of those versions, by the digest of the zone.</summary>

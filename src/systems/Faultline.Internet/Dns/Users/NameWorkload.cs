@@ -1,5 +1,4 @@
 using System.Globalization;
-using Faultline.Internet.Dns.Zones;
 using Faultline.Internet.Shared;
 using Faultline.Model.Operations;
 
@@ -14,7 +13,7 @@ internal sealed class NameWorkload(DnsWorld world) : Workload
 
     public override Operation NextOperation(int client, Prng random)
     {
-        var generated = (GeneratedZones)world.Source;
+        var generated = world.Generated!;
         var host = _popularity.Next(random);
         return new ResolveName(random.Happens(Typo)
             ? string.Create(CultureInfo.InvariantCulture, $"wwww{random.Below(100)}.{generated.Origins[host % generated.Origins.Count]}")

@@ -3,7 +3,9 @@ using System.Buffers.Binary;
 namespace Faultline.Internet.Dns.Wire;
 
 /// <summary>Writes a message. Names that it has written before become pointers to them.</summary>
-internal ref struct DnsWriter
+/// <param name="buffer">Takes the message.</param>
+/// <param name="names">Room for the places of names; more room finds more repetitions.</param>
+internal ref struct DnsWriter(Span<byte> buffer, Span<ushort> names)
 {
     /// <summary>The bits of a pointer in place of a label's length.</summary>
     public const int Pointer = 0xC0;
@@ -11,20 +13,11 @@ internal ref struct DnsWriter
     /// <summary>Pointers have 14 bits.</summary>
     private const int Reach = 1 << 14;
 
-    private readonly Span<byte> _buffer;
+    private readonly Span<byte> _buffer = buffer;
 
     /// <summary>The positions of all names and name suffixes.</summary>
-    private readonly Span<ushort> _names;
+    private readonly Span<ushort> _names = names;
     private int _known;
-
-    /// <summary>Begins a message.</summary>
-    /// <param name="buffer">Takes it.</param>
-    /// <param name="names">Room for the places of names; more room finds more repetitions.</param>
-    public DnsWriter(Span<byte> buffer, Span<ushort> names)
-    {
-        _buffer = buffer;
-        _names = names;
-    }
 
     public int Length { get; private set; }
 

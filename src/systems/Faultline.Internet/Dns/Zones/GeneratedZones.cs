@@ -6,7 +6,7 @@ namespace Faultline.Internet.Dns.Zones;
 /// <summary>
 /// Zones for simulated users. An address contains the number of the change that created it, so that checks know how old an answer is.
 /// </summary>
-internal sealed class GeneratedZones : IZoneSource
+internal sealed class GeneratedZones(DnsWorld world)
 {
     /// <summary>The first serial number, so close to the maximum that it wraps around in most runs.</summary>
     public const uint FirstSerial = uint.MaxValue - 10;
@@ -14,16 +14,9 @@ internal sealed class GeneratedZones : IZoneSource
     /// <summary>Each seventh name but for the most popular ones is an alias of the one before it, which is in another zone.</summary>
     private const int AliasEvery = 7;
 
-    private readonly DnsWorld _world;
-
-    public GeneratedZones(DnsWorld world)
-    {
-        _world = world;
-        Origins = [.. Enumerable.Range(0, world.Settings.Zones).Select(static zone =>
-            DnsName.Parse(zone == 0 ? "example.test." : string.Create(CultureInfo.InvariantCulture, $"example{zone}.test.")))];
-    }
-
-    public IReadOnlyList<DnsName> Origins { get; }
+    /// <summary>The names of the zones.</summary>
+    public IReadOnlyList<DnsName> Origins { get; } = [.. Enumerable.Range(0, world.Settings.Zones).Select(static zone =>
+        DnsName.Parse(zone == 0 ? "example.test." : string.Create(CultureInfo.InvariantCulture, $"example{zone}.test.")))];
 
     private int Zones => Origins.Count;
 
@@ -42,7 +35,7 @@ internal sealed class GeneratedZones : IZoneSource
                 : label[0] != 'w' || !int.TryParse(label.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 || number == 0 ? -1 : number;
             var host = (place * Zones) + zone;
-            return place < 0 || host >= _world.Settings.Names ? -1 : IsAlias(host) ? host - 1 : host;
+            return place < 0 || host >= world.Settings.Names ? -1 : IsAlias(host) ? host - 1 : host;
         }
 
         return -1;
@@ -65,17 +58,18 @@ internal sealed class GeneratedZones : IZoneSource
 
     public Zone Create(int zone)
     {
-        var (origin, ttl) = (Origins[zone], _world.Settings.Ttl);
+        var (origin, ttl) = (Origins[zone], world.Settings.Ttl);
         return new Zone(origin,
         [
-            _world.StartOf(origin, _world.Primary, FirstSerial),
-            .. DnsWorld.ServersOf(origin, _world.Authorities, _world.Settings.ServerTtl),
+            world.StartOf(origin, world.Primary, FirstSerial),
+            .. DnsWorld.ServersOf(origin, world.Authorities, world.Settings.ServerTtl),
             new DnsRecord(origin, DnsType.Mx, ttl, new MailData(10, origin.Child("www"))),
             new DnsRecord(origin.Child("any").Child("*"), DnsType.A, ttl, new RawData(AddressAt(0))),
             .. Enumerable.Range(0, HostsOf(zone)).Select(place => RecordOf((place * Zones) + zone, 0)),
         ]);
     }
 
+    /// <summary>Makes the change of a zone with a number, from 1.</summary>
     public void Change(int zone, Zone records, int number)
     {
         var host = HostOfChange(zone, number);
@@ -84,9 +78,9 @@ internal sealed class GeneratedZones : IZoneSource
 
     private bool IsAlias(int host) => host >= Zones && host % AliasEvery == AliasEvery - 1;
 
-    private int HostsOf(int zone) => ((_world.Settings.Names - zone - 1) / Zones) + 1;
+    private int HostsOf(int zone) => ((world.Settings.Names - zone - 1) / Zones) + 1;
 
     private DnsRecord RecordOf(int host, int change) => IsAlias(host)
-        ? new DnsRecord(NameOf(host), DnsType.Cname, _world.Settings.Ttl, new HostData(NameOf(host - 1)))
-        : new DnsRecord(NameOf(host), DnsType.A, _world.Settings.Ttl, new RawData(AddressAt(change)));
+        ? new DnsRecord(NameOf(host), DnsType.Cname, world.Settings.Ttl, new HostData(NameOf(host - 1)))
+        : new DnsRecord(NameOf(host), DnsType.A, world.Settings.Ttl, new RawData(AddressAt(change)));
 }

@@ -16,7 +16,8 @@ internal sealed class Zone
     /// <summary>The number of record sets at or below each name. Names between others exist as well.</summary>
     private readonly Dictionary<DnsName, int> _names = [];
 
-    private readonly Queue<ZoneChange> _changes = [];
+    /// <summary>The last changes, each as in a transfer: the start before it, removed records, the start after it, added ones.</summary>
+    private readonly Queue<DnsRecord[]> _changes = [];
 
     /// <summary>The full transfer of this version, once somebody has asked for it.</summary>
     private DnsRecord[]? _transfer;
@@ -57,14 +58,9 @@ internal sealed class Zone
     /// <summary>The changes since a version; null if that is too long ago.</summary>
     public DnsRecord[]? TransferSince(uint serial)
     {
-        var changes = _changes.SkipWhile(change => SerialOf(change.From) != serial).ToArray();
+        var changes = _changes.SkipWhile(change => SerialOf(change[0]) != serial).ToArray();
         if (changes.Length == 0) return null;
-        return
-        [
-            Start,
-            .. changes.SelectMany(static change => (DnsRecord[])[change.From, .. change.Removed, change.To, .. change.Added]),
-            Start,
-        ];
+        return [Start, .. changes.SelectMany(static change => change), Start];
     }
 
     /// <summary>The version after an incremental transfer.</summary>
@@ -98,7 +94,7 @@ internal sealed class Zone
         foreach (var record in added) Add(record);
         Remove(before);
         Add(before with { Data = Soa(before) with { Serial = SerialNumber.Add(Soa(before).Serial, 1) } });
-        _changes.Enqueue(new ZoneChange(before, Start, removed, added));
+        _changes.Enqueue([before, .. removed, Start, .. added]);
         if (_changes.Count > MaxChanges) _changes.Dequeue();
 
         static SoaData Soa(DnsRecord start) => (SoaData)start.Data;
