@@ -40,53 +40,28 @@ internal ref struct PackReader(ReadOnlySpan<byte> bytes)
         const byte map16 = 0xDE, fixMapMask = 0xF0, countMask = 0x0F;
         var head = Read8();
         if ((head & fixMapMask) == PackWriter.FixMap) return (uint)(head & countMask);
-        if (head == map16) return Read16();
-        HasFailed = true;
-        return 0;
+        return head == map16 ? Read16() : Fail();
     }
 
     /// <summary>Reads a text or bytes; nothing if the value is nil.</summary>
     public ReadOnlySpan<byte> ReadRaw()
     {
-        const byte fixRawMask = 0xE0, lengthMask = 0x1F;
         var head = Read8();
-        if ((head & fixRawMask) == PackWriter.FixRaw) return Take(head & lengthMask);
-        return head switch
-        {
-            PackWriter.Nil => default,
-            0xC4 or 0xD9 => Take(Read8()),
-            0xC5 or PackWriter.Raw16 => Take(Read16()),
-            0xC6 or 0xDB => Take(Read32()),
-            _ => Fail(),
-        };
+        return head == PackWriter.Nil ? default : Take(RawLength(head));
     }
 
     /// <summary>Reads a number from 0 to 2^32 - 1, or a truth value as 0 or 1.</summary>
-    public uint ReadNumber()
+    public uint ReadNumber() => Read8() switch
     {
-        const byte maxFixInt = 0x7F;
-        var head = Read8();
-        switch (head)
-        {
-            case <= maxFixInt:
-                return head;
-            case PackWriter.False or PackWriter.Nil:
-                return 0;
-            case PackWriter.True:
-                return 1;
-            case PackWriter.UInt8:
-                return Read8();
-            case PackWriter.UInt16:
-                return Read16();
-            case PackWriter.UInt32:
-                return Read32();
-            case 0xCF or 0xD3 when Read32() == 0:
-                return Read32();
-            default:
-                Fail();
-                return 0;
-        }
-    }
+        <= 0x7F and var small => small,
+        PackWriter.False or PackWriter.Nil => 0,
+        PackWriter.True => 1,
+        PackWriter.UInt8 => Read8(),
+        PackWriter.UInt16 => Read16(),
+        PackWriter.UInt32 => Read32(),
+        0xCF or 0xD3 when Read32() == 0 => Read32(),
+        _ => Fail(),
+    };
 
     /// <summary>Skips a value of any kind, with all values inside it.</summary>
     public void Skip()
@@ -112,49 +87,34 @@ internal ref struct PackReader(ReadOnlySpan<byte> bytes)
             case 0xDE:
                 return 2 * Read16();
             default:
-                TakeContent(head);
+                Take(ContentLength(head));
                 return 0;
         }
     }
 
-    /// <summary>Takes the content of a text, of bytes or of a number.</summary>
-    private void TakeContent(byte head)
+    /// <summary>Reads the length of a number, of a text or of bytes.</summary>
+    private uint ContentLength(byte head) => head switch
     {
-        switch (head)
-        {
-            case < 0xC0:
-                Take(head & 0x1F);
-                break;
-            case 0xC4 or 0xD9:
-                Take(Read8());
-                break;
-            case 0xC5 or 0xDA:
-                Take(Read16());
-                break;
-            case 0xC6 or 0xDB:
-                Take(Read32());
-                break;
-            case 0xCC or 0xD0:
-                Take(1);
-                break;
-            case 0xCD or 0xD1:
-                Take(2);
-                break;
-            case 0xCE or 0xD2 or 0xCA:
-                Take(4);
-                break;
-            case 0xCF or 0xD3 or 0xCB:
-                Take(8);
-                break;
-            default:
-                Fail();
-                break;
-        }
-    }
+        0xCC or 0xD0 => 1,
+        0xCD or 0xD1 => 2,
+        0xCE or 0xD2 or 0xCA => 4,
+        0xCF or 0xD3 or 0xCB => 8,
+        _ => RawLength(head),
+    };
 
-    private ReadOnlySpan<byte> Fail()
+    /// <summary>Reads the length of a text or of bytes.</summary>
+    private uint RawLength(byte head) => head switch
+    {
+        >= PackWriter.FixRaw and < PackWriter.Nil => head & 0x1Fu,
+        0xC4 or 0xD9 => Read8(),
+        0xC5 or PackWriter.Raw16 => Read16(),
+        0xC6 or 0xDB => Read32(),
+        _ => Fail(),
+    };
+
+    private uint Fail()
     {
         HasFailed = true;
-        return default;
+        return 0;
     }
 }
