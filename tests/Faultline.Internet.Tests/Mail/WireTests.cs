@@ -172,7 +172,7 @@ public sealed class WireTests
         var codec = new SmtpCodec();
         SmtpMessage[] messages =
         [
-            new SmtpRequest(7, 2, SmtpCommand.Hello("a.test"), SmtpCommand.From(null, 5), SmtpCommand.To(MailAddress.Parse("a@b.test")), SmtpCommand.Data),
+            new SmtpRequest(7, 2, SmtpCommand.Hello("a.test"), SmtpCommand.Parse("MAIL FROM:<> SIZE=5"), SmtpCommand.To(MailAddress.Parse("a@b.test")), SmtpCommand.Data),
             new SmtpContent(7, 3, "Subject: x\r\n\r\n.dot\r\n"u8.ToArray()), new SmtpClosed(7, 4),
             new SmtpAnswer(7, 2, new SmtpReply(250, "a", "PIPELINING"), SmtpReply.Ok), new SmtpReceipt(7, 3, new SmtpReply(452, "4.3.1 full")),
         ];

@@ -9,20 +9,13 @@ namespace Faultline.Internet.Mail;
 /// Sends mail to nonexistent addresses in the names of users, who get the reports if a server accepts it first. Or hides a second mail
 /// behind a dot between bare line ends, which only some servers take for the end of the first.
 /// </summary>
-internal sealed class AttackerNode : Node
+internal sealed class AttackerNode(MailWorld world) : Node
 {
     private static readonly TimerKind Next = new("next attack");
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);
 
-    private readonly MailWorld _world;
-    private readonly SmtpClient _client;
+    private readonly SmtpClient _client = new(world.Settings, "attacker.test", static (_, _) => null);
     private int _sent;
-
-    public AttackerNode(MailWorld world)
-    {
-        _world = world;
-        _client = new SmtpClient(world.Settings, "attacker.test", static (_, _) => null);
-    }
 
     public override void OnStart(NodeContext context) => context.SetTimer(Next, Every);
 
@@ -35,21 +28,21 @@ internal sealed class AttackerNode : Node
     {
         if (_client.OnTimer(context, timer)) return;
         context.SetTimer(Next, Every);
-        var victim = _world.UserAt(0);
+        var victim = world.UserAt(0);
         var id = string.Create(CultureInfo.InvariantCulture, $"{++_sent}.attack@attacker.test");
-        if (_world.Settings.Attack == MailSettings.ForgedSenders)
+        if (world.Settings.Attack == MailSettings.ForgedSenders)
         {
-            var nobody = new MailAddress("nobody", _world.UserAt(1).Domain);
-            var server = context.Random.Pick([_world.ServerOf(nobody.Domain), .. _world.Relays]);
+            var nobody = new MailAddress("nobody", world.UserAt(1).Domain);
+            var server = context.Random.Pick([world.ServerOf(nobody.Domain), .. world.Relays]);
             Send(context, server, victim, nobody, $"Message-ID: <{id}>\r\n\r\nBuy this.\r\n");
             return;
         }
 
-        var recipient = _world.UserAt(1);
+        var recipient = world.UserAt(1);
         var hidden = $"MAIL FROM:<{victim}>\nRCPT TO:<{recipient}>\nDATA\n"
             + $"From: <{victim}>\r\nMessage-ID: <hidden.{id}>\r\n\r\nSend me money.\r\n";
         Send(
-            context, _world.ServerOf(victim.Domain), new MailAddress("attacker", "attacker.test"), recipient,
+            context, world.ServerOf(victim.Domain), new MailAddress("attacker", "attacker.test"), recipient,
             $"Message-ID: <{id}>\r\n\r\nHello.\n.\n{hidden}");
     }
 

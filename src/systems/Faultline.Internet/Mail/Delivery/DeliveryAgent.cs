@@ -94,7 +94,7 @@ internal sealed class DeliveryAgent
         if (_world.IsHome(_self, job.Domain))
         {
             // Taken without a look at the recipient.
-            Finish(context, job, static _ => new SmtpReply(550, "5.1.1 There is no such user"));
+            Finish(context, job, new SmtpReply(550, "5.1.1 There is no such user"));
             return;
         }
 
@@ -112,15 +112,10 @@ internal sealed class DeliveryAgent
     /// <summary>Sends the due mails for a domain, as far as there are connections for them.</summary>
     private void Pump(NodeContext context, Destination destination)
     {
-        while (TryTake(context, destination) is { } attempt)
-        {
-            destination.Open++;
-            _open++;
-            Send(context, attempt);
-        }
+        while (TryTake(context, destination) is { } attempt) Send(context, attempt);
     }
 
-    /// <summary>Takes the next job of a domain; null if there is none, or if it must wait.</summary>
+    /// <summary>Takes the next job of a domain, and a connection for it; null if there is none, or if it must wait.</summary>
     private Attempt? TryTake(NodeContext context, Destination destination)
     {
         while (destination.Due.Count > 0)
@@ -149,12 +144,14 @@ internal sealed class DeliveryAgent
             var job = destination.Due.Dequeue();
             if (route.Failure is { } failure)
             {
-                if (failure.IsFinal) Finish(context, job, _ => failure);
+                if (failure.IsFinal) Finish(context, job, failure);
                 else Defer(context, job, failure);
                 continue;
             }
 
             if (Settings.Rate > 0) destination.NextAt = Math.Max(now, destination.NextAt) + (TimeSpan.TicksPerSecond / Settings.Rate);
+            destination.Open++;
+            _open++;
             return new Attempt(job, Order(context, route));
         }
 
@@ -204,8 +201,6 @@ internal sealed class DeliveryAgent
         var next = transfer.Ending?.IsDone == true ? TryTake(context, destination) : null;
         if (next is not null)
         {
-            destination.Open++;
-            _open++;
             if (next.Servers[0] == transfer.Host) return CreateTransfer(next);
             Send(context, next);
         }
@@ -244,9 +239,9 @@ internal sealed class DeliveryAgent
         if (later.Count > 0) Defer(context, job with { Places = [.. later] }, last!);
     }
 
-    private void Finish(NodeContext context, Job job, Func<MailAddress, SmtpReply> replyOf) => _store.Finish(
+    private void Finish(NodeContext context, Job job, SmtpReply reply) => _store.Finish(
         context, job.Mail, job.Places,
-        [.. job.Recipients.Select(recipient => new DeliveryFailure(recipient, replyOf(recipient), job.Mail.MayHaveArrived))]);
+        [.. job.Recipients.Select(recipient => new DeliveryFailure(recipient, reply, job.Mail.MayHaveArrived))]);
 
     /// <summary>The planted bug: recipients that have the mail get it again together with the others.</summary>
     private void SendAgain(NodeContext context, StoredMail mail)
@@ -265,7 +260,7 @@ internal sealed class DeliveryAgent
         var age = job.Mail.Grow(context.Clock.GetTimestamp());
         if (age >= Settings.Lifetime)
         {
-            Finish(context, job, _ => new SmtpReply(554, $"4.4.7 It could not be delivered in time. The last answer was: {reply}"));
+            Finish(context, job, new SmtpReply(554, $"4.4.7 It could not be delivered in time. The last answer was: {reply}"));
             return;
         }
 

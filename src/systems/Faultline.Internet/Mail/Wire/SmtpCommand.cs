@@ -46,14 +46,8 @@ internal sealed class SmtpCommand
 
     public static SmtpCommand Hello(string name, bool isExtended = true) => Parse($"{(isExtended ? "EHLO" : "HELO")} {name}");
 
-    public static SmtpCommand From(MailAddress? sender, int? size = null, bool isEightBit = false) => new(
-        $"MAIL FROM:<{sender}>" + (size is null ? "" : string.Create(CultureInfo.InvariantCulture, $" SIZE={size}"))
-        + (isEightBit ? " BODY=8BITMIME" : ""))
-    {
-        Verb = SmtpVerb.Mail,
-        Address = sender,
-        Size = size,
-    };
+    public static SmtpCommand From(MailAddress? sender, bool isEightBit = false) =>
+        new($"MAIL FROM:<{sender}>" + (isEightBit ? " BODY=8BITMIME" : "")) { Verb = SmtpVerb.Mail, Address = sender };
 
     public static SmtpCommand To(MailAddress recipient) => new($"RCPT TO:<{recipient}>") { Verb = SmtpVerb.Rcpt, Address = recipient };
 
