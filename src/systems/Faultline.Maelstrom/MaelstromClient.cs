@@ -20,10 +20,6 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
     /// <summary>The type that the answer to the last request must have.</summary>
     private string _expected = "";
 
-    public override void OnStart(NodeContext context)
-    {
-    }
-
     public override void OnRequest(NodeContext context, in ClientRequest request)
     {
         _open = request;

@@ -15,14 +15,6 @@ internal static class OffloadEvents
     /// <summary>A user sees the first words while the recording is still being uploaded; they follow this text.</summary>
     public const string Words = "first words: ";
 
-    public static void TellWords(NodeContext context, string text) => Tell(context, Words + text);
-
-    public static void TellClip(NodeContext context) => Tell(context, Clip);
-
-    public static void TellHedge(NodeContext context) => Tell(context, Hedge);
-
-    public static void TellEnergy(NodeContext context, long energy) => Tell(context, Energy, energy);
-
-    private static void Tell(NodeContext context, string what, long count = 1) =>
+    public static void Tell(NodeContext context, string what, long count = 1) =>
         context.Emit(new NodeEvent(NodeEventKind.Counted, count, Text: what));
 }

@@ -53,7 +53,7 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
     {
         var sound = request.Operation is RecognizeSound real ? real.Sound : Sound.Record(((RecognizeSpeech)request.Operation).Words);
         _open = new Clip(++_clips, request.Id, sound, context.Clock.GetTimestamp());
-        OffloadEvents.TellClip(context);
+        OffloadEvents.Tell(context, OffloadEvents.Clip);
         if (settings.Mistake != OffloadSettings.NoDeadline) context.SetTimer(Deadline, settings.Deadline);
         if (settings.FallsBack && settings.Deadline - settings.DeviceTime - Reserve is { Ticks: > 0 } last)
             context.SetTimer(LastMoment, last);
@@ -94,7 +94,7 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
                 GiveUp(context, upload);
                 break;
             case FirstWords { Text: not null } words when words.Clip == _open?.Number:
-                OffloadEvents.TellWords(context, words.Text);
+                OffloadEvents.Tell(context, OffloadEvents.Words + words.Text);
                 break;
             case SpeechText { Text: not null } text
                 when _open is not null && (text.Clip == _open.Number || settings.Mistake == OffloadSettings.OldTexts):
@@ -169,7 +169,7 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
         var server = NextServer(context);
         if (server == first.Server) return;
         _hedges++;
-        OffloadEvents.TellHedge(context);
+        OffloadEvents.Tell(context, OffloadEvents.Hedge);
         Begin(context, server);
     }
 
@@ -221,7 +221,7 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
         }
 
         var idle = context.Clock.GetElapsedTime(open.Begun) - _worked - _sent;
-        OffloadEvents.TellEnergy(context, DevicePower.Energy(_worked, _sent, idle > TimeSpan.Zero ? idle : TimeSpan.Zero));
+        OffloadEvents.Tell(context, OffloadEvents.Energy, DevicePower.Energy(_worked, _sent, idle > TimeSpan.Zero ? idle : TimeSpan.Zero));
         (_worked, _sent) = (TimeSpan.Zero, TimeSpan.Zero);
 
         _uploads.Clear();

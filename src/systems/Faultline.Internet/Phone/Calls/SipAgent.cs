@@ -162,10 +162,7 @@ internal sealed class SipAgent : ISipCore
                 OnCancel(context, transaction);
                 break;
             case "BYE" when call is not null:
-                var isOpen = call.Stage != SipCallStage.Ended;
-                call.Stage = SipCallStage.Ended;
-                Remove(context, call);
-                if (isOpen) _user.OnEnded(context, call, ReadCause(request));
+                Close(context, call, ReadCause(request));
                 _user.WhenSafe(context, context => Respond(context, transaction, SipCodes.Ok, ""));
                 break;
             case "INVITE" when call is { Stage: < SipCallStage.Answered }:
@@ -230,14 +227,7 @@ internal sealed class SipAgent : ISipCore
     {
         // This end has given up, or has restarted. The other one must not wait for its ACK.
         if (response.Sequence != InviteSequence) return;
-        var ack = new SipRequest(SipParty.UriIn(response["contact"] ?? response.To.Text))
-        {
-            From = response.From,
-            To = response.To,
-            CallId = response.CallId,
-            Sequence = response.Sequence,
-            Method = "ACK",
-        };
+        var ack = response.Ack(SipParty.UriIn(response["contact"] ?? response.To.Text));
         ack = SipRoute.Through(ack, [.. SipRoute.Recorded(response).Reverse()]);
         _transactions.Acknowledge(context, from, Answering(ack, response));
         _transactions.Send(context, from, ack with { Method = "BYE", Sequence = InviteSequence + 1 }, null);

@@ -91,7 +91,7 @@ internal sealed class SipTransactions(PhoneWorld world, string host, long firstN
         if (_byKey.TryGetValue(KeyOf(response, response.Method, isServer: false), out var transaction))
             OnResponse(context, transaction, response);
         else if (response is { Method: "INVITE", Code: >= 300 })
-            context.Send(from, AckFor(response, response.Vias[0], "sip:nobody@" + host));
+            context.Send(from, response.Ack("sip:nobody@" + host, response.Vias[0]));
         else if (response is { Method: "INVITE", Code: >= SipCodes.Ok })
             core.OnStraySuccess(context, from, response);
     }
@@ -210,16 +210,6 @@ internal sealed class SipTransactions(PhoneWorld world, string host, long firstN
         var invite = transaction.Request;
         var via = invite.Vias[0];
         if (world.Settings.Mistake == PhoneSettings.StrangeAck) via = via with { Branch = NewBranch(context) };
-        context.Send(transaction.Peer, AckFor(response, via, invite.Uri));
+        context.Send(transaction.Peer, response.Ack(invite.Uri, via));
     }
-
-    private static SipRequest AckFor(SipResponse response, SipVia via, string uri) => new(uri)
-    {
-        Vias = [via],
-        From = response.From,
-        To = response.To,
-        CallId = response.CallId,
-        Sequence = response.Sequence,
-        Method = "ACK",
-    };
 }

@@ -68,6 +68,17 @@ internal sealed record SipRequest(string Uri) : SipMessage
 /// <summary>An answer to a request.</summary>
 internal sealed record SipResponse(int Code, string Reason) : SipMessage
 {
+    /// <summary>Its acknowledgement, which has the same parties and numbers.</summary>
+    public SipRequest Ack(string uri, params SipVia[] vias) => new(uri)
+    {
+        Vias = vias,
+        From = From,
+        To = To,
+        CallId = CallId,
+        Sequence = Sequence,
+        Method = "ACK",
+    };
+
     public override string ToString() => $"{Code} {Reason} to {Method} ({CallId})";
 }
 
