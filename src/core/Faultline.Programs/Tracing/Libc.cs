@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
 using Faultline.Programs.Processors;
 
+[assembly: DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+
 namespace Faultline.Programs.Tracing;
 
 /// <summary>The functions of the C library with which one process controls another.</summary>
@@ -12,54 +14,42 @@ internal static unsafe partial class Libc
     /// <summary>Answers at once, so the garbage collector need not know that the thread has left managed code.</summary>
     [LibraryImport("libc", EntryPoint = "ptrace")]
     [SuppressGCTransition]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial long Trace(long order, long thread, void* address, void* data);
 
     [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int Wait(int thread, out int status, int options);
 
     [LibraryImport("libc", EntryPoint = "process_vm_readv")]
     [SuppressGCTransition]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial long Read(int process, Block* local, ulong localCount, Block* remote, ulong remoteCount, ulong flags);
 
     [LibraryImport("libc", EntryPoint = "process_vm_writev")]
     [SuppressGCTransition]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial long Write(int process, Block* local, ulong localCount, Block* remote, ulong remoteCount, ulong flags);
 
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     [SuppressGCTransition]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int GetClock(int clock, void* time);
 
     [LibraryImport("libc", EntryPoint = "mmap")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial nint Map(nint address, nuint length, int protection, int flags, int descriptor, long offset);
 
     [LibraryImport("libc", EntryPoint = "munmap")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int Unmap(nint address, nuint length);
 
     [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int Spawn(out int process, string path, void* files, void* attributes, byte** arguments, byte** environment);
 
     [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_init")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int InitializeFiles(void* files);
 
     [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_destroy")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int DestroyFiles(void* files);
 
     [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addopen", StringMarshalling = StringMarshalling.Utf8)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int OpenFile(void* files, int descriptor, string path, int flags, uint mode);
 
     [LibraryImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int Kill(int process, int signal);
 
     /// <summary>Makes a <see cref="SystemCall"/>.</summary>
@@ -67,19 +57,15 @@ internal static unsafe partial class Libc
         CallByNumber(Processor.Own.NumberOf(call)!.Value, first, second, third, fourth);
 
     [LibraryImport("libc", EntryPoint = "sigaction")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int SetHandler(int signal, void* action, void* previous);
 
     [LibraryImport("libc", EntryPoint = "sched_setaffinity")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int SetProcessors(int thread, ulong length, ulong* mask);
 
     [LibraryImport("libc", EntryPoint = "sched_getaffinity")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     public static partial int GetProcessors(int thread, ulong length, ulong* mask);
 
     [LibraryImport("libc", EntryPoint = "syscall")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial long CallByNumber(long number, long first, long second, long third, long fourth);
 }
 

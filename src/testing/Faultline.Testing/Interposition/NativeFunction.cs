@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 
+[assembly: DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+
 namespace Faultline.Testing.Interposition;
 
 /// <summary>Replaces functions of the runtime's own native libraries in this process: as an interposed library does, without one.</summary>
@@ -85,19 +87,15 @@ internal static unsafe partial class NativeFunction
     public static long* Cell() => (long*)NativeMemory.AllocZeroed(sizeof(long));
 
     [LibraryImport("libc", EntryPoint = "mprotect")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Protect(nint address, nuint length, int protection);
 
     [LibraryImport("libc", EntryPoint = "mmap")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial nint Map(nint address, nuint length, int protection, int flags, int descriptor, nint offset);
 
     [LibraryImport("libc", EntryPoint = "munmap")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int Unmap(nint address, nuint length);
 
     [LibraryImport("libgcc_s.so.1", EntryPoint = "__clear_cache")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial void ClearCache(nint begin, nint end);
 
     /// <summary>Memory for machine code.</summary>

@@ -30,6 +30,5 @@ internal static partial class ProcessUsage
     }
 
     [LibraryImport("libc", EntryPoint = "clock")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial nint ReadProcessorTime();
 }
