@@ -145,7 +145,7 @@ internal sealed class SignalCalls(Machine machine, Action<ProgramProcess> reap)
         {
             registers.Call = SystemCall.None;
             thread.Tracee.WriteRegisters();
-            if (!thread.Tracee.FinishCall(out _)) return false;
+            if (!thread.Tracee.FinishCall()) return false;
         }
 
         var isTimed = thread.Call is SystemCall.Sleep or SystemCall.SleepOnClock or SystemCall.Poll or SystemCall.PollWithMask

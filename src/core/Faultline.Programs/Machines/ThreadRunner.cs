@@ -200,7 +200,7 @@ internal sealed class ThreadRunner : IDisposable
                 AddCreated(thread, status.Event);
                 return true;
             case TraceEvent.Exec:
-                thread.Tracee.FinishCall(out _);
+                thread.Tracee.FinishCall();
                 Begin(thread);
                 return true;
             case not TraceEvent.None:

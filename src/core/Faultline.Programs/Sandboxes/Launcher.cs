@@ -116,7 +116,7 @@ internal sealed class Launcher
             shell.Resume();
         }
 
-        shell.FinishCall(out _);
+        shell.FinishCall();
         return shell;
     }
 

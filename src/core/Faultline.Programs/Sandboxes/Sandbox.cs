@@ -65,6 +65,6 @@ internal abstract class Sandbox : IDisposable
     /// <returns>Whether that was so.</returns>
     public virtual bool TryFinishAlone(ProgramThread thread) => false;
 
-    /// <inheritdoc cref="Tracee.FinishCall" path="/*[not(self::param)]"/>
-    public virtual bool FinishCall(ProgramThread thread) => thread.Tracee.FinishCall(out _);
+    /// <inheritdoc cref="Tracee.FinishCall"/>
+    public virtual bool FinishCall(ProgramThread thread) => thread.Tracee.FinishCall();
 }

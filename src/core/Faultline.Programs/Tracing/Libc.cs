@@ -8,9 +8,6 @@ namespace Faultline.Programs.Tracing;
 /// <summary>The functions of the C library with which one process controls another.</summary>
 internal static unsafe partial class Libc
 {
-    public const int Interrupted = 4;
-    public const int NoSuchProcess = 3;
-
     /// <summary>Answers at once, so the garbage collector need not know that the thread has left managed code.</summary>
     [LibraryImport("libc", EntryPoint = "ptrace")]
     [SuppressGCTransition]

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Tracing;
@@ -142,10 +143,10 @@ internal sealed unsafe class Tracee(int id)
     }
 
     /// <summary>Lets the kernel run the system call at whose beginning the thread is, with the present <see cref="Registers"/>.</summary>
-    /// <param name="status">How the thread ended, if it did.</param>
     /// <returns>Whether the thread is at the end of the call, with its registers read.</returns>
-    public bool FinishCall(out WaitStatus status)
+    public bool FinishCall()
     {
+        WaitStatus status;
         do
         {
             Order(ToCall);
@@ -183,7 +184,7 @@ internal sealed unsafe class Tracee(int id)
 
         Registers.Prepare(call, CallArguments.Of(arguments));
         WriteRegisters();
-        if (!FinishCall(out _) || !FinishCall(out _)) throw new ProgramException("a program ended while it was being set up");
+        if (!FinishCall() || !FinishCall()) throw new ProgramException("a program ended while it was being set up");
         var result = Registers.Result;
 
         // A new program has its own code and registers.
@@ -201,23 +202,14 @@ internal sealed unsafe class Tracee(int id)
         var saved = Registers;
         (Registers.Call, Registers.Arguments) = (call, CallArguments.Of(arguments));
         WriteRegisters();
-        if (!FinishCall(out _)) return;
+        if (!FinishCall()) return;
         Registers = saved;
         PrepareRepeat(saved.Call, saved.Arguments);
     }
 
     /// <summary>Reads memory.</summary>
     /// <returns>The number of bytes that could be read.</returns>
-    public int Read(ulong address, Span<byte> content)
-    {
-        if (content.IsEmpty) return 0;
-        fixed (byte* bytes = content)
-        {
-            var local = new Block((ulong)bytes, (ulong)content.Length);
-            var remote = new Block(address, (ulong)content.Length);
-            return (int)Math.Max(0, Libc.Read(Id, &local, 1, &remote, 1, 0));
-        }
-    }
+    public int Read(ulong address, Span<byte> content) => (int)Math.Max(0, Gather([new Block(address, (ulong)content.Length)], content));
 
     /// <summary>Reads a value; zeros where there is no memory.</summary>
     public T Read<T>(ulong address)
@@ -250,16 +242,7 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Writes memory that the program itself may write.</summary>
     /// <returns>Whether all was written.</returns>
-    public bool Write(ulong address, ReadOnlySpan<byte> content)
-    {
-        if (content.IsEmpty) return true;
-        fixed (byte* bytes = content)
-        {
-            var local = new Block((ulong)bytes, (ulong)content.Length);
-            var remote = new Block(address, (ulong)content.Length);
-            return Libc.Write(Id, &local, 1, &remote, 1, 0) == content.Length;
-        }
-    }
+    public bool Write(ulong address, ReadOnlySpan<byte> content) => Scatter([new Block(address, (ulong)content.Length)], content);
 
     /// <summary>Writes a value, unless the address is zero.</summary>
     public void Write<T>(ulong address, T value)
@@ -281,14 +264,15 @@ internal sealed unsafe class Tracee(int id)
     }
 
     /// <summary>Writes bytes to several blocks of memory.</summary>
-    public void Scatter(ReadOnlySpan<Block> blocks, ReadOnlySpan<byte> content)
+    /// <returns>Whether all was written.</returns>
+    public bool Scatter(ReadOnlySpan<Block> blocks, ReadOnlySpan<byte> content)
     {
-        if (content.IsEmpty) return;
+        if (content.IsEmpty) return true;
         fixed (byte* bytes = content)
         fixed (Block* remote = blocks)
         {
             var local = new Block((ulong)bytes, (ulong)content.Length);
-            _ = Libc.Write(Id, &local, 1, remote, (ulong)blocks.Length, 0);
+            return Libc.Write(Id, &local, 1, remote, (ulong)blocks.Length, 0) == content.Length;
         }
     }
 
@@ -324,7 +308,7 @@ internal sealed unsafe class Tracee(int id)
         var error = Marshal.GetLastSystemError();
 
         // It is being killed, which the next wait tells.
-        if (error == Libc.NoSuchProcess) return;
+        if (error == ErrorNumber.NoProcess) return;
         throw new ProgramException($"a program cannot be traced: {Marshal.GetPInvokeErrorMessage(error)}");
     }
 
@@ -332,6 +316,6 @@ internal sealed unsafe class Tracee(int id)
     {
         var found = Libc.Wait(thread, out var value, AllThreads | OwnTracees);
         status = new WaitStatus(value);
-        return found < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted ? 0 : found;
+        return found < 0 && Marshal.GetLastPInvokeError() == ErrorNumber.Interrupted ? 0 : found;
     }
 }

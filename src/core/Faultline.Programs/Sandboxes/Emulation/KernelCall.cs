@@ -53,7 +53,7 @@ internal sealed class KernelCall(ProgramThread thread)
         if (_isAtEnd is null)
         {
             Tracee.Skip(result);
-            return Tracee.FinishCall(out _);
+            return Tracee.FinishCall();
         }
 
         if (_isAtEnd == false) return false;
@@ -66,7 +66,7 @@ internal sealed class KernelCall(ProgramThread thread)
     {
         (Tracee.Registers.Call, Tracee.Registers.Arguments) = (number, arguments);
         Tracee.WriteRegisters();
-        _isAtEnd = !MayNotReturn && Tracee.FinishCall(out _);
+        _isAtEnd = !MayNotReturn && Tracee.FinishCall();
         return _isAtEnd.Value ? Tracee.Registers.Result : -ErrorNumber.NoProcess;
     }
 }

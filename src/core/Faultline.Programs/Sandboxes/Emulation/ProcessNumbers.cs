@@ -73,7 +73,7 @@ internal sealed class ProcessNumbers
     /// <summary>Lets a thread that has created another one learn its number.</summary>
     public void FinishCreation(ProgramThread thread)
     {
-        if (!_creators.Remove(thread, out var number) || !thread.Tracee.FinishCall(out _)) return;
+        if (!_creators.Remove(thread, out var number) || !thread.Tracee.FinishCall()) return;
         thread.Tracee.Registers.Result = number;
         thread.Tracee.WriteRegisters();
     }
