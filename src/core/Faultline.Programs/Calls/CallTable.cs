@@ -5,34 +5,21 @@ using Faultline.Programs.Tracing;
 namespace Faultline.Programs.Calls;
 
 /// <summary>Answers system calls. Each group of calls has its own file.</summary>
-internal sealed class CallTable
+/// <param name="machine">The simulation.</param>
+/// <param name="readings">Replaces what new code would ask the processor.</param>
+/// <param name="signals">Sends signals.</param>
+internal sealed class CallTable(Machine machine, ProcessorReadings readings, SignalCalls signals)
 {
-    private readonly ClockCalls _clocks;
-    private readonly TimerCalls _timers;
-    private readonly DiskCalls _disks;
-    private readonly FileCalls _files;
-    private readonly ReadinessCalls _readiness;
-    private readonly SocketCalls _sockets;
+    private readonly ClockCalls _clocks = new(machine, signals);
+    private readonly TimerCalls _timers = new(machine);
+    private readonly DiskCalls _disks = new(machine);
+    private readonly FileCalls _files = new(machine, readings);
+    private readonly ReadinessCalls _readiness = new(machine);
+    private readonly SocketCalls _sockets = new(machine);
 
-    /// <summary>Creates the table.</summary>
-    /// <param name="machine">The simulation.</param>
-    /// <param name="readings">Replaces what new code would ask the processor.</param>
-    /// <param name="reap">Called for a process that has been killed.</param>
-    public CallTable(Machine machine, ProcessorReadings readings, Action<ProgramProcess> reap)
-    {
-        Futexes = new FutexCalls(machine);
-        Signals = new SignalCalls(machine, reap);
-        _clocks = new ClockCalls(machine, Signals);
-        _timers = new TimerCalls(machine);
-        _disks = new DiskCalls(machine);
-        _files = new FileCalls(machine, readings);
-        _readiness = new ReadinessCalls(machine);
-        _sockets = new SocketCalls(machine);
-    }
+    public FutexCalls Futexes { get; } = new(machine);
 
-    public FutexCalls Futexes { get; }
-
-    public SignalCalls Signals { get; }
+    public SignalCalls Signals { get; } = signals;
 
     /// <summary>Answers the call at which a thread has stopped, or that it could not finish before.</summary>
     public Answer Answer(ProgramThread thread)

@@ -14,8 +14,6 @@ internal readonly record struct Answer(AnswerKind Kind, long Value = 0)
     /// <summary>The call has been answered, or the thread waits to repeat it.</summary>
     public static Answer Done => new(AnswerKind.Done);
 
-    public bool IsError(int error) => Kind == AnswerKind.Value && Value == -error;
-
     /// <summary>The simulation answers with a result; a negative error number for a failure.</summary>
     public static implicit operator Answer(long value) => new(AnswerKind.Value, value);
 }

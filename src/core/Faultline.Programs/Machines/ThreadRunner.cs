@@ -38,7 +38,7 @@ internal sealed class ThreadRunner : IDisposable
         StopSignals.TurnOff();
         _readings = new ProcessorReadings(machine);
         _times = new FileTimes(machine);
-        _calls = new CallTable(machine, _readings, Reap);
+        _calls = new CallTable(machine, _readings, new SignalCalls(machine, Reap));
         _loops = new LoopDetector(machine);
     }
 

@@ -82,9 +82,6 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
     /// <summary>Gets the same address in the form that a socket of a family shows.</summary>
     public SocketAddress As(AddressFamily family) => this with { Family = family };
 
-    public override string ToString() =>
-        Family == AddressFamily.Unix ? Path ?? "" : $"{Ip >> 24}.{(Ip >> 16) & 255}.{(Ip >> 8) & 255}.{Ip & 255}:{Port}";
-
     private int Write(Span<byte> bytes)
     {
         BinaryPrimitives.WriteUInt16LittleEndian(bytes, (ushort)Family);

@@ -18,7 +18,6 @@ internal static class Signals
 
     public const int Child = 17;
     public const int Continue = 18;
-    public const int Stop = 19;
     public const int Urgent = 23;
     public const int Window = 28;
 
