@@ -360,14 +360,8 @@ internal sealed class ThreadRunner : IDisposable
     private void BecomeZombie(ProgramThread thread)
     {
         (thread.IsZombie, thread.State, thread.Waiting) = (true, RunState.Blocked, Waiting.Nothing);
-        while (!IsGone(thread.Tracee)) Thread.Sleep(0);
+        while (thread.Tracee.ReadState() != 'Z') Thread.Sleep(0);
         _calls.Futexes.Wake(new FutexKey(thread.Process.Memory, thread.ClearedAddress));
-
-        static bool IsGone(Tracee tracee)
-        {
-            var text = File.ReadAllText(tracee.ProcessFile("stat"));
-            return text[text.LastIndexOf(')') + 2] == 'Z';
-        }
     }
 
     private void ReadClock(ProgramThread thread)

@@ -16,9 +16,6 @@ internal sealed unsafe class Watchdog : IDisposable
     private static readonly TimeSpan LongestInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan MaxInCall = TimeSpan.FromSeconds(10);
 
-    private static readonly Lock Gate = new();
-    private static bool _hasHandler;
-
     private readonly CancellationToken _cancellation;
     private readonly long _tracer = Libc.Call(SystemCall.OwnThread);
     private readonly Thread _thread;
@@ -62,15 +59,10 @@ internal sealed unsafe class Watchdog : IDisposable
     /// <summary>The handler need not do anything, so any function of the C library that takes a number will do.</summary>
     private static void AddHandler()
     {
-        lock (Gate)
-        {
-            if (_hasHandler) return;
-            var action = stackalloc nint[20];
-            new Span<nint>(action, 20).Clear();
-            action[0] = NativeLibrary.GetExport(NativeLibrary.Load("libc.so.6"), "abs");
-            _ = Libc.SetHandler(Signals.Wake, action, null);
-            _hasHandler = true;
-        }
+        var action = stackalloc nint[20];
+        new Span<nint>(action, 20).Clear();
+        action[0] = NativeLibrary.GetExport(NativeLibrary.Load("libc.so.6"), "abs");
+        _ = Libc.SetHandler(Signals.Wake, action, null);
     }
 
     private void Wake()
@@ -85,12 +77,11 @@ internal sealed unsafe class Watchdog : IDisposable
     {
         _cancellation.ThrowIfCancellationRequested();
         if (RunsFor < FirstInterruption || _watched is not { } thread) return;
-        string state;
+        char state;
         TimeSpan runs;
         try
         {
-            var text = File.ReadAllText(thread.Tracee.ProcessFile("stat"));
-            state = text[(text.LastIndexOf(')') + 2)..][..1];
+            state = thread.Tracee.ReadState();
             var nanoseconds = File.ReadAllText(thread.Tracee.ProcessFile("schedstat")).Split(' ')[0];
             runs = TimeSpan.FromTicks(long.Parse(nanoseconds, CultureInfo.InvariantCulture) / TimeSpan.NanosecondsPerTick);
         }
@@ -101,13 +92,13 @@ internal sealed unsafe class Watchdog : IDisposable
 
         // Looking for a loop is slow, so the thread's own time counts: on a busy machine it hardly runs.
         _begun ??= runs;
-        if (state == "R" && runs - _begun >= _next)
+        if (state == 'R' && runs - _begun >= _next)
         {
             _next += _next < LongestInterval ? _next : LongestInterval;
             thread.Tracee.Interrupt();
         }
 
-        if (state != "S" || RunsFor < MaxInCall) return;
+        if (state != 'S' || RunsFor < MaxInCall) return;
         var call = File.ReadAllText(thread.Tracee.ProcessFile("syscall")).Split(' ')[0];
         throw new ProgramException(string.Create(
             CultureInfo.InvariantCulture,

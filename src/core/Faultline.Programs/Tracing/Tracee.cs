@@ -295,6 +295,13 @@ internal sealed unsafe class Tracee(int id)
         return int.Parse(line.Split('\t')[^1], CultureInfo.InvariantCulture);
     }
 
+    /// <summary>Gets the kernel's letter for what the thread does: R if it runs, S if it waits, Z if it has ended.</summary>
+    public char ReadState()
+    {
+        var text = File.ReadAllText(ProcessFile("stat"));
+        return text[text.LastIndexOf(')') + 2];
+    }
+
     /// <summary>Gets the path of a file about the thread below <c>/proc</c>.</summary>
     public string ProcessFile(string name) => string.Create(CultureInfo.InvariantCulture, $"/proc/{Id}/{name}");
 
