@@ -15,7 +15,8 @@ internal sealed class PlanShrinker(Processes processes, SeedResult failed, TimeS
 
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly Dictionary<string, bool> _known = [];
-    private readonly ChildProcess?[] _children = new ChildProcess?[Environment.ProcessorCount];
+    private readonly Processes.ReusedProcess[] _children =
+        [.. Enumerable.Range(0, Environment.ProcessorCount).Select(_ => new Processes.ReusedProcess(processes))];
 
     /// <summary>The number of plans tried.</summary>
     public int Tries { get; private set; }
@@ -39,7 +40,7 @@ internal sealed class PlanShrinker(Processes processes, SeedResult failed, TimeS
         }
         finally
         {
-            foreach (var child in _children) child?.Dispose();
+            foreach (var child in _children) child.Dispose();
         }
     }
 
@@ -108,8 +109,7 @@ internal sealed class PlanShrinker(Processes processes, SeedResult failed, TimeS
             if (_known.TryGetValue(json, out var known))
                 return known;
         var order = new RunOrder(failed.Seed, failed.Seed) { Plan = json };
-        var (child, result) = await processes.RunAsync(_children[place], order).ConfigureAwait(false);
-        _children[place] = child;
+        var result = await _children[place].RunAsync(order).ConfigureAwait(false);
         lock (_known)
         {
             Tries++;

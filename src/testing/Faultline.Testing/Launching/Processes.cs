@@ -38,21 +38,14 @@ internal sealed class Processes(TestProgram program, bool echo, CancellationToke
     /// <summary>Runs seeds from a greater one down to a smaller one, whether they fail or not, until one is stuck.</summary>
     public async Task<IReadOnlyList<SeedResult>> RunBackwardsAsync(RunOrder order, CancellationToken also = default)
     {
-        ChildProcess? child = null;
+        using var process = new ReusedProcess(this);
         var results = new List<SeedResult>();
-        try
+        for (var left = order.First - order.Last + 1; left > 0; left--)
         {
-            for (var left = order.First - order.Last + 1; left > 0; left--)
-            {
-                var seed = order.Last + left - 1;
-                (child, var result) = await RunAsync(child, order with { First = seed, Last = seed }, also).ConfigureAwait(false);
-                results.Add(result with { First = order.First });
-                if (result.IsStuck) break;
-            }
-        }
-        finally
-        {
-            child?.Dispose();
+            var seed = order.Last + left - 1;
+            var result = await process.RunAsync(order with { First = seed, Last = seed }, also).ConfigureAwait(false);
+            results.Add(result with { First = order.First });
+            if (result.IsStuck) break;
         }
 
         return results;
@@ -62,32 +55,39 @@ internal sealed class Processes(TestProgram program, bool echo, CancellationToke
     public async Task<SeedResult> RunAsync(ulong seed, Func<RunOrder, RunOrder> with) =>
         (await RunAsync(with(new RunOrder(seed, seed)), progress: null).ConfigureAwait(false))[^1];
 
-    /// <summary>Runs one seed in a process that has run others and is fit for more, or else in a new one.</summary>
-    /// <param name="child">The process; null for none yet.</param>
-    /// <param name="order">The seed, and how.</param>
-    /// <param name="also">Kills it as well.</param>
-    /// <returns>The process, to be used again and to be disposed of in the end, and the result.</returns>
-    public async Task<(ChildProcess Child, SeedResult Result)> RunAsync(
-        ChildProcess? child, RunOrder order, CancellationToken also = default)
-    {
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(cancellation, also);
-        await Slots.WaitAsync(both.Token).ConfigureAwait(false);
-        try
-        {
-            if (child is { IsFit: false })
-            {
-                child.Dispose();
-                child = null;
-            }
+    private ChildProcess Start() => ChildProcess.Start(program, echo ? Console.WriteLine : null);
 
-            child ??= Start();
-            return (child, (await child.RunAsync(order, progress: null, both.Token).ConfigureAwait(false))[^1]);
-        }
-        finally
+    /// <summary>A process that runs one seed after another. A new one takes its place when it is not fit for more.</summary>
+    /// <param name="processes">Starts it.</param>
+    /// <param name="maxRuns">It is also replaced each time that so many seeds have begun.</param>
+    internal sealed class ReusedProcess(Processes processes, int maxRuns = int.MaxValue) : IDisposable
+    {
+        private ChildProcess? _child;
+        private int _runs;
+
+        /// <summary>Runs one seed.</summary>
+        /// <param name="order">The seed, and how.</param>
+        /// <param name="also">Kills it as well.</param>
+        public async Task<SeedResult> RunAsync(RunOrder order, CancellationToken also = default)
         {
-            Slots.Release();
+            using var both = CancellationTokenSource.CreateLinkedTokenSource(processes.Cancellation, also);
+            await Slots.WaitAsync(both.Token).ConfigureAwait(false);
+            try
+            {
+                if (++_runs % maxRuns == 0 || _child is { IsFit: false }) Dispose();
+                _child ??= processes.Start();
+                return (await _child.RunAsync(order, progress: null, both.Token).ConfigureAwait(false))[^1];
+            }
+            finally
+            {
+                Slots.Release();
+            }
+        }
+
+        public void Dispose()
+        {
+            _child?.Dispose();
+            _child = null;
         }
     }
-
-    private ChildProcess Start() => ChildProcess.Start(program, echo ? Console.WriteLine : null);
 }

@@ -102,23 +102,18 @@ internal sealed class Sweep(Processes processes, LaunchSettings settings, string
 
     private async Task CountAsync(CancellationToken stop)
     {
-        ChildProcess? child = null;
+        using var process = new Processes.ReusedProcess(processes);
         try
         {
             while (TakeUnknown() is { } seed && !stop.IsCancellationRequested)
             {
                 var order = new RunOrder(seed, seed) { Plan = _plan };
-                (child, var result) = await processes.RunAsync(child, order, stop).ConfigureAwait(false);
-                Note([result]);
+                Note([await process.RunAsync(order, stop).ConfigureAwait(false)]);
             }
         }
         catch (OperationCanceledException) when (!processes.Cancellation.IsCancellationRequested)
         {
             // The seeds that have run are enough for a count.
-        }
-        finally
-        {
-            child?.Dispose();
         }
     }
 

@@ -80,7 +80,7 @@ internal static class ServiceFarm
     private sealed class Runner(SimulationBody body, ServiceTrial[] first) : IJobRunner
     {
         [ThreadStatic]
-        private static (ChildProcess? Process, int Runs) _child;
+        private static Processes.ReusedProcess? _child;
 
         private readonly Processes _processes = new(TestProgram.From(body), echo: false, CancellationToken.None);
         private readonly ulong _seed = ServiceSearch.SeedOf(first);
@@ -90,13 +90,8 @@ internal static class ServiceFarm
         public RunResult Perform(int run, IReadOnlyList<Lesson> lessons)
         {
             var order = (run < first.Length ? first[run] : Choose(run, lessons)).Order;
-            if (++_child.Runs % ServiceSearch.MaxRuns == 0)
-            {
-                _child.Process?.Dispose();
-                _child.Process = null;
-            }
-
-            (_child.Process, var result) = _processes.RunAsync(_child.Process, order).GetAwaiter().GetResult();
+            _child ??= new Processes.ReusedProcess(_processes, ServiceSearch.MaxRuns);
+            var result = _child.RunAsync(order).GetAwaiter().GetResult();
             var searched = result.Searched;
             var brief = searched is null ? null : searched with { Plan = "", Features = [] };
             var line = (result with { Plan = searched?.Plan ?? order.Plan, Searched = brief }).ToLine();

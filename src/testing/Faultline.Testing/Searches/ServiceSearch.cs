@@ -69,18 +69,12 @@ internal sealed class ServiceSearch
 
     private async Task WorkAsync(CancellationTokenSource stop)
     {
-        ChildProcess? child = null;
+        using var process = new Processes.ReusedProcess(_processes, MaxRuns);
         try
         {
-            for (var runs = 1; Next() is { } trial; runs++)
+            while (Next() is { } trial)
             {
-                if (runs % MaxRuns == 0)
-                {
-                    child?.Dispose();
-                    child = null;
-                }
-
-                (child, var result) = await _processes.RunAsync(child, trial.Order, stop.Token).ConfigureAwait(false);
+                var result = await process.RunAsync(trial.Order, stop.Token).ConfigureAwait(false);
                 Learn(trial, result);
                 if (result.Error is not null) await stop.CancelAsync().ConfigureAwait(false);
             }
@@ -93,10 +87,6 @@ internal sealed class ServiceSearch
         {
             await stop.CancelAsync().ConfigureAwait(false);
             throw;
-        }
-        finally
-        {
-            child?.Dispose();
         }
     }
 
