@@ -25,10 +25,9 @@ internal static class InlineRun
         await One.WaitAsync().ConfigureAwait(false);
         try
         {
-            var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            var thread = new Thread(() => Run(body, settings, done)) { IsBackground = true, Name = "simulation" };
-            thread.Start();
-            await done.Task.ConfigureAwait(false);
+            const TaskCreationOptions OwnThread = TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously;
+            await Task.Factory.StartNew(() => Run(body, settings), CancellationToken.None, OwnThread, TaskScheduler.Default)
+                .ConfigureAwait(false);
         }
         finally
         {
@@ -36,11 +35,11 @@ internal static class InlineRun
         }
     }
 
-    private static void Run(Func<Simulation, Task> body, LaunchSettings settings, TaskCompletionSource done)
+    private static void Run(Func<Simulation, Task> body, LaunchSettings settings)
     {
+        Thread.CurrentThread.Name = "simulation";
         ThreadPool.GetMinThreads(out var least, out var minPorts);
         ThreadPool.GetMaxThreads(out var most, out var maxPorts);
-#pragma warning disable CA1031 // Whatever happens is the test's to know.
         try
         {
             var threads = CountBlocked(most) + 1;
@@ -63,18 +62,12 @@ internal static class InlineRun
             }
 
             Console.WriteLine(Escape.RealProcessOfTest);
-            done.SetResult();
-        }
-        catch (Exception error)
-        {
-            done.TrySetException(error);
         }
         finally
         {
             ThreadPool.SetMaxThreads(most, maxPorts);
             ThreadPool.SetMinThreads(least, minPorts);
         }
-#pragma warning restore CA1031
     }
 
     /// <summary>
