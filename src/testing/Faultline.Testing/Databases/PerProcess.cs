@@ -15,8 +15,11 @@ internal sealed class PerProcess : IEqualityComparer<string>
     public int GetHashCode(string obj) =>
         unchecked((int)StableHash.Mix(StableHash.Of(obj), (ulong)(ProcessFiles.Current()?.Number ?? 0)));
 
-    /// <summary>Empties a table, and makes it one that compares in this way. References to it stay valid.</summary>
-    public static void Reset(object table) => Copy(Activator.CreateInstance(table.GetType(), new PerProcess())!, table);
+    /// <summary>Empties a table, if there is one, and makes it one that compares in this way. References to it stay valid.</summary>
+    public static void Reset(object? table)
+    {
+        if (table is not null) Copy(Activator.CreateInstance(table.GetType(), new PerProcess())!, table);
+    }
 
     /// <summary>Gives an object the state of another one of its type.</summary>
     public static void Copy(object from, object to)

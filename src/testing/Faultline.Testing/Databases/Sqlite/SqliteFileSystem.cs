@@ -24,8 +24,7 @@ internal static unsafe class SqliteFileSystem
     /// <returns>Its address, which stays valid.</returns>
     public static nint Create(nint real)
     {
-        var own = (Native*)NativeMemory.AllocZeroed((nuint)sizeof(Native));
-        *own = *(Native*)real;
+        var own = (Native*)Copy(real);
         own->Version = 2;
         own->Real = (Native*)real;
         own->FileBytes = Math.Max(own->FileBytes, sizeof(NativeFile));

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Faultline.Testing.Driving;
+using static Faultline.Testing.Databases.Sqlite.SqliteFileCalls;
 
 namespace Faultline.Testing.Databases.Sqlite;
 
@@ -7,8 +8,6 @@ namespace Faultline.Testing.Databases.Sqlite;
 /// <remarks>One simulated thread runs at a time, so that it needs no other protection.</remarks>
 internal static unsafe class SqliteMutexes
 {
-    private const int Ok = 0;
-    private const int Busy = 5;
     private const int FirstStatic = 2;
     private const int Statics = 16;
 
