@@ -10,7 +10,6 @@ namespace Faultline.Testing.Driving;
 /// <remarks>On Linux only. The code gets a permission error, and the run fails.</remarks>
 internal static unsafe class Border
 {
-    private const string Library = "libSystem.Native";
     private const int PermissionDenied = 13;
 
     private static volatile Simulation? _simulation;
@@ -21,7 +20,7 @@ internal static unsafe class Border
     public static void Guard()
     {
         if (IsGuarded || !NativeFunction.IsPossible) return;
-        IsGuarded = Interception.TryPut(Library, "SystemNative_ForkAndExecProcess", (delegate* unmanaged<byte*, long>)&StartProcess);
+        IsGuarded = Interception.Put("ForkAndExecProcess", (delegate* unmanaged<byte*, long>)&StartProcess);
     }
 
     /// <summary>Sets the simulation whose code may not use the real machine; null for none.</summary>

@@ -13,8 +13,6 @@ namespace Faultline.Testing.Files;
 /// <remarks>On Linux only.</remarks>
 internal static unsafe class PathCalls
 {
-    private const string Library = "libSystem.Native";
-
     private const int Writes = 0x3;
     private const int Creates = 0x20;
     private const int IsNew = 0x40;
@@ -38,31 +36,28 @@ internal static unsafe class PathCalls
     public static void Take()
     {
         if (AreTaken || !NativeFunction.IsPossible) return;
-        AreTaken = Put("Open", (delegate* unmanaged<byte*, int, long>)&Open)
-            & Put("Stat", (delegate* unmanaged<byte*, FileStatus*, long>)&Look)
-            & Put("LStat", (delegate* unmanaged<byte*, FileStatus*, long>)&Look)
-            & Put("Access", (delegate* unmanaged<byte*, long>)&CheckAccess)
-            & Put("Unlink", (delegate* unmanaged<byte*, long>)&Delete)
-            & Put("Rename", (delegate* unmanaged<byte*, byte*, long>)&Rename)
-            & Put("Link", (delegate* unmanaged<byte*, byte*, long>)&Link)
-            & Put("SymLink", (delegate* unmanaged<byte*, byte*, long>)&Link)
-            & Put("MkDir", (delegate* unmanaged<byte*, long>)&AddFolder)
-            & Put("RmDir", (delegate* unmanaged<byte*, long>)&RemoveFolder)
-            & Put("OpenDir", (delegate* unmanaged<byte*, long>)&OpenFolder)
-            & Put("ReadDir", (delegate* unmanaged<nint, FolderEntry*, long>)&ReadFolder)
-            & Put("CloseDir", (delegate* unmanaged<nint, long>)&CloseFolder)
-            & Put("ChMod", (delegate* unmanaged<byte*, int, long>)&Permit)
-            & Put("UTimensat", (delegate* unmanaged<byte*, FileStatus.Moment*, long>)&SetTimes)
-            & Put("MkdTemp", (delegate* unmanaged<byte*, long>)&AddTemporaryFolder)
-            & Put("MksTemps", (delegate* unmanaged<byte*, int, long>)&AddTemporaryFile)
-            & Put("INotifyInit", (delegate* unmanaged<long>)&AddWatch)
-            & Put("INotifyAddWatch", (delegate* unmanaged<nint, byte*, uint, long>)&WatchFolder)
-            & Put("INotifyRemoveWatch", (delegate* unmanaged<nint, int, long>)&LeaveFolder)
+        AreTaken = Interception.Put("Open", (delegate* unmanaged<byte*, int, long>)&Open)
+            & Interception.Put("Stat", (delegate* unmanaged<byte*, FileStatus*, long>)&Look)
+            & Interception.Put("LStat", (delegate* unmanaged<byte*, FileStatus*, long>)&Look)
+            & Interception.Put("Access", (delegate* unmanaged<byte*, long>)&CheckAccess)
+            & Interception.Put("Unlink", (delegate* unmanaged<byte*, long>)&Delete)
+            & Interception.Put("Rename", (delegate* unmanaged<byte*, byte*, long>)&Rename)
+            & Interception.Put("Link", (delegate* unmanaged<byte*, byte*, long>)&Link)
+            & Interception.Put("SymLink", (delegate* unmanaged<byte*, byte*, long>)&Link)
+            & Interception.Put("MkDir", (delegate* unmanaged<byte*, long>)&AddFolder)
+            & Interception.Put("RmDir", (delegate* unmanaged<byte*, long>)&RemoveFolder)
+            & Interception.Put("OpenDir", (delegate* unmanaged<byte*, long>)&OpenFolder)
+            & Interception.Put("ReadDir", (delegate* unmanaged<nint, FolderEntry*, long>)&ReadFolder)
+            & Interception.Put("CloseDir", (delegate* unmanaged<nint, long>)&CloseFolder)
+            & Interception.Put("ChMod", (delegate* unmanaged<byte*, int, long>)&Permit)
+            & Interception.Put("UTimensat", (delegate* unmanaged<byte*, FileStatus.Moment*, long>)&SetTimes)
+            & Interception.Put("MkdTemp", (delegate* unmanaged<byte*, long>)&AddTemporaryFolder)
+            & Interception.Put("MksTemps", (delegate* unmanaged<byte*, int, long>)&AddTemporaryFile)
+            & Interception.Put("INotifyInit", (delegate* unmanaged<long>)&AddWatch)
+            & Interception.Put("INotifyAddWatch", (delegate* unmanaged<nint, byte*, uint, long>)&WatchFolder)
+            & Interception.Put("INotifyRemoveWatch", (delegate* unmanaged<nint, int, long>)&LeaveFolder)
             & DescriptorCalls.TryTake();
     }
-
-    /// <summary>Puts a method before one of the runtime's calls.</summary>
-    public static bool Put(string function, void* method) => Interception.TryPut(Library, $"SystemNative_{function}", method);
 
     /// <summary>Answers a call. Negative results are errors, which the runtime finds where it expects them.</summary>
     public static long Answer<T>(T call, Func<T, long> answer)

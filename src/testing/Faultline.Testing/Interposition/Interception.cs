@@ -1,6 +1,3 @@
-using System.Reflection;
-using System.Runtime.InteropServices;
-
 namespace Faultline.Testing.Interposition;
 
 /// <summary>
@@ -15,21 +12,15 @@ internal static unsafe class Interception
     /// <summary>The return value that lets the original function run.</summary>
     public const long GoOn = NativeCode.GoOn;
 
-    /// <summary>Puts a method before an exported function.</summary>
-    /// <param name="library">The function's library.</param>
-    /// <param name="function">Its name.</param>
+    /// <summary>Puts a method before a function.</summary>
+    /// <param name="function">Its address; 0 if there is none.</param>
     /// <param name="method">
     /// The method, callable from native code: it has the function's first six arguments, and returns its result or <see cref="GoOn"/>.
     /// </param>
-    /// <param name="user">An assembly that uses the library; null for the framework's core.</param>
     /// <returns>Whether there is such a function, and the method could be put before it.</returns>
-    public static bool TryPut(string library, string function, void* method, Assembly? user = null) =>
-        NativeFunction.IsPossible
-        && NativeLibrary.TryLoad(library, user ?? typeof(object).Assembly, null, out var handle)
-        && NativeLibrary.TryGetExport(handle, function, out var address)
-        && TryPut(address, method);
-
-    /// <summary>Puts a method before the function at an address.</summary>
     public static bool TryPut(nint function, void* method) =>
-        NativeFunction.TryReplace(function, NativeCode.Own!.Ask((nint)method, function));
+        function != 0 && NativeFunction.TryReplace(function, NativeCode.Own!.Ask((nint)method, function));
+
+    /// <summary>Puts a method before one of the runtime's calls of the operating system.</summary>
+    public static bool Put(string call, void* method) => TryPut(NativeFunction.OfSystem(call), method);
 }

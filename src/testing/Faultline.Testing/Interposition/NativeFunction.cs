@@ -27,17 +27,23 @@ internal static unsafe partial class NativeFunction
     public static bool IsPossible { get; } = OperatingSystem.IsLinux() && NativeCode.Own is not null
         && Environment.GetEnvironmentVariable(PortableVariable) != "1";
 
-    /// <summary>Puts machine code in the place of an exported function.</summary>
-    /// <returns>Whether there is such a function, and the system allows it.</returns>
-    public static bool TryReplace(string library, string function, ReadOnlySpan<byte> code, Assembly? user = null) =>
+    /// <summary>Finds an exported function.</summary>
+    /// <param name="library">The function's library.</param>
+    /// <param name="function">Its name.</param>
+    /// <param name="user">An assembly that uses the library; null for the framework's core.</param>
+    /// <returns>Its address; 0 if there is none.</returns>
+    public static nint Find(string library, string function, Assembly? user = null) =>
         NativeLibrary.TryLoad(library, user ?? typeof(object).Assembly, null, out var handle)
-        && NativeLibrary.TryGetExport(handle, function, out var address)
-        && TryReplace(address, code);
+        && NativeLibrary.TryGetExport(handle, function, out var address) ? address : 0;
+
+    /// <summary>Finds one of the runtime's calls of the operating system; 0 if there is none.</summary>
+    public static nint OfSystem(string call) => Find("libSystem.Native", $"SystemNative_{call}");
 
     /// <summary>Puts machine code in the place of the function at an address.</summary>
-    /// <returns>Whether there is any code, and the system allows it.</returns>
+    /// <returns>Whether there is a function and any code, and the system allows it.</returns>
     public static bool TryReplace(nint function, ReadOnlySpan<byte> code) =>
-        !code.IsEmpty && Keep(code, function) is var place and not 0 && TryWrite(function, NativeCode.Own!.Jump(function, place));
+        function != 0 && !code.IsEmpty && Keep(code, function) is var place and not 0
+        && TryWrite(function, NativeCode.Own!.Jump(function, place));
 
     private static bool TryWrite(nint address, ReadOnlySpan<byte> code)
     {

@@ -6,7 +6,6 @@ namespace Faultline.Testing.Interposition;
 /// </summary>
 internal static unsafe class ProcessClocks
 {
-    private const string Library = "libSystem.Native";
     private const long NanosecondsPerTick = 100;
 
     /// <summary>Monotonic clocks begin at an hour, since some code takes a zero for never.</summary>
@@ -31,9 +30,9 @@ internal static unsafe class ProcessClocks
         // The framework measures this once, by a clock that must not stand still meanwhile.
         _ = Thread.GetCurrentProcessorId();
         Show(new LocalClock(DateTime.UnixEpoch.Ticks, 0));
-        AreVirtual = NativeFunction.TryReplace(Library, "SystemNative_GetTimestamp", NativeCode.Own!.Return(Nanoseconds, Calls))
-            && NativeFunction.TryReplace(Library, "SystemNative_GetLowResolutionTimestamp", NativeCode.Own.Return(Milliseconds, Calls))
-            && NativeFunction.TryReplace(Library, "SystemNative_GetSystemTimeAsTicks", NativeCode.Own.Return(SinceUnixEpoch, Calls));
+        AreVirtual = NativeFunction.TryReplace(NativeFunction.OfSystem("GetTimestamp"), NativeCode.Own!.Return(Nanoseconds, Calls))
+            && NativeFunction.TryReplace(NativeFunction.OfSystem("GetLowResolutionTimestamp"), NativeCode.Own.Return(Milliseconds, Calls))
+            && NativeFunction.TryReplace(NativeFunction.OfSystem("GetSystemTimeAsTicks"), NativeCode.Own.Return(SinceUnixEpoch, Calls));
     }
 
     /// <summary>Makes them show the clocks of a host.</summary>

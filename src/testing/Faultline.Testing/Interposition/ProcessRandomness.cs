@@ -47,13 +47,13 @@ internal static unsafe class ProcessRandomness
         Go(1);
         var own = NativeCode.Own!;
         var (core, ids) = (own.Fill(States[0], result: 0, isSecond: false), own.Fill(States[1], result: 0, isSecond: false));
-        IsSeeded = NativeFunction.TryReplace("libSystem.Native", "SystemNative_GetNonCryptographicallySecureRandomBytes", core)
-            && NativeFunction.TryReplace("libSystem.Native", "SystemNative_GetCryptographicallySecureRandomBytes", ids)
-            && NativeFunction.TryReplace(
-                Cryptography, "CryptoNative_GetRandomBytes", own.Fill(States[2], result: 1, isSecond: false), Framework)
-            && Interception.TryPut(
-                Cryptography, "CryptoNative_EnsureOpenSslInitialized", (delegate* unmanaged<long>)&TakeOpenSsl, Framework)
-            && Interception.TryPut(Cryptography, "CryptoNative_SslCreate", (delegate* unmanaged<long>)&BeginSession, Framework);
+        IsSeeded = NativeFunction.TryReplace(NativeFunction.OfSystem("GetNonCryptographicallySecureRandomBytes"), core)
+            && NativeFunction.TryReplace(NativeFunction.OfSystem("GetCryptographicallySecureRandomBytes"), ids)
+            && NativeFunction.TryReplace(OfCryptography("GetRandomBytes"), own.Fill(States[2], result: 1, isSecond: false))
+            && Interception.TryPut(OfCryptography("EnsureOpenSslInitialized"), (delegate* unmanaged<long>)&TakeOpenSsl)
+            && Interception.TryPut(OfCryptography("SslCreate"), (delegate* unmanaged<long>)&BeginSession);
+
+        static nint OfCryptography(string call) => NativeFunction.Find(Cryptography, $"CryptoNative_{call}", Framework);
     }
 
     /// <summary>Draws something that is the same in all runs, and changes nothing that is drawn later.</summary>
@@ -78,7 +78,8 @@ internal static unsafe class ProcessRandomness
     private static long TakeOpenSsl()
     {
         var fill = NativeCode.Own!.Fill(States[2], result: 1, isSecond: true);
-        foreach (var function in (string[])["RAND_bytes_ex", "RAND_priv_bytes_ex"]) NativeFunction.TryReplace(OpenSsl, function, fill);
+        foreach (var function in (string[])["RAND_bytes_ex", "RAND_priv_bytes_ex"])
+            NativeFunction.TryReplace(NativeFunction.Find(OpenSsl, function), fill);
         return Interception.GoOn;
     }
 

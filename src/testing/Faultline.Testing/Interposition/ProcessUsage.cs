@@ -26,7 +26,7 @@ internal static partial class ProcessUsage
             && NativeFunction.TryReplace(total, code.Return(Used))
             && RuntimeFunctions.FindInternal("GetMemoryInfo") is var info and not 0
             && NativeFunction.TryReplace(info, code.Store(Available))
-            && NativeFunction.TryReplace("libSystem.Native", "SystemNative_GetCpuUtilization", code.ReturnZero());
+            && NativeFunction.TryReplace(NativeFunction.OfSystem("GetCpuUtilization"), code.ReturnZero());
     }
 
     [LibraryImport("libc", EntryPoint = "clock")]

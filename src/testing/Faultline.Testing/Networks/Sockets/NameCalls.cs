@@ -16,9 +16,9 @@ internal static unsafe class NameCalls
 
     /// <summary>Takes them over.</summary>
     public static bool TryTake() =>
-        SocketCalls.Put("GetHostEntryForName", (delegate* unmanaged<byte*, int, Entry*, long>)&Resolve)
-        & SocketCalls.Put("GetNameInfo", (delegate* unmanaged<byte*, int, byte, byte*, int, long>)&FindName)
-        & SocketCalls.Put("GetHostName", (delegate* unmanaged<byte*, int, long>)&GetOwnName);
+        Interception.Put("GetHostEntryForName", (delegate* unmanaged<byte*, int, Entry*, long>)&Resolve)
+        & Interception.Put("GetNameInfo", (delegate* unmanaged<byte*, int, byte, byte*, int, long>)&FindName)
+        & Interception.Put("GetHostName", (delegate* unmanaged<byte*, int, long>)&GetOwnName);
 
     [UnmanagedCallersOnly]
     private static long Resolve(byte* name, int family, Entry* entry)

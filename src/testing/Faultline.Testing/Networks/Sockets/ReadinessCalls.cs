@@ -21,9 +21,9 @@ internal static unsafe class ReadinessCalls
 
     /// <summary>Takes them over.</summary>
     public static bool TryTake() =>
-        SocketCalls.Put("Poll", (delegate* unmanaged<Polled*, int, int, int*, long>)&Poll)
-        & SocketCalls.Put("TryChangeSocketEventRegistration", (delegate* unmanaged<nint, nint, int, int, nint, long>)&Watch)
-        & SocketCalls.Put("WaitForSocketEvents", (delegate* unmanaged<nint, Ready*, int*, long>)&Wait);
+        Interception.Put("Poll", (delegate* unmanaged<Polled*, int, int, int*, long>)&Poll)
+        & Interception.Put("TryChangeSocketEventRegistration", (delegate* unmanaged<nint, nint, int, int, nint, long>)&Watch)
+        & Interception.Put("WaitForSocketEvents", (delegate* unmanaged<nint, Ready*, int*, long>)&Wait);
 
     [UnmanagedCallersOnly]
     private static long Poll(Polled* polled, int count, int milliseconds, int* triggered)

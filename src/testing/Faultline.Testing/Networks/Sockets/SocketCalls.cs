@@ -14,7 +14,6 @@ namespace Faultline.Testing.Networks.Sockets;
 /// <remarks>On Linux only. While a call has to wait, other threads continue.</remarks>
 internal static unsafe class SocketCalls
 {
-    private const string Library = "libSystem.Native";
     private const int Unix = 1;
     private const int InterNetwork = 2;
     private const int InterNetworkV6 = 23;
@@ -30,41 +29,38 @@ internal static unsafe class SocketCalls
     public static void Take()
     {
         if (AreTaken || !BlockingCalls.AreTaken) return;
-        AreTaken = Put("Socket", (delegate* unmanaged<int, int, int, nint*, long>)&Create)
-            & Put("Close", (delegate* unmanaged<nint, long>)&Close)
-            & Put("Bind", (delegate* unmanaged<nint, int, byte*, int, long>)&Bind)
-            & Put("Listen", (delegate* unmanaged<nint, int, long>)&Listen)
-            & Put("Accept", (delegate* unmanaged<nint, byte*, int*, nint*, long>)&Accept)
-            & Put("Connect", (delegate* unmanaged<nint, byte*, int, long>)&Connect)
-            & Put("Connectx", (delegate* unmanaged<nint, byte*, int, long>)&Connect)
-            & Put("Disconnect", (delegate* unmanaged<nint, long>)&Disconnect)
-            & Put("Shutdown", (delegate* unmanaged<nint, int, long>)&Shutdown)
-            & Put("Receive", (delegate* unmanaged<nint, byte*, int, int, int*, long>)&Receive)
-            & Put("ReceiveMessage", (delegate* unmanaged<nint, Message*, int, long*, long>)&ReceiveMessage)
-            & Put("Send", (delegate* unmanaged<nint, byte*, int, int, int*, long>)&Send)
-            & Put("SendMessage", (delegate* unmanaged<nint, Message*, int, long*, long>)&SendMessage)
-            & Put("SendFile", (delegate* unmanaged<nint, nint, long, long, long*, long>)&SendFile)
-            & Put("GetSockName", (delegate* unmanaged<nint, byte*, int*, long>)&GetLocal)
-            & Put("GetPeerName", (delegate* unmanaged<nint, byte*, int*, long>)&GetRemote)
-            & Put("GetBytesAvailable", (delegate* unmanaged<nint, int*, long>)&GetAvailable)
-            & Put("GetSocketErrorOption", (delegate* unmanaged<nint, int*, long>)&GetError)
-            & Put("GetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
-            & Put("SetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
-            & Put("SetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
-            & Put("GetLingerOption", (delegate* unmanaged<nint, int*, long>)&GetLinger)
-            & Put("GetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
-            & Put("SetLingerOption", (delegate* unmanaged<nint, int*, long>)&SetLinger)
-            & Put("SetReceiveTimeout", (delegate* unmanaged<nint, int, long>)&SetReceiveTimeout)
-            & Put("SetSendTimeout", (delegate* unmanaged<nint, int, long>)&SetSendTimeout)
-            & Put("SetIPv4MulticastOption", (delegate* unmanaged<nint, long>)&Ignore)
-            & Put("SetIPv6MulticastOption", (delegate* unmanaged<nint, long>)&Ignore)
-            & Put("FcntlSetIsNonBlocking", (delegate* unmanaged<nint, int, long>)&SetNonBlocking)
+        AreTaken = Interception.Put("Socket", (delegate* unmanaged<int, int, int, nint*, long>)&Create)
+            & Interception.Put("Close", (delegate* unmanaged<nint, long>)&Close)
+            & Interception.Put("Bind", (delegate* unmanaged<nint, int, byte*, int, long>)&Bind)
+            & Interception.Put("Listen", (delegate* unmanaged<nint, int, long>)&Listen)
+            & Interception.Put("Accept", (delegate* unmanaged<nint, byte*, int*, nint*, long>)&Accept)
+            & Interception.Put("Connect", (delegate* unmanaged<nint, byte*, int, long>)&Connect)
+            & Interception.Put("Connectx", (delegate* unmanaged<nint, byte*, int, long>)&Connect)
+            & Interception.Put("Disconnect", (delegate* unmanaged<nint, long>)&Disconnect)
+            & Interception.Put("Shutdown", (delegate* unmanaged<nint, int, long>)&Shutdown)
+            & Interception.Put("Receive", (delegate* unmanaged<nint, byte*, int, int, int*, long>)&Receive)
+            & Interception.Put("ReceiveMessage", (delegate* unmanaged<nint, Message*, int, long*, long>)&ReceiveMessage)
+            & Interception.Put("Send", (delegate* unmanaged<nint, byte*, int, int, int*, long>)&Send)
+            & Interception.Put("SendMessage", (delegate* unmanaged<nint, Message*, int, long*, long>)&SendMessage)
+            & Interception.Put("SendFile", (delegate* unmanaged<nint, nint, long, long, long*, long>)&SendFile)
+            & Interception.Put("GetSockName", (delegate* unmanaged<nint, byte*, int*, long>)&GetLocal)
+            & Interception.Put("GetPeerName", (delegate* unmanaged<nint, byte*, int*, long>)&GetRemote)
+            & Interception.Put("GetBytesAvailable", (delegate* unmanaged<nint, int*, long>)&GetAvailable)
+            & Interception.Put("GetSocketErrorOption", (delegate* unmanaged<nint, int*, long>)&GetError)
+            & Interception.Put("GetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
+            & Interception.Put("SetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
+            & Interception.Put("SetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
+            & Interception.Put("GetLingerOption", (delegate* unmanaged<nint, int*, long>)&GetLinger)
+            & Interception.Put("GetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
+            & Interception.Put("SetLingerOption", (delegate* unmanaged<nint, int*, long>)&SetLinger)
+            & Interception.Put("SetReceiveTimeout", (delegate* unmanaged<nint, int, long>)&SetReceiveTimeout)
+            & Interception.Put("SetSendTimeout", (delegate* unmanaged<nint, int, long>)&SetSendTimeout)
+            & Interception.Put("SetIPv4MulticastOption", (delegate* unmanaged<nint, long>)&Ignore)
+            & Interception.Put("SetIPv6MulticastOption", (delegate* unmanaged<nint, long>)&Ignore)
+            & Interception.Put("FcntlSetIsNonBlocking", (delegate* unmanaged<nint, int, long>)&SetNonBlocking)
             & ReadinessCalls.TryTake()
             & NameCalls.TryTake();
     }
-
-    /// <summary>Puts a method before one of the runtime's calls.</summary>
-    public static bool Put(string function, void* method) => Interception.TryPut(Library, $"SystemNative_{function}", method);
 
     [UnmanagedCallersOnly]
     private static long Create(int family, int type, int protocol, nint* number) => BlockingCalls.Do(
