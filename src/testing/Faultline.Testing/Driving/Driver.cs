@@ -1,3 +1,4 @@
+using Faultline.Testing.Hosts;
 using Faultline.Testing.Interposition;
 
 namespace Faultline.Testing.Driving;
@@ -45,7 +46,7 @@ internal sealed class Driver(Func<bool> advance, ReadyOrder order) : IThreadPool
     public bool IsOver { get; private set; }
 
     /// <summary>The threads that take over from blocked ones; null if there is only one thread.</summary>
-    public ITurns? Turns { get; init; }
+    public HostTurns? Turns { get; init; }
 
     /// <summary>The threads; null if there is only one.</summary>
     public Relay? Relay { get; private set; }
@@ -272,5 +273,5 @@ internal sealed class Driver(Func<bool> advance, ReadyOrder order) : IThreadPool
     /// <param name="Item">Work, or a thread.</param>
     /// <param name="Turn">The owner of its code.</param>
     /// <param name="Seed">What it draws follows from this.</param>
-    private readonly record struct Ready(object Item, object? Turn, ulong Seed);
+    private readonly record struct Ready(object Item, HostProcess? Turn, ulong Seed);
 }

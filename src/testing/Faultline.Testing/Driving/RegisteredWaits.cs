@@ -1,4 +1,5 @@
 using System.Reflection;
+using Faultline.Testing.Hosts;
 using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Testing.Driving;
@@ -9,7 +10,7 @@ namespace Faultline.Testing.Driving;
 /// rest, the tables are read here. This depends on the internals of the runtime (PortableThreadPool of .NET 10).
 /// </remarks>
 /// <param name="turns">The owners of the code.</param>
-internal sealed class RegisteredWaits(ITurns turns)
+internal sealed class RegisteredWaits(HostTurns turns)
 {
     /// <summary>The type of a table.</summary>
     public const string Table = "System.Threading.PortableThreadPool+WaitThread";
@@ -39,7 +40,7 @@ internal sealed class RegisteredWaits(ITurns turns)
     {
         if (_tables.Count == 0) return false;
         if (Update()) return true;
-        if (_waits.Find(wait => turns.IsAlive(wait.Turn) && (wait.IsTimedOut || wait.WaitOne(0))) is not { } over) return false;
+        if (_waits.Find(wait => HostTurns.IsAlive(wait.Turn) && (wait.IsTimedOut || wait.WaitOne(0))) is not { } over) return false;
         End(over);
         return true;
     }
@@ -91,12 +92,12 @@ internal sealed class RegisteredWaits(ITurns turns)
     /// <summary>A registered wait. The handle stays the code's own, so this is never disposed.</summary>
     private sealed class Wait : WaitHandle
     {
-        public Wait(RegisteredWaitHandle registration, object? turn, SafeWaitHandle handle) =>
+        public Wait(RegisteredWaitHandle registration, HostProcess? turn, SafeWaitHandle handle) =>
             (Registration, Turn, SafeWaitHandle) = (registration, turn, handle);
 
         public RegisteredWaitHandle Registration { get; }
 
-        public object? Turn { get; }
+        public HostProcess? Turn { get; }
 
         public IDisposable? Alarm { get; set; }
 

@@ -1,3 +1,5 @@
+using Faultline.Testing.Hosts;
+
 namespace Faultline.Testing.Driving;
 
 /// <summary>The threads that run simulated code, one at a time: if one blocks, another continues in its place.</summary>
@@ -8,7 +10,7 @@ namespace Faultline.Testing.Driving;
 /// <param name="driver">The loop.</param>
 /// <param name="turns">The owner of the running code.</param>
 #pragma warning disable CA1001 // A thread may wait for it as long as the process lives.
-internal sealed class Relay(Driver driver, ITurns turns)
+internal sealed class Relay(Driver driver, HostTurns turns)
 #pragma warning restore CA1001
 {
     /// <summary>The time in milliseconds that real threads may take to complete a wait.</summary>
@@ -100,7 +102,7 @@ internal sealed class Relay(Driver driver, ITurns turns)
         for (var i = 0; i < _blocked.Count; i++)
         {
             var thread = _blocked[i];
-            var isAlive = thread.IsSystem || turns.IsAlive(thread.Turn);
+            var isAlive = thread.IsSystem || HostTurns.IsAlive(thread.Turn);
             if (isAlive && !thread.IsTimedOut && !thread.IsInterrupted && !thread.CanGoOn()) continue;
             _blocked.RemoveAt(i--);
 
@@ -146,8 +148,8 @@ internal sealed class Relay(Driver driver, ITurns turns)
     public void Fail(Exception error) => driver.Found(error);
 
     /// <summary>Describes where threads are blocked.</summary>
-    public IEnumerable<string> Waits() => _blocked.Where(thread => !thread.IsSystem && turns.IsAlive(thread.Turn)).Select(thread =>
-        $"{turns.NameOf(thread.Turn)}, blocked in {Name(thread)}{Environment.NewLine}{thread.Tell()}");
+    public IEnumerable<string> Waits() => _blocked.Where(thread => !thread.IsSystem && HostTurns.IsAlive(thread.Turn)).Select(thread =>
+        $"{HostTurns.NameOf(thread.Turn)}, blocked in {Name(thread)}{Environment.NewLine}{thread.Tell()}");
 
     /// <summary>A thread that the code starts: it runs when it is its turn.</summary>
     public void Add(SimulatedThread own)

@@ -1,3 +1,4 @@
+using Faultline.Testing.Hosts;
 using Faultline.Testing.Interposition;
 
 namespace Faultline.Testing.Driving;
@@ -33,7 +34,7 @@ internal sealed class SimulatedThread(Relay relay)
     public CancellationTokenSource Stop { get; } = new();
 
     /// <summary>The owner of the code that it runs.</summary>
-    public object? Turn { get; set; }
+    public HostProcess? Turn { get; set; }
 
     /// <summary>Checks whether the thread's wait is over; called on other threads.</summary>
     public Func<bool> CanGoOn { get; set; } = static () => false;
