@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Interposition;
 using Microsoft.Win32.SafeHandles;
+using Part = Faultline.Testing.Networks.Sockets.Message.Part;
 
 namespace Faultline.Testing.Files;
 
@@ -26,10 +27,10 @@ internal static unsafe class DescriptorCalls
     public static bool TryTake() => Interception.Put("FStat", (delegate* unmanaged<nint, FileStatus*, long>)&Look)
         & Interception.Put("Read", (delegate* unmanaged<nint, byte*, int, long>)&Read)
         & Interception.Put("PRead", (delegate* unmanaged<nint, byte*, int, long, long>)&ReadAt)
-        & Interception.Put("PReadV", (delegate* unmanaged<nint, Block*, int, long, long>)&ReadBlocks)
+        & Interception.Put("PReadV", (delegate* unmanaged<nint, Part*, int, long, long>)&ReadBlocks)
         & Interception.Put("Write", (delegate* unmanaged<nint, byte*, int, long>)&Write)
         & Interception.Put("PWrite", (delegate* unmanaged<nint, byte*, int, long, long>)&WriteAt)
-        & Interception.Put("PWriteV", (delegate* unmanaged<nint, Block*, int, long, long>)&WriteBlocks)
+        & Interception.Put("PWriteV", (delegate* unmanaged<nint, Part*, int, long, long>)&WriteBlocks)
         & Interception.Put("LSeek", (delegate* unmanaged<nint, long, int, long>)&Seek)
         & Interception.Put("FTruncate", (delegate* unmanaged<nint, long, long>)&Resize)
         & Interception.Put("FAllocate", (delegate* unmanaged<nint, long, long, long>)&Allocate)
@@ -77,11 +78,11 @@ internal static unsafe class DescriptorCalls
             file.Read(call.offset, new Span<byte>((void*)call.Bytes, call.count)));
 
     [UnmanagedCallersOnly]
-    private static long ReadBlocks(nint number, Block* blocks, int count, long offset) => On(
+    private static long ReadBlocks(nint number, Part* blocks, int count, long offset) => On(
         number, (Blocks: (nint)blocks, count, offset), static (file, call) =>
         {
             var total = 0L;
-            foreach (var block in new ReadOnlySpan<Block>((void*)call.Blocks, call.count))
+            foreach (var block in new ReadOnlySpan<Part>((void*)call.Blocks, call.count))
             {
                 var read = file.Read(call.offset + total, block.Bytes);
                 if (read < 0) return read;
@@ -106,11 +107,11 @@ internal static unsafe class DescriptorCalls
             file.Write(call.offset, new ReadOnlySpan<byte>((void*)call.Bytes, call.count)));
 
     [UnmanagedCallersOnly]
-    private static long WriteBlocks(nint number, Block* blocks, int count, long offset) => On(
+    private static long WriteBlocks(nint number, Part* blocks, int count, long offset) => On(
         number, (Blocks: (nint)blocks, count, offset), static (file, call) =>
         {
             var total = 0L;
-            foreach (var block in new ReadOnlySpan<Block>((void*)call.Blocks, call.count))
+            foreach (var block in new ReadOnlySpan<Part>((void*)call.Blocks, call.count))
             {
                 var written = file.Write(call.offset + total, block.Bytes);
                 if (written < 0) return written;
@@ -212,14 +213,4 @@ internal static unsafe class DescriptorCalls
         ? Interception.GoOn
         : PathCalls.Answer((number, call, answer), static all =>
             FileTable.Find<OpenPath>(all.number) is { } file ? all.answer(file, all.call) : FileError.BadNumber);
-
-    /// <summary>One of several buffers of a call.</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly struct Block
-    {
-        private readonly byte* _start;
-        private readonly nuint _count;
-
-        public Span<byte> Bytes => new(_start, (int)_count);
-    }
 }

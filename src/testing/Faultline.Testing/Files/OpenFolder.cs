@@ -6,24 +6,20 @@ namespace Faultline.Testing.Files;
 /// <param name="entries">The names, and whether each is a folder.</param>
 internal sealed class OpenFolder(SortedDictionary<string, bool> entries) : IDisposable
 {
-    private readonly (string Name, bool IsFolder)[] _entries = [.. entries.Select(static one => (one.Key, one.Value))];
-    private nint _name;
-    private int _next;
+    private const int TypeOfFolder = 4;
+    private const int TypeOfFile = 8;
 
-    /// <summary>Reads the next entry.</summary>
-    /// <param name="name">The address of its name, which is valid until the next call.</param>
-    /// <param name="length">The length of the name in bytes.</param>
-    /// <param name="isFolder">Whether it is a folder.</param>
-    /// <returns>Whether there is one.</returns>
-    public bool TryRead(out nint name, out int length, out bool isFolder)
+    private readonly Queue<KeyValuePair<string, bool>> _entries = new(entries);
+    private nint _name;
+
+    /// <summary>Reads the next entry, whose name is valid until the next call; null at the end.</summary>
+    public FolderEntry? Read()
     {
         Dispose();
-        (name, length, isFolder) = (0, 0, false);
-        if (_next == _entries.Length) return false;
-        (var text, isFolder) = _entries[_next++];
-        _name = name = Marshal.StringToCoTaskMemUTF8(text);
-        length = System.Text.Encoding.UTF8.GetByteCount(text);
-        return true;
+        if (!_entries.TryDequeue(out var next)) return null;
+        var (name, isFolder) = next;
+        _name = Marshal.StringToCoTaskMemUTF8(name);
+        return new FolderEntry(_name, System.Text.Encoding.UTF8.GetByteCount(name), isFolder ? TypeOfFolder : TypeOfFile);
     }
 
     public void Dispose()
@@ -32,3 +28,7 @@ internal sealed class OpenFolder(SortedDictionary<string, bool> entries) : IDisp
         _name = 0;
     }
 }
+
+/// <summary>An entry of a folder as the runtime reads it.</summary>
+[StructLayout(LayoutKind.Sequential)]
+internal readonly record struct FolderEntry(nint Name, int NameBytes, int Type);

@@ -20,8 +20,6 @@ internal static unsafe class PathCalls
     private const int SyncsEachWrite = 0x100;
     private const int Changes = Writes | Creates | Truncates;
 
-    private const int TypeOfFolder = 4;
-    private const int TypeOfFile = 8;
 
     /// <summary>The place that a temporary name has for random letters.</summary>
     private const string Placeholder = "XXXXXX";
@@ -164,8 +162,8 @@ internal static unsafe class PathCalls
     private static long ReadFolder(nint number, FolderEntry* entry)
     {
         if (FileTable.Find<OpenFolder>(number) is not { } folder) return Interception.GoOn;
-        if (!folder.TryRead(out var name, out var length, out var isFolder)) return -1;
-        *entry = new FolderEntry { Name = name, NameBytes = length, Type = isFolder ? TypeOfFolder : TypeOfFile };
+        if (folder.Read() is not { } next) return -1;
+        *entry = next;
         return 0;
     }
 
@@ -257,13 +255,4 @@ internal static unsafe class PathCalls
     private static string FullPath(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 
     private static string Text(byte* words) => Marshal.PtrToStringUTF8((nint)words) ?? "";
-
-    /// <summary>An entry of a folder as the runtime reads it.</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    private struct FolderEntry
-    {
-        public nint Name;
-        public int NameBytes;
-        public int Type;
-    }
 }
