@@ -63,7 +63,7 @@ internal sealed class ChildProcess : IDisposable
     /// <exception cref="InvalidOperationException">It cannot be started.</exception>
     public static ChildProcess Start(TestProgram program, Action<string>? echo)
     {
-        var start = new ProcessStartInfo(program.Dotnet)
+        var start = new ProcessStartInfo(program.Dotnet, program.Arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -72,7 +72,6 @@ internal sealed class ChildProcess : IDisposable
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
         };
-        foreach (var argument in program.Arguments) start.ArgumentList.Add(argument);
         start.Environment["DOTNET_PROCESSOR_COUNT"] = Processors;
 
         // These go before what the program's configuration says.

@@ -5,7 +5,7 @@ using Faultline.Testing.Networks;
 namespace Faultline.Testing.Recording;
 
 /// <summary>The last events of a run, ready to be drawn: a line for each host, and the failure at the end.</summary>
-internal sealed class LastMoments
+internal sealed class LastMoments(Simulation simulation, EventLog events)
 {
     /// <summary>The maximum number of items of a burst that are shown first: the last ones.</summary>
     private const int MaxInBurst = 80;
@@ -24,37 +24,32 @@ internal sealed class LastMoments
 
     private static readonly TimeSpan MinSilence = TimeSpan.FromMilliseconds(5);
 
-    private readonly Simulation _simulation;
-    private readonly EventLog _events;
-    private readonly List<NodeId> _hosts;
-
-    public LastMoments(Simulation simulation, EventLog events)
-    {
-        (_simulation, _events) = (simulation, events);
-        var hosts = simulation.Hosts.Select(static host => host.Id).ToLookup(static id => id.IsClient);
-        _hosts = [.. hosts[false], .. hosts[true].Reverse()];
-    }
+    private readonly List<NodeId> _hosts =
+    [
+        .. simulation.Hosts.Select(static host => host.Id).Where(static id => !id.IsClient),
+        .. simulation.Hosts.Select(static host => host.Id).Where(static id => id.IsClient).Reverse(),
+    ];
 
     public RunTrace ToTrace()
     {
-        var from = _events.HasDropped ? _events.Kept.First().Time : TimeSpan.Zero;
+        var from = events.HasDropped ? events.Kept.First().Time : TimeSpan.Zero;
         var items = Items(from);
-        var end = _simulation.Now;
+        var end = simulation.Now;
         var failure = new DecisiveMoment(end, end, "it fails");
         var focus = FocusOf(items, end);
         var whole = new Stretch(from, end + (focus.Until - focus.From) / 20 + TimeSpan.FromMilliseconds(0.1));
-        var faults = _simulation.ToFaultReports().Where(fault => fault.Start >= from).TakeLast(MaxFaults)
+        var faults = simulation.ToFaultReports().Where(fault => fault.Start >= from).TakeLast(MaxFaults)
             .Select(static fault => new DecisiveMoment(fault.Start, fault.Start, $"{fault.Kind} {fault.Where}"));
         var later = TimeSpan.FromMilliseconds(Math.Round((end - focus.Until).TotalMilliseconds));
         var reason = "before the failure"
             + (later > TimeSpan.Zero ? $", which came {Duration.Format(later)} after what is shown first" : "");
-        var operations = new RecordedOperations(_simulation, whole, _hosts.Count);
+        var operations = new RecordedOperations(simulation, whole, _hosts.Count);
         return new RunTrace
         {
             Window = new DecisiveWindow { Reason = reason, Moments = [.. faults, failure], Focus = focus, Stretches = [whole] },
-            Lines = [.. _hosts.Select(id => _simulation.HostOf(id).Name), .. operations.Lines],
+            Lines = [.. _hosts.Select(id => simulation.HostOf(id).Name), .. operations.Lines],
             ClientsLeftOut = operations.LinesLeftOut,
-            Outages = _events.Outages.Within(whole, _hosts.IndexOf),
+            Outages = events.Outages.Within(whole, _hosts.IndexOf),
             Items = items,
             Operations = operations.Shown,
             Gaps = [],
@@ -64,13 +59,13 @@ internal sealed class LastMoments
 
     private List<TraceItem> Items(TimeSpan from)
     {
-        var items = new TraceItems(_hosts.IndexOf, entry => (NameOf(entry), IsPacket(entry) ? EventLog.What(entry) : _events.Words(entry)));
-        foreach (var entry in _events.Kept)
+        var items = new TraceItems(_hosts.IndexOf, entry => (NameOf(entry), IsPacket(entry) ? EventLog.What(entry) : events.Words(entry)));
+        foreach (var entry in events.Kept)
             if (entry.What is not Segment { IsBare: true })
                 items.Add(entry);
-        var logged = _simulation.Log.Parts.Where(line => line.Time >= from).Select(line =>
+        var logged = simulation.Log.Parts.Where(line => line.Time >= from).Select(line =>
         {
-            var place = _hosts.FindIndex(id => _simulation.HostOf(id).Name == line.Host);
+            var place = _hosts.FindIndex(id => simulation.HostOf(id).Name == line.Host);
             return new TraceItem(
                 TraceItemKind.Remark, place, place, line.Time, line.Time, line.Event, "logs", $"{line.Host} logs {line.Text}");
         });

@@ -47,8 +47,7 @@ internal static unsafe class NameCalls
         (Address: new IPAddress(new ReadOnlySpan<byte>(address, isV6 != 0 ? 16 : 4)), Name: (nint)name, nameLength), static (_, call) =>
         {
             if (SocketTable.Process() is not { } process) return Interception.GoOn;
-            var found = IPAddress.IsLoopback(call.Address) ? process.Host
-                : process.Simulation.Hosts.FirstOrDefault(host => host.Address.Equals(call.Address));
+            var found = IPAddress.IsLoopback(call.Address) ? process.Host : process.Simulation.Find(call.Address);
             if (found is null) return NoSuchName;
             Write(found.Name, (byte*)call.Name, call.nameLength);
             return 0;

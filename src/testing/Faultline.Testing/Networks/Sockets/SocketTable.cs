@@ -53,7 +53,7 @@ internal static class SocketTable
     {
         if (IPAddress.IsLoopback(address.Address) || address.Address.Equals(IPAddress.Any) || address.Address.Equals(IPAddress.IPv6Any))
             return process.Host.Id;
-        if (process.Simulation.Hosts.FirstOrDefault(host => host.Address.Equals(address.Address)) is { } host) return host.Id;
+        if (process.Simulation.Find(address.Address) is { } host) return host.Id;
         RealNetwork.Find($"a connection to {address}");
         return null;
     }
