@@ -109,7 +109,7 @@ public sealed record ClusterFile
         var keys = TextOf(map, "keys");
         if (keys is null && nodes.Values.FirstOrDefault(static address => !IsLoopback(address)) is { } remote)
             throw new BadInputException($"{path} needs an entry keys: {remote} is not this machine, and only loopback may be in the clear");
-        var clients = map.Value("clients", 0, TryCount, "a whole number up to 1000000");
+        var clients = map.Value("clients", 0, Parsers.Whole(0, 1_000_000), "a whole number up to 1000000");
         var file = new ClusterFile
         {
             System = system,
@@ -129,7 +129,7 @@ public sealed record ClusterFile
         }
 
         var events = TextOf(map, "events");
-        if (events is null && BugIn(system, file.Options) is { } bug) throw map.Error(map.Find("options")!, bug);
+        if (events is null && BugIn(system, file.Options) is { } bug) throw map.ErrorAt("options", bug);
         return file with
         {
             Node = node,
@@ -164,6 +164,22 @@ public sealed record ClusterFile
         if (Metrics is not null) text.WriteLine($"metrics: {Quoted(Metrics)}");
         if (Api is not null) text.WriteLine($"api: {Quoted(Api)}");
         return text.ToString();
+    }
+
+    /// <summary>Gets the options of a real cluster, and checks that they fit its nodes and clients.</summary>
+    internal static SystemOptions OptionsOf(
+        SystemDefinition system, IReadOnlyDictionary<string, string> changes, IEnumerable<NodeId> nodes, int clients)
+    {
+        try
+        {
+            var options = system.RealOptions(changes);
+            RunSetup.CheckFit(system, new Cluster([.. nodes], Cluster.Create(1, clients, options).Clients, options));
+            return options;
+        }
+        catch (ArgumentException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
     }
 
     /// <summary>Complains of a planted bug. Only a run that is checked may have one: its nodes write down their events.</summary>
@@ -233,50 +249,33 @@ public sealed record ClusterFile
         if (ReadAddress(map, name, example) is not { } address) return null;
         return keys is not null || IsLoopback(address)
             ? address
-            : throw map.Error(map.Find(name)!, $"{address} is not this machine, so it needs encryption: add an entry keys");
+            : throw map.ErrorAt(name, $"{address} is not this machine, so it needs encryption: add an entry keys");
     }
 
-    private static IPEndPoint? ReadAddress(YamlMap map, string name, string example) => map.Find(name) is null
-        ? null
-        : map.Value<IPEndPoint?>(name, null, TryIPAddress, $"an address and a port, such as {example}");
+    private static IPEndPoint? ReadAddress(YamlMap map, string name, string example) =>
+        map.Value<IPEndPoint?>(name, null, TryIPAddress, $"an address and a port, such as {example}");
 
     private static SshSettings? ReadSsh(YamlMap map)
     {
         if (map.Find("ssh") is not { } entry) return null;
-        if (entry is not YamlMappingNode mapping) throw map.Error(entry, "ssh must be a mapping with user, key and knownHosts");
-        var ssh = map.Within(mapping);
+        var ssh = map.Within(entry, "ssh must be a mapping with user, key and knownHosts");
         ssh.AllowOnly("user", "port", "key", "knownHosts");
         string Entry(string name) => ssh.Text(name) ?? throw map.Error(entry, $"ssh needs an entry {name}");
         return new SshSettings(
-            Entry("user"), ssh.Value<int>("port", 22, TryPort, "a port from 1 to 65535"), From(map.Path, Entry("key")),
+            Entry("user"), ssh.Value("port", 22, Parsers.Whole(1, ushort.MaxValue), "a port from 1 to 65535"), From(map.Path, Entry("key")),
             From(map.Path, Entry("knownHosts")));
     }
 
     private static SystemDefinition ReadSystem(YamlMap map)
     {
         var name = Required(map, "system", "system: kv-paxos");
-        try
-        {
-            return SystemRegistry.Find(name);
-        }
-        catch (BadInputException error)
-        {
-            throw map.Error(map.Find("system")!, error.Message);
-        }
+        return map.At("system", () => SystemRegistry.Find(name));
     }
 
     private static SystemOptions ReadOptions(YamlMap map, SystemDefinition system, IEnumerable<NodeId> nodes, int clients)
     {
-        try
-        {
-            var options = system.RealOptions(map.Texts("options"));
-            RunSetup.CheckFit(system, new Cluster([.. nodes], Cluster.Create(1, clients, options).Clients, options));
-            return options;
-        }
-        catch (ArgumentException error)
-        {
-            throw map.Error(map.Find("options") ?? map.Find("nodes")!, error.Message);
-        }
+        var changes = map.Texts("options");
+        return map.At(map.Find("options") is null ? "nodes" : "options", () => OptionsOf(system, changes, nodes, clients));
     }
 
     /// <summary>The text of an entry, null if it is missing. Without a value it would mean the folder in which the file lies.</summary>
@@ -292,12 +291,6 @@ public sealed record ClusterFile
 
     private static bool IsLoopback(EndPoint address) =>
         address is IPEndPoint ip ? IPAddress.IsLoopback(ip.Address) : address is DnsEndPoint { Host: "localhost" };
-
-    private static bool TryPort(string text, out int port) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port) && port is > 0 and <= ushort.MaxValue;
-
-    private static bool TryCount(string text, out int count) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count <= 1_000_000;
 
     private static bool TryIPAddress(string text, out IPEndPoint? address) => IPEndPoint.TryParse(text, out address) && address.Port > 0;
 }

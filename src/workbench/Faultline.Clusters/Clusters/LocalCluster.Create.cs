@@ -45,7 +45,7 @@ public sealed partial class LocalCluster
             System = system,
             Nodes = addresses,
             Keys = secure ? "keys" : null,
-            Options = OptionsOf(system, changes, nodes, clients),
+            Options = ClusterFile.OptionsOf(system, changes, ids, clients),
             Clients = clients,
         };
         if (!events && ClusterFile.BugIn(system, file.Options) is { } bug) throw new BadInputException(bug);
@@ -91,21 +91,6 @@ public sealed partial class LocalCluster
 
             // Last: a folder without it holds no cluster.
             Durable.Write(Path.Combine(folder, ClusterFile.Name), Encoding.UTF8.GetBytes(file.ToYaml()));
-        }
-    }
-
-    private static SystemOptions OptionsOf(
-        SystemDefinition system, IReadOnlyDictionary<string, string> changes, int nodes, int clients)
-    {
-        try
-        {
-            var options = system.RealOptions(changes);
-            RunSetup.CheckFit(system, Cluster.Create(nodes, clients, options));
-            return options;
-        }
-        catch (ArgumentException error)
-        {
-            throw new BadInputException(error.Message, error);
         }
     }
 }

@@ -1,7 +1,6 @@
 using Faultline.Maelstrom;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Scenarios;
-using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Exercises;
 
@@ -23,19 +22,13 @@ public sealed record Exercise(string Task, string Workload, IReadOnlyList<Exerci
         var file = YamlMap.Parse(
             path, InputFile.ReadText(path), "an exercise: it must be one mapping, with `task`, `workload` and `parts`");
         file.AllowOnly(["task", "workload", "parts", "cause", .. ExerciseConditions.Entries]);
-        var workload = file.Needed("workload");
-        if (!MaelstromSystem.Workloads.Contains(workload))
-        {
-            throw file.Error(
-                file.Find("workload")!, $"workload cannot be \"{workload}\": write one of {string.Join(", ", MaelstromSystem.Workloads)}");
-        }
-
+        var workloads = MaelstromSystem.Workloads;
+        var workload = file.Needed("workload", Parsers.OneOf(workloads), $"one of {string.Join(", ", workloads)}");
         var usual = new ExerciseConditions().With(file);
         ExercisePart[] parts =
         [
-            .. file.List("parts").Select(part => part is YamlMappingNode mapping
-                ? ExercisePart.Read(file.Within(mapping), usual)
-                : throw file.Error(part, "a part must be a mapping with `name`, `points` and `seeds`")),
+            .. file.List("parts").Select(part =>
+                ExercisePart.Read(file.Within(part, "a part must be a mapping with `name`, `points` and `seeds`"), usual)),
         ];
         return parts.Length == 0
             ? throw new BadInputException($"{path} has no parts: write at least one, with its points")

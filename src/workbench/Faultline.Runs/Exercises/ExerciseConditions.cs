@@ -46,10 +46,11 @@ public sealed record ExerciseConditions
         Change("median", MaelstromSystem.MaxMedian, TryMilliseconds, Model.Clocks.Duration.Form);
         Change("longest", MaelstromSystem.MaxLatency, TryMilliseconds, Model.Clocks.Duration.Form);
         Change("available", MaelstromSystem.Available, TryPercent, "a share such as 99.9%");
+        var rate = Parsers.Number<decimal>(NumberStyles.AllowDecimalPoint, static rate => rate is > 0 and <= RunSetup.MaxRate);
         return new ExerciseConditions
         {
-            Nodes = file.Value("nodes", Nodes, TryNodes, $"a number from 1 to {MaxNodes}"),
-            Rate = file.Value("rate", Rate, TryRate, "operations per second, such as 10"),
+            Nodes = file.Value("nodes", Nodes, Parsers.Whole(1, MaxNodes), $"a number from 1 to {MaxNodes}"),
+            Rate = file.Value("rate", Rate, rate, "operations per second, such as 10"),
             Duration = file.Value("for", Duration, TryTime, Model.Clocks.Duration.Form),
             Latency = file.Value("latency", Latency, LatencyDistribution.TryParse!, LatencyDistribution.Form),
             Limit = file.Value("limit", Limit, TryTime, Model.Clocks.Duration.Form),
@@ -61,13 +62,6 @@ public sealed record ExerciseConditions
             if (file.Value(entry, "", parse, form) is { Length: > 0 } value) limits[option] = value;
         }
     }
-
-    private static bool TryNodes(string text, out int nodes) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out nodes) && nodes is > 0 and <= MaxNodes;
-
-    private static bool TryRate(string text, out decimal rate) =>
-        decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out rate)
-        && rate is > 0 and <= RunSetup.MaxRate;
 
     private static bool TryTime(string text, out TimeSpan time) => Model.Clocks.Duration.TryParse(text, out time) && time > TimeSpan.Zero;
 

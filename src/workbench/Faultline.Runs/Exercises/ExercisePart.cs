@@ -1,4 +1,3 @@
-using System.Globalization;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Scenarios;
 
@@ -20,22 +19,10 @@ public sealed record ExercisePart(
     internal static ExercisePart Read(YamlMap part, ExerciseConditions usual)
     {
         part.AllowOnly(["name", "points", "seeds", "faults", "hint", .. ExerciseConditions.Entries]);
-        CampaignSeeds seeds;
-        try
-        {
-            seeds = CampaignSeeds.Parse(part.Needed("seeds"));
-        }
-        catch (BadInputException error)
-        {
-            throw part.Error(part.Find("seeds") ?? part.Node, error.Message);
-        }
-
+        var seeds = part.At("seeds", () => CampaignSeeds.Parse(part.Needed("seeds")));
         part.Needed("points");
         return new ExercisePart(
-            part.Needed("name"), part.Value("points", 0, TryPoints, $"a number from 0 to {MaxPoints}"), seeds,
+            part.Needed("name"), part.Value("points", 0, Parsers.Whole(0, MaxPoints), $"a number from 0 to {MaxPoints}"), seeds,
             part.Text("faults") ?? "none", part.Text("hint"), usual.With(part));
     }
-
-    private static bool TryPoints(string text, out int points) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out points) && points <= MaxPoints;
 }

@@ -60,7 +60,7 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
         string[] values = [.. map.List("values").Select(static one => one.ToString())];
         var type = map.Text("type") ?? TextType;
         if (type is not (TextType or NumberType or FileType or ScriptType))
-            throw map.Error(map.Find("type")!, $"type cannot be \"{type}\": write {TextType}, {NumberType}, {FileType} or {ScriptType}");
+            throw map.Refusal("type", $"{TextType}, {NumberType}, {FileType} or {ScriptType}");
         if (type == ScriptType && values.Length == 0)
             throw map.Error(name, $"{name} needs the operations that clients know, such as `values: [read, write]`");
         var allowed = type == ScriptType ? [] : values;
@@ -69,7 +69,7 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
             IsText = allowed.Length == 0 && type != NumberType,
         };
         return option.Validate(option.Default) is { } objection
-            ? throw map.Error(map.Find("default")!, objection)
+            ? throw map.ErrorAt("default", objection)
             : new DeclaredOption(option, type, values);
     }
 

@@ -66,7 +66,7 @@ internal static partial class ProgramSystemReader
 
         var names = nodes.Concat(clients).Select(static program => program.HostName).OfType<string>();
         if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
-            throw file.Error(file.Find("nodes")!, $"two hosts have the name {twice.Key}: give each its own");
+            throw file.ErrorAt("nodes", $"two hosts have the name {twice.Key}: give each its own");
         return new ProgramSystem(file, name ?? file.Path)
         {
             Declared = options,
@@ -81,16 +81,14 @@ internal static partial class ProgramSystemReader
     private static string Model(YamlMap file, string name)
     {
         string[] known = [.. CheckedModel.All.Select(static model => model.Name)];
-        return known.Contains(name)
-            ? name
-            : throw file.Error(file.Find("model")!, $"model cannot be \"{name}\": write one of {string.Join(", ", known)}");
+        return known.Contains(name) ? name : throw file.Refusal("model", $"one of {string.Join(", ", known)}");
     }
 
     private static IReadOnlyDictionary<string, string> Variables(YamlMap file) => file.Text("variables") switch
     {
         null or "shell" => ProgramOptions.ShellVariables,
         "fixed" => FixedVariables,
-        var other => throw file.Error(file.Find("variables")!, $"variables cannot be \"{other}\": write shell or fixed"),
+        _ => throw file.Refusal("variables", "shell or fixed"),
     };
 
     private static TimeSpan Time(YamlMap file, string entry) => file.Value(entry, FaultFreeTimes.Usual, TryTime, Duration.Form);
@@ -104,7 +102,7 @@ internal static partial class ProgramSystemReader
         var names = text.Split(',', StringSplitOptions.TrimEntries);
         var known = GuaranteeRegistry.OfHistories.Select(static one => one.Name).ToList();
         return names.FirstOrDefault(name => !known.Contains(name)) is { } unknown
-            ? throw file.Error(file.Find("check")!, $"check cannot be \"{unknown}\": write {NoCheck}, or one of {string.Join(", ", known)}")
+            ? throw file.ErrorAt("check", $"check cannot be \"{unknown}\": write {NoCheck}, or one of {string.Join(", ", known)}")
             : names;
     }
 
@@ -125,19 +123,17 @@ internal static partial class ProgramSystemReader
         };
         foreach (var kind in kinds)
         {
-            var map = kind is YamlMappingNode mapping
-                ? file.Within(mapping)
-                : throw file.Error(kind, $"each of {entry} must be a mapping with a command");
+            var map = file.Within(kind, $"each of {entry} must be a mapping with a command");
             map.AllowOnly(entry == "nodes"
                 ? ["name", "count", "command", "environment", "ready"]
                 : ["name", "count", "command", "environment"]);
-            var count = map.Value("count", 1, TryCount, $"a number from 1 to {MaxPrograms}");
+            var count = map.Value("count", 1, Parsers.Whole(1, MaxPrograms), $"a number from 1 to {MaxPrograms}");
             if (wanted is { } all && ReferenceEquals(kind, kinds[^1])) count = Math.Max(count, all - hosts.Count);
             for (var i = 1; i <= count; i++) hosts.Add((map, count == 1 ? "" : $"{i}"));
         }
 
         if (hosts.Count > MaxPrograms)
-            throw file.Error(file.Find(entry)!, $"{hosts.Count} {entry} are too many: {MaxPrograms} are possible");
+            throw file.ErrorAt(entry, $"{hosts.Count} {entry} are too many: {MaxPrograms} are possible");
         return hosts[..(wanted ?? hosts.Count)];
     }
 
@@ -181,7 +177,7 @@ internal static partial class ProgramSystemReader
     /// <summary>Names such as n1 are taken.</summary>
     private static string CheckName(YamlMap map, string name) => HostName().IsMatch(name) && !UsualName().IsMatch(name)
         ? name
-        : throw map.Error(map.Find("name")!, $"name cannot be \"{name}\": write letters and digits, but no name such as n1 or c1");
+        : throw map.Refusal("name", "letters and digits, but no name such as n1 or c1");
 
     /// <summary>Reads when a node is ready.</summary>
     private static (int? Port, string? Text) Ready(YamlMap map)
@@ -190,11 +186,9 @@ internal static partial class ProgramSystemReader
         var words = ready.Split(' ', 2, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         return words switch
         {
-            ["port", var number] when int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-                && port is > 0 and <= MaxPort => (port, null),
+            ["port", var number] when Parsers.Whole(1, MaxPort)(number, out var port) => (port, null),
             ["output", var text] => (null, text),
-            _ => throw map.Error(
-                map.Find("ready")!, $"ready cannot be \"{ready}\": write `port 8080`, or `output` and a text that the program prints"),
+            _ => throw map.Refusal("ready", "`port 8080`, or `output` and a text that the program prints"),
         };
     }
 
@@ -217,9 +211,6 @@ internal static partial class ProgramSystemReader
             throw map.Error(place, error.Message);
         }
     }
-
-    private static bool TryCount(string text, out int count) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count is >= 1 and <= MaxPrograms;
 
     private static bool TryTime(string text, out TimeSpan time) => Duration.TryParse(text, out time) && time >= TimeSpan.Zero;
 

@@ -22,17 +22,17 @@ public static class RunSettingTable
         Seed,
         Value<int>(
             "nodes", "N", "Number of nodes",
-            "the system's own", WholeNumber, TryWhole, static run => run.Nodes, static (run, nodes) => run with { Nodes = nodes }),
+            "the system's own", WholeNumber, Parsers.Whole(), static run => run.Nodes, static (run, nodes) => run with { Nodes = nodes }),
         Value<int>(
             "clients", "N", "Number of clients",
-            "8", WholeNumber, TryWhole, static run => run.Clients, static (run, clients) => run with { Clients = clients },
+            "8", WholeNumber, Parsers.Whole(), static run => run.Clients, static (run, clients) => run with { Clients = clients },
             static run => run.Clients is < 1 or > RunSetup.MaxClients
                 ? $"{run.Clients} clients are not possible: a run has 1 to {RunSetup.MaxClients}"
                 : null),
         Value<decimal>(
             "rate", "N", "Operations/s of all clients together, such as 100 or 0.05",
-            "the system's own", "a number such as 100 or 0.05", TryNumber, static run => run.Rate,
-            static (run, rate) => run with { Rate = rate },
+            "the system's own", "a number such as 100 or 0.05", Parsers.Number<decimal>(NumberStyles.AllowDecimalPoint),
+            static run => run.Rate, static (run, rate) => run with { Rate = rate },
             static run => run.Rate is < RunSetup.MinRate or > RunSetup.MaxRate
                 ? $"a rate of {run.Rate} is not possible: give {RunSetup.MinRate} to {RunSetup.MaxRate} operations a second"
                 : null),
@@ -106,7 +106,7 @@ public static class RunSettingTable
             static (run, time) => run with { Service = time }),
         Value<int>(
             "inbox", "N", "Maximum number of queued messages per node; excess messages are dropped",
-            "unlimited", WholeNumber, TryWhole, static run => run.Inbox, static (run, messages) => run with { Inbox = messages },
+            "unlimited", WholeNumber, Parsers.Whole(), static run => run.Inbox, static (run, messages) => run with { Inbox = messages },
             static run => run.Inbox is < 1 ? $"an inbox of {run.Inbox} is not possible: give 1 or more" : null),
         Value<string>(
             "check", "GUARANTEES", "Guarantees to check besides those of the system, such as linearizable or read-your-writes,causal",
@@ -143,10 +143,4 @@ public static class RunSettingTable
             Form = form,
             Validate = validate ?? (static _ => null),
         }.Of(parse, get, set);
-
-    private static bool TryNumber(string text, out decimal number) =>
-        decimal.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out number);
-
-    private static bool TryWhole(string text, out int number) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);
 }

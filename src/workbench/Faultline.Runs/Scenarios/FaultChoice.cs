@@ -41,7 +41,7 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
         switch (entry)
         {
             case YamlScalarNode { Value: { } text }:
-                return Named(scenario, entry, text);
+                return Named(scenario, "faults", text);
             case YamlSequenceNode list:
                 return new FaultChoice("listed", Plan: YamlEntries.ReadFaults(scenario, list));
             case YamlMappingNode mapping:
@@ -50,7 +50,7 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
                 map.AllowOnly(profile is null ? ["swarm", "calm", "quiet", "kinds"] : ["swarm", "profile"]);
                 var choice = profile is null
                     ? new FaultChoice("as written", ReadProfile(map))
-                    : Named(map, profile, map.Text("profile")!);
+                    : Named(map, "profile", map.Text("profile")!);
                 if (choice.Plan is not null) throw map.Error(profile!, $"{choice.Name} is a list of faults, not a profile");
                 return choice with { Swarm = map.Value("swarm", false, bool.TryParse, "true or false") };
             default:
@@ -58,18 +58,11 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
         }
     }
 
-    private static FaultChoice Named(YamlMap map, YamlNode node, string text)
+    private static FaultChoice Named(YamlMap map, string entry, string text)
     {
         // A file is named from where the scenario lies.
         if (Scenario.IsFile(text)) return ReadFile(Path.Combine(Path.GetDirectoryName(map.Path) ?? "", text));
-        try
-        {
-            return Parse(text);
-        }
-        catch (BadInputException error)
-        {
-            throw map.Error(node, error.Message);
-        }
+        return map.At(entry, () => Parse(text));
     }
 
     private static FaultChoice ReadFile(string path)
@@ -109,7 +102,6 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
         };
         return profile.Validate() is { } objection ? throw map.Error(kinds, objection) : profile;
 
-        TimeSpan? Time(string name) =>
-            map.Find(name) is null ? null : map.Value(name, TimeSpan.Zero, Duration.TryParse, Duration.Form);
+        TimeSpan? Time(string name) => map.Find(name) is null ? null : map.Needed<TimeSpan>(name, Duration.TryParse, Duration.Form);
     }
 }

@@ -16,8 +16,6 @@ namespace Faultline.Workbench.Scenarios;
 /// <param name="Expect">The expected verdict: <c>held</c> (the default), <c>broken</c>, <c>exceeded</c> or <c>undecided</c>.</param>
 public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summary, string Expect)
 {
-    private static readonly string[] Verdicts = ["held", "broken", "exceeded", "undecided"];
-
     /// <summary>The path of the file.</summary>
     public required string Path { get; init; }
 
@@ -60,19 +58,17 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         ]);
         var system = hasPrograms ? path : map.Text("system") ?? throw new BadInputException(
             $"{path} needs an entry system, such as `system: kv-paxos`, or nodes and clients with programs of your own");
-        var defaults = hasPrograms ? ProgramSystemReader.Read(map).Defaults : DefaultsOf(map, system);
+        var defaults = hasPrograms ? ProgramSystemReader.Read(map).Defaults : map.At("system", () => RunSetup.DefaultsOf(system));
         var faults = map.Find("faults") is { } entry ? FaultChoice.Read(map, entry) : new FaultChoice(defaults.Faults, defaults.Profile);
         var settings = defaults with { Links = ReadLinks(map), Options = hasPrograms ? defaults.Options : map.Texts("options") };
         foreach (var setting in known.Where(static setting => setting is { Entry: not null, Form: not null }))
         {
             if (map.Text(setting.Entry!) is not { } value) continue;
-            settings = setting.Read(settings, value)
-                ?? throw map.Error(map.Find(setting.Entry!)!, $"{setting.Entry} cannot be \"{value}\": write {setting.Form}");
+            settings = setting.Read(settings, value) ?? throw map.Refusal(setting.Entry!, setting.Form!);
         }
 
-        var expect = map.Text("expect") ?? "held";
-        if (!Verdicts.Contains(expect))
-            throw map.Error(map.Find("expect")!, $"expect cannot be \"{expect}\": write held, broken, exceeded or undecided");
+        var expect = map.Value(
+            "expect", "held", Parsers.OneOf("held", "broken", "exceeded", "undecided"), "held, broken, exceeded or undecided");
 
         // An episode has the nodes that it names, unless it says that there are others to take their place.
         return new Scenario(RunSetup.WithFixedMembers(faults.In(settings)), faults.Plan, map.Text("summary") ?? "", expect)
@@ -82,34 +78,15 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         };
     }
 
-    private static RunSettings DefaultsOf(YamlMap map, string system)
-    {
-        try
-        {
-            return RunSetup.DefaultsOf(system);
-        }
-        catch (BadInputException error)
-        {
-            throw map.Error(map.Find("system")!, error.Message);
-        }
-    }
-
     private static ObjectiveChoice ReadObjectives(YamlMap map)
     {
         if (map.Find("slo") is not { } node) return ObjectiveChoice.None;
-        try
-        {
-            // A file is named from where the scenario lies.
-            var folder = System.IO.Path.GetDirectoryName(map.Path) ?? "";
-            IEnumerable<YamlNode> nodes = node is YamlSequenceNode list ? list.Children : [node];
-            string[] words = [.. nodes.Select(static one => one.ToString())];
-            return ObjectiveChoice.Read([.. words.Select(text => IsFile(text) ? System.IO.Path.Combine(folder, text) : text)])
-                .OfHistories();
-        }
-        catch (BadInputException error)
-        {
-            throw map.Error(node, error.Message);
-        }
+
+        // A file is named from where the scenario lies.
+        var folder = System.IO.Path.GetDirectoryName(map.Path) ?? "";
+        IEnumerable<YamlNode> nodes = node is YamlSequenceNode list ? list.Children : [node];
+        var words = nodes.Select(static one => one.ToString()).Select(text => IsFile(text) ? System.IO.Path.Combine(folder, text) : text);
+        return map.At("slo", () => ObjectiveChoice.Read([.. words]).OfHistories());
     }
 
     private static IReadOnlyList<LinkSettings> ReadLinks(YamlMap map) => map.Find("links") switch

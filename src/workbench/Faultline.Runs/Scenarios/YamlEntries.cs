@@ -36,20 +36,19 @@ internal static class YamlEntries
 
     private static Fault ReadFault(YamlMap file, YamlNode entry)
     {
-        if (entry is not YamlMappingNode mapping) throw file.Error(entry, "a fault must be a mapping of names to values");
-        var map = file.Within(mapping);
+        var map = file.Within(entry, "a fault must be a mapping of names to values");
         if (map.Text("kind") is not { } kind)
         {
             throw map.Error(
                 entry, $"this fault needs a kind: there are {string.Join(", ", FaultKinds.All.Select(static kind => kind.Name))}");
         }
 
-        if (FaultKinds.All.All(known => known.Name != kind)) throw map.Error(map.Find("kind")!, FaultKinds.Unknown(kind));
+        if (FaultKinds.All.All(known => known.Name != kind)) throw map.ErrorAt("kind", FaultKinds.Unknown(kind));
         var entries = FaultJson.EntriesOf(kind);
         map.AllowOnly(["kind", .. entries.Select(static known => known.Name)]);
 
         // A fault that never heals has no end, so its start is used instead.
-        if (map.Text("forever") == "true" && map.Find("end") is null && map.Find("start") is { } start) mapping.Add("end", start);
+        if (map.Text("forever") == "true" && map.Find("end") is null && map.Find("start") is { } start) map.Node.Add("end", start);
         return entries.FirstOrDefault(known => known.IsRequired && map.Find(known.Name) is null).Name is { } missing
             ? throw map.Error(entry, $"this {kind} needs an entry {missing}")
             : Read(file, entry, "fault", FaultJson.Default.Fault);

@@ -60,6 +60,10 @@ public sealed class YamlMap
     /// <summary>Another mapping of the same file.</summary>
     public YamlMap Within(YamlMappingNode node) => new(Path, node);
 
+    /// <summary>A node of the same file that must be a mapping; throws the complaint at its place if it is none.</summary>
+    public YamlMap Within(YamlNode node, string complaint) =>
+        node is YamlMappingNode mapping ? Within(mapping) : throw Error(node, complaint);
+
     /// <summary>The position of a list entry in the file.</summary>
     internal FaultPlace PlaceOf(YamlNode entry, int number) => new(Path, entry.Start.Line, entry.Start.Column, number);
 
@@ -86,12 +90,7 @@ public sealed class YamlMap
     public string Needed(string name) => Text(name) ?? throw Error(Node, $"the entry {name} is missing");
 
     /// <summary>An entry that is a mapping itself; null if it is missing.</summary>
-    public YamlMap? Map(string name) => Find(name) switch
-    {
-        null => null,
-        YamlMappingNode mapping => Within(mapping),
-        { } other => throw Error(other, $"{name} must be a mapping of names to values"),
-    };
+    public YamlMap? Map(string name) => Find(name) is { } node ? Within(node, $"{name} must be a mapping of names to values") : null;
 
     /// <summary>The items of an entry that is a list; none if it is missing.</summary>
     public IReadOnlyList<YamlNode> List(string name) => Find(name) switch
@@ -102,19 +101,18 @@ public sealed class YamlMap
     };
 
     /// <summary>Parses an entry; returns the fallback if it is missing.</summary>
-    public T Value<T>(string name, T fallback, TryParse<T> parse, string form)
-    {
-        if (Text(name) is not { } text) return fallback;
-        return parse(text, out var value) ? value : throw Error(Find(name)!, $"{name} cannot be \"{text}\": write {form}");
-    }
+    public T Value<T>(string name, T fallback, TryParse<T> parse, string form) => Find(name) is null ? fallback : Needed(name, parse, form);
+
+    /// <summary>Parses an entry that must be there.</summary>
+    public T Needed<T>(string name, TryParse<T> parse, string form) =>
+        parse(Needed(name), out var value) ? value : throw Refusal(name, form);
 
     /// <summary>The names and values of an entry that is a mapping itself.</summary>
     public SortedDictionary<string, string> Texts(string name)
     {
         var texts = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        if (Find(name) is not { } node) return texts;
-        if (node is not YamlMappingNode mapping) throw Error(node, $"{name} must be a mapping of names to values");
-        foreach (var (key, value) in mapping.Children)
+        if (Map(name) is not { } map) return texts;
+        foreach (var (key, value) in map.Node.Children)
         {
             if (key is not YamlScalarNode { Value: { } option } || value is not YamlScalarNode { Value: { } text })
                 throw Error(key, $"{name} must be a mapping of names to single values");
@@ -126,6 +124,25 @@ public sealed class YamlMap
 
     /// <summary>Creates an error at the place of a node.</summary>
     public BadInputException Error(YamlNode node, string what) => Bad(Path, node.Start, what);
+
+    /// <summary>Creates an error at the value of an entry, or at the mapping if the entry is missing.</summary>
+    public BadInputException ErrorAt(string name, string what) => Error(Find(name) ?? Node, what);
+
+    /// <summary>Creates the error for an entry whose text does not have the right form.</summary>
+    internal BadInputException Refusal(string name, string form) => ErrorAt(name, $"{name} cannot be \"{Text(name)}\": write {form}");
+
+    /// <summary>Runs a reader that knows nothing of this file, and adds the place of an entry to its complaint.</summary>
+    public T At<T>(string name, Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (BadInputException error)
+        {
+            throw ErrorAt(name, error.Message);
+        }
+    }
 
     /// <summary>Detects invisible or lookalike characters from copied web pages; null if there are none.</summary>
     private static BadInputException? ObjectionToCopied(string path, string text)

@@ -24,8 +24,7 @@ internal sealed class OpenSloAlerts(IReadOnlyDictionary<(string Kind, string Nam
     public YamlMap SpecOf(YamlMap map, YamlNode node, string kind, string reference)
     {
         if (node is YamlScalarNode { Value: { } name }) return Find(map, node, kind, name);
-        if (node is not YamlMappingNode mapping) throw map.Error(node, $"this must be a name, or the {kind} itself");
-        var here = map.Within(mapping);
+        var here = map.Within(node, $"this must be a name, or the {kind} itself");
         if (here.Text(reference) is { } named) return Find(here, here.Find(reference)!, kind, named);
         here.AllowOnly("apiVersion", "kind", "metadata", "spec");
         return here.Map("spec") ?? throw here.Error(node, $"this {kind} needs an entry spec");
@@ -42,15 +41,14 @@ internal sealed class OpenSloAlerts(IReadOnlyDictionary<(string Kind, string Nam
         spec.AllowOnly("description", "severity", "condition");
         var condition = spec.Map("condition") ?? throw spec.Error(spec.Node, "an AlertCondition needs an entry condition");
         condition.AllowOnly("kind", "op", "threshold", "lookbackWindow", "alertAfter");
-        if (condition.Text("kind") is { } kind && kind != "burnrate")
-            throw condition.Error(condition.Find("kind")!, $"kind cannot be \"{kind}\": write burnrate");
+        if (condition.Text("kind") is not (null or "burnrate")) throw condition.Refusal("kind", "burnrate");
         if (condition.Text("op") is { } op && op is not ("gt" or "gte"))
-            throw condition.Error(condition.Find("op")!, $"with op \"{op}\" the alert fires while all is well: write gt");
+            throw condition.ErrorAt("op", $"with op \"{op}\" the alert fires while all is well: write gt");
         condition.Needed("threshold");
-        condition.Needed("lookbackWindow");
-        var window = condition.Value("lookbackWindow", TimeSpan.Zero, OpenSloTime.TryParse, OpenSloTime.Form);
+        var window = condition.Needed<TimeSpan>("lookbackWindow", OpenSloTime.TryParse, OpenSloTime.Form);
+        var rate = Parsers.Number<double>(NumberStyles.Float, static rate => rate is > 0 and < 1e9);
         return new BurnRateAlert(
-            spec.Needed("severity"), window, window, condition.Value("threshold", 0.0, TryNumber, "a number above 0, such as 2"))
+            spec.Needed("severity"), window, window, condition.Needed("threshold", rate, "a number above 0, such as 2"))
         {
             // No time is written as 0m.
             After = condition.Text("alertAfter") is "0m" or "0s" or "0"
@@ -63,7 +61,4 @@ internal sealed class OpenSloAlerts(IReadOnlyDictionary<(string Kind, string Nam
         objects.TryGetValue((kind, name), out var found)
             ? found.Map("spec") ?? throw found.Error(found.Node, $"this {kind} needs an entry spec")
             : throw map.Error(place, $"there is no {kind} \"{name}\" in this file: add it, or remove this entry");
-
-    private static bool TryNumber(string text, out double number) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out number) && number is > 0 and < 1e9;
 }

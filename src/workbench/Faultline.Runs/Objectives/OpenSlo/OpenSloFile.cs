@@ -2,7 +2,6 @@ using System.Globalization;
 using Faultline.Measurement.Objectives;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Scenarios;
-using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Objectives.OpenSlo;
 
@@ -26,10 +25,9 @@ public static class OpenSloFile
         foreach (var map in maps)
         {
             map.AllowOnly("apiVersion", "kind", "metadata", "spec");
-            if (map.Needed("apiVersion") is var version && version != Version)
-                throw map.Error(map.Find("apiVersion")!, $"apiVersion cannot be \"{version}\": write {Version}");
+            if (map.Needed("apiVersion") != Version) throw map.Refusal("apiVersion", Version);
             if (map.Needed("kind") is var kind && !Kinds.Contains(kind))
-                throw map.Error(map.Find("kind")!, $"kind cannot be \"{kind}\": there are {string.Join(", ", Kinds)}");
+                throw map.ErrorAt("kind", $"kind cannot be \"{kind}\": there are {string.Join(", ", Kinds)}");
             var name = map.Map("metadata")?.Needed("name")
                 ?? throw map.Error(map.Node, $"this {kind} needs an entry metadata with a name");
             if (!objects.TryAdd((kind, name), map) && kind is not ("Service" or "DataSource" or "AlertNotificationTarget"))
@@ -54,10 +52,10 @@ public static class OpenSloFile
         var parts = slo.List("objectives");
         if (parts.Count == 0) throw slo.Error(slo.Node, $"SLO {name} needs an entry objectives, such as `- target: 0.999`");
         var common = IndicatorOf(slo, alerts);
+        var weight = Parsers.Number<double>(NumberStyles.Float, static weight => weight is > 0 and < 1e6);
         foreach (var (number, node) in parts.Index())
         {
-            if (node is not YamlMappingNode mapping) throw slo.Error(node, "an objective must be a mapping of names to values");
-            var objective = slo.Within(mapping);
+            var objective = slo.Within(node, "an objective must be a mapping of names to values");
             objective.AllowOnly(
                 "displayName", "op", "value", "target", "targetPercent", "timeSliceTarget", "timeSliceWindow", "indicator", "indicatorRef",
                 "compositeWeight");
@@ -74,7 +72,7 @@ public static class OpenSloFile
                 Window = window,
                 Alerts = fired,
                 Composite = own is null && objective.Find("compositeWeight") is null ? null : name,
-                Weight = objective.Value("compositeWeight", 1.0, TryWeight, "a number above 0, such as 0.5"),
+                Weight = objective.Value("compositeWeight", 1.0, weight, "a number above 0, such as 0.5"),
             };
         }
     }
@@ -89,36 +87,22 @@ public static class OpenSloFile
         if (objective.Find(entry) is not { } node)
             throw objective.Error(objective.Node, "this objective needs a target, such as `target: 0.999`");
         if (factor != 1 && objective.Find("target") is { } other) throw objective.Error(other, "write either target or targetPercent");
-        var target = factor * objective.Value(entry, 0m, TryNumber, "a number, such as `target: 0.999` or `targetPercent: 99.9`");
+        var target = factor * objective.Needed(
+            entry, Parsers.Number<decimal>(NumberStyles.Float), "a number, such as `target: 0.999` or `targetPercent: 99.9`");
         return Objective.Validate(target) is { } objection ? throw objective.Error(node, $"{entry}: {objection}") : target;
     }
 
     private static TimeSlices? SlicesOf(YamlMap slo, YamlMap objective)
     {
-        var method = slo.Needed("budgetingMethod");
-        if (method is not ("Occurrences" or "Timeslices" or "RatioTimeslices"))
-        {
-            throw slo.Error(
-                slo.Find("budgetingMethod")!,
-                $"budgetingMethod cannot be \"{method}\": write Occurrences, Timeslices or RatioTimeslices");
-        }
-
+        var method = slo.Needed(
+            "budgetingMethod", Parsers.OneOf("Occurrences", "Timeslices", "RatioTimeslices"), "Occurrences, Timeslices or RatioTimeslices");
         foreach (var entry in method == "Occurrences" ? (string[])["timeSliceWindow", "timeSliceTarget"] : [])
             if (objective.Find(entry) is { } unused)
                 throw objective.Error(unused, $"{entry} has no meaning with budgetingMethod Occurrences: remove it");
         if (method == "Occurrences") return null;
-        objective.Needed("timeSliceWindow");
-        var width = objective.Value("timeSliceWindow", TimeSpan.Zero, OpenSloTime.TryParseSlice, OpenSloTime.Form);
+        var width = objective.Needed<TimeSpan>("timeSliceWindow", OpenSloTime.TryParseSlice, OpenSloTime.Form);
         if (method == "RatioTimeslices") return new TimeSlices(width, null);
-        objective.Needed("timeSliceTarget");
-        return new TimeSlices(width, objective.Value("timeSliceTarget", 1m, TryShare, "a share above 0 and up to 1, such as 0.95"));
+        var share = Parsers.Number<decimal>(NumberStyles.Float, static share => share is > 0 and <= 1);
+        return new TimeSlices(width, objective.Needed("timeSliceTarget", share, "a share above 0 and up to 1, such as 0.95"));
     }
-
-    private static bool TryNumber(string text, out decimal number) =>
-        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out number);
-
-    private static bool TryShare(string text, out decimal share) => TryNumber(text, out share) && share is > 0 and <= 1;
-
-    private static bool TryWeight(string text, out double weight) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out weight) && weight is > 0 and < 1e6;
 }

@@ -39,16 +39,13 @@ internal static class OpenSloIndicator
 
     private static Indicator ReadThreshold(YamlMap metric, YamlMap objective)
     {
-        var op = objective.Needed("op");
-        if (op is not ("lte" or "lt" or "gte" or "gt"))
-            throw objective.Error(objective.Find("op")!, $"op cannot be \"{op}\": write lte, lt, gte or gt");
-        objective.Needed("value");
-        var value = objective.Value("value", 0m, TryNumber, "a number such as 0.05");
+        var op = objective.Needed("op", Parsers.OneOf("lte", "lt", "gte", "gt"), "lte, lt, gte or gt");
+        var value = objective.Needed("value", Parsers.Number<decimal>(NumberStyles.Float), "a number such as 0.05");
         var (source, type) = SourceOf(metric);
         if (type != Own) return new MetricIndicator(type, PlaceOf(source), ThresholdQuery(source, type, op, value));
-        if (op[0] == 'g') throw objective.Error(objective.Find("op")!, "a latency or an age is good when it is low: write lte");
+        if (op[0] == 'g') throw objective.ErrorAt("op", "a latency or an age is good when it is low: write lte");
         if (value is <= 0 or > 8_000_000)
-            throw objective.Error(objective.Find("value")!, "value is a number of seconds above 0, such as 0.05 for 50 ms");
+            throw objective.ErrorAt("value", "value is a number of seconds above 0, such as 0.05 for 50 ms");
         var limit = new TimeSpan((long)(value * TimeSpan.TicksPerSecond));
         return SpecOf(source, Latency, Age) == Age ? new FreshnessIndicator(limit) : new LatencyIndicator(limit);
     }
@@ -60,8 +57,7 @@ internal static class OpenSloIndicator
             throw objective.Error(value, "value has no meaning with a ratioMetric: remove it, or use a thresholdMetric");
         if (metric.Map("raw") is { } raw)
         {
-            var isOfFailures = metric.Value("rawType", false, static (string text, out bool isFailure) =>
-                (isFailure = text == "failure") || text == "success", "success or failure");
+            var isOfFailures = metric.Value("rawType", "success", Parsers.OneOf("success", "failure"), "success or failure") == "failure";
             var (rawSource, rawType) = SourceOf(raw);
             var ratio = QueryOf(rawSource, rawType);
             return new MetricIndicator(rawType, PlaceOf(rawSource), ratio is null || isOfFailures ? ratio : $"1 - ({ratio})");
@@ -73,7 +69,7 @@ internal static class OpenSloIndicator
         var (part, type) = SourceOf(metric.Map(isGood ? "good" : "bad")!);
         if (type == Own)
         {
-            if (!isGood) throw metric.Error(metric.Find("bad")!, $"metrics of {Own} count good operations: write good");
+            if (!isGood) throw metric.ErrorAt("bad", $"metrics of {Own} count good operations: write good");
             SpecOf(part, Answered);
             SpecOf(SourceOf(total).Source, All);
             return new AnsweredIndicator();
@@ -102,7 +98,7 @@ internal static class OpenSloIndicator
         var measure = spec.Needed(Measure);
         return possible.Contains(measure)
             ? measure
-            : throw spec.Error(spec.Find(Measure)!, $"{Measure} cannot be \"{measure}\" here: write {form}");
+            : throw spec.ErrorAt(Measure, $"{Measure} cannot be \"{measure}\" here: write {form}");
     }
 
     /// <summary>A query for Prometheus, which must say where its window goes; null for other sources.</summary>
@@ -121,7 +117,4 @@ internal static class OpenSloIndicator
 
     private static string PlaceOf(YamlMap source) =>
         string.Create(CultureInfo.InvariantCulture, $"{source.Path}, line {source.Node.Start.Line}, column {source.Node.Start.Column}");
-
-    private static bool TryNumber(string text, out decimal number) =>
-        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out number);
 }

@@ -12,6 +12,8 @@ public static class OpenSloTime
 
     private const string CalendarForm = "a whole number and d, w, M, Q or Y, such as 1M";
 
+    private static readonly TryParse<int> TryCount = Parsers.Whole(1, 100_000);
+
     private static readonly (char Suffix, TimeSpan Unit)[] Units =
     [
         ('w', TimeSpan.FromDays(7)), ('d', TimeSpan.FromDays(1)), ('h', TimeSpan.FromHours(1)), ('m', TimeSpan.FromMinutes(1)),
@@ -58,7 +60,7 @@ public static class OpenSloTime
         var calendar = window.Map("calendar");
         var isRolling = window.Value("isRolling", calendar is null, bool.TryParse, "true or false");
         if (isRolling && calendar is not null)
-            throw window.Error(window.Find("calendar")!, "a rolling window has no calendar: remove it, or write `isRolling: false`");
+            throw window.ErrorAt("calendar", "a rolling window has no calendar: remove it, or write `isRolling: false`");
         window.Needed("duration");
         if (isRolling) return new RollingWindow(window.Value("duration", TimeSpan.Zero, TryParse, Form));
         if (calendar is null) throw window.Error(mapping, "a window that is not rolling needs an entry calendar");
@@ -76,9 +78,6 @@ public static class OpenSloTime
         zone = found ?? TimeZoneInfo.Utc;
         return isKnown;
     }
-
-    private static bool TryCount(string text, out int count) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count is > 0 and <= 100_000;
 
     private static bool TryUnit(string text, out (CalendarUnit Unit, int Count) period)
     {
