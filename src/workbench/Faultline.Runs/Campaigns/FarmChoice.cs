@@ -40,19 +40,10 @@ public sealed record FarmChoice(string Host, string Title)
     /// <summary>The build of a system on this machine, with the installed programs that it starts.</summary>
     internal static string BuildOf(SystemDefinition system, RunSettings settings)
     {
-        var names = new List<string> { BuildIdentity.Of(system) };
-        if (system is not ProgramSystem written) return names[0];
-        try
-        {
-            foreach (var file in written.With(settings).Started(settings).Select(static program => program.FindFile()).Distinct())
-                names.Add($"{file} {StableHash.Of(File.ReadAllBytes(file)):x16}");
-        }
-        catch (ProgramException error)
-        {
-            throw new BadInputException(error.Message, error);
-        }
-
-        return string.Join(", ", names);
+        var build = BuildIdentity.Of(system);
+        if (system is not ProgramSystem written) return build;
+        var files = ProgramRun.Guard(() => written.With(settings).Started(settings).Select(static program => program.FindFile()).ToList());
+        return build + string.Concat(files.Distinct().Select(static file => $", {file} {StableHash.Of(File.ReadAllBytes(file)):x16}"));
     }
 
     /// <summary>Sends this program with an order, and follows the campaign to its end.</summary>

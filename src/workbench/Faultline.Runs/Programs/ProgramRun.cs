@@ -37,27 +37,19 @@ internal static class ProgramRun
         var log = new ClientLog(system.Clients.Count, (host, time, line) => steps.OnTrace(new TraceEntry(
             steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: Printed + line))));
-        ProgramResult result;
-        try
+        var cluster = new ProgramCluster
         {
-            result = ProgramRunner.Run(new ProgramCluster
-            {
-                Nodes = system.Nodes,
-                Clients = system.Clients,
-                Seed = setup.Settings.Seed,
-                Limit = setup.Settings.Duration,
-                Plan = setup.Plan,
-                Latency = setup.Settings.Latency,
-                Output = log.Add,
-                Observer = steps,
-                Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
-            }, options.Cancellation);
-        }
-        catch (ProgramException error)
-        {
-            throw new BadInputException(error.Message, error);
-        }
-
+            Nodes = system.Nodes,
+            Clients = system.Clients,
+            Seed = setup.Settings.Seed,
+            Limit = setup.Settings.Duration,
+            Plan = setup.Plan,
+            Latency = setup.Settings.Latency,
+            Output = log.Add,
+            Observer = steps,
+            Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
+        };
+        var result = Guard(() => ProgramRunner.Run(cluster, options.Cancellation));
         if (options.Observer is { } observer)
             foreach (var step in steps.Entries)
                 observer.OnTrace(step);
@@ -86,6 +78,19 @@ internal static class ProgramRun
             Warning = result.Warning,
             Invocations = log.Invocations,
         };
+    }
+
+    /// <summary>Does something with programs. What they cannot do is the user's bad input.</summary>
+    public static T Guard<T>(Func<T> act)
+    {
+        try
+        {
+            return act();
+        }
+        catch (ProgramException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
     }
 
     private static History ReadHistory(ProgramSystem system, string text)

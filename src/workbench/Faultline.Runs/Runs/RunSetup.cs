@@ -1,3 +1,4 @@
+using Faultline.Programs.Lines;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
@@ -98,7 +99,7 @@ public sealed class RunSetup
     internal NetworkGraph? Graph { get; }
 
     /// <summary>Whether nodes are programs, whose state nobody can see or copy.</summary>
-    public bool HasPrograms => System is ProgramSystem || LinePrograms.Has(this);
+    public bool HasPrograms => System is ProgramSystem or ILinePrograms;
 
     /// <summary>The hashes that all miners compute in a second; zero for a system without proof of work.</summary>
     public double HashesPerSecond => ProofOfWork.HashesPerSecond(System, Cluster);

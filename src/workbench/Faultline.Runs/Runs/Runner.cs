@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Faultline.Programs.Lines;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Worlds;
 using Faultline.Workbench.Checks;
@@ -31,7 +32,7 @@ public static class Runner
         var observer = new RunWatch(setup);
         world.Observe(observer);
         if (options.Observer is { } own) world.Observe(own);
-        var steps = LinePrograms.Has(setup) ? new Simulation.Tracing.Recording() : null;
+        var steps = setup.System is ILinePrograms ? new Simulation.Tracing.Recording() : null;
         if (steps is not null) world.Observe(steps);
         var keeps = options.Moments is { } && steps is null;
         var notes = Simulate(setup, keeps ? Keeping(options.Moments!, new WorldScene(world, load), options) : options, world);
@@ -121,20 +122,33 @@ public static class Runner
 
     /// <summary>Runs a world to its end, or to an earlier time.</summary>
     /// <returns>What its programs have to say; null if its nodes are no programs.</returns>
+    /// <exception cref="BadInputException">A program cannot run, or does something that cannot be simulated.</exception>
     internal static ProgramNotes? Simulate(RunSetup setup, RunOptions options, World world, TimeSpan? until = null)
     {
-        var end = until ?? setup.Settings.Duration;
-        using var programs = LinePrograms.Start(setup, world, options.Cancellation);
-        for (var slice = 1; slice <= Slices && world.Finding is null && !world.IsStopped; slice++)
+        if (setup.System is not ILinePrograms system)
         {
-            options.Cancellation.ThrowIfCancellationRequested();
-            var time = new TimeSpan((long)((Int128)end.Ticks * slice / Slices));
-            if (programs is null) world.RunUntil(time);
-            else programs.RunUntil(time);
-            Tell(options, "running", setup, world);
+            RunInSlices(world.RunUntil);
+            return null;
         }
 
-        return programs?.Notes;
+        return ProgramRun.Guard(() =>
+        {
+            var log = new ClientLog(clients: 0);
+            using var programs = LineRun.Create(world, system, setup.Cluster, log.Add, options.Cancellation);
+            RunInSlices(programs.RunUntil);
+            return new ProgramNotes(log.Logs, programs.Warning, programs.IsInRealTime);
+        });
+
+        void RunInSlices(Action<TimeSpan> runUntil)
+        {
+            var end = until ?? setup.Settings.Duration;
+            for (var slice = 1; slice <= Slices && world.Finding is null && !world.IsStopped; slice++)
+            {
+                options.Cancellation.ThrowIfCancellationRequested();
+                runUntil(new TimeSpan((long)((Int128)end.Ticks * slice / Slices)));
+                Tell(options, "running", setup, world);
+            }
+        }
     }
 
     private static void Tell(RunOptions options, string stage, RunSetup setup, World world) =>
