@@ -79,14 +79,16 @@ public sealed record CampaignReport(
         [.. Seeds.Objectives.Objectives.Select((objective, number) => CampaignObjective.Create(objective, number, Runs))];
 
     /// <summary>The effects of the faults in all runs by kind, in the order of <see cref="Simulation.Faults.FaultKinds.All"/>.</summary>
-    public IReadOnlyList<FaultKindReport> FaultKinds => FaultSums ??
-    [
-        .. Simulation.Faults.FaultKinds.All
-            .Select(kind => FaultKindReport.Sum(
-                kind.Name, Runs.SelectMany(static run => run.FaultKinds).Where(report => report.Kind == kind.Name)))
-            .Where(static report => report.Count > 0),
-    ];
+    public IReadOnlyList<FaultKindReport> FaultKinds => [.. (FaultSums ?? SumOfRuns()).Reports()];
 
     /// <summary>The effects of the faults, if they were added up as the runs came in. The runs then have none of their own.</summary>
-    internal IReadOnlyList<FaultKindReport>? FaultSums { get; init; }
+    internal FaultSums? FaultSums { get; init; }
+
+    private FaultSums SumOfRuns()
+    {
+        var sums = new FaultSums();
+        foreach (var report in Runs.SelectMany(static run => run.FaultKinds))
+            sums.Add(report.Kind, report.Count, report.Inert, report.Amounts);
+        return sums;
+    }
 }

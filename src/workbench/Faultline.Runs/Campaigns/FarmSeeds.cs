@@ -28,7 +28,7 @@ public static class FarmSeeds
         var (runs, decoder) = (new List<SeedReport>(), new SeedCodec());
         farm.Run(system, order, (seeds.Count, null, seeds.KeepGoing), Receive, cancellation);
         cancellation.ThrowIfCancellationRequested();
-        return new CampaignReport(settings, seeds, runs, watch.Elapsed) { FaultSums = decoder.FaultSums() };
+        return new CampaignReport(settings, seeds, runs, watch.Elapsed) { FaultSums = decoder.FaultSums };
 
         void Receive(JobLine line)
         {

@@ -12,7 +12,8 @@ internal sealed class SeedCodec
     private static readonly EffectUnit[] Units = Enum.GetValues<EffectUnit>();
     private static readonly string[] Kinds = [.. FaultKinds.All.Select(static kind => kind.Name)];
 
-    private readonly (int Count, int Inert, FaultEffect Effect)[] _sums = [.. Kinds.Select(static _ => (0, 0, new FaultEffect()))];
+    /// <summary>The effects of the faults in all decoded reports.</summary>
+    public FaultSums FaultSums { get; } = new();
 
     public static byte[] Encode(SeedReport report)
     {
@@ -79,19 +80,11 @@ internal sealed class SeedCodec
         };
         for (var kinds = Int() - 1; kinds > 0; kinds--)
         {
-            ref var sum = ref _sums[Int()];
-            sum.Count += Int();
-            sum.Inert += Int();
-            for (var units = Int() - 1; units > 0; units--) sum.Effect.Add((EffectUnit)Int(), Long());
+            var (kind, count, inert, effect) = (Kinds[Int()], Int(), Int(), new FaultEffect());
+            for (var units = Int() - 1; units > 0; units--) effect.Add((EffectUnit)Int(), Long());
+            FaultSums.Add(kind, count, inert, effect);
         }
 
         return report;
     }
-
-    /// <summary>The effects of the faults in all decoded reports, as in <see cref="CampaignReport.FaultKinds"/>.</summary>
-    public IReadOnlyList<FaultKindReport> FaultSums() =>
-    [
-        .. Kinds.Zip(_sums, static (kind, sum) => FaultKindReport.Create(kind, sum.Count, sum.Inert, sum.Effect))
-            .Where(static report => report.Count > 0),
-    ];
 }

@@ -41,6 +41,8 @@ internal sealed record FinishedRun
         var (settings, faults) = (Setup.Settings, Setup.Plan.Faults);
         var excess = Coverage.Of(Setup.System, Watch.AtItsSmallest(Setup.Cluster), faults, Effects);
         var promises = GuaranteeChecks.Check(Setup, End, History, Watch, excess, stage, terms);
+        var sums = new FaultSums();
+        foreach (var (fault, effect) in faults.Zip(Effects)) sums.Add(fault.Kind, 1, inert: effect.Count == 0 ? 1 : 0, effect);
         return new RunReport
         {
             Settings = settings,
@@ -56,7 +58,7 @@ internal sealed record FinishedRun
             Wanted = Wanted,
             ServiceLevels = ServiceLevelMeter.Measure(History),
             Faults = [.. faults.Zip(Effects, (fault, effect) => FaultReport.Create(fault, effect, settings.Duration))],
-            FaultKinds = Kinds(),
+            FaultKinds = [.. sums.Reports()],
             MissingFaults = InertFaults.Missing(Setup),
             NodeEvents = Watch.Events,
             Clocks = Watch.Clocks,
@@ -69,26 +71,5 @@ internal sealed record FinishedRun
             Build = BuildIdentity.Of(Setup.System),
             Command = CommandLine.Of(Setup),
         };
-    }
-
-    private List<FaultKindReport> Kinds()
-    {
-        var reports = new List<FaultKindReport>();
-        foreach (var kind in FaultKinds.All)
-        {
-            var sum = new FaultEffect();
-            var (count, inert) = (0, 0);
-            for (var i = 0; i < Effects.Count; i++)
-            {
-                if (Setup.Plan.Faults[i].Kind != kind.Name) continue;
-                sum.Add(Effects[i]);
-                count++;
-                if (Effects[i].Count == 0) inert++;
-            }
-
-            if (count > 0) reports.Add(FaultKindReport.Create(kind.Name, count, inert, sum));
-        }
-
-        return reports;
     }
 }

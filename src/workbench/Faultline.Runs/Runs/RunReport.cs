@@ -126,24 +126,6 @@ public sealed record FaultKindReport(string Kind, int Count, string Effect, long
 
     /// <summary>The amounts from which the effect's text is composed.</summary>
     internal FaultEffect Amounts { get; init; } = new();
-
-    /// <summary>The faults of one kind, from several runs.</summary>
-    internal static FaultKindReport Sum(string kind, IEnumerable<FaultKindReport> reports)
-    {
-        var sum = new FaultEffect();
-        var (count, inert) = (0, 0);
-        foreach (var report in reports)
-        {
-            sum.Add(report.Amounts);
-            count += report.Count;
-            inert += report.Inert;
-        }
-
-        return Create(kind, count, inert, sum);
-    }
-
-    internal static FaultKindReport Create(string kind, int count, int inert, FaultEffect effect) =>
-        new(kind, count, effect.ToString(), effect.Count) { Inert = inert, Amounts = effect };
 }
 
 /// <summary>An event reported by a node.</summary>
