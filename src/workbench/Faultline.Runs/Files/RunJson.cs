@@ -25,10 +25,8 @@ namespace Faultline.Workbench.Files;
 [JsonSerializable(typeof(Campaigns.FarmOrder))]
 internal sealed partial class RunJson : JsonSerializerContext
 {
-    private static RunJson? _readable;
-
     /// <summary>The settings for indented JSON with unescaped characters such as <c>&gt;</c>.</summary>
-    public static RunJson Readable => _readable ??= new RunJson(new JsonSerializerOptions(Default.Options!)
+    public static RunJson Readable => field ??= new RunJson(new JsonSerializerOptions(Default.Options!)
     {
         WriteIndented = true,
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,

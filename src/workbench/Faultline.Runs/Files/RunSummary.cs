@@ -107,13 +107,7 @@ public sealed record RunSummary
     /// <summary>Gets the name of a verdict in lower case.</summary>
     /// <param name="verdict">The verdict.</param>
     /// <returns>The name.</returns>
-    public static string NameOf(Verdict verdict) => verdict switch
-    {
-        Checking.Verdicts.Verdict.Held => "held",
-        Checking.Verdicts.Verdict.Broken => "broken",
-        Checking.Verdicts.Verdict.Exceeded => "exceeded",
-        _ => "undecided",
-    };
+    public static string NameOf(Verdict verdict) => VerdictWords.Word(verdict).ToLowerInvariant();
 }
 
 /// <summary>The result of a guarantee.</summary>

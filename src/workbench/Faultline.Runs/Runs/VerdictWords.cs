@@ -9,13 +9,7 @@ public static class VerdictWords
     /// <summary>Gets a verdict in one word, which is also its style class in lower case.</summary>
     /// <param name="verdict">The verdict.</param>
     /// <returns>The word, such as <c>Held</c>.</returns>
-    public static string Word(Verdict verdict) => verdict switch
-    {
-        Verdict.Held => "Held",
-        Verdict.Broken => "Broken",
-        Verdict.Exceeded => "Exceeded",
-        _ => "Undecided",
-    };
+    public static string Word(Verdict verdict) => verdict.ToString();
 
     /// <summary>Says in one sentence how a run ended.</summary>
     /// <param name="report">Its report.</param>

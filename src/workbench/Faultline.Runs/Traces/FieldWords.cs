@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
-using System.Text;
+using Faultline.Model.Text;
 
 namespace Faultline.Workbench.Traces;
 
@@ -14,74 +14,30 @@ public static class FieldWords
     /// <summary>Describes a value.</summary>
     /// <param name="value">The value, such as a message.</param>
     /// <returns>The description, on one line.</returns>
-    public static string Of(object value)
+    public static string Of(object? value) => value switch
     {
-        var words = new StringBuilder();
-        Append(words, value);
-        return words.ToString();
+        null => "none",
+        string text => text,
+        byte[] bytes => $"{Figures.Count(bytes.Length)} bytes",
+        IEnumerable elements => OfElements([.. elements]),
+        IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
+        _ => OfRecord(value),
+    };
+
+    private static string OfElements(List<object?> elements)
+    {
+        var more = elements.Count > MaxElements ? $", and {Figures.Count(elements.Count - MaxElements)} more" : "";
+        return $"[{string.Join(", ", elements.Take(MaxElements).Select(Of))}{more}]";
     }
 
-    private static void Append(StringBuilder words, object? value)
-    {
-        switch (value)
-        {
-            case null:
-                words.Append("none");
-                break;
-            case string text:
-                words.Append(text);
-                break;
-            case byte[] bytes:
-                words.Append(CultureInfo.InvariantCulture, $"{bytes.Length:N0} bytes");
-                break;
-            case IEnumerable elements:
-                AppendElements(words, elements);
-                break;
-            case IFormattable number:
-                words.Append(number.ToString(null, CultureInfo.InvariantCulture));
-                break;
-            default:
-                AppendRecord(words, value);
-                break;
-        }
-    }
-
-    private static void AppendElements(StringBuilder words, IEnumerable elements)
-    {
-        var count = 0;
-        words.Append('[');
-        foreach (var element in elements)
-        {
-            if (count++ >= MaxElements) continue;
-            if (count > 1) words.Append(", ");
-            Append(words, element);
-        }
-
-        if (count > MaxElements) words.Append(CultureInfo.InvariantCulture, $", and {count - MaxElements:N0} more");
-        words.Append(']');
-    }
-
-    private static void AppendRecord(StringBuilder words, object value)
+    private static string OfRecord(object value)
     {
         // Types with their own ToString keep it; the compiler's version begins with the type and a brace.
         var type = value.GetType();
         var own = value.ToString() ?? "";
-        if (!own.StartsWith(type.Name + " {", StringComparison.Ordinal))
-        {
-            words.Append(own);
-            return;
-        }
-
-        words.Append(type.Name);
-        var separator = " { ";
-        foreach (var field in Fields(type))
-        {
-            words.Append(separator).Append(field.Name).Append(" = ");
-            Append(words, field.GetValue(value));
-            separator = ", ";
-        }
-
-        if (separator == ", ") words.Append(" }");
+        if (!own.StartsWith(type.Name + " {", StringComparison.Ordinal)) return own;
+        var fields = string.Join(", ", Fields(type).Select(field => $"{field.Name} = {Of(field.GetValue(value))}"));
+        return fields.Length == 0 ? type.Name : $"{type.Name} {{ {fields} }}";
     }
 
     /// <summary>The properties in the order of their declaration, those of base types first.</summary>

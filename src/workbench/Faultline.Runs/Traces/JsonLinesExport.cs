@@ -16,41 +16,22 @@ internal sealed class JsonLinesExport(TraceWindow window, TextWriter output) : T
     protected override void Add(in TraceEntry entry, bool shown)
     {
         if (!shown) return;
-        var line = new TraceLine
-        {
-            Event = entry.Event,
-            Time = entry.Time.Ticks / (decimal)TimeSpan.TicksPerSecond,
-            Kind = JsonNamingPolicy.KebabCaseLower.ConvertName(entry.Kind.ToString()),
-            Host = entry.Host.IsNone ? null : entry.Host.ToString(),
-            Peer = entry.Peer.IsNone ? null : entry.Peer.ToString(),
-            Number = entry.Number,
-            Type = entry.What is null ? null : TraceWords.TypeName(entry.What),
-            Text = TraceWords.Of(entry),
-        };
+        var line = new TraceLine(
+            Event: entry.Event,
+            Time: entry.Time.Ticks / (decimal)TimeSpan.TicksPerSecond,
+            Kind: JsonNamingPolicy.KebabCaseLower.ConvertName(entry.Kind.ToString()),
+            Host: entry.Host.IsNone ? null : entry.Host.ToString(),
+            Peer: entry.Peer.IsNone ? null : entry.Peer.ToString(),
+            Number: entry.Number,
+            Type: entry.What is null ? null : TraceWords.TypeName(entry.What),
+            Text: TraceWords.Of(entry));
         output.Write(JsonSerializer.Serialize(line, TraceJson.Readable.TraceLine));
         output.Write('\n');
     }
 }
 
 /// <summary>A step as JSON.</summary>
-internal sealed record TraceLine
-{
-    public required long Event { get; init; }
-
-    public required decimal Time { get; init; }
-
-    public required string Kind { get; init; }
-
-    public string? Host { get; init; }
-
-    public string? Peer { get; init; }
-
-    public required long Number { get; init; }
-
-    public string? Type { get; init; }
-
-    public required string Text { get; init; }
-}
+internal sealed record TraceLine(long Event, decimal Time, string Kind, string? Host, string? Peer, long Number, string? Type, string Text);
 
 /// <summary>The JSON options for traces: one line per object, and characters such as <c>&gt;</c> without escapes.</summary>
 [JsonSourceGenerationOptions(
@@ -60,9 +41,7 @@ internal sealed record TraceLine
 [JsonSerializable(typeof(SortedDictionary<string, long>))]
 internal sealed partial class TraceJson : JsonSerializerContext
 {
-    private static TraceJson? _readable;
-
-    public static TraceJson Readable => _readable ??= new TraceJson(new JsonSerializerOptions(Default.Options!)
+    public static TraceJson Readable => field ??= new TraceJson(new JsonSerializerOptions(Default.Options!)
     {
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     });
