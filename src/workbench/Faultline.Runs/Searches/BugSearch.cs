@@ -26,9 +26,67 @@ public static class BugSearch
     public static SearchReport Run(SystemDefinition system, RunSettings settings, SearchOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        var work = new Work(system, settings, options);
-        Threads.Run(work.Run, Math.Min(options.Threads, options.Runs));
-        return work.Report();
+        var watch = Stopwatch.StartNew();
+        var seed = SeedOf(options);
+        var source = new TrialSource(system, settings, Prng.Stream(seed, "trials"));
+        var course = new SearchCourse<Trial>(
+            source,
+            options.Corpus.Select(trial => trial with { Settings = Variation.Adopt(system, settings, trial.Settings) }),
+            Prng.Stream(seed, "search"));
+        var gate = new Lock();
+        var findings = new List<SearchFinding>();
+        var begun = 0;
+        var virtualTime = TimeSpan.Zero;
+        Threads.Run(Work, Math.Min(options.Threads, options.Runs));
+        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed);
+
+        SearchProgress Progress() => new(course.Runs, virtualTime, course.Behaviors, course.LastNew, course.KeptCount, findings.Count);
+
+        void Work()
+        {
+            var features = new RunFeatures(ReflectedShape.Of);
+            while (Next() is { } trial)
+            {
+                features.Clear();
+                try
+                {
+                    Learn(trial, features, Observe(system, trial, features, options.Cancellation));
+                }
+                catch (BadInputException)
+                {
+                    // A run of an earlier corpus may no longer be possible.
+                }
+                catch (OperationCanceledException)
+                {
+                    return;
+                }
+            }
+        }
+
+        Trial? Next()
+        {
+            lock (gate)
+            {
+                var isOver = begun >= options.Runs || watch.Elapsed >= options.TimeLimit || (findings.Count > 0 && !options.KeepGoing);
+                if (isOver || options.Cancellation.IsCancellationRequested) return null;
+                begun++;
+                return course.Next();
+            }
+        }
+
+        void Learn(Trial trial, RunFeatures features, CompletedRun run)
+        {
+            lock (gate)
+            {
+                virtualTime += run.Report.VirtualTime;
+                var finding = SearchFinding.Of(trial, run, features.Elections, options, course.Runs + 1, virtualTime);
+                if (finding is null && source.Longer(trial, run.Report) is { } longer) course.Try(longer);
+                course.Learn(trial, features.Met, features.Moments(), hasFailed: finding is not null);
+                if (finding is not null && findings.Find(known => known.Failure == finding.Failure) is { } same) same.Count++;
+                else if (finding is not null) findings.Add(finding);
+                options.Progress?.Invoke(Progress());
+            }
+        }
     }
 
     /// <summary>Performs a run, and records its behavior.</summary>
@@ -45,81 +103,4 @@ public static class BugSearch
     /// <summary>A search that continues another one does not start with the same runs again.</summary>
     internal static ulong SeedOf(SearchOptions options) =>
         options.Corpus.Aggregate(options.Seed, static (hash, trial) => StableHash.Mix(hash, trial.Settings.Seed));
-
-    /// <summary>The state shared by the threads of a search.</summary>
-    private sealed class Work
-    {
-        private readonly SystemDefinition _system;
-        private readonly SearchOptions _options;
-        private readonly TrialSource _source;
-        private readonly SearchCourse<Trial> _course;
-        private readonly Stopwatch _watch = Stopwatch.StartNew();
-        private readonly Lock _gate = new();
-        private readonly List<SearchFinding> _findings = [];
-        private int _begun;
-        private TimeSpan _virtualTime;
-
-        public Work(SystemDefinition system, RunSettings settings, SearchOptions options)
-        {
-            (_system, _options) = (system, options);
-            var seed = SeedOf(options);
-            _source = new TrialSource(system, settings, Prng.Stream(seed, "trials"));
-            _course = new SearchCourse<Trial>(
-                _source,
-                options.Corpus.Select(trial => trial with { Settings = Variation.Adopt(system, settings, trial.Settings) }),
-                Prng.Stream(seed, "search"));
-        }
-
-        public void Run()
-        {
-            var features = new RunFeatures(ReflectedShape.Of);
-            while (Next() is { } trial)
-            {
-                features.Clear();
-                try
-                {
-                    Learn(trial, features, Observe(_system, trial, features, _options.Cancellation));
-                }
-                catch (BadInputException)
-                {
-                    // A run of an earlier corpus may no longer be possible.
-                }
-                catch (OperationCanceledException)
-                {
-                    return;
-                }
-            }
-        }
-
-        public SearchReport Report() => new(Progress, _findings, _course.Kept, _watch.Elapsed);
-
-        private SearchProgress Progress =>
-            new(_course.Runs, _virtualTime, _course.Behaviors, _course.LastNew, _course.KeptCount, _findings.Count);
-
-        private Trial? Next()
-        {
-            lock (_gate)
-            {
-                var isOver = _begun >= _options.Runs || _watch.Elapsed >= _options.TimeLimit
-                    || (_findings.Count > 0 && !_options.KeepGoing);
-                if (isOver || _options.Cancellation.IsCancellationRequested) return null;
-                _begun++;
-                return _course.Next();
-            }
-        }
-
-        private void Learn(Trial trial, RunFeatures features, CompletedRun run)
-        {
-            lock (_gate)
-            {
-                _virtualTime += run.Report.VirtualTime;
-                var finding = SearchFinding.Of(trial, run, features.Elections, _options, _course.Runs + 1, _virtualTime);
-                if (finding is null && _source.Longer(trial, run.Report) is { } longer) _course.Try(longer);
-                _course.Learn(trial, features.Met, features.Moments(), hasFailed: finding is not null);
-                if (finding is not null && _findings.Find(known => known.Failure == finding.Failure) is { } same) same.Count++;
-                else if (finding is not null) _findings.Add(finding);
-                _options.Progress?.Invoke(Progress);
-            }
-        }
-    }
 }

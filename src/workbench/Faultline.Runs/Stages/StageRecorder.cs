@@ -8,30 +8,21 @@ using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Stages;
 
-/// <summary>Converts the steps of a world to the data that a stage shows.</summary>
-internal sealed class StageRecorder : WorldObserver
+/// <summary>Converts the steps of a world to the data that a stage shows. It begins where the run is.</summary>
+internal sealed class StageRecorder(RunScene run, RunSetup setup) : WorldObserver
 {
     /// <summary>The number of operations over which the service is measured.</summary>
     private const int MaxLatest = 100;
 
-    private readonly RunScene _run;
-    private readonly IReadOnlyList<NodeId> _users;
-    private readonly NodeId[] _order;
-    private readonly Dictionary<NodeId, StageHost> _hosts;
+    private readonly IReadOnlyList<NodeId> _users = setup.UserHosts;
+    private readonly OrderedDictionary<NodeId, StageHost> _hosts =
+        new(setup.Hosts.Nodes.Concat(setup.Hosts.Clients).Select(host => KeyValuePair.Create(host, run.HostOf(host))));
     private readonly Dictionary<long, StageMessage> _open = [];
     private readonly List<StageMessage> _messages = [];
     private readonly Queue<StageChange> _changes = new();
     private readonly List<HistoryEntry> _asked = [];
     private readonly Queue<HistoryEntry> _latest = new();
     private int _known;
-
-    /// <summary>Begins where a run is.</summary>
-    public StageRecorder(RunScene run, RunSetup setup)
-    {
-        (_run, _users) = (run, setup.UserHosts);
-        _order = [.. setup.Hosts.Nodes, .. setup.Hosts.Clients];
-        _hosts = _order.ToDictionary(static host => host, run.HostOf);
-    }
 
     /// <summary>Whether messages are kept; without, only the state of the hosts is followed.</summary>
     public bool KeepsMessages { get; set; } = true;
@@ -74,7 +65,7 @@ internal sealed class StageRecorder : WorldObserver
     /// <summary>Takes everything that was recorded before a time.</summary>
     public StageFrames Take(TimeSpan from, TimeSpan until, int maxMessages)
     {
-        StageHost[] hosts = [.. _order.Select(host => _hosts[host])];
+        StageHost[] hosts = [.. _hosts.Values];
         var changes = new List<StageChange>();
         while (_changes.TryPeek(out var change) && change.Time < until)
         {
@@ -101,7 +92,7 @@ internal sealed class StageRecorder : WorldObserver
     /// <summary>The operations that completed before a time, in order, once.</summary>
     private HistoryEntry[] CompletedBefore(TimeSpan time)
     {
-        var entries = _run.History.Entries;
+        var entries = run.History.Entries;
         for (; _known < entries.Count; _known++) _asked.Add(entries[_known]);
         HistoryEntry[] completed = [.. _asked.Where(entry => entry.Completed.Time < time).OrderBy(static entry => entry.Completed)];
         _asked.RemoveAll(entry => entry.Completed.Time < time);

@@ -13,25 +13,15 @@ namespace Faultline.Workbench.Traces;
 /// The answer may also become right because other messages now arrive in another order. So those faults are wanted that break the guarantee
 /// without all others, too.
 /// </remarks>
-internal sealed class CauseSearch
+internal sealed class CauseSearch(CompletedRun run, WrongRead wrong, Promise promise, CancellationToken cancellation)
 {
     /// <summary>A key that cannot be decided quickly proves nothing.</summary>
     private static readonly SearchLimits Limits = new() { Steps = 1_000_000, States = 200_000, ShrinkSteps = 0 };
 
-    private readonly CompletedRun _run;
-    private readonly WrongRead _wrong;
-    private readonly Promise _promise;
-    private readonly CancellationToken _cancellation;
-    private readonly FaultTrials _trials;
+    private readonly FaultTrials _trials = new(run, cancellation);
     private bool _isOver;
 
-    private CauseSearch(CompletedRun run, WrongRead wrong, Promise promise, CancellationToken cancellation)
-    {
-        (_run, _wrong, _promise, _cancellation) = (run, wrong, promise, cancellation);
-        _trials = new FaultTrials(run, cancellation);
-    }
-
-    private TimeSpan Time => _wrong.Read.Completed.Time;
+    private TimeSpan Time => wrong.Read.Completed.Time;
 
     /// <summary>Finds the cause of the wrong answer that a run's report begins with.</summary>
     /// <param name="run">The run.</param>
@@ -50,7 +40,7 @@ internal sealed class CauseSearch
     private FaultCause? Find()
     {
         List<Fault> begun =
-            [.. _run.Plan.Faults.Where((_, place) => _run.Report.Faults[place] is { IsInert: false } fault && fault.Start < Time)];
+            [.. run.Plan.Faults.Where((_, place) => run.Report.Faults[place] is { IsInert: false } fault && fault.Start < Time)];
         if (begun.Count == 0) return new FaultCause(FaultRole.NotNeeded, []);
 
         // The last ones before the wrong answer matter most.
@@ -74,14 +64,14 @@ internal sealed class CauseSearch
     }
 
     private FaultCause Cause(FaultRole role, List<Fault> faults) =>
-        new(role, [.. _run.Report.Faults.Where((_, place) => faults.Contains(_run.Plan.Faults[place]))]);
+        new(role, [.. run.Report.Faults.Where((_, place) => faults.Contains(run.Plan.Faults[place]))]);
 
     /// <summary>Whether the same operation gets a right answer without some of the faults.</summary>
     private bool IsRightWithout(List<Fault> faults)
     {
-        var history = _trials.Repeat(_run.Plan.Faults.Except(faults), 2 * Time, _wrong.Read);
-        return history?.Entries.FirstOrDefault(entry => _trials.IsSame(_wrong.Read, entry)) is { Outcome: OperationOutcome.Ok }
-            && Check(new History([.. history.Entries.Where(_wrong.IsOnItsKeys)])) == Verdict.Held;
+        var history = _trials.Repeat(run.Plan.Faults.Except(faults), 2 * Time, wrong.Read);
+        return history?.Entries.FirstOrDefault(entry => _trials.IsSame(wrong.Read, entry)) is { Outcome: OperationOutcome.Ok }
+            && Check(new History([.. history.Entries.Where(wrong.IsOnItsKeys)])) == Verdict.Held;
     }
 
     /// <summary>Whether the guarantee fails with only these faults.</summary>
@@ -89,7 +79,7 @@ internal sealed class CauseSearch
         OneMore(2 * Time) && _trials.Repeat(faults, 2 * Time) is { } history && Check(history) == Verdict.Broken;
 
     private Verdict Check(History history) =>
-        Guarantees.Check(_promise, _run.Setup, history, new CheckTerms(Limits, _cancellation)).Verdict;
+        Guarantees.Check(promise, run.Setup, history, new CheckTerms(Limits, cancellation)).Verdict;
 
     private bool OneMore(TimeSpan until)
     {

@@ -54,6 +54,6 @@ public static class MomentRecorder
             Stretches = [new Stretch(from, stepper.Now > time ? stepper.Now : time)],
         };
         HistoryEntry[] shown = asked is null ? [] : [asked];
-        return new RunTraceBuilder(new TracedRun(stepper.Setup, history, [shown], stepper.Now), window, recording).Build();
+        return RunTraceBuilder.Build(new TracedRun(stepper.Setup, history, [shown], stepper.Now), window, recording);
     }
 }

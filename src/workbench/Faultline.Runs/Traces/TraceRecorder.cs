@@ -36,7 +36,7 @@ public static class TraceRecorder
         if (run.Steps is { } steps)
         {
             foreach (var step in steps.Entries) recording.OnTrace(step);
-            return new RunTraceBuilder(TracedRun.From(run), window, recording).Build();
+            return RunTraceBuilder.Build(TracedRun.From(run), window, recording);
         }
 
         // Without fingerprints, only whole runs can be compared.
@@ -57,6 +57,6 @@ public static class TraceRecorder
                 ? $"its event {repeated.DivergedAt} differs"
                 : $"its trace hash was {run.Report.TraceHash} and is now {hash}")}. This is a bug in the "
             + $"determinism of the simulator or of {run.Report.Settings.System}: please report it with this command: {run.Report.Command}");
-        return new RunTraceBuilder(TracedRun.From(run), window, recording).Build();
+        return RunTraceBuilder.Build(TracedRun.From(run), window, recording);
     }
 }
