@@ -144,7 +144,7 @@ public static class FileCheck
 
         HistoryFile Read()
         {
-            using var input = HistorySource.Open(request.File);
+            using var input = new StreamReader(HistorySource.Open(request.File));
             var file = HistoryFile.Read(input, request.Format, named?.ReadAs, read =>
             {
                 characters = read;

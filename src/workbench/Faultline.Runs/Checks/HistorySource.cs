@@ -13,17 +13,11 @@ internal static class HistorySource
     private static readonly string[] InFolder =
         ["history.jsonl", "history.edn", "history.txt", "latest/history.edn", "latest/history.txt", "history.jsonl.gz", "history.edn.gz"];
 
-    /// <summary>Opens a history.</summary>
-    /// <param name="path">A file, a folder, or <c>-</c>.</param>
-    /// <returns>Its text, to be disposed of.</returns>
-    /// <exception cref="BadInputException">It cannot be read.</exception>
-    public static TextReader Open(string path) => new StreamReader(OpenBytes(path));
-
     /// <summary>Opens a history as the bytes of its text.</summary>
     /// <param name="path">A file, a folder, or <c>-</c>.</param>
     /// <returns>Its bytes, no longer compressed, to be disposed of.</returns>
     /// <exception cref="BadInputException">It cannot be read.</exception>
-    public static Stream OpenBytes(string path)
+    public static Stream Open(string path)
     {
         if (path == StandardInput) return Console.OpenStandardInput();
         if (Directory.Exists(path))

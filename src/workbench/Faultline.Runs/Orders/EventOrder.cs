@@ -43,15 +43,10 @@ internal sealed class EventOrder(HostClocks clocks, TraceWindow window) : WorldO
                 Take(entry, null);
                 break;
             case TraceKind.Sent:
-                _sent[entry.Number] = StepOf(entry);
+                _sent[entry.Number] = Take(entry, null);
                 break;
         }
     }
-
-    private Step StepOf(in TraceEntry entry) =>
-        _lines.TryGetValue(entry.Host, out var line) && line.Steps.Count > 0 && line.Steps[^1].Event == entry.Event
-            ? line.Steps[^1]
-            : Take(entry, null);
 
     private Step Take(in TraceEntry entry, Step? cause)
     {

@@ -18,11 +18,10 @@ public sealed class MeasuredHistory
     /// <summary>Times after 2001 that count from 1970.</summary>
     private static readonly TimeSpan EarliestDate = TimeSpan.FromSeconds(1_000_000_000);
 
+    private readonly Action<MeasuredOperation> _take;
     private TimeSpan? _origin;
 
-    private MeasuredHistory()
-    {
-    }
+    private MeasuredHistory(Action<MeasuredOperation> take) => _take = take;
 
     /// <summary>The start of the history; null if it contains no date.</summary>
     public DateTimeOffset? Date { get; private set; }
@@ -46,14 +45,14 @@ public sealed class MeasuredHistory
     {
         ArgumentNullException.ThrowIfNull(path);
         ArgumentNullException.ThrowIfNull(take);
-        var history = new MeasuredHistory();
-        var reader = PipeReader.Create(HistorySource.OpenBytes(path), new StreamPipeReaderOptions(bufferSize: TimedLines.HeadBytes));
+        var history = new MeasuredHistory(take);
+        var reader = PipeReader.Create(HistorySource.Open(path), new StreamPipeReaderOptions(bufferSize: TimedLines.HeadBytes));
         try
         {
             var lines = needsData ? null : TimedLines.From(reader, format);
             using var input = reader.AsStream();
-            if (lines is not null) history.ReadLines(lines, input, take, cancellation);
-            else history.ReadWhole(path, input, format, needsData, take, cancellation);
+            var last = lines?.Read(input, history.Take, cancellation) ?? history.ReadWhole(path, input, format, needsData, cancellation);
+            history.End = last - (history._origin ?? TimeSpan.Zero);
         }
         catch (HistoryFormatException error)
         {
@@ -67,14 +66,8 @@ public sealed class MeasuredHistory
         return history;
     }
 
-    private void ReadLines(TimedLines lines, Stream input, Action<MeasuredOperation> take, CancellationToken cancellation)
-    {
-        lines.Read(input, (wanted, ended, isAnswered) => Take(new MeasuredOperation(wanted, ended, isAnswered), take), cancellation);
-        Finish(lines.Last);
-    }
-
-    private void ReadWhole(
-        string path, Stream input, string? format, bool needsData, Action<MeasuredOperation> take, CancellationToken cancellation)
+    /// <returns>The last time in the history.</returns>
+    private TimeSpan ReadWhole(string path, Stream input, string? format, bool needsData, CancellationToken cancellation)
     {
         using var text = new StreamReader(input);
         var file = HistoryFile.Read(text, format, cancellation: cancellation);
@@ -87,17 +80,17 @@ public sealed class MeasuredHistory
         {
             var moment = entries[place].HasEnded ? entries[place].Completed.Time : entries[place].Invoked.Time;
             if (moment > last) last = moment;
-            Take(MeasuredOperation.From(entries[place]) with { Age = ages?[place] }, take);
+            Take(MeasuredOperation.From(entries[place]) with { Age = ages?[place] });
         }
 
-        Finish(last);
+        return last;
     }
 
-    private void Take(in MeasuredOperation operation, Action<MeasuredOperation> take)
+    private void Take(MeasuredOperation operation)
     {
         _origin ??= OriginOf(operation.Wanted);
         Operations++;
-        take(_origin == TimeSpan.Zero
+        _take(_origin == TimeSpan.Zero
             ? operation
             : operation with { Wanted = operation.Wanted - _origin.Value, Ended = operation.Ended - _origin.Value });
     }
@@ -108,6 +101,4 @@ public sealed class MeasuredHistory
         if (first >= EarliestDate && first < 10 * EarliestDate) Date = DateTimeOffset.UnixEpoch + first;
         return first;
     }
-
-    private void Finish(TimeSpan last) => End = last - (_origin ?? TimeSpan.Zero);
 }

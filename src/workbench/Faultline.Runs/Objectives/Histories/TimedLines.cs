@@ -3,6 +3,7 @@ using System.Buffers.Text;
 using System.IO.Pipelines;
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Measurement.Objectives;
 
 namespace Faultline.Workbench.Objectives.Histories;
 
@@ -26,12 +27,10 @@ internal sealed class TimedLines
     private readonly Dictionary<long, TimeSpan> _open = [];
     private readonly Dictionary<string, long> _numbers = new(StringComparer.Ordinal);
     private int _line;
+    private TimeSpan _last;
 
     /// <param name="isOwn">Whether it is Faultline's own format, with times in seconds; else that of recorders, with nanoseconds.</param>
     private TimedLines(bool isOwn) => _isOwn = isOwn;
-
-    /// <summary>The last time in the history.</summary>
-    public TimeSpan Last { get; private set; }
 
     /// <summary>Checks whether a file can be read this way, without consuming it.</summary>
     /// <param name="reader">The file.</param>
@@ -64,10 +63,11 @@ internal sealed class TimedLines
 
     /// <summary>Reads a history to its end.</summary>
     /// <param name="input">The stream to read.</param>
-    /// <param name="take">Called for each operation with its intended start, its end if it has one, and whether it was answered.</param>
+    /// <param name="take">Called for each operation.</param>
     /// <param name="cancellation">Stops the reading.</param>
+    /// <returns>The last time in the history.</returns>
     /// <exception cref="HistoryFormatException">A line is not what it should be.</exception>
-    public void Read(Stream input, Action<TimeSpan, TimeSpan?, bool> take, CancellationToken cancellation)
+    public TimeSpan Read(Stream input, Action<MeasuredOperation> take, CancellationToken cancellation)
     {
         var block = new byte[BlockBytes];
         var (start, end, isOver) = (0, 0, false);
@@ -93,10 +93,11 @@ internal sealed class TimedLines
         }
 
         if (_line == 0) throw new HistoryFormatException("it is empty: a history has at least one operation");
-        foreach (var wanted in _open.Values) take(wanted, null, false);
+        foreach (var wanted in _open.Values) take(new MeasuredOperation(wanted, null, false));
+        return _last;
     }
 
-    private void Read(ReadOnlySpan<byte> line, Action<TimeSpan, TimeSpan?, bool> take)
+    private void Read(ReadOnlySpan<byte> line, Action<MeasuredOperation> take)
     {
         Line read;
         try
@@ -112,12 +113,12 @@ internal sealed class TimedLines
 
         // Clocks of several threads step back a little. Our own do not.
         var time = read.Time;
-        if (!_isOwn && !(time >= Last)) time = Last;
+        if (!_isOwn && !(time >= _last)) time = _last;
         if (read.Process is not { } process || time is not { } now || read.Type == LineType.Unknown)
             throw new HistoryFormatException(_line, "it needs time, process, and a type invoke, ok, fail or info");
-        if (now < Last)
+        if (now < _last)
             throw new HistoryFormatException(_line, "its time is before that of the line above: put the lines in the order of time");
-        Last = now;
+        _last = now;
         if (read.Type == LineType.Invoke)
         {
             if (!_open.TryAdd(process, read.Scheduled ?? now))
@@ -131,7 +132,7 @@ internal sealed class TimedLines
                 _line, $"process {NameOf(process)} has no operation open: a completion needs an invocation before it");
         }
 
-        take(wanted, now, read.Type == LineType.Ok);
+        take(new MeasuredOperation(wanted, now, read.Type == LineType.Ok));
     }
 
     private Line Parse(ReadOnlySpan<byte> text)
