@@ -19,11 +19,5 @@ public static class ChatChecks
         [.. All.Select(check => (check.Promise, check.Check(history)))];
 
     /// <summary>Runs all checks together. The evidence is that of the first one that did not hold.</summary>
-    public static CheckResult Overall(History history)
-    {
-        var all = Of(history);
-        var worst = Verdicts.Worst(all.Select(static one => one.Result.Verdict));
-        var telling = all.Where(one => one.Result.Verdict == worst).ToArray();
-        return telling[0].Result with { Detail = string.Join("; ", telling.Select(static one => $"{one.Promise}: {one.Result.Detail}")) };
-    }
+    public static CheckResult Overall(History history) => Consistency.Overall(Of(history));
 }

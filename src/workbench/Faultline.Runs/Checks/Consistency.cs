@@ -102,15 +102,17 @@ public sealed class Consistency
         var cluster = Cluster.Create(system.DefaultNodes, 1, new SystemOptions(system.Options));
         CheckedPromise[] own = [.. system.Promises(cluster).OfType<CheckedPromise>().Where(static promise => promise.IsOfHistory)];
         var each = own.Select(promise => Property(promise.Name, system.Name, history => promise.Start().Conclude(history)));
-        return own.Length < 2 ? [.. each] : [Property("guarantees", system.Name, Overall), .. each];
+        return own.Length < 2 ? [.. each] : [Property("guarantees", system.Name, All), .. each];
 
-        CheckResult Overall(History history)
-        {
-            var found = own.Select(promise => (promise.Name, Result: promise.Start().Conclude(history))).ToList();
-            var worst = Verdicts.Worst(found.Select(static one => one.Result.Verdict));
-            var telling = found.FindAll(one => one.Result.Verdict == worst);
-            return telling[0].Result with { Detail = string.Join("; ", telling.Select(static one => $"{one.Name}: {one.Result.Detail}")) };
-        }
+        CheckResult All(History history) => Overall([.. own.Select(promise => (promise.Name, promise.Start().Conclude(history)))]);
+    }
+
+    /// <summary>Combines several results: the worst verdict, with the details of all that have it and the evidence of the first.</summary>
+    internal static CheckResult Overall(IReadOnlyList<(string Name, CheckResult Result)> found)
+    {
+        var worst = Verdicts.Worst(found.Select(static one => one.Result.Verdict));
+        var telling = found.Where(one => one.Result.Verdict == worst).ToList();
+        return telling[0].Result with { Detail = string.Join("; ", telling.Select(static one => $"{one.Name}: {one.Result.Detail}")) };
     }
 
     private static Consistency OfObjects(string name, Func<CheckTerms, IObjectCheck> check) =>

@@ -123,7 +123,7 @@ public static class Prover
         const string keys = "keys";
         if (settings.Options.ContainsKey(keys) || !SystemRegistry.Find(settings.System).Options.Any(static option => option.Name == keys))
             return settings;
-        return settings with { Options = new SortedDictionary<string, string>(settings.Options.ToDictionary()) { [keys] = "1" } };
+        return settings.WithOption(keys, "1");
     }
 
     private static ExplorationResult Explore(RunSetup setup, SmallCase small, ProofRequest request)
@@ -159,8 +159,7 @@ public static class Prover
     {
         const string readShare = "read-share";
         if (!setup.System.Options.Any(static option => option.Name == readShare)) return [];
-        var options = new SortedDictionary<string, string>(setup.Settings.Options.ToDictionary()) { [readShare] = "100" };
-        var reading = RunSetup.Create(setup.Settings with { Options = options }, FaultPlan.Empty);
+        var reading = RunSetup.Create(setup.Settings.WithOption(readShare, "100"), FaultPlan.Empty);
         return OperationsOf(reading, reading.Cluster.Clients.Count);
     }
 

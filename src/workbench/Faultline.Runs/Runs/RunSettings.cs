@@ -109,6 +109,15 @@ public sealed record RunSettings
         }
     }
 
+    /// <summary>Gets these settings with another value of an option; null for its default.</summary>
+    internal RunSettings WithOption(string name, string? value)
+    {
+        var options = new SortedDictionary<string, string>(Options.ToDictionary(), StringComparer.Ordinal);
+        if (value is null) options.Remove(name);
+        else options[name] = value;
+        return this with { Options = options };
+    }
+
     internal static TimeSpan DefaultConvergence { get; } = TimeSpan.FromSeconds(1);
 
     internal static LatencyRange DefaultDisk { get; } = new Simulation.Disks.DiskLatency().Sync;

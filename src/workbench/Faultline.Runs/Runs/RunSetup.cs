@@ -183,7 +183,7 @@ public sealed class RunSetup
     /// <exception cref="BadInputException">The system is unknown.</exception>
     public static RunSettings WithFixedMembers(RunSettings settings) =>
         SystemRegistry.Find(settings.System).SparesOption is { } spares && !settings.Options.ContainsKey(spares)
-            ? settings with { Options = new SortedDictionary<string, string>(settings.Options.ToDictionary()) { [spares] = "0" } }
+            ? settings.WithOption(spares, "0")
             : settings;
 
     /// <summary>The same run with its faults as they were seen. They may overlap as no plan may.</summary>

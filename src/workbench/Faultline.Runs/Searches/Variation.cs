@@ -129,14 +129,8 @@ public static class Variation
     private static IEnumerable<SystemOption> OptionsOf(SystemDefinition system, RunSettings asked) =>
         system.Options.Where(option => option.Variations.Count > 0 && !asked.Options.ContainsKey(option.Name));
 
-    private static RunSettings WithOption(RunSettings settings, SystemOption option, string value)
-    {
-        var options = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, old) in settings.Options) options[name] = old;
-        if (value == option.Default) options.Remove(option.Name);
-        else options[option.Name] = value;
-        return settings with { Options = options };
-    }
+    private static RunSettings WithOption(RunSettings settings, SystemOption option, string value) =>
+        settings.WithOption(option.Name, value == option.Default ? null : value);
 
     /// <summary>The changed settings if the system runs with them; else the others.</summary>
     private static RunSettings Possible(SystemDefinition system, RunSettings settings, RunSettings changed)

@@ -45,13 +45,7 @@ internal sealed record Candidate(
     public Candidate WithScript(string text) => WithOption(ScriptOption!.Option.Name, text);
 
     /// <summary>The run with another value of an option; null for its default.</summary>
-    public Candidate WithOption(string name, string? value)
-    {
-        var options = new SortedDictionary<string, string>(Settings.Options.ToDictionary(), StringComparer.Ordinal);
-        if (value is null) options.Remove(name);
-        else options[name] = value;
-        return this with { Settings = Settings with { Options = options } };
-    }
+    public Candidate WithOption(string name, string? value) => this with { Settings = Settings.WithOption(name, value) };
 
     /// <summary>A digest that identifies a candidate.</summary>
     public ulong Digest()
