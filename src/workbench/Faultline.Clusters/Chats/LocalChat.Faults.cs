@@ -9,7 +9,7 @@ public sealed partial class LocalChat
     /// <summary>Kills a server with <c>kill -9</c>.</summary>
     /// <param name="server">The number of the server.</param>
     /// <returns>True if it was running.</returns>
-    public bool Kill(int server) => Process(server).Send(UnixSignal.Kill) && Process(server).WaitForEnd(StopTimeout);
+    public bool Kill(int server) => Process(server).Send(UnixSignal.Kill) && Process(server).WaitForEnd();
 
     /// <summary>Pauses a server with its connections open.</summary>
     /// <param name="server">The number of the server.</param>

@@ -16,9 +16,6 @@ public sealed partial class LocalChat : IDisposable
     private const string Database = "chat.db";
     private const string HostedProcess = "server1.pid";
 
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
-
     private readonly string _folder;
     private readonly LocalCluster? _cluster;
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromSeconds(1) };
@@ -89,40 +86,18 @@ public sealed partial class LocalChat : IDisposable
     {
         foreach (var server in servers)
             if (ProcessOf(server) is null)
-                Process(server).Start([.. command, "chat-node", "--listen", $"{Addresses[server - 1]}", .. StateOf(server)], LogOf(server));
+                Process(server).Start([.. command, "chat-node", "--listen", $"{Addresses[server - 1]}", .. StateOf(server)]);
         var started = TimeProvider.System.GetTimestamp();
         foreach (var server in servers)
         {
-            while (!await AnswersAsync(server, cancellation).ConfigureAwait(false))
-            {
-                if (ProcessOf(server) is null)
-                    throw new BadInputException($"server {server} ended at once: {NodeProcess.LastWords(LogOf(server))}");
-                if (TimeProvider.System.GetElapsedTime(started) > StartTimeout)
-                {
-                    throw new BadInputException(
-                        $"server {server} does not answer within {StartTimeout.TotalSeconds:0} s: see {LogOf(server)}");
-                }
-
-                await Task.Delay(50, cancellation).ConfigureAwait(false);
-            }
+            var waiting = Process(server).WaitForAnswerAsync(() => AnswersAsync(server, cancellation), started, cancellation);
+            if (await waiting.ConfigureAwait(false) is { } failure) throw new BadInputException($"server {server} {failure}");
         }
     }
 
     /// <summary>Stops servers gracefully, and kills those that do not stop.</summary>
     /// <param name="servers">The servers.</param>
-    public void Stop(IReadOnlyList<int> servers)
-    {
-        foreach (var server in servers)
-        {
-            // One that stands still would never hear of it.
-            Process(server).Send(UnixSignal.Terminate);
-            Process(server).Send(UnixSignal.Continue);
-        }
-
-        foreach (var server in servers)
-            if (!Process(server).WaitForEnd(StopTimeout))
-                Process(server).Send(UnixSignal.Kill);
-    }
+    public void Stop(IReadOnlyList<int> servers) => NodeProcess.Stop([.. servers.Select(Process)]);
 
     /// <inheritdoc />
     public void Dispose()
@@ -146,8 +121,6 @@ public sealed partial class LocalChat : IDisposable
         ? ["--database", Path.Combine(_folder, Database)]
         : ["--node", _cluster.ConfigOf(NodeId.Node(server)), "--servers", string.Join(',', Uris)];
 
-    private string LogOf(int server) => Path.Combine(_folder, NameOf(server) + ".log");
-
     private NodeProcess Process(int server) => new(Path.Combine(_folder, NameOf(server) + ".pid"));
 
     private string NameOf(int server) => _cluster is null ? $"server{server}" : NodeId.Node(server).ToString();
@@ -164,7 +137,6 @@ public sealed partial class LocalChat : IDisposable
             return false;
         }
 
-        return _cluster is null
-            || await _cluster.Operators.StatusAsync(NodeId.Node(server), cancellation).ConfigureAwait(false) is not null;
+        return _cluster is null || await _cluster.AnswersAsync(NodeId.Node(server), cancellation).ConfigureAwait(false);
     }
 }

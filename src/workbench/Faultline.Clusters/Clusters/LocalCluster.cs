@@ -15,8 +15,6 @@ public sealed partial class LocalCluster : IDisposable
 {
     private static readonly TimeSpan FirstLook = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(300);
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Credentials? _credentials;
 
@@ -48,9 +46,7 @@ public sealed partial class LocalCluster : IDisposable
     /// <param name="folder">The folder.</param>
     /// <returns>The cluster.</returns>
     /// <exception cref="BadInputException">The folder does not contain a cluster.</exception>
-    public static LocalCluster Open(string folder) => IsIn(folder)
-        ? new LocalCluster(folder, ClusterFile.Read(Path.Combine(folder, ClusterFile.Name), ofNode: false))
-        : throw new BadInputException($"--data {folder} holds no cluster: start one with `faultline cluster up SYSTEM --data {folder}`");
+    public static LocalCluster Open(string folder) => new(folder, RealClients.ReadFile(folder));
 
     /// <summary>Gets the path of a node's configuration.</summary>
     /// <param name="node">The node.</param>
@@ -60,7 +56,7 @@ public sealed partial class LocalCluster : IDisposable
     /// <summary>Gets the path of a node's log.</summary>
     /// <param name="node">The node.</param>
     /// <returns>The path.</returns>
-    public string LogOf(NodeId node) => Path.Combine(Folder, $"{node}.log");
+    public string LogOf(NodeId node) => Process(node).Log;
 
     /// <summary>Gets the path of a node's event file.</summary>
     /// <param name="node">The node.</param>
@@ -106,14 +102,17 @@ public sealed partial class LocalCluster : IDisposable
             if (Process(node).Id is not null || await IsForeignAsync(node, cancellation).ConfigureAwait(false)) continue;
             var cut = partition.CutFrom(node, Nodes);
             string[] apart = cut.Count == 0 ? [] : ["--cut", string.Join(',', cut)];
-            Process(node).Start([.. command, "node", "--config", ConfigOf(node), .. apart], LogOf(node));
+            Process(node).Start([.. command, "node", "--config", ConfigOf(node), .. apart]);
         }
 
         var started = TimeProvider.System.GetTimestamp();
         var failures = new List<string>();
         foreach (var node in nodes)
-            if (await AnswerAsync(node, started, cancellation).ConfigureAwait(false) is { } failure)
-                failures.Add(failure);
+        {
+            var waiting = Process(node).WaitForAnswerAsync(() => AnswersAsync(node, cancellation), started, cancellation);
+            if (await waiting.ConfigureAwait(false) is { } failure) failures.Add($"{node} {failure}");
+        }
+
         return failures;
     }
 
@@ -127,7 +126,7 @@ public sealed partial class LocalCluster : IDisposable
         {
             var view = await ClusterView.OfAsync(this, cancellation).ConfigureAwait(false);
             var waited = TimeProvider.System.GetElapsedTime(started);
-            if (view.CanServe || !view.AwaitsMajority || waited > StartTimeout) return view;
+            if (view.CanServe || !view.AwaitsMajority || waited > NodeProcess.StartTimeout) return view;
 
             // Each look takes a few handshakes of every node, which has more to do the longer this takes.
             await Task.Delay(waited < 10 * MaxPause ? FirstLook + (waited / 10) : MaxPause, cancellation).ConfigureAwait(false);
@@ -139,7 +138,7 @@ public sealed partial class LocalCluster : IDisposable
     /// <param name="cancellation">Cancels the request.</param>
     /// <returns>True if it is.</returns>
     public async Task<bool> IsForeignAsync(NodeId node, CancellationToken cancellation) =>
-        Process(node).Id is null && await Operators.StatusAsync(node, cancellation).ConfigureAwait(false) is not null;
+        Process(node).Id is null && await AnswersAsync(node, cancellation).ConfigureAwait(false);
 
     /// <summary>Stops nodes gracefully, however long their disks need.</summary>
     /// <param name="nodes">The nodes. Those that are down or were started elsewhere are skipped.</param>
@@ -147,11 +146,11 @@ public sealed partial class LocalCluster : IDisposable
     /// <param name="cancellation">Cancels the wait; the nodes still stop.</param>
     public async Task StopAsync(IReadOnlyList<NodeId> nodes, Action<IReadOnlyList<NodeId>> late, CancellationToken cancellation)
     {
-        AskToStop(nodes);
+        foreach (var node in nodes) Process(node).AskToStop();
         var told = TimeProvider.System.GetTimestamp();
         while (nodes.Where(node => Process(node).Id is not null).ToList() is { Count: > 0 } left)
         {
-            if (TimeProvider.System.GetElapsedTime(told) > StopTimeout)
+            if (TimeProvider.System.GetElapsedTime(told) > NodeProcess.StopTimeout)
             {
                 late(left);
                 told = TimeProvider.System.GetTimestamp();
@@ -163,13 +162,7 @@ public sealed partial class LocalCluster : IDisposable
 
     /// <summary>Stops nodes at the end of a test or run, and kills those that do not stop soon.</summary>
     /// <param name="nodes">The nodes.</param>
-    public void Stop(IReadOnlyList<NodeId> nodes)
-    {
-        AskToStop(nodes);
-        foreach (var node in nodes)
-            if (!Process(node).WaitForEnd(StopTimeout))
-                Process(node).Send(UnixSignal.Kill);
-    }
+    public void Stop(IReadOnlyList<NodeId> nodes) => NodeProcess.Stop([.. nodes.Select(Process)]);
 
     /// <summary>Kills nodes, as in a crash.</summary>
     /// <param name="nodes">The nodes.</param>
@@ -177,7 +170,7 @@ public sealed partial class LocalCluster : IDisposable
     public void Kill(IReadOnlyList<NodeId> nodes)
     {
         Signal(nodes, UnixSignal.Kill);
-        foreach (var node in nodes) Process(node).WaitForEnd(StopTimeout);
+        foreach (var node in nodes) Process(node).WaitForEnd();
     }
 
     /// <summary>Pauses nodes with their connections open.</summary>
@@ -220,29 +213,8 @@ public sealed partial class LocalCluster : IDisposable
     /// <inheritdoc />
     public void Dispose() => _credentials?.Dispose();
 
-    /// <summary>Waits until a node answers; says why, where it does not.</summary>
-    private async Task<string?> AnswerAsync(NodeId node, long started, CancellationToken cancellation)
-    {
-        while (await Operators.StatusAsync(node, cancellation).ConfigureAwait(false) is null)
-        {
-            if (Process(node).Id is null) return $"{node} ended at once: {NodeProcess.LastWords(LogOf(node))}";
-            if (TimeProvider.System.GetElapsedTime(started) > StartTimeout)
-                return $"{node} does not answer within {StartTimeout.TotalSeconds:0} s: see {LogOf(node)}";
-            await Task.Delay(50, cancellation).ConfigureAwait(false);
-        }
-
-        return null;
-    }
-
-    private void AskToStop(IReadOnlyList<NodeId> nodes)
-    {
-        foreach (var node in nodes)
-        {
-            // One that stands still would never hear of it.
-            Process(node).Send(UnixSignal.Terminate);
-            Process(node).Send(UnixSignal.Continue);
-        }
-    }
+    internal async Task<bool> AnswersAsync(NodeId node, CancellationToken cancellation) =>
+        await Operators.StatusAsync(node, cancellation).ConfigureAwait(false) is not null;
 
     private async Task<IReadOnlyList<NodeId>> SetLinksAsync(Func<NodeId, NodeId, LinkFault?> fault, CancellationToken cancellation)
     {
