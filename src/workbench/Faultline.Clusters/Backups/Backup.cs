@@ -70,18 +70,9 @@ public sealed record Backup(BackupManifest Manifest, SystemDefinition System, Sa
         var path = Path.GetTempFileName();
         try
         {
-            using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-            using (var copy = File.OpenWrite(path))
-            {
-                var part = new byte[1 << 20];
-                for (int count; (count = stream.Read(part)) > 0;)
-                {
-                    hash.AppendData(part, 0, count);
-                    copy.Write(part, 0, count);
-                }
-            }
-
-            Verify(file, hash.GetHashAndReset());
+            using var hash = SHA256.Create();
+            using (var copy = new CryptoStream(File.OpenWrite(path), hash, CryptoStreamMode.Write)) stream.CopyTo(copy, 1 << 20);
+            Verify(file, hash.Hash!);
             return MappedFile.Open(path, file.Bytes);
         }
         finally

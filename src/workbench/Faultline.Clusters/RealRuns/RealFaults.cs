@@ -30,15 +30,11 @@ internal static class RealFaults
         PartitionFault partition => world.StrikeAsync(WaysOf(partition), new Runtime.Transport.LinkFault(IsCut: true), effect),
         PartialPartitionFault partial => world.StrikeAsync(WaysOf(partial), new Runtime.Transport.LinkFault(IsCut: true), effect),
         FlappingFault flapping => world.FlapAsync(flapping.Nodes, flapping.Period, effect),
-        LossFault loss => world.StrikeAsync(world.WaysOf(loss), Loss(loss.Chance.PerMillion), effect),
-        DuplicationFault twice => world.StrikeAsync(world.WaysOf(twice), Copies(twice.Chance.PerMillion), effect),
+        LossFault loss => world.StrikeAsync(world.WaysOf(loss), new(LossPerMillion: loss.Chance.PerMillion), effect),
+        DuplicationFault twice => world.StrikeAsync(world.WaysOf(twice), new(CopiesPerMillion: twice.Chance.PerMillion), effect),
         DelayFault delay => world.StrikeAsync(world.WaysOf(delay), Delay(delay.Chance.PerMillion, delay.Delay), effect),
         _ => throw new ArgumentException($"{fault.Kind} is not supported for real processes", nameof(fault)),
     };
-
-    private static Runtime.Transport.LinkFault Loss(int perMillion) => new(LossPerMillion: perMillion);
-
-    private static Runtime.Transport.LinkFault Copies(int perMillion) => new(CopiesPerMillion: perMillion);
 
     /// <summary>Delays some messages. Delays are drawn evenly, and those below zero are none, so the range begins below zero.</summary>
     internal static Runtime.Transport.LinkFault Delay(int perMillion, TimeSpan longest) => new(
