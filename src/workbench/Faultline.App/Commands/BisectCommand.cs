@@ -17,16 +17,11 @@ internal sealed class BisectCommand(string clone, string? project, string[] argu
 
     public static Command Create()
     {
-        var good = CommandOption.Create<string>("--good", "COMMIT", "Commit in which the command does not fail");
-        good.Required = true;
+        var good = CommandOption.Required("--good", "COMMIT", "Commit in which the command does not fail");
         var bad = CommandOption.Create<string>("--bad", "COMMIT", "Later commit in which it fails", "HEAD");
         var project = CommandOption.Create<string?>(
             "--project", "PATH", "Project to build and run in each commit (default: the one in this folder, or else this tool as it is)");
-        var words = new Argument<string[]>("command")
-        {
-            Description = "The command after --, such as: -- run kv-paxos --seed 17",
-            Arity = ArgumentArity.OneOrMore,
-        };
+        var words = CommandArgument.OneOrMore("command", "The command after --, such as: -- run kv-paxos --seed 17");
         var command = new Command("bisect", Help) { words, good, bad, project };
         command.SetAction((parsed, cancellation) =>
         {

@@ -11,12 +11,9 @@ internal static class CapCommand
 {
     public const string Help = "Measure availability and consistency of several systems through the same partition.";
 
-    private static readonly Argument<string[]> Systems = new("systems")
-    {
-        Description = "Systems with options, such as kv-paxos kv-quorum:r=1,w=1 "
-            + "(default: kv-paxos, kv-quorum in three ways, kv-crdt, kv-async)",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private static readonly Argument<string[]> Systems = CommandArgument.ZeroOrMore(
+        "systems",
+        "Systems with options, such as kv-paxos kv-quorum:r=1,w=1 (default: kv-paxos, kv-quorum in three ways, kv-crdt, kv-async)");
 
     private static readonly Option<int?> Nodes = CommandOption.Create<int?>("--nodes", "N", "Number of nodes (default: 5)");
 

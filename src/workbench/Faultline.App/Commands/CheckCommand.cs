@@ -27,12 +27,9 @@ internal static class CheckCommand
 
     public static Command Create()
     {
-        var path = new Argument<string[]>("file")
-        {
-            Description = "Histories to check: files, also compressed with gzip, folders of runs or of Jepsen tests, "
-                + "or - for standard input",
-            Arity = ArgumentArity.OneOrMore,
-        };
+        var path = CommandArgument.OneOrMore(
+            "file",
+            "Histories to check: files, also compressed with gzip, folders of runs or of Jepsen tests, or - for standard input");
         var model = CommandOption.Create<string?>(
             "--model", "MODEL", $"Data model: {Names(CheckedModel.All.Select(static model => model.Name))} (default: detected)");
         var consistency = CommandOption.Create<string?>("--consistency", "NAME",

@@ -39,7 +39,7 @@ internal static class ClusterCommand
 
     private static Command CreateUp()
     {
-        var system = new Argument<string?>("system") { Description = "System to run, for a new cluster", Arity = ArgumentArity.ZeroOrOne };
+        var system = CommandArgument.ZeroOrOne("system", "System to run, for a new cluster");
         var nodes = CommandOption.Create<int?>(
             "--nodes", "N", "Number of nodes, for a new cluster (default: 3 or more, enough to lose one; 1 for single-node systems)");
         var port = CommandOption.Create<int?>("--port", "N",
@@ -142,7 +142,7 @@ internal static class ClusterCommand
 
     private static Command CreateSignal(string name, string description, string done, Action<LocalCluster, IReadOnlyList<NodeId>> act)
     {
-        var nodes = new Argument<string[]>("nodes") { Description = "Nodes, such as n1 or 1", Arity = ArgumentArity.OneOrMore };
+        var nodes = CommandArgument.OneOrMore("nodes", "Nodes, such as n1 or 1");
         var command = new Command(name, description) { nodes, Data };
         command.SetAction(parsed =>
         {
@@ -157,12 +157,9 @@ internal static class ClusterCommand
 
     private static Command CreatePartition()
     {
-        var groups = new Argument<string[]>("groups")
-        {
-            Description = "Groups of nodes, such as n1,n2 n3. Nodes reach only their own group; nodes that you do not list "
-                + "form one more",
-            Arity = ArgumentArity.OneOrMore,
-        };
+        var groups = CommandArgument.OneOrMore(
+            "groups",
+            "Groups of nodes, such as n1,n2 n3. Nodes reach only their own group; nodes that you do not list form one more");
         var command = new Command("partition", "Cut the network between groups of nodes. Clients still reach all of them.")
         {
             groups, Data,

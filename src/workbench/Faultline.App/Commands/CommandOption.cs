@@ -16,6 +16,10 @@ public static class CommandOption
     public static Option<T> Create<T>(string name, string value, string description, T usual) =>
         new(name) { Description = description, HelpName = value, DefaultValueFactory = _ => usual };
 
+    /// <summary>Creates an option that must be given.</summary>
+    internal static Option<string> Required(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value, Required = true };
+
     /// <summary>Creates an option without a value.</summary>
     public static Option<bool> Switch(string name, string description) => new(name) { Description = description };
 }

@@ -14,21 +14,14 @@ internal static class CompareCommand
 {
     public const string Help = "Run several systems under the same load and faults, and recommend when to use which.";
 
-    private static readonly Argument<string[]> Systems = new("systems")
-    {
-        Description = "Two to five key-value systems, such as kv-central kv-paxos, or files that name programs",
-        Arity = ArgumentArity.OneOrMore,
-    };
+    private static readonly Argument<string[]> Systems = CommandArgument.OneOrMore(
+        "systems", "Two to five key-value systems, such as kv-central kv-paxos, or files that name programs");
 
     private static readonly Option<string?> Program = CommandOption.Create<string?>(
         "--program", "A,B", "Programs of an installed system such as etcd, to compare its versions (default: the installed one)");
 
-    private static readonly Option<string[]> Set = new("--set")
-    {
-        Description = "Set an option of each system, or compare it with several values (default: none)",
-        HelpName = "NAME=A,B",
-        DefaultValueFactory = static _ => [],
-    };
+    private static readonly Option<string[]> Set = CommandOption.Create<string[]>(
+        "--set", "NAME=A,B", "Set an option of each system, or compare it with several values (default: none)", []);
 
     private static readonly Option<string?> Faults = CommandOption.Create<string?>(
         "--faults", "PROFILE",

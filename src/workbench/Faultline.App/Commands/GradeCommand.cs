@@ -20,12 +20,7 @@ internal static class GradeCommand
     public static Command Create()
     {
         var file = new Argument<string>("exercise") { Description = "The exercise (*.yaml)" };
-        var program = new Option<string>("--bin")
-        {
-            Description = "The solution: a program that is a node",
-            HelpName = "FILE",
-            Required = true,
-        };
+        var program = CommandOption.Required("--bin", "FILE", "The solution: a program that is a node");
         var realTime = CommandOption.Switch(
             "--real-time", "Run the solution in real time and not enclosed, as on systems other than Linux");
         var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for the run that failed (default: faultline-out/grade)");

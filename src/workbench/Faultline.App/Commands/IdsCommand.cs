@@ -27,21 +27,12 @@ internal static class IdsCommand
 
     public static Command Create()
     {
-        var kind = new Option<string>("--kind")
-        {
-            Description = $"Kind of ids: {string.Join(", ", Kinds)} (default: uuid7)",
-            DefaultValueFactory = static _ => "uuid7",
-            HelpName = "KIND",
-        };
+        var kind = CommandOption.Create<string>("--kind", "KIND", $"Kind of ids: {string.Join(", ", Kinds)} (default: uuid7)", "uuid7");
         var count = CommandOption.Create<long>("--count", "N", "Number of ids (default: 1)", 1);
         var parse = CommandOption.Create<string?>("--parse", "ID", "Explain this id: its time, worker, counter and random bits");
         var worker = CommandOption.Create<int>("--worker", "N", "Worker number, for snowflake (default: 0)");
-        var layout = new Option<string>("--layout")
-        {
-            Description = $"Layout of snowflake ids: {string.Join(", ", Layouts.Keys)} (default: twitter)",
-            DefaultValueFactory = static _ => "twitter",
-            HelpName = "NAME",
-        };
+        var layout = CommandOption.Create<string>(
+            "--layout", "NAME", $"Layout of snowflake ids: {string.Join(", ", Layouts.Keys)} (default: twitter)", "twitter");
         var epoch = CommandOption.Create<string?>(
             "--epoch", "DATE", "Start of the time in snowflake ids, such as 2020-01-01 (default: the layout's)");
         var data = CommandOption.Create<string?>(

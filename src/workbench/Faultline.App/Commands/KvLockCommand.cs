@@ -27,11 +27,7 @@ internal static class KvLockCommand
         Description = "Key of the lock; it exists while somebody holds the lock",
     };
 
-    private static readonly Argument<string[]> Program = new("command")
-    {
-        Description = "Command to run, after --",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    private static readonly Argument<string[]> Program = CommandArgument.ZeroOrMore("command", "Command to run, after --");
 
     private static readonly Option<long> Ttl = CommandOption.Create<long>(
         "--ttl", "SECONDS", "Seconds after which others can get the lock if its holder is gone", 30);

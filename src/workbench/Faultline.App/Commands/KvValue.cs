@@ -14,7 +14,7 @@ internal sealed class KvValue
     /// <summary>Adds the argument, as the last one, and its option <c>--stdin</c> to a command.</summary>
     public KvValue(Command command, string name, string description)
     {
-        _argument = new Argument<string?>(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
+        _argument = CommandArgument.ZeroOrOne(name, description);
         _isPiped = CommandOption.Switch("--stdin", $"Read the {name} from standard input, exactly as it is");
         command.Add(_argument);
         command.Add(_isPiped);

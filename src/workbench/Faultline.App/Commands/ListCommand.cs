@@ -11,11 +11,7 @@ internal static class ListCommand
 
     public static Command Create()
     {
-        var system = new Argument<string?>("system")
-        {
-            Description = "Show the guarantees and options of this system",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var system = CommandArgument.ZeroOrOne("system", "Show the guarantees and options of this system");
         var command = new Command("list", Help)
         {
             system,

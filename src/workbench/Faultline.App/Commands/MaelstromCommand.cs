@@ -42,12 +42,7 @@ internal sealed class MaelstromCommand
         HelpName = "NAME",
     };
 
-    private readonly Option<string> _program = new("--bin")
-    {
-        Description = "The program that is a node",
-        HelpName = "FILE",
-        Required = true,
-    };
+    private readonly Option<string> _program = CommandOption.Required("--bin", "FILE", "The program that is a node");
 
     private readonly Option<int?> _nodes =
         CommandOption.Create<int?>("--node-count", "N", "Number of nodes, n0, n1 and so on (default: n1 to n5)");

@@ -28,7 +28,7 @@ public static class NodeCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var config = new Option<string>("--config") { Description = "Configuration file of the node", HelpName = "FILE", Required = true };
+        var config = CommandOption.Required("--config", "FILE", "Configuration file of the node");
         var format = CommandOption.Switch(
             "--format", "Format the data folder of a new node, and exit. Do not use it after a disk was lost");
         var tunnel = CommandOption.Create<string?>(

@@ -8,11 +8,7 @@ namespace Faultline.App.Commands;
 /// <summary>The program that a command line names as a node: <c>--bin FILE -- ARGUMENTS</c>.</summary>
 internal static class NodeProgram
 {
-    public static Argument<string[]> Arguments() => new("arguments")
-    {
-        Description = "The arguments of the program, after --",
-        Arity = ArgumentArity.ZeroOrMore,
-    };
+    public static Argument<string[]> Arguments() => CommandArgument.ZeroOrMore("arguments", "The arguments of the program, after --");
 
     /// <summary>Gets the program with its arguments as one text.</summary>
     /// <exception cref="BadInputException">An option is misspelt, and would silently become an argument of the program.</exception>

@@ -17,33 +17,13 @@ internal static class ProgramCommand
 
     public static Command Create()
     {
-        var seed = new Option<ulong>("--seed")
-        {
-            Description = "Random seed; the same seed repeats the same run (default: 1)",
-            DefaultValueFactory = static _ => 1,
-            HelpName = "N",
-        };
-        var seeds = new Option<string?>("--seeds")
-        {
-            Description = "Run a range of seeds in parallel, and show the first one whose exit code is not 0",
-            HelpName = "FIRST..LAST",
-        };
-        var duration = new Option<string?>("--for")
-        {
-            Description = "Virtual time after which the program is ended (default: none)",
-            HelpName = "TIME",
-        };
-        var calls = new Option<string?>("--calls")
-        {
-            Description = "Write each system call to a file, to compare two runs",
-            HelpName = "FILE",
-        };
+        var seed = CommandOption.Create<ulong>("--seed", "N", "Random seed; the same seed repeats the same run (default: 1)", 1);
+        var seeds = CommandOption.Create<string?>(
+            "--seeds", "FIRST..LAST", "Run a range of seeds in parallel, and show the first one whose exit code is not 0");
+        var duration = CommandOption.Create<string?>("--for", "TIME", "Virtual time after which the program is ended (default: none)");
+        var calls = CommandOption.Create<string?>("--calls", "FILE", "Write each system call to a file, to compare two runs");
         var json = JsonOutput.Option();
-        var arguments = new Argument<string[]>("PROGRAM")
-        {
-            Description = "The program and its arguments, after --",
-            Arity = ArgumentArity.OneOrMore,
-        };
+        var arguments = CommandArgument.OneOrMore("PROGRAM", "The program and its arguments, after --");
         var command = new Command("run", "Run a Linux program in virtual time: the same run from the same seed.")
         {
             seed, seeds, duration, calls, json, arguments,

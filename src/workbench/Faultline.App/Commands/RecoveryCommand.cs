@@ -20,12 +20,10 @@ internal static class RecoveryCommand
 
     public static Command Create()
     {
-        var strategies = new Argument<string[]>("strategies")
-        {
-            Description = "Key-value systems with options, such as kv-checkpoint:interval=auto "
-                + $"(default: {string.Join(' ', RecoveryRequest.Usual.Select(static one => one.Argument))})",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
+        var strategies = CommandArgument.ZeroOrMore(
+            "strategies",
+            "Key-value systems with options, such as kv-checkpoint:interval=auto "
+                + $"(default: {string.Join(' ', RecoveryRequest.Usual.Select(static one => one.Argument))})");
         var outage = CommandOption.Create<string?>("--outage", "TIME", "Time until a failed machine is back (default: 10s)");
         var seeds = CommandOption.Create<string?>(
             "--seeds", "A..B", "Seeds, each with a failure at another moment; the worst result counts (default: 1..3)");

@@ -23,41 +23,26 @@ internal sealed class RunArguments
         .. RunSettingTable.All.Where(static setting => setting.Option is not null).Select(static setting => (setting, OptionOf(setting))),
     ];
 
-    private readonly Option<string?> _seeds = new("--seeds")
-    {
-        Description = "Run a range of seeds in parallel and stop at the first failure",
-        HelpName = "A..B",
-    };
+    private readonly Option<string?> _seeds = CommandOption.Create<string?>(
+        "--seeds", "A..B", "Run a range of seeds in parallel and stop at the first failure");
 
-    private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "With --seeds: continue after a failure" };
+    private readonly Option<bool> _keepGoing = CommandOption.Switch("--keep-going", "With --seeds: continue after a failure");
 
-    private readonly Option<int?> _threads = new("--threads")
-    {
-        Description = "With --seeds: number of seeds that run at once (default: one per core)",
-        HelpName = "N",
-    };
+    private readonly Option<int?> _threads = CommandOption.Create<int?>(
+        "--threads", "N", "With --seeds: number of seeds that run at once (default: one per core)");
 
-    private readonly Option<bool> _vary = new("--vary")
-    {
-        Description = "With --seeds: also vary the load and the system's options per seed, where you have not set them",
-    };
+    private readonly Option<bool> _vary = CommandOption.Switch(
+        "--vary", "With --seeds: also vary the load and the system's options per seed, where you have not set them");
 
-    private readonly Option<string?> _out = new("--out")
-    {
-        Description = "Folder for report.html, run.json, history.jsonl and trace.bin (default: faultline-out/SYSTEM-SEED)",
-        HelpName = "DIR",
-    };
+    private readonly Option<string?> _out = CommandOption.Create<string?>(
+        "--out", "DIR", "Folder for report.html, run.json, history.jsonl and trace.bin (default: faultline-out/SYSTEM-SEED)");
 
-    private readonly Option<string?> _program = new("--program")
-    {
-        Description = "Program of an installed system such as etcd: another version, or your own build (default: the installed one)",
-        HelpName = "PATH",
-    };
+    private readonly Option<string?> _program = CommandOption.Create<string?>(
+        "--program", "PATH",
+        "Program of an installed system such as etcd: another version, or your own build (default: the installed one)");
 
-    private readonly Option<bool> _shrink = new("--shrink")
-    {
-        Description = "After a failure, find the smallest run that still fails, and write it to the subfolder shrunk",
-    };
+    private readonly Option<bool> _shrink = CommandOption.Switch(
+        "--shrink", "After a failure, find the smallest run that still fails, and write it to the subfolder shrunk");
 
     private readonly Option<bool> _json = JsonOutput.Option();
 

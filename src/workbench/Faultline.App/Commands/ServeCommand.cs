@@ -15,11 +15,8 @@ internal static class ServeCommand
     public static Command Create()
     {
         var system = new Argument<string>("system") { Description = $"System to serve ({Names})" };
-        var files = new Argument<string[]>("files")
-        {
-            Description = "Files with what it serves: zone files for dns, servers of other domains for mail (default: generated data)",
-            Arity = ArgumentArity.ZeroOrMore,
-        };
+        var files = CommandArgument.ZeroOrMore(
+            "files", "Files with what it serves: zone files for dns, servers of other domains for mail (default: generated data)");
         var port = CommandOption.Create<int?>("--port", "PORT", "Port, 0 for any free one (default: the system's own)");
         var listen = CommandOption.Create<string>("--listen", "ADDRESS",
             "Address on which users reach it (default: 127.0.0.1, this machine only)", IPAddress.Loopback.ToString());

@@ -85,7 +85,8 @@ internal static class SloCommand
 
     private static Command CreateRules()
     {
-        var words = Words("Objectives for which to write rules: files (*.yaml) of OpenSLO, or such as 99.9%");
+        var words = CommandArgument.OneOrMore(
+            "objectives", "Objectives for which to write rules: files (*.yaml) of OpenSLO, or such as 99.9%");
         var command = new Command("rules", "Write recording rules and burn rate alerts for Prometheus.") { words };
         command.SetAction(parsed => Console.Out.Write(PrometheusRules.Write(ObjectiveChoice.Read(parsed.GetValue(words)!).Objectives)));
         return command;
@@ -93,7 +94,7 @@ internal static class SloCommand
 
     private static Command CreateExport()
     {
-        var words = Words("Objectives to write, such as 99.9% or \"p99<50ms\"");
+        var words = CommandArgument.OneOrMore("objectives", "Objectives to write, such as 99.9% or \"p99<50ms\"");
         var command = new Command("export", "Write objectives as a file of OpenSLO.") { words };
         command.SetAction(parsed => Console.Out.Write(OpenSloText.Write(ObjectiveChoice.Read(parsed.GetValue(words)!).Objectives)));
         return command;
@@ -110,9 +111,6 @@ internal static class SloCommand
         option.Required = true;
         return option;
     }
-
-    private static Argument<string[]> Words(string description) =>
-        new("objectives") { Description = description, Arity = ArgumentArity.OneOrMore };
 
     private static DateTimeOffset? DateOf(ParseResult parsed)
     {

@@ -14,11 +14,7 @@ internal static class WebCommand
     public static Command Create()
     {
         var port = CommandOption.Create<int>("--port", "PORT", "Port on 127.0.0.1 (default: any free port)");
-        var link = new Argument<string?>("link")
-        {
-            Description = "A copied link to a run, or a scenario file (*.yaml), which may name programs",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var link = CommandArgument.ZeroOrOne("link", "A copied link to a run, or a scenario file (*.yaml), which may name programs");
         var quiet = CommandOption.Switch("--no-open", "Print the address without opening a browser");
         var data = ClusterCommand.DataOption();
         var command = new ServiceCommand("web", Help)
