@@ -74,7 +74,7 @@ internal static class ArenaCommand
             var text = parsed.GetValue(game)!;
             if (!NodeAddress.TryParse(text, out var address))
                 throw new BadInputException($"the game cannot be at \"{text}\": give an address and a port, such as 127.0.0.1:4000");
-            TimeSpan? time = parsed.GetValue(length) is { } given ? OptionValues.Time(given, length.Name) : null;
+            var time = OptionValues.Time(parsed, length);
             return await JoinAsync(
                 await FindAsync(address!, cancellation).ConfigureAwait(false),
                 OptionValues.InRange(parsed.GetValue(count), 1, MaxPlayers, count.Name), time, cancellation).ConfigureAwait(false);

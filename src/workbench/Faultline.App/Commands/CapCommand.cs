@@ -55,7 +55,7 @@ internal static class CapCommand
             Clients = parsed.GetValue(Clients) ?? request.Clients,
             Rate = parsed.GetValue(Rate) ?? request.Rate,
             Seed = parsed.GetValue(Seed) ?? request.Seed,
-            Partition = parsed.GetValue(For) is { } time ? OptionValues.Time(time, For.Name) : request.Partition,
+            Partition = OptionValues.Time(parsed, For) ?? request.Partition,
         };
     }
 }

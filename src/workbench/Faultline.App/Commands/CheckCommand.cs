@@ -57,8 +57,8 @@ internal static class CheckCommand
                 Consistency = parsed.GetValue(consistency),
                 Initial = parsed.GetValue(initial),
                 Format = parsed.GetValue(format),
-                TimeLimit = TimeLimit(parsed.GetValue(timeLimit)),
-                Threads = Threads(parsed.GetValue(threads)),
+                TimeLimit = OptionValues.Time(parsed, timeLimit, static limit => limit > TimeSpan.Zero && limit < TimeSpan.FromDays(1)),
+                Threads = OptionValues.Number(parsed.GetValue(threads), 1, 1024, threads.Name),
             },
             parsed.GetValue(html), parsed.GetValue(json), cancellation));
         return command;
@@ -107,17 +107,5 @@ internal static class CheckCommand
         }
     }
 
-    private static int Threads(int threads) => threads is >= 1 and <= 1024
-        ? threads
-        : throw new BadInputException($"--threads cannot be {threads}: write a number from 1 to 1024");
-
     private static string Names(IEnumerable<string> names) => string.Join(", ", names);
-
-    private static TimeSpan? TimeLimit(string? text)
-    {
-        if (text is null) return null;
-        return Duration.TryParse(text, out var limit) && limit > TimeSpan.Zero && limit < TimeSpan.FromDays(1)
-            ? limit
-            : throw new BadInputException($"--time-limit cannot be \"{text}\": write {Duration.Form}");
-    }
 }

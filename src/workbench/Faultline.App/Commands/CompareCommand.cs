@@ -78,18 +78,13 @@ internal static class CompareCommand
         var request = new ComparisonRequest(Variants(parsed))
         {
             Nodes = parsed.GetValue(Nodes),
-            Faults = Choice(parsed),
+            Faults = OptionValues.Faults(parsed),
             FindsMost = !parsed.GetValue(Quick),
             Objectives = ObjectiveOptions.Read(parsed, Slo),
         };
         if (parsed.GetValue(Clients) is { } clients) request = request with { Clients = clients };
         if (parsed.GetValue(Rate) is { } rate) request = request with { Rate = NumberOf(Rate, rate) };
-        if (parsed.GetValue(For) is { } text)
-        {
-            var time = OptionValues.Time(text, For.Name);
-            request = request with { Duration = time, ProgramDuration = time };
-        }
-
+        if (OptionValues.Time(parsed, For) is { } time) request = request with { Duration = time, ProgramDuration = time };
         if (parsed.GetValue(Seeds) is { } seeds) request = request with { Seeds = CampaignSeeds.Parse(seeds) };
         return request with
         {
@@ -114,19 +109,6 @@ internal static class CompareCommand
         }
 
         return [.. variants.Select(static variant => variant.Argument)];
-    }
-
-    private static FaultChoice? Choice(ParseResult parsed)
-    {
-        if (parsed.GetValue(Faults) is not { } text) return null;
-        try
-        {
-            return FaultChoice.Parse(text);
-        }
-        catch (BadInputException error) when (!Scenario.IsFile(text))
-        {
-            throw new BadInputException("--faults: " + error.Message, error);
-        }
     }
 
     private static decimal NumberOf(Option option, string text) =>

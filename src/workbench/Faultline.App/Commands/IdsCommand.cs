@@ -43,7 +43,7 @@ internal static class IdsCommand
         };
         command.SetAction(async (parsed, cancellation) =>
         {
-            var chosen = LayoutOf(parsed.GetValue(layout)!, parsed.GetValue(epoch));
+            var chosen = WithEpoch(Layouts[OptionValues.OneOf(parsed, layout, Layouts.Keys)], parsed.GetValue(epoch));
             if (parsed.GetValue(parse) is { } id)
             {
                 Console.WriteLine(IdWords.Explain(id, chosen));
@@ -59,10 +59,8 @@ internal static class IdsCommand
         return command;
     }
 
-    private static SnowflakeLayout LayoutOf(string name, string? epoch)
+    private static SnowflakeLayout WithEpoch(SnowflakeLayout layout, string? epoch)
     {
-        if (!Layouts.TryGetValue(name, out var layout))
-            throw new BadInputException($"--layout cannot be \"{name}\": write one of {string.Join(", ", Layouts.Keys)}");
         if (epoch is null) return layout;
         if (!DateTimeOffset.TryParse(epoch, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var start))
             throw new BadInputException($"--epoch cannot be \"{epoch}\": write a date such as 2020-01-01");

@@ -30,8 +30,7 @@ internal static class KeysCommand
         };
         command.SetAction(parsed =>
         {
-            var count = parsed.GetValue(nodes);
-            if (count is < 1 or > 10_000) throw new BadInputException($"--nodes cannot be {count}: write a number from 1 to 10000");
+            var count = OptionValues.Number(parsed.GetValue(nodes), 1, 10_000, nodes.Name);
             var keys = new KeyFolder(parsed.GetValue(folder)!);
             var named = Hosts(parsed.GetValue(hosts) ?? []);
             Identity[] ids = [.. Enumerable.Range(1, count).Select(static node => Identity.From(NodeId.Node(node)))];
@@ -159,7 +158,5 @@ internal static class KeysCommand
     private static Option<int> DaysOption() => CommandOption.Create<int>(
         "--days", "N", "Certificate validity in days", KeyFolder.DefaultValidity.Days);
 
-    private static TimeSpan Validity(int days) => days is >= 1 and <= MaxDays
-        ? TimeSpan.FromDays(days)
-        : throw new BadInputException($"--days cannot be {days}: write a number from 1 to {MaxDays}");
+    private static TimeSpan Validity(int days) => TimeSpan.FromDays(OptionValues.Number(days, 1, MaxDays, "--days"));
 }

@@ -156,7 +156,7 @@ internal static class KvCommand
             command, "json", """The transaction, such as {"if": [{"key": "a", "value": "1"}], "then": [{"put": "a", "value": "2"}]}.""");
         command.SetAction((parsed, cancellation) =>
         {
-            var transaction = Read(json.Of(parsed));
+            var transaction = OptionValues.WellFormed(() => TransactionJson.Read(json.Of(parsed)));
             return AskAsync<KvCommit>(parsed, transaction, commit =>
             {
                 Console.WriteLine(TransactionJson.Write(transaction, commit));
@@ -164,18 +164,6 @@ internal static class KvCommand
             }, cancellation);
         });
         return command;
-
-        static KvTxn Read(string text)
-        {
-            try
-            {
-                return TransactionJson.Read(text);
-            }
-            catch (FormatException error)
-            {
-                throw new BadInputException(error.Message, error);
-            }
-        }
     }
 
     /// <summary>Prints the result of a write.</summary>

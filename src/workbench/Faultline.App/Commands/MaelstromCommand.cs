@@ -154,7 +154,7 @@ internal sealed class MaelstromCommand
 
     private RunRequest Read(ParseResult parsed)
     {
-        var workload = OneOf(parsed, _workload, MaelstromSystem.Workloads);
+        var workload = OptionValues.OneOf(parsed, _workload, MaelstromSystem.Workloads);
         var names = NamesOf(parsed);
         var nodes = names?.Length ?? 5;
         var isInRealTime = parsed.GetValue(_realTime);
@@ -166,7 +166,7 @@ internal sealed class MaelstromCommand
         var time = TimeSpan.FromSeconds((double)parsed.GetValue(_time));
         var settings = MaelstromSettings.Create(workload, words, nodes, clients, time, new Dictionary<string, string>
         {
-            [MaelstromSystem.Topology] = OneOf(parsed, _topology, MaelstromSystem.Topologies),
+            [MaelstromSystem.Topology] = OptionValues.OneOf(parsed, _topology, MaelstromSystem.Topologies),
             [MaelstromSystem.Isolation] = ModelsOf(parsed.GetValue(_models)!),
             [MaelstromSystem.Names] = names is null ? "" : string.Join(',', names),
             [MaelstromSystem.Available] = parsed.GetValue(_availability) is { } share ? PercentOf(share) : "",
@@ -182,7 +182,7 @@ internal sealed class MaelstromCommand
             Rate = parsed.GetValue(_rate) is var rate and not 0 ? rate : RunSetup.MinRate,
             Faults = FaultsOf(parsed.GetValue(_nemesis)),
             Profile = ProfileOf(parsed.GetValue(_nemesis), parsed.GetValue(_interval), time),
-            Latency = LatencyOf(latency, OneOf(parsed, _distribution, ["constant", "uniform", "exponential"])),
+            Latency = LatencyOf(latency, OptionValues.OneOf(parsed, _distribution, ["constant", "uniform", "exponential"])),
         };
         var seeds = parsed.GetValue(_seeds) is { } range ? CampaignSeeds.Parse(range)
             : parsed.GetValue(_tests) is { } count and > 1 ? CampaignSeeds.Parse($"{settings.Seed}..{settings.Seed + (ulong)count - 1}")
@@ -280,10 +280,4 @@ internal sealed class MaelstromCommand
         : decimal.TryParse(share, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var part) && part is >= 0 and <= 1
             ? (part * 100).ToString("0.######", CultureInfo.InvariantCulture)
             : throw new BadInputException($"--availability cannot be \"{share}\": write total, or a number from 0 to 1");
-
-    private static string OneOf(ParseResult parsed, Option<string> option, IReadOnlyList<string> names) =>
-        parsed.GetValue(option) is { } name && names.Contains(name)
-            ? name
-            : throw new BadInputException(
-                $"{option.Name} cannot be \"{parsed.GetValue(option)}\": write one of {string.Join(", ", names)}");
 }

@@ -36,8 +36,8 @@ internal static class MineCommand
         {
             var request = new MiningRequest(WithBits(HeaderOf(parsed.GetValue(header)), parsed.GetValue(bits), parsed.GetValue(zeros)))
             {
-                Threads = Threads(parsed.GetValue(threads)),
-                TimeLimit = TimeLimit(parsed.GetValue(duration)),
+                Threads = OptionValues.Number(parsed.GetValue(threads), 1, 1024, threads.Name),
+                TimeLimit = OptionValues.TimeLimit(parsed, duration),
             };
             return Task.FromResult(Mine(request, cancellation));
         });
@@ -72,11 +72,7 @@ internal static class MineCommand
         if (bits is not null && zeros is not null)
             throw new BadInputException("--bits and --zeros cannot be combined: both set the target");
         if (zeros is { } count)
-        {
-            if (count is < 0 or > MaxZeros)
-                throw new BadInputException($"--zeros cannot be {count}: write a number from 0 to {MaxZeros}");
-            return header with { Bits = CompactBits.Encode(UInt256.MaxValue >> count) };
-        }
+            return header with { Bits = CompactBits.Encode(UInt256.MaxValue >> OptionValues.Number(count, 0, MaxZeros, "--zeros")) };
 
         var stated = header.Bits;
         if (bits is not null && !uint.TryParse(bits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out stated))
@@ -84,17 +80,5 @@ internal static class MineCommand
         if (Target.TryOf(stated, UInt256.MaxValue, out _)) return header with { Bits = stated };
         var whose = bits is null ? "the header's bits" : "--bits";
         throw new BadInputException($"{whose} cannot be {stated:x8}: that is not a valid target, but negative, zero or more than 256 bits");
-    }
-
-    private static int Threads(int threads) => threads is >= 1 and <= 1024
-        ? threads
-        : throw new BadInputException($"--threads cannot be {threads}: write a number from 1 to 1024");
-
-    private static TimeSpan? TimeLimit(string? text)
-    {
-        if (text is null) return null;
-        return Duration.TryParse(text, out var limit) && limit > TimeSpan.Zero
-            ? limit
-            : throw new BadInputException($"--for cannot be \"{text}\": write {Duration.Form}");
     }
 }

@@ -23,7 +23,7 @@ internal static class NetcodeCommand
         output.AddTo(command);
         command.SetAction((parsed, stop) =>
         {
-            var duration = parsed.GetValue(length) is { } time ? OptionValues.Time(time, length.Name) : TimeSpan.FromMinutes(2);
+            var duration = OptionValues.Time(parsed, length) ?? TimeSpan.FromMinutes(2);
             return output.ShowAsync(
                 parsed, progress => NetcodeStudy.Run(duration, progress, stop), NetcodeWords.StudyOf, static report => report,
                 HtmlReport.RenderAsync, stop);

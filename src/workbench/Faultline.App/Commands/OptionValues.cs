@@ -1,5 +1,7 @@
+using System.CommandLine;
 using System.Net;
 using Faultline.Workbench;
+using Faultline.Workbench.Scenarios;
 
 namespace Faultline.App.Commands;
 
@@ -12,11 +14,63 @@ internal static class OptionValues
         ? number
         : throw new BadInputException($"{name} cannot be {number}: give {least} to {most}");
 
-    /// <summary>Parses a time.</summary>
-    /// <exception cref="BadInputException">It is none.</exception>
-    public static TimeSpan Time(string text, string name) => Duration.TryParse(text, out var time)
-        ? time
-        : throw new BadInputException($"{name} cannot be \"{text}\": write {Duration.Form}");
+    /// <inheritdoc cref="InRange" />
+    public static int Number(int number, int least, int most, string name) => number >= least && number <= most
+        ? number
+        : throw new BadInputException($"{name} cannot be {number}: write a number from {least} to {most}");
+
+    /// <summary>Gets a number above zero; null if the option is missing.</summary>
+    /// <exception cref="BadInputException">It is zero or less.</exception>
+    public static int? Positive(ParseResult parsed, Option<int?> option) => parsed.GetValue(option) is { } number and < 1
+        ? throw new BadInputException($"{option.Name} cannot be {number}: give 1 or more")
+        : parsed.GetValue(option);
+
+    /// <summary>Parses a time; null if the option is missing.</summary>
+    /// <exception cref="BadInputException">It is none, or not allowed.</exception>
+    public static TimeSpan? Time(ParseResult parsed, Option<string?> option, Func<TimeSpan, bool>? isAllowed = null)
+    {
+        if (parsed.GetValue(option) is not { } text) return null;
+        return Duration.TryParse(text, out var time) && (isAllowed is null || isAllowed(time))
+            ? time
+            : throw new BadInputException($"{option.Name} cannot be \"{text}\": write {Duration.Form}");
+    }
+
+    /// <summary>Parses a time above zero; null if the option is missing.</summary>
+    public static TimeSpan? TimeLimit(ParseResult parsed, Option<string?> option) =>
+        Time(parsed, option, static time => time > TimeSpan.Zero);
+
+    /// <summary>Gets one of a few names.</summary>
+    /// <exception cref="BadInputException">It is another.</exception>
+    public static string OneOf(ParseResult parsed, Option<string> option, IEnumerable<string> names) =>
+        names.FirstOrDefault(name => name == parsed.GetValue(option)) ?? throw new BadInputException(
+            $"{option.Name} cannot be \"{parsed.GetValue(option)}\": write one of {string.Join(", ", names)}");
+
+    /// <summary>Parses the value of <c>--faults</c>; null if the option is missing.</summary>
+    public static FaultChoice? Faults(ParseResult parsed)
+    {
+        if (parsed.GetValue<string?>("--faults") is not { } text) return null;
+        try
+        {
+            return FaultChoice.Parse(text);
+        }
+        catch (BadInputException error) when (!Scenario.IsFile(text))
+        {
+            throw new BadInputException("--faults: " + error.Message, error);
+        }
+    }
+
+    /// <summary>Reads input with a library that throws <see cref="FormatException"/> for bad input.</summary>
+    public static T WellFormed<T>(Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (FormatException error)
+        {
+            throw new BadInputException(error.Message, error);
+        }
+    }
 
     /// <summary>Parses a value of <c>--set</c>.</summary>
     /// <exception cref="BadInputException">It is not of the form <c>name=value</c>.</exception>

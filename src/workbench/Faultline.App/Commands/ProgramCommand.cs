@@ -41,7 +41,7 @@ internal static class ProgramCommand
             {
                 Clients = [program],
                 Seed = parsed.GetValue(seed),
-                Limit = parsed.GetValue(duration) is { } text ? OptionValues.Time(text, "--for") : TimeSpan.MaxValue,
+                Limit = OptionValues.Time(parsed, duration) ?? TimeSpan.MaxValue,
             };
             var first = parsed.GetValue(seeds) is { } range
                 ? FindFailure(options, CampaignSeeds.Parse(range), cancellation)

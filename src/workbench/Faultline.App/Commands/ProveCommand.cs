@@ -79,7 +79,7 @@ internal static class ProveCommand
                 ChecksProgress = parsed.GetValue(progress),
                 Cancellation = cancellation,
             };
-            if (parsed.GetValue(calm) is { } time) request = request with { Calm = OptionValues.Time(time, calm.Name) };
+            if (OptionValues.Time(parsed, calm) is { } time) request = request with { Calm = time };
             return ProveAsync(request, parsed.GetValue(folder), parsed.GetValue(json));
         });
         return command;

@@ -34,7 +34,7 @@ internal static class RecoveryCommand
         {
             var named = parsed.GetValue(strategies)!;
             var request = new RecoveryRequest(named.Length == 0 ? RecoveryRequest.Usual : [.. named.Select(SystemVariant.Parse)]);
-            if (parsed.GetValue(outage) is { } time) request = request with { Outage = OptionValues.Time(time, outage.Name) };
+            if (OptionValues.Time(parsed, outage) is { } time) request = request with { Outage = time };
             if (parsed.GetValue(seeds) is { } range) request = request with { Seeds = CampaignSeeds.Parse(range) };
             return output.ShowAsync(
                 parsed, progress => RecoveryComparison.Run(request, progress, stop), RecoveryWords.StudyOf, RecoverySummary.From,

@@ -77,7 +77,7 @@ internal sealed class RunArguments
         var what = parsed.GetValue(_what) ?? SystemRegistry.Own[0].Name;
         var scenario = Scenario.IsFile(what) ? Scenario.Read(what) : null;
         var written = scenario?.Settings ?? RunSetup.DefaultsOf(what);
-        var faults = Faults(parsed);
+        var faults = OptionValues.Faults(parsed);
         var settings = Changed(parsed, faults?.In(written) ?? written);
         var plan = faults is null ? scenario?.Plan : faults.Plan;
         if (plan is not null) settings = RunSetup.WithFixedMembers(settings);
@@ -117,19 +117,6 @@ internal sealed class RunArguments
         return option;
     }
 
-    private static FaultChoice? Faults(ParseResult parsed)
-    {
-        if (parsed.GetValue<string?>("--faults") is not { } text) return null;
-        try
-        {
-            return FaultChoice.Parse(text);
-        }
-        catch (BadInputException error) when (!Scenario.IsFile(text))
-        {
-            throw new BadInputException("--faults: " + error.Message, error);
-        }
-    }
-
     private RunSettings Changed(ParseResult parsed, RunSettings settings)
     {
         foreach (var (setting, option) in _settings.Where(static one => one.Setting.Form is not null))
@@ -149,14 +136,8 @@ internal sealed class RunArguments
 
     private SortedDictionary<string, string> Options(ParseResult parsed, RunSettings settings)
     {
-        var options = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in settings.Options) options[name] = value;
-        foreach (var pair in parsed.GetValue<string[]>("--set")!)
-        {
-            var (name, value) = OptionValues.Setting(pair);
-            options[name] = value;
-        }
-
+        var options = new SortedDictionary<string, string>(settings.Options.ToDictionary(), StringComparer.Ordinal);
+        foreach (var (name, value) in parsed.GetValue<string[]>("--set")!.Select(OptionValues.Setting)) options[name] = value;
         if (parsed.GetValue(_program) is { } program) options["program"] = OptionValues.Program(program);
         return options;
     }

@@ -41,12 +41,12 @@ internal static class SearchCommand
             var request = what.Read(parsed);
             var options = new SearchOptions
             {
-                TimeLimit = Time("--time-limit", parsed.GetValue(timeLimit)) ?? new SearchOptions().TimeLimit,
-                Runs = Positive("--runs", parsed.GetValue(runs)) ?? int.MaxValue,
-                Threads = Positive("--threads", parsed.GetValue(threads)) ?? Environment.ProcessorCount,
+                TimeLimit = OptionValues.TimeLimit(parsed, timeLimit) ?? new SearchOptions().TimeLimit,
+                Runs = OptionValues.Positive(parsed, runs) ?? int.MaxValue,
+                Threads = OptionValues.Positive(parsed, threads) ?? Environment.ProcessorCount,
                 Seed = request.Settings.Seed,
                 KeepGoing = parsed.GetValue(keepGoing),
-                LeaderDecidesWithin = Time("--leader-decides-within", parsed.GetValue(decides)),
+                LeaderDecidesWithin = OptionValues.TimeLimit(parsed, decides),
                 Objectives = ObjectiveOptions.Read(parsed, slo),
                 Cancellation = cancellation,
             };
@@ -114,15 +114,4 @@ internal static class SearchCommand
 
         return Path.Combine(folder.Path, RunFolder.RunName);
     }
-
-    private static TimeSpan? Time(string name, string? text)
-    {
-        if (text is null) return null;
-        return Duration.TryParse(text, out var time) && time > TimeSpan.Zero
-            ? time
-            : throw new BadInputException($"{name} cannot be \"{text}\": write {Duration.Form}");
-    }
-
-    private static int? Positive(string name, int? number) =>
-        number is null or > 0 ? number : throw new BadInputException($"{name} cannot be {number}: give 1 or more");
 }

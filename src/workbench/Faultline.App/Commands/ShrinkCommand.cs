@@ -33,10 +33,10 @@ internal static class ShrinkCommand
             var options = new ShrinkOptions
             {
                 Promise = parsed.GetValue(promise),
-                Tries = Tries(parsed.GetValue(tries)),
+                Tries = OptionValues.Positive(parsed, tries) ?? new ShrinkOptions().Tries,
                 Cancellation = cancellation,
             };
-            var limit = TimeLimit(parsed.GetValue(timeLimit));
+            var limit = OptionValues.TimeLimit(parsed, timeLimit);
             return Shrink(parsed.GetValue(path)!, options, limit, parsed.GetValue(folder), parsed.GetValue(json));
         });
         return command;
@@ -69,19 +69,4 @@ internal static class ShrinkCommand
         else ShrinkScreen.Show(shrunk, place);
         return ExitCode.Of(shrunk.Run.Report.Verdict);
     }
-
-    private static TimeSpan? TimeLimit(string? text)
-    {
-        if (text is null) return null;
-        return Duration.TryParse(text, out var limit) && limit > TimeSpan.Zero
-            ? limit
-            : throw new BadInputException($"--time-limit cannot be \"{text}\": write {Duration.Form}");
-    }
-
-    private static int Tries(int? tries) => tries switch
-    {
-        null => new ShrinkOptions().Tries,
-        > 0 => tries.Value,
-        _ => throw new BadInputException($"--tries cannot be {tries}: give 1 or more"),
-    };
 }

@@ -44,7 +44,9 @@ internal static class SloCommand
             var meter = new ObjectiveMeter(objectives);
             var file = parsed.GetValue(path)!;
             var needsData = objectives.Any(static objective => objective.Indicator is FreshnessIndicator);
-            var reports = Measured(() =>
+
+            // An objective may not fit the length of the history.
+            var reports = OptionValues.WellFormed(() =>
             {
                 var history = MeasuredHistory.Read(
                     file, parsed.GetValue(Format), needsData, operation => meter.Add(operation), cancellation);
@@ -74,7 +76,7 @@ internal static class SloCommand
         {
             var terms = SlaTerms.Parse(parsed.GetValue(credit)!, parsed.GetValue(exclude)!, parsed.GetValue(zone));
             var file = parsed.GetValue(path)!;
-            var report = Measured(() => SlaReport.Create(
+            var report = OptionValues.WellFormed(() => SlaReport.Create(
                 file, parsed.GetValue(Format), ObjectiveOptions.Read(parsed, slo), terms, DateOf(parsed), cancellation));
             if (parsed.GetValue(Json)) JsonOutput.Write(SlaSummary.From(file, report));
             else ObjectiveScreen.Show(report);
@@ -118,18 +120,5 @@ internal static class SloCommand
         return SlaTerms.TryDate(text, out var date)
             ? date
             : throw new BadInputException($"--date cannot be \"{text}\": write a date and a time such as 2026-01-01T00:00Z");
-    }
-
-    /// <summary>An objective may not fit the length of the history.</summary>
-    private static T Measured<T>(Func<T> measure)
-    {
-        try
-        {
-            return measure();
-        }
-        catch (FormatException error)
-        {
-            throw new BadInputException(error.Message, error);
-        }
     }
 }

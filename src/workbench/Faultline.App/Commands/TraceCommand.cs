@@ -28,7 +28,8 @@ internal static class TraceCommand
         command.SetAction((parsed, cancellation) =>
         {
             var window = WindowOptions.Read(parsed, from, until);
-            var chosen = FormatOf(parsed.GetValue(format)!);
+            var name = OptionValues.OneOf(parsed, format, TraceExport.Formats.Select(static one => one.Name));
+            var chosen = TraceExport.Formats.First(one => one.Name == name);
             return Task.FromResult(Write(parsed.GetValue(path)!, chosen, window, parsed.GetValue(output), cancellation));
         });
         return command;
@@ -49,8 +50,4 @@ internal static class TraceCommand
         Console.WriteLine($"{place}: {Figures.Count(steps)} steps; {format.Use}");
         return ExitCode.Held;
     }
-
-    private static TraceFormat FormatOf(string name) => TraceExport.Formats.FirstOrDefault(format => format.Name == name)
-        ?? throw new BadInputException(
-            $"--format cannot be \"{name}\": write one of {string.Join(", ", TraceExport.Formats.Select(static format => format.Name))}");
 }

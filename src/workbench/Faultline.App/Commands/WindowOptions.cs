@@ -13,15 +13,10 @@ internal static class WindowOptions
 
     public static TraceWindow Read(ParseResult parsed, Option<string?> from, Option<string?> until)
     {
-        var window = new TraceWindow(Time(parsed, from, TimeSpan.Zero), Time(parsed, until, TimeSpan.MaxValue));
+        var window = new TraceWindow(Time(parsed, from) ?? TimeSpan.Zero, Time(parsed, until) ?? TimeSpan.MaxValue);
         return window.Until < window.From ? throw new BadInputException("--until must be after --from") : window;
     }
 
-    private static TimeSpan Time(ParseResult parsed, Option<string?> option, TimeSpan fallback)
-    {
-        if (parsed.GetValue(option) is not { } text) return fallback;
-        return Duration.TryParse(text, out var time) && time >= TimeSpan.Zero
-            ? time
-            : throw new BadInputException($"{option.Name} cannot be \"{text}\": write {Duration.Form}");
-    }
+    private static TimeSpan? Time(ParseResult parsed, Option<string?> option) =>
+        OptionValues.Time(parsed, option, static time => time >= TimeSpan.Zero);
 }
