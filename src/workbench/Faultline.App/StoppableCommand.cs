@@ -38,6 +38,14 @@ internal static class StoppableCommand
         return command.IsCompleted ? await command.ConfigureAwait(false) : code;
     }
 
+    /// <summary>Lets a service work until the user stops it or its time is over. If it fails before, this throws its error.</summary>
+    public static async Task ServeAsync(Task failed, TimeSpan? time, CancellationToken cancellation)
+    {
+        var stopped = Task.Delay(time ?? Timeout.InfiniteTimeSpan, cancellation);
+        await Task.WhenAny(failed, stopped).ConfigureAwait(false);
+        if (!stopped.IsCompleted) await failed.ConfigureAwait(false);
+    }
+
     private static async Task WaitAsync(Task command, TimeSpan patience, CancellationToken stop)
     {
         await Task.WhenAny(command, Task.Delay(Timeout.Infinite, stop)).ConfigureAwait(false);

@@ -106,9 +106,7 @@ internal static class ArenaCommand
         }
 
         Console.WriteLine($"{count} bots play at {game}. Press Ctrl-C to stop them.");
-        var stopped = Task.Delay(time ?? Timeout.InfiniteTimeSpan, cancellation);
-        await (await Task.WhenAny(bots.Failed, stopped).ConfigureAwait(false)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!stopped.IsCompleted) await bots.Failed.ConfigureAwait(false);
+        await StoppableCommand.ServeAsync(bots.Failed, time, cancellation).ConfigureAwait(false);
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"They have read {bots.Snapshots:N0} snapshots, and {bots.Differences} times they were not where they had seen themselves."));
@@ -122,9 +120,7 @@ internal static class ArenaCommand
         if (site.DatagramAddress is { } datagrams)
             Console.WriteLine($"Other programs play over UDP at {datagrams}, such as `faultline arena bots {datagrams}`.");
         Console.WriteLine("Open it in two windows to play against each other. Press Ctrl-C to stop it.");
-        var stopped = Task.Delay(Timeout.Infinite, cancellation);
-        await (await Task.WhenAny(site.Failed, stopped).ConfigureAwait(false)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!stopped.IsCompleted) await site.Failed.ConfigureAwait(false);
+        await StoppableCommand.ServeAsync(site.Failed, time: null, cancellation).ConfigureAwait(false);
         return ExitCode.Held;
     }
 
@@ -143,13 +139,7 @@ internal static class ArenaCommand
                 + "run it with a shorter --for");
         }
 
-        ReplayResult result;
-        using (var line = new ProgressLine())
-        {
-            var options = new RunOptions { Progress = line.Show, Cancellation = cancellation };
-            result = Replay.Run(path, file, file.Setup(game.System), options);
-        }
-
+        var result = ProgressLine.DuringRun(options => Replay.Run(path, file, file.Setup(game.System), options), cancellation);
         ReplayScreen.Show(result);
         if (!result.IsSame && file.IsOfThisBuild) return ExitCode.Broken;
         await using var site = await ReplaySite.StartAsync(address, game).ConfigureAwait(false);

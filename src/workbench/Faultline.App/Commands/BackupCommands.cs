@@ -28,15 +28,12 @@ internal static class BackupCommands
         command.SetAction(async (parsed, cancellation) =>
         {
             using var cluster = LocalCluster.Open(parsed.GetValue(Data)!);
-            Backup backup;
-            using (var line = new ProgressLine())
+            var backup = await ProgressLine.DuringAsync(line =>
             {
                 line.ShowStage("copying");
-                backup = await StoppedException.ExplainAsync(
-                    () => BackupJob.RunAsync(cluster, parsed.GetValue(File)!, cancellation), static () => "no backup was written")
-                    .ConfigureAwait(false);
-            }
-
+                return StoppedException.ExplainAsync(
+                    () => BackupJob.RunAsync(cluster, parsed.GetValue(File)!, cancellation), static () => "no backup was written");
+            }).ConfigureAwait(false);
             Console.WriteLine(Describe(backup));
             return ExitCode.Held;
         });

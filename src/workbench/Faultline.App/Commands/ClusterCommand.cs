@@ -127,13 +127,13 @@ internal static class ClusterCommand
         using var cluster = LocalCluster.Open(folder);
         await cluster.StopAsync(
             [.. cluster.Nodes],
-            static late => Console.Error.WriteLine(
-                $"note: {Names(late)} still stopping, perhaps on a slow disk; to end that, `cluster kill {string.Join(' ', late)}`"),
+            static late => Words.Note(
+                $"{Names(late)} still stopping, perhaps on a slow disk; to end that, `cluster kill {string.Join(' ', late)}`"),
             cancellation).ConfigureAwait(false);
         foreach (var node in cluster.Nodes)
         {
             if (await cluster.IsForeignAsync(node, cancellation).ConfigureAwait(false))
-                await Console.Error.WriteLineAsync($"note: {node} was started elsewhere: stop it there").ConfigureAwait(false);
+                Words.Note($"{node} was started elsewhere: stop it there");
         }
 
         AnsiConsole.MarkupLineInterpolated($"stopped; the data is in [bold]{cluster.Folder}[/]");
@@ -199,7 +199,7 @@ internal static class ClusterCommand
         if (silent.Count == cluster.File.Nodes.Count)
             throw new BadInputException($"no node answers, so nothing has changed: see `faultline cluster status --data {cluster.Folder}`");
         AnsiConsole.MarkupLineInterpolated($"{done}");
-        if (silent.Count > 0) Console.Error.WriteLine($"note: {Names(silent)} did not answer; the change applies there after a restart");
+        if (silent.Count > 0) Words.Note($"{Names(silent)} did not answer; the change applies there after a restart");
     }
 
     private static LocalCluster New(string folder, SystemDefinition system, NewCluster wanted) => LocalCluster.Create(

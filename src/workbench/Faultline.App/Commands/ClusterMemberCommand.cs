@@ -204,7 +204,7 @@ internal static class ClusterMemberCommand
         Action show;
         using (var line = new ProgressLine()) show = await act(cluster, new MemberChange(line.ShowStage, [])).ConfigureAwait(false);
         show();
-        if (cluster.FileTrouble is { } trouble) await Console.Error.WriteLineAsync($"note: {trouble}").ConfigureAwait(false);
+        if (cluster.FileTrouble is { } trouble) Words.Note(trouble);
         return ExitCode.Held;
     }
 

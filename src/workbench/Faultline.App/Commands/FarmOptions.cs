@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Faultline.App.Screens;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 
@@ -33,7 +34,7 @@ internal sealed class FarmOptions
         return [.. parsed.Tokens.Where(token => !values.Contains(token)).Select(static token => token.Value)];
     }
 
-    public static void NoteDifference(ulong seed) => Note(
+    public static void NoteDifference(ulong seed) => Words.Note(
         $"seed {seed} runs differently here than on the workers: the system is not deterministic, or uses files that differ there");
 
     public bool IsNightly(ParseResult parsed) => parsed.GetValue(_nightly);
@@ -45,8 +46,7 @@ internal sealed class FarmOptions
             return parsed.GetValue(_keys) is null ? null : throw new BadInputException("--keys is for a coordinator: add --on HOST");
         if (parsed.GetValue<int?>("--threads") is not null)
             throw new BadInputException("--threads and --on cannot be combined: give --threads to `faultline worker`");
-        return new FarmChoice(host, string.Join(' ', WordsWithout(parsed, Circumstances))) { Keys = parsed.GetValue(_keys), Note = Note };
+        var title = string.Join(' ', WordsWithout(parsed, Circumstances));
+        return new FarmChoice(host, title) { Keys = parsed.GetValue(_keys), Note = Words.Note };
     }
-
-    private static void Note(string sentence) => Console.Error.WriteLine("note: " + sentence);
 }

@@ -53,12 +53,9 @@ internal static class GradeCommand
         Exercise exercise, string program, bool isInRealTime, string? folder, Puzzle? puzzle, bool isJson, CancellationToken cancellation)
     {
         if (!isJson) Console.WriteLine($"{exercise.Task}\n");
-        IReadOnlyList<PartResult> results;
-        using (var line = new ProgressLine())
-        {
-            var (done, count) = (0, exercise.Parts.Sum(static part => part.Seeds.Count));
-            results = Grading.Run(exercise, program, isInRealTime, (_, _) => line.Show(++done, count), cancellation);
-        }
+        var (done, count) = (0, exercise.Parts.Sum(static part => part.Seeds.Count));
+        var results = ProgressLine.During(
+            line => Grading.Run(exercise, program, isInRealTime, (_, _) => line.Show(++done, count), cancellation));
 
         var failed = results.FirstOrDefault(static result => result.Failed is not null)?.Failed;
         string? report = null, solution = null;
@@ -117,9 +114,7 @@ internal static class GradeCommand
     /// <returns>The run whose report is in the folder.</returns>
     private static async Task<CompletedRun> ShrinkAsync(RunSettings settings, RunFolder folder, CancellationToken cancellation)
     {
-        CompletedRun run;
-        using (var line = new ProgressLine())
-            run = Runner.Run(RunSetup.Create(settings), new RunOptions { Progress = line.Show, Cancellation = cancellation });
+        var run = ProgressLine.DuringRun(shown => Runner.Run(RunSetup.Create(settings), shown), cancellation);
         if (run.Report.IsReal)
         {
             await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);

@@ -63,9 +63,7 @@ internal static class LoadCommand
     private static async Task<int> Load(RunRequest request, IReadOnlyList<int> rates, CancellationToken cancellation)
     {
         request.Settings.RequireNodes();
-        LoadReport report;
-        using (var line = new ProgressLine())
-            report = LoadCurve.Run(request.Settings, request.Plan, rates, line.Show, cancellation);
+        var report = ProgressLine.During(line => LoadCurve.Run(request.Settings, request.Plan, rates, line.Show, cancellation));
 
         using var html = new StringWriter();
         await HtmlReport.RenderAsync(report, html, cancellation).ConfigureAwait(false);

@@ -132,7 +132,7 @@ internal sealed class MaelstromCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             foreach (var option in _ignored.Where(option => parsed.GetResult(option) is { Implicit: false }))
-                await Console.Error.WriteLineAsync($"note: {option.Name} has no effect here").ConfigureAwait(false);
+                Words.Note($"{option.Name} has no effect here");
             try
             {
                 var code = await RunCommand.RunAsync(Read(parsed), cancellation).ConfigureAwait(false);

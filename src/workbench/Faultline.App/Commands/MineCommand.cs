@@ -47,10 +47,9 @@ internal static class MineCommand
     private static int Mine(MiningRequest request, CancellationToken cancellation)
     {
         MineScreen.ShowRequest(request.Header);
-        MiningReport report;
         var needed = Target.Work(request.Header.Bits).ToDouble();
-        using (var line = new ProgressLine())
-            report = Miner.Run(request with { Progress = (hashes, elapsed) => line.Show(hashes, needed, elapsed) }, cancellation);
+        var report = ProgressLine.During(
+            line => Miner.Run(request with { Progress = (hashes, elapsed) => line.Show(hashes, needed, elapsed) }, cancellation));
         MineScreen.Show(report);
         if (report.HasSpeed) MineScreen.Show(SideBySide.Measure(request.Header, request.Threads));
         return report.Found is null ? ExitCode.Undecided : ExitCode.Held;

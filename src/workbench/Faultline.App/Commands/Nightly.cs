@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Faultline.App.Screens;
 using Faultline.Workbench.Campaigns;
 
 namespace Faultline.App.Commands;
@@ -35,7 +36,7 @@ internal static class Nightly
             if (seeds is not null && process.ExitCode != ExitCode.BadInput) seeds = new(seeds.Last + 1, seeds.Last + (ulong)seeds.Count);
             var next = (DateTime.Now - Start).Date.AddDays(1) + Start;
             var what = seeds is null ? "the search continues" : $"seeds {seeds} run";
-            await Console.Error.WriteLineAsync($"note: {what} on {next:yyyy-MM-dd} at {next:HH:mm}").ConfigureAwait(false);
+            Words.Note($"{what} on {next:yyyy-MM-dd} at {next:HH:mm}");
             await Task.Delay(next - DateTime.Now, cancellation).ConfigureAwait(false);
         }
     }

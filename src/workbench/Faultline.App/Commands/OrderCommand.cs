@@ -20,14 +20,7 @@ internal static class OrderCommand
         command.SetAction((parsed, cancellation) =>
         {
             var window = WindowOptions.Read(parsed, from, until);
-            OrderReport report;
-            using (var line = new ProgressLine())
-            {
-                report = OrderReport.Create(
-                    parsed.GetValue(path)!, window, new RunOptions { Progress = line.Show, Cancellation = cancellation });
-            }
-
-            Show(report);
+            Show(ProgressLine.DuringRun(options => OrderReport.Create(parsed.GetValue(path)!, window, options), cancellation));
             return Task.FromResult(ExitCode.Held);
         });
         return command;

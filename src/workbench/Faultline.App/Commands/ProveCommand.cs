@@ -90,8 +90,7 @@ internal static class ProveCommand
 
     private static async Task<int> ProveAsync(ProofRequest request, string? named, bool json)
     {
-        ProofReport report;
-        using (var line = new ProgressLine()) report = Prover.Prove(request with { Progress = line.ShowStates });
+        var report = ProgressLine.During(line => Prover.Prove(request with { Progress = line.ShowStates }));
         RunFolder? folder = null;
         if (report.Run is { } run)
         {

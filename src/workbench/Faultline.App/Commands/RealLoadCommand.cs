@@ -109,8 +109,7 @@ internal static class RealLoadCommand
         using var line = new ProgressLine();
         line.ShowStage("removing the keys of the load");
         if (await LoadedKeys.RemoveAsync(clients, history).ConfigureAwait(false) is > 0 and var left)
-            await Console.Error.WriteLineAsync($"note: {left} keys of the load are still there: the cluster did not remove them in time")
-                .ConfigureAwait(false);
+            Words.Note($"{left} keys of the load are still there: the cluster did not remove them in time");
     }
 
     /// <summary>The prefix of a load's keys, which no other load has, so that each history can be checked by itself.</summary>

@@ -29,16 +29,10 @@ internal static class RealRun
         var folder = ResultFolder.Of(request.Out, name);
         var place = Path.Combine(folder.Path, ClusterName);
         if (RealRunner.LeftOut(setup) is { Count: > 0 } leftOut)
-        {
-            var names = string.Join(", ", leftOut);
-            await Console.Error.WriteLineAsync($"note: skipped, because real processes do not support them: {names}")
-                .ConfigureAwait(false);
-        }
+            Words.Note($"skipped, because real processes do not support them: {string.Join(", ", leftOut)}");
 
-        RunReport report;
-        using (var line = new ProgressLine())
-            report = await RealRunner.RunAsync(setup, request.Scenario, place, Self.Command, line.ShowStage, cancellation)
-                .ConfigureAwait(false);
+        var report = await ProgressLine.DuringAsync(
+            line => RealRunner.RunAsync(setup, request.Scenario, place, Self.Command, line.ShowStage, cancellation)).ConfigureAwait(false);
         report = report.With(request.Objectives);
         folder.WriteText(HistoryName, output => HistoryJson.Write(report.History, output));
         using var html = new StringWriter();

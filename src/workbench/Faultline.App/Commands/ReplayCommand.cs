@@ -23,9 +23,7 @@ internal static class ReplayCommand
 
     private static int Replay(string path, bool json, CancellationToken cancellation)
     {
-        ReplayResult result;
-        using (var line = new ProgressLine())
-            result = Workbench.Replays.Replay.Run(path, new RunOptions { Progress = line.Show, Cancellation = cancellation });
+        var result = ProgressLine.DuringRun(options => Workbench.Replays.Replay.Run(path, options), cancellation);
         if (json) JsonOutput.Write(RunSummary.From(result.Run.Report));
         else RunScreen.Show(result.Run, folder: null);
         ReplayScreen.Show(result);

@@ -1,3 +1,4 @@
+using Faultline.App.Screens;
 using Faultline.Workbench.Files;
 
 namespace Faultline.App.Commands;
@@ -14,7 +15,7 @@ internal static class ResultFolder
     {
         if (named is not null) return new RunFolder(named);
         var folder = new RunFolder(Path.Combine("faultline-out", usual));
-        if (folder.MakeRoom(traceHash) is { } aside) Console.Error.WriteLine($"note: the result before this one is now in {aside}");
+        if (folder.MakeRoom(traceHash) is { } aside) Words.Note($"the result before this one is now in {aside}");
         return folder;
     }
 }

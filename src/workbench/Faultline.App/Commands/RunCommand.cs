@@ -70,22 +70,16 @@ internal static class RunCommand
             : null;
         if (request.Json) JsonOutput.Write(RunSummary.From(run.Report) with { Shrunk = shrunk, Expected = request.Scenario?.Expect });
         else ScenarioScreen.Show(request.Scenario, run.Report.Verdict);
-        if (run.Warning is { } warning) await Console.Error.WriteLineAsync("note: " + warning).ConfigureAwait(false);
-        if (setup.Plan.Faults.Count == 0 && run.Report.MissingFaults is { } missing)
-            await Console.Error.WriteLineAsync("note: " + missing).ConfigureAwait(false);
+        if (run.Warning is { } warning) Words.Note(warning);
+        if (setup.Plan.Faults.Count == 0 && run.Report.MissingFaults is { } missing) Words.Note(missing);
 
         // A user who lists faults means each of them.
-        if (!setup.HasDrawnPlan && InertFaults.Sentence(run.Report.Faults) is { } inert)
-            await Console.Error.WriteLineAsync("note: " + inert).ConfigureAwait(false);
+        if (!setup.HasDrawnPlan && InertFaults.Sentence(run.Report.Faults) is { } inert) Words.Note(inert);
         return request.ExitCodeOf(run.Report.Verdict, RunObjectives.AreMet(run.Report));
     }
 
-    private static CompletedRun Simulate(RunRequest request, RunSetup setup, CancellationToken cancellation)
-    {
-        using var line = new ProgressLine();
-        var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true, Progress = line.Show, Cancellation = cancellation });
-        return run.With(request.Objectives, cancellation);
-    }
+    private static CompletedRun Simulate(RunRequest request, RunSetup setup, CancellationToken cancellation) => ProgressLine.DuringRun(
+        options => Runner.Run(setup, options with { KeepFingerprints = true }).With(request.Objectives, cancellation), cancellation);
 
     private static async Task<ShrinkSummary> ShrinkAsync(
         RunRequest request, CompletedRun run, RunFolder folder, CancellationToken cancellation)

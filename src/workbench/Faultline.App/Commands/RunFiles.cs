@@ -31,9 +31,8 @@ internal static class RunFiles
 
     private static CompletedRun Explain(CompletedRun run, CancellationToken cancellation)
     {
-        using var line = new ProgressLine();
         var watch = Stopwatch.StartNew();
-        var explained = TraceRecorder.Explain(run, new RunOptions { Progress = line.Show, Cancellation = cancellation });
+        var explained = ProgressLine.DuringRun(options => TraceRecorder.Explain(run, options), cancellation);
         return explained with { Report = explained.Report with { WallTime = run.Report.WallTime + watch.Elapsed } };
     }
 }

@@ -63,12 +63,10 @@ internal static class SearchCommand
         var system = SystemRegistry.Find(request.Settings.System);
         var file = system.Name + ".json";
         var (settings, first) = StartOf(request);
-        SearchReport report;
-        using (var line = new ProgressLine())
-        {
-            var all = options with { Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))], Progress = line.Show };
-            report = farm is null ? BugSearch.Run(system, settings, all) : FarmSearch.Run(farm, system, settings, all);
-        }
+        var all = options with { Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))] };
+        var report = ProgressLine.During(line => farm is null
+            ? BugSearch.Run(system, settings, all with { Progress = line.Show })
+            : FarmSearch.Run(farm, system, settings, all with { Progress = line.Show }));
 
         var kept = CorpusFile.Write(corpus, file, report.Corpus);
         report = report with { WallTime = Waited.AtLeast(report.WallTime) };

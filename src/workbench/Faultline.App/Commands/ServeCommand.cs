@@ -64,9 +64,7 @@ internal static class ServeCommand
         }
 
         Console.WriteLine("Press Ctrl-C to stop it.");
-        var stopped = Task.Delay(Timeout.Infinite, cancellation);
-        await (await Task.WhenAny(running.Failed, stopped).ConfigureAwait(false)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!stopped.IsCompleted) await running.Failed.ConfigureAwait(false);
+        await StoppableCommand.ServeAsync(running.Failed, time: null, cancellation).ConfigureAwait(false);
         return ExitCode.Held;
     }
 

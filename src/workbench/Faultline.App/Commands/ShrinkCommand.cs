@@ -45,8 +45,7 @@ internal static class ShrinkCommand
     /// <summary>Shrinks a run that has been, and writes the result.</summary>
     public static async Task<ShrunkRun> ShrinkAsync(CompletedRun run, RunFolder folder, ShrinkOptions options)
     {
-        ShrunkRun shrunk;
-        using (var line = new ProgressLine()) shrunk = Shrinker.Shrink(run, options with { Progress = line.Show });
+        var shrunk = ProgressLine.During(line => Shrinker.Shrink(run, options with { Progress = line.Show }));
         await RunFiles.WriteAsync(shrunk.Run, folder, options.Cancellation).ConfigureAwait(false);
         return shrunk;
     }
@@ -60,9 +59,7 @@ internal static class ShrinkCommand
         Shrinker.Validate(file);
         var setup = file.Setup();
         options = options with { TimeLimit = timeLimit ?? ShrinkOptions.TimeLimitOf(setup.Settings) };
-        CompletedRun run;
-        using (var line = new ProgressLine())
-            run = Runner.Run(setup, new RunOptions { Progress = line.Show, Cancellation = options.Cancellation });
+        var run = ProgressLine.DuringRun(shown => Runner.Run(setup, shown), options.Cancellation);
         var place = folder is null ? FolderIn(Path.GetDirectoryName(path) ?? "") : new RunFolder(folder);
         var shrunk = await ShrinkAsync(run, place, options).ConfigureAwait(false);
         if (json) JsonOutput.Write(ShrinkSummary.Create(shrunk, place));

@@ -31,9 +31,7 @@ internal static class StepCommand
         var file = RunFile.Read(path);
         var setup = file.Setup();
         var moments = new RunMoments(setup);
-        RunReport report;
-        using (var line = new ProgressLine())
-            report = Runner.Run(setup, new RunOptions { Moments = moments, Progress = line.Show, Cancellation = cancellation }).Report;
+        var report = ProgressLine.DuringRun(options => Runner.Run(setup, options with { Moments = moments }), cancellation).Report;
         var violation = FirstViolation.Of(report);
         var session = new StepSession(new Stepper(setup, moments), violation, Console.Out);
         if (commands is not null)

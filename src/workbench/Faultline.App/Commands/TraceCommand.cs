@@ -40,13 +40,9 @@ internal static class TraceCommand
         var place = output ?? Path.Combine(Path.GetDirectoryName(path) ?? "", format.FileName);
         var folder = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(place))!);
         var steps = 0L;
-        using (var line = new ProgressLine())
-        {
-            folder.WriteText(Path.GetFileName(place), writer => steps = TraceExport.Write(
-                path, format, window, writer, new RunOptions { Progress = line.Show, Cancellation = cancellation }));
-        }
-
-        if (steps == 0) Console.Error.WriteLine("note: nothing happened in that part of the run");
+        folder.WriteText(Path.GetFileName(place), writer =>
+            steps = ProgressLine.DuringRun(options => TraceExport.Write(path, format, window, writer, options), cancellation));
+        if (steps == 0) Words.Note("nothing happened in that part of the run");
         Console.WriteLine($"{place}: {Figures.Count(steps)} steps; {format.Use}");
         return ExitCode.Held;
     }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using Faultline.App.Screens;
 using Faultline.Systems.Pbft;
 using Faultline.Systems.Signatures;
 using Faultline.Workbench;
@@ -39,10 +40,7 @@ internal static class VerifyCommand
         }
 
         if (all.Any(static evidence => evidence.Scheme == SignatureSchemes.All[0].Name))
-        {
-            Console.Error.WriteLine(
-                "note: simulated signatures can be forged; run with --set signatures=ed25519 for proof that convinces others");
-        }
+            Words.Note("simulated signatures can be forged; run with --set signatures=ed25519 for proof that convinces others");
 
         return code;
     }

@@ -42,15 +42,7 @@ internal static class WebCommand
         Console.WriteLine($"The workbench is at {address}");
         Console.WriteLine("Press Ctrl-C to stop it.");
         if (opens && !WebWorkbench.IsRestarted) Open(address);
-        try
-        {
-            await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException)
-        {
-            // The user has stopped it.
-        }
-
+        await Task.Delay(Timeout.Infinite, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return ExitCode.Held;
     }
 

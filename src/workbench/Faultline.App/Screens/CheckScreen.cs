@@ -47,7 +47,6 @@ internal static class CheckScreen
 
         table.AddRow("took", ComparisonWords.Milliseconds(report.Elapsed.TotalMilliseconds));
         if (!report.HasTimes) table.AddRow("times", "the file has no readable times: one second stands for one line");
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 }

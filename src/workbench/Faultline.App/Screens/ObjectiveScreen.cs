@@ -53,8 +53,7 @@ internal static class ObjectiveScreen
                 Words.Cell(objective.WorstSeed?.ToString(CultureInfo.InvariantCulture) ?? "-"));
         }
 
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     /// <summary>The months of an agreement.</summary>

@@ -23,6 +23,24 @@ public sealed class ProgressLine : IDisposable
     private int _width;
     private int _seeds;
 
+    /// <summary>Does some work with a line, which is gone before the result is printed.</summary>
+    internal static T During<T>(Func<ProgressLine, T> work)
+    {
+        using var line = new ProgressLine();
+        return work(line);
+    }
+
+    /// <inheritdoc cref="During" />
+    internal static async Task<T> DuringAsync<T>(Func<ProgressLine, Task<T>> work)
+    {
+        using var line = new ProgressLine();
+        return await work(line).ConfigureAwait(false);
+    }
+
+    /// <summary>Runs a simulation with options that show its progress, and let the user stop it.</summary>
+    internal static T DuringRun<T>(Func<RunOptions, T> run, CancellationToken cancellation) =>
+        During(line => run(new RunOptions { Progress = line.Show, Cancellation = cancellation }));
+
     /// <summary>Shows how far a run is.</summary>
     public void Show(RunProgress progress)
     {

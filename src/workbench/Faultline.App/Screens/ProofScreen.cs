@@ -63,8 +63,7 @@ internal static class ProofScreen
             foreach (var asked in result.Unanswered)
                 table.AddRow(new Text("no answer"), new Text($"in any run, to {asked.Client}: {asked.Operation}"));
         table.AddRow("work", $"{Figures.Count(result.Steps)} steps tried in {report.WallTime.TotalSeconds:N1} s");
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static string Sides(Liar liar, ExplorationResult result) => result.Violation is null

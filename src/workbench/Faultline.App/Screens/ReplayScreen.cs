@@ -24,7 +24,7 @@ internal static class ReplayScreen
 
         if (now.IsReal)
         {
-            Console.Error.WriteLine("note: the nodes ran in real time, so the two runs cannot be compared");
+            Words.Note("the nodes ran in real time, so the two runs cannot be compared");
             return;
         }
 
@@ -32,7 +32,7 @@ internal static class ReplayScreen
         {
             Console.Error.WriteLine($"the same run: {Figures.Count(now.Events)} events, trace hash {now.TraceHash}");
             if (!result.HasFingerprints)
-                Console.Error.WriteLine("note: trace.bin is missing, so only the trace hash was compared");
+                Words.Note("trace.bin is missing, so only the trace hash was compared");
             return;
         }
 

@@ -93,8 +93,7 @@ internal static class RunScreen
                 new Text(promise.Name), new Markup(Words.Verdict(promise.Result.Verdict)), new Text(promise.Result.Detail));
         }
 
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static void ShowClocks(RunReport report)
@@ -108,8 +107,7 @@ internal static class RunScreen
                 new Text(clock.Node), Words.Cell(ComparisonWords.Milliseconds(error.TotalMilliseconds)), new Text(Duration.Format(at)));
         }
 
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static void ShowService(RunReport report)
@@ -123,8 +121,7 @@ internal static class RunScreen
             "latency",
             $"p50 {ComparisonWords.Milliseconds(latency.P50)}, p99 {ComparisonWords.Milliseconds(latency.P99)}, "
             + $"max {ComparisonWords.Milliseconds(latency.Max)}");
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static void ShowFaults(RunReport report)
@@ -157,8 +154,7 @@ internal static class RunScreen
         if (folder is not null) table.AddRow("report", Path.Combine(folder.Path, RunFiles.ReportName));
         if (folder is not null && report.Evidence.Count > 0)
             table.AddRow("evidence against liars", Path.Combine(folder.Path, RunFolder.EvidenceName));
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
         if (folder is null) return;
 
         // Commands go out as they are: a broken line could not be pasted.

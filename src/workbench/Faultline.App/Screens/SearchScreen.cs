@@ -24,8 +24,7 @@ internal static class SearchScreen
                     new Text(found.Detail));
             }
 
-            AnsiConsole.Write(findings);
-            AnsiConsole.WriteLine();
+            Words.Show(findings);
         }
 
         var table = Words.Table("this search", "");
@@ -34,7 +33,6 @@ internal static class SearchScreen
         table.AddRow("time", Words.Speed(progress.VirtualTime, report.WallTime));
         table.AddRow("behaviours", $"{Figures.Count(progress.Behaviors)}, the last new one in run {Figures.Count(progress.LastNew)}");
         table.AddRow("corpus", $"{Figures.Count(progress.Kept)} runs in {corpus}");
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 }

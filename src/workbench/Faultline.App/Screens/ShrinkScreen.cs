@@ -42,8 +42,7 @@ internal static class ShrinkScreen
         Row("clients", Figures.Count(before.Clients), Figures.Count(after.Clients));
         Row("nodes", Figures.Count(before.Nodes), Figures.Count(after.Nodes));
         Row("virtual time", Duration.Format(before.VirtualTime), Duration.Format(after.VirtualTime));
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static void ShowPlan(ShrunkRun shrunk)
@@ -58,8 +57,7 @@ internal static class ShrinkScreen
                 new Text(fault.Where), new Text(fault.Effect));
         }
 
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
     }
 
     private static void ShowOperations(ShrunkRun shrunk)
@@ -93,8 +91,7 @@ internal static class ShrinkScreen
             _ => "stopped at the time limit: a longer --time-limit may find a smaller run",
         });
         table.AddRow("report", Path.Combine(folder.Path, RunFiles.ReportName));
-        AnsiConsole.Write(table);
-        AnsiConsole.WriteLine();
+        Words.Show(table);
         AnsiConsole.MarkupLine("[grey]repeat the small run:[/]");
         Console.Out.WriteLine("  " + Words.Command($"faultline replay {Path.Combine(folder.Path, RunFolder.RunName)}"));
     }

@@ -76,8 +76,7 @@ public static class StudyScreen
             ]);
         }
 
-        AnsiConsole.Write(shown);
-        AnsiConsole.WriteLine();
+        Words.Show(shown);
     }
 
     /// <summary>No cell is wrapped, and the name of a column only between its words.</summary>

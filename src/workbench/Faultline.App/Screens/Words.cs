@@ -59,6 +59,16 @@ public static class Words
         return table;
     }
 
+    /// <summary>Prints a table, and an empty line below it.</summary>
+    internal static void Show(Table table)
+    {
+        AnsiConsole.Write(table);
+        AnsiConsole.WriteLine();
+    }
+
+    /// <summary>Prints a remark on standard error, where it does not disturb JSON.</summary>
+    internal static void Note(string sentence) => Console.Error.WriteLine("note: " + sentence);
+
     /// <summary>A command that works in the folder from which this one was started.</summary>
     public static string Command(string command)
     {
