@@ -26,24 +26,9 @@ internal static class CapCommand
 
     private static readonly Option<ulong?> Seed = CommandOption.Create<ulong?>("--seed", "N", "Random seed (default: 1)");
 
-    private static readonly StudyOutput Output = new("availability and staleness over time");
-
-    public static Command Create()
-    {
-        var command = new Command("cap", Help)
-        {
-            Systems, Nodes, Clients, Rate, For, Seed,
-        };
-        Output.AddTo(command);
-        command.SetAction((parsed, stop) =>
-        {
-            var request = Read(parsed);
-            return Output.ShowAsync(
-                parsed, progress => CapComparison.Run(request, progress, stop), CapWords.StudyOf, CapSummary.From,
-                HtmlReport.RenderAsync, stop);
-        });
-        return command;
-    }
+    public static Command Create() => StudyCommand.Create(
+        new Command("cap", Help) { Systems, Nodes, Clients, Rate, For, Seed }, "availability and staleness over time",
+        Read, CapComparison.Run, CapWords.StudyOf, CapSummary.From, HtmlReport.RenderAsync);
 
     private static CapRequest Read(ParseResult parsed)
     {

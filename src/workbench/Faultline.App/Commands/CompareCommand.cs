@@ -54,24 +54,9 @@ internal static class CompareCommand
     private static readonly Option<bool> Quick = CommandOption.Switch(
         "--quick", "Skip the search for the highest rate that each system sustains, which takes half of the time");
 
-    private static readonly StudyOutput Output = new("the comparison with charts");
-
-    public static Command Create()
-    {
-        var command = new Command("compare", Help)
-        {
-            Systems, Program, Set, Faults, Nodes, Clients, Rate, For, Seeds, Final, Attacker, Slo, Quick,
-        };
-        Output.AddTo(command);
-        command.SetAction((parsed, stop) =>
-        {
-            var request = Read(parsed);
-            return Output.ShowAsync(
-                parsed, progress => Comparison.Run(request, progress, stop), ComparisonStudy.Of, ComparisonSummary.From,
-                HtmlReport.RenderAsync, stop);
-        });
-        return command;
-    }
+    public static Command Create() => StudyCommand.Create(
+        new Command("compare", Help) { Systems, Program, Set, Faults, Nodes, Clients, Rate, For, Seeds, Final, Attacker, Slo, Quick },
+        "the comparison with charts", Read, Comparison.Run, ComparisonStudy.Of, ComparisonSummary.From, HtmlReport.RenderAsync);
 
     private static ComparisonRequest Read(ParseResult parsed)
     {

@@ -18,16 +18,8 @@ internal static class NetcodeCommand
     public static Command Create()
     {
         var length = CommandOption.Create<string?>("--for", "TIME", "Length of each game in virtual time (default: 2m)");
-        var output = new StudyOutput("the results");
-        var command = new Command("netcode", Help) { length };
-        output.AddTo(command);
-        command.SetAction((parsed, stop) =>
-        {
-            var duration = OptionValues.Time(parsed, length) ?? TimeSpan.FromMinutes(2);
-            return output.ShowAsync(
-                parsed, progress => NetcodeStudy.Run(duration, progress, stop), NetcodeWords.StudyOf, static report => report,
-                HtmlReport.RenderAsync, stop);
-        });
-        return command;
+        return StudyCommand.Create(
+            new Command("netcode", Help) { length }, "the results", parsed => OptionValues.Time(parsed, length) ?? TimeSpan.FromMinutes(2),
+            NetcodeStudy.Run, NetcodeWords.StudyOf, static report => report, HtmlReport.RenderAsync);
     }
 }

@@ -27,19 +27,16 @@ internal static class RecoveryCommand
         var outage = CommandOption.Create<string?>("--outage", "TIME", "Time until a failed machine is back (default: 10s)");
         var seeds = CommandOption.Create<string?>(
             "--seeds", "A..B", "Seeds, each with a failure at another moment; the worst result counts (default: 1..3)");
-        var output = new StudyOutput("the comparison");
-        var command = new Command("recovery", Help) { strategies, outage, seeds };
-        output.AddTo(command);
-        command.SetAction((parsed, stop) =>
+        return StudyCommand.Create(
+            new Command("recovery", Help) { strategies, outage, seeds }, "the comparison",
+            Read, RecoveryComparison.Run, RecoveryWords.StudyOf, RecoverySummary.From, HtmlReport.RenderAsync);
+
+        RecoveryRequest Read(ParseResult parsed)
         {
             var named = parsed.GetValue(strategies)!;
             var request = new RecoveryRequest(named.Length == 0 ? RecoveryRequest.Usual : [.. named.Select(SystemVariant.Parse)]);
             if (OptionValues.Time(parsed, outage) is { } time) request = request with { Outage = time };
-            if (parsed.GetValue(seeds) is { } range) request = request with { Seeds = CampaignSeeds.Parse(range) };
-            return output.ShowAsync(
-                parsed, progress => RecoveryComparison.Run(request, progress, stop), RecoveryWords.StudyOf, RecoverySummary.From,
-                HtmlReport.RenderAsync, stop);
-        });
-        return command;
+            return parsed.GetValue(seeds) is { } range ? request with { Seeds = CampaignSeeds.Parse(range) } : request;
+        }
     }
 }
