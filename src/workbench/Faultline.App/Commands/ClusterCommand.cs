@@ -55,9 +55,12 @@ internal static class ClusterCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             var folder = parsed.GetValue(Data)!;
-            var name = parsed.GetValue(system);
-            var wanted = new NewCluster(parsed.GetValue(nodes), parsed.GetValue(port), Options(parsed.GetValue(set) ?? []));
-            using var cluster = LocalCluster.IsIn(folder) ? Existing(folder, name, wanted) : New(folder, Find(name, folder), wanted);
+            var (name, count, first) = (parsed.GetValue(system), parsed.GetValue(nodes), parsed.GetValue(port));
+            var options = Options(parsed.GetValue(set) ?? []);
+            var isNew = !LocalCluster.IsIn(folder);
+            using var cluster = isNew ? New(folder, Find(name, folder), count, first, options) : LocalCluster.Open(folder);
+            if (!isNew && Difference(cluster.File, name, count, first, options) is { } other)
+                throw new BadInputException($"--data {folder} holds {other}: leave that out, or name another folder for a new cluster");
             return await StoppedException.ExplainAsync(
                 () => StartAsync(cluster, cancellation),
                 () => $"nodes that were started go on: see `faultline cluster status --data {folder}`").ConfigureAwait(false);
@@ -170,9 +173,8 @@ internal static class ClusterCommand
             IReadOnlyList<NodeId>[] parts = [.. parsed.GetValue(groups)!.Select(group => Group(cluster, group))];
             var twice = parts.SelectMany(static part => part).CountBy(static node => node).FirstOrDefault(static same => same.Value > 1);
             if (twice.Value > 1) throw new BadInputException($"{twice.Key} is in two groups: name each node once");
-            var silent = await ExplainAsync(cluster, () => cluster.PartitionAsync(parts, cancellation)).ConfigureAwait(false);
-            Tell(cluster, silent, "cut the network");
-            return ExitCode.Held;
+            return await ChangeNetworkAsync(cluster, () => cluster.PartitionAsync(parts, cancellation), "cut the network")
+                .ConfigureAwait(false);
         });
         return command;
     }
@@ -183,34 +185,36 @@ internal static class ClusterCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             using var cluster = LocalCluster.Open(parsed.GetValue(Data)!);
-            var silent = await ExplainAsync(cluster, () => cluster.HealAsync(cancellation)).ConfigureAwait(false);
-            Tell(cluster, silent, "all partitions have ended");
-            return ExitCode.Held;
+            return await ChangeNetworkAsync(cluster, () => cluster.HealAsync(cancellation), "all partitions have ended")
+                .ConfigureAwait(false);
         });
         return command;
     }
 
-    private static Task<IReadOnlyList<NodeId>> ExplainAsync(LocalCluster cluster, Func<Task<IReadOnlyList<NodeId>>> change) =>
-        StoppedException.ExplainAsync(change, () => "some connections may have changed already: repeat the command, "
-            + $"or end all partitions with `faultline cluster heal --data {cluster.Folder}`");
-
-    private static void Tell(LocalCluster cluster, IReadOnlyList<NodeId> silent, string done)
+    private static async Task<int> ChangeNetworkAsync(LocalCluster cluster, Func<Task<IReadOnlyList<NodeId>>> change, string done)
     {
+        var silent = await StoppedException.ExplainAsync(change, () => "some connections may have changed already: repeat the command, "
+            + $"or end all partitions with `faultline cluster heal --data {cluster.Folder}`").ConfigureAwait(false);
         if (silent.Count == cluster.File.Nodes.Count)
             throw new BadInputException($"no node answers, so nothing has changed: see `faultline cluster status --data {cluster.Folder}`");
         AnsiConsole.MarkupLineInterpolated($"{done}");
         if (silent.Count > 0) Words.Note($"{Names(silent)} did not answer; the change applies there after a restart");
+        return ExitCode.Held;
     }
 
-    private static LocalCluster New(string folder, SystemDefinition system, NewCluster wanted) => LocalCluster.Create(
-        folder, system, wanted.Nodes ?? LocalCluster.DefaultNodesOf(system), wanted.Options, wanted.Port);
+    private static LocalCluster New(
+        string folder, SystemDefinition system, int? nodes, int? port, SortedDictionary<string, string> options) =>
+        LocalCluster.Create(folder, system, nodes ?? LocalCluster.DefaultNodesOf(system), options, port);
 
-    private static LocalCluster Existing(string folder, string? name, NewCluster wanted)
+    /// <summary>Describes how an existing cluster differs from the user's settings for a new one; null if it does not.</summary>
+    private static string? Difference(ClusterFile there, string? system, int? nodes, int? port, SortedDictionary<string, string> options)
     {
-        var cluster = LocalCluster.Open(folder);
-        if (wanted.Validate(cluster.File, name) is not { } objection) return cluster;
-        cluster.Dispose();
-        throw new BadInputException($"--data {folder} holds {objection}: leave that out, or name another folder for a new cluster");
+        if (system is not null && system != there.System.Name) return $"a {there.System.Name} cluster, and not {system}";
+        if (nodes is not null && nodes != there.Nodes.Count) return $"a cluster of {there.Nodes.Count} nodes, and not {nodes}";
+        if (port is not null && there.Nodes.Values.First() is IPEndPoint first && first.Port != port)
+            return $"a cluster whose first port is {first.Port}, and not {port}";
+        var other = options.FirstOrDefault(option => !there.Options.Values.TryGetValue(option.Key, out var value) || value != option.Value);
+        return other.Key is null ? null : $"a cluster that was made without {other.Key}={other.Value}";
     }
 
     private static SystemDefinition Find(string? name, string folder)
@@ -242,22 +246,4 @@ internal static class ClusterCommand
             : throw new BadInputException($"there is no node \"{name}\": there are {Names(cluster.Nodes)}"))];
 
     private static string Names(IEnumerable<NodeId> nodes) => string.Join(", ", nodes);
-}
-
-/// <summary>The user's settings for a new cluster.</summary>
-/// <param name="Nodes">The number of nodes; null for the default.</param>
-/// <param name="Port">The first node's port; null for any.</param>
-/// <param name="Options">The system's options.</param>
-internal sealed record NewCluster(int? Nodes, int? Port, IReadOnlyDictionary<string, string> Options)
-{
-    /// <summary>Describes how an existing cluster differs from the requested one; null if it does not.</summary>
-    public string? Validate(ClusterFile there, string? system)
-    {
-        if (system is not null && system != there.System.Name) return $"a {there.System.Name} cluster, and not {system}";
-        if (Nodes is { } nodes && nodes != there.Nodes.Count) return $"a cluster of {there.Nodes.Count} nodes, and not {nodes}";
-        if (Port is { } port && there.Nodes.Values.First() is IPEndPoint first && first.Port != port)
-            return $"a cluster whose first port is {first.Port}, and not {port}";
-        var other = Options.FirstOrDefault(option => !there.Options.Values.TryGetValue(option.Key, out var value) || value != option.Value);
-        return other.Key is null ? null : $"a cluster that was made without {other.Key}={other.Value}";
-    }
 }

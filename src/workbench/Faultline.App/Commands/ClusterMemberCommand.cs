@@ -15,197 +15,94 @@ internal static class ClusterMemberCommand
 {
     private static readonly Option<string> Data = ClusterCommand.DataOption();
 
+    private static readonly Option<string?> Address = CommandOption.Create<string?>("--address", "HOST:PORT",
+        "Where it listens, such as 10.0.0.4:7101 (default: a free port of this machine, where the cluster runs here)");
+
     public static Command Create() => new("member", "List the members of a cluster, or change them while it serves.")
     {
-        CreateList(), CreateAdd(), CreatePromote(), CreateRemove(), CreateReplace(), CreateMove(), CreateLead(),
+        CreateList(),
+        CreateChange(
+            new Command("add", "Add a node as a learner: it gets all data and does not vote until it is promoted.")
+            {
+                NodeArgument("node", "The new node, such as n4. Its name must be a new one."), Address,
+            },
+            static (change, parsed) => change.AddAsync(Node(parsed, "node"), AddressOf(parsed))),
+        CreateChange(
+            new Command("promote", "Let a learner vote, as soon as it has caught up.") { NodeArgument("node", "The learner.") },
+            static (change, parsed) => change.PromoteAsync(Node(parsed, "node"))),
+        CreateChange(
+            new Command("remove", "Remove a member for good, and stop it where it was started from here.")
+            {
+                NodeArgument("node", "The member."),
+            },
+            static (change, parsed) => change.RemoveAsync(Node(parsed, "node"))),
+        CreateChange(
+            new Command("replace", "Replace a member by a new node: add and promote the new one, then remove the old one.")
+            {
+                NodeArgument("old", "The member that goes. It may be down."),
+                NodeArgument("new", "The node that takes its place. Its name must be a new one."), Address,
+            },
+            static (change, parsed) => change.ReplaceAsync(Node(parsed, "old"), Node(parsed, "new"), AddressOf(parsed))),
+        CreateChange(
+            new Command("move", "Tell the cluster a member's new address.")
+            {
+                NodeArgument("node", "The member. It keeps its data."), Address,
+            },
+            static (change, parsed) => change.MoveAsync(Node(parsed, "node"), AddressOf(parsed))),
+        CreateChange(
+            new Command("lead", "Make a voter the leader, for example before you stop the present leader.")
+            {
+                NodeArgument("node", "The voter that is to lead."),
+            },
+            static (change, parsed) => change.LeadAsync(Node(parsed, "node"))),
     };
 
     private static Command CreateList()
     {
         var json = JsonOutput.Option();
         var command = new Command("list", "List the members.") { Data, json };
-        command.SetAction((parsed, cancellation) => RunAsync(parsed, async (cluster, change) =>
+        command.SetAction(async (parsed, cancellation) =>
         {
-            var members = await cluster.AskAsync(new ReadMembers(), change.Waits, cancellation).ConfigureAwait(false);
-            return () =>
+            using var cluster = LocalCluster.Open(parsed.GetValue(Data)!);
+            var members = await ProgressLine.DuringAsync(line => cluster.AskAsync(new ReadMembers(), line.ShowStage, cancellation))
+                .ConfigureAwait(false);
+            if (parsed.GetValue(json)) JsonOutput.Write(members);
+            else Show(cluster, members);
+            if (cluster.FileTrouble is { } trouble) Words.Note(trouble);
+            return ExitCode.Held;
+        });
+        return command;
+    }
+
+    /// <summary>Lets a command change the members. If it is stopped or fails, it tells what it has done.</summary>
+    private static Command CreateChange(Command command, Func<MemberChange, ParseResult, Task<string>> act)
+    {
+        command.Add(Data);
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            using var cluster = LocalCluster.Open(parsed.GetValue(Data)!);
+            var done = new List<string>();
+            try
             {
-                if (parsed.GetValue(json)) JsonOutput.Write(members);
-                else Show(cluster, members);
-            };
-        }));
-        return command;
-    }
-
-    private static Command CreateAdd()
-    {
-        var (node, address) = (NodeArgument("node", "The new node, such as n4. Its name must be a new one."), AddressOption());
-        var command = new Command("add", "Add a node as a learner: it gets all data and does not vote until it is promoted.")
-        {
-            node, address, Data,
-        };
-        command.SetAction((parsed, cancellation) => ChangeAsync(parsed, async (cluster, change) =>
-        {
-            var id = Node(parsed, node);
-            await AddAsync(cluster, id, Address(parsed, address), change, cancellation).ConfigureAwait(false);
-            return () => Console.WriteLine($"{id} is a learner: `faultline cluster member promote {id}` lets it vote");
-        }));
-        return command;
-    }
-
-    private static Command CreatePromote() => CreateChange(
-        "promote", "Let a learner vote, as soon as it has caught up.", "The learner.", static id => new PromoteMember(id), "votes");
-
-    private static Command CreateLead() => CreateChange(
-        "lead", "Make a voter the leader, for example before you stop the present leader.", "The voter that is to lead.",
-        static id => new LeadMember(id), "leads");
-
-    /// <summary>A command that changes one member and nothing else.</summary>
-    private static Command CreateChange(
-        string name, string description, string member, Func<NodeId, MemberOperation> operation, string done)
-    {
-        var node = NodeArgument("node", member);
-        var command = new Command(name, description) { node, Data };
-        command.SetAction((parsed, cancellation) => ChangeAsync(parsed, async (cluster, change) =>
-        {
-            var id = Node(parsed, node);
-            await cluster.AskAsync(operation(id), change.Waits, cancellation).ConfigureAwait(false);
-            return () => Console.WriteLine($"{id} {done}");
-        }));
-        return command;
-    }
-
-    private static Command CreateRemove()
-    {
-        var node = NodeArgument("node", "The member.");
-        var command = new Command("remove", "Remove a member for good, and stop it where it was started from here.") { node, Data };
-        command.SetAction((parsed, cancellation) => ChangeAsync(parsed, async (cluster, change) =>
-        {
-            var done = await RemoveAsync(cluster, Node(parsed, node), change, cancellation).ConfigureAwait(false);
-            return () => Console.WriteLine(done);
-        }));
-        return command;
-    }
-
-    private static Command CreateReplace()
-    {
-        var old = NodeArgument("old", "The member that goes. It may be down.");
-        var (node, address) = (NodeArgument("new", "The node that takes its place. Its name must be a new one."), AddressOption());
-        var command = new Command("replace", "Replace a member by a new node: add and promote the new one, then remove the old one.")
-        {
-            old, node, address, Data,
-        };
-        command.SetAction((parsed, cancellation) => ChangeAsync(parsed, async (cluster, change) =>
-        {
-            var (from, to) = (Node(parsed, old), Node(parsed, node));
-            await AddAsync(cluster, to, Address(parsed, address), change, cancellation).ConfigureAwait(false);
-            await cluster.AskAsync(new PromoteMember(to), change.Waits, cancellation).ConfigureAwait(false);
-            change.Done.Add($"{to} votes");
-            var done = await RemoveAsync(cluster, from, change, cancellation).ConfigureAwait(false);
-            return () => Console.WriteLine($"{to} votes; {done}");
-        }));
-        return command;
-    }
-
-    private static Command CreateMove()
-    {
-        var (node, address) = (NodeArgument("node", "The member. It keeps its data."), AddressOption());
-        var command = new Command("move", "Tell the cluster a member's new address.") { node, address, Data };
-        command.SetAction((parsed, cancellation) => ChangeAsync(parsed, async (cluster, change) =>
-        {
-            var (id, to) = (Node(parsed, node), Address(parsed, address));
-            var isHere = File.Exists(cluster.ConfigOf(id));
-            if (to is null && !isHere) throw NeedsAddress(id);
-            to ??= LocalCluster.FreeAddress();
-            if (isHere)
+                Console.WriteLine(await ProgressLine.DuringAsync(
+                    line => act(new MemberChange(cluster, line.ShowStage, done, cancellation), parsed)).ConfigureAwait(false));
+            }
+            catch (OperationCanceledException error)
             {
-                // It reaches the others from its new address, and they answer it there, before they know that it has moved.
-                var wasRunning = cluster.ProcessOf(id) is not null;
-                cluster.SetAddress(id, to);
-                change.Done.Add($"{id} listens on {NodeAddress.Write(to)} from its next start on");
-                await cluster.StopAsync([id], static _ => { }, cancellation).ConfigureAwait(false);
-                if (wasRunning)
-                {
-                    await cluster.StartAsync(Self.Command, [id], cancellation).ConfigureAwait(false);
-
-                    // Without a leader, clients only get the previous addresses of the members.
-                    await cluster.WaitForLeaderAsync(cancellation).ConfigureAwait(false);
-                }
+                var left = done.Count > 0 ? $"{string.Join(", ", done)}, and the next step" : "the change";
+                throw new StoppedException(
+                    $"{left} may still be made: see `faultline cluster member list --data {parsed.GetValue(Data)}`, "
+                    + "and repeat the command to finish it", error);
+            }
+            catch (Exception error) when (done.Count > 0 && error is BadInputException or SetupException)
+            {
+                throw new BadInputException($"{error.Message}; {string.Join(", ", done)}: repeat the command to finish it", error);
             }
 
-            await cluster.AskAsync(new MoveMember(id, NodeAddress.Write(to)), change.Waits, cancellation).ConfigureAwait(false);
-            var next = isHere ? "" : ": set that address in its file, and start it there";
-            return () => Console.WriteLine($"{id} is at {NodeAddress.Write(to)}{next}");
-        }));
+            if (cluster.FileTrouble is { } trouble) Words.Note(trouble);
+            return ExitCode.Held;
+        });
         return command;
-    }
-
-    private static BadInputException NeedsAddress(NodeId node) =>
-        new($"--address is missing: say where {node} will listen, such as 10.0.0.4:7101");
-
-    private static async Task AddAsync(
-        LocalCluster cluster, NodeId node, EndPoint? address, MemberChange change, CancellationToken cancellation)
-    {
-        var startsHere = address is null;
-        if (startsHere && !cluster.IsHere) throw NeedsAddress(node);
-
-        // One that was added and not made to its end keeps its address.
-        address ??= cluster.File.Nodes.GetValueOrDefault(node) ?? LocalCluster.FreeAddress();
-        await cluster.AskAsync(new AddMember(node, NodeAddress.Write(address)), change.Waits, cancellation).ConfigureAwait(false);
-        change.Done.Add($"{node} is a learner");
-        if (!startsHere) return;
-        cluster.CreateMember(node);
-        await cluster.StartAsync(Self.Command, [node], cancellation).ConfigureAwait(false);
-    }
-
-    private static async Task<string> RemoveAsync(
-        LocalCluster cluster, NodeId node, MemberChange change, CancellationToken cancellation)
-    {
-        await cluster.AskAsync(new RemoveMember(node), change.Waits, cancellation).ConfigureAwait(false);
-        change.Done.Add($"{node} was removed");
-        var wasHere = cluster.ProcessOf(node) is not null;
-        if (wasHere) await cluster.StopAsync([node], static _ => { }, cancellation).ConfigureAwait(false);
-        return $"{node} was removed" + (wasHere ? " and stopped" : ": stop it where it runs");
-    }
-
-    /// <summary>Runs a command that changes the members. If it is stopped or fails, it tells what it has done.</summary>
-    private static async Task<int> ChangeAsync(ParseResult parsed, Func<LocalCluster, MemberChange, Task<Action>> act)
-    {
-        var done = "";
-        try
-        {
-            return await StoppedException.ExplainAsync(
-                () => RunAsync(parsed, async (cluster, change) =>
-                {
-                    try
-                    {
-                        return await act(cluster, change).ConfigureAwait(false);
-                    }
-                    finally
-                    {
-                        done = string.Join(", ", change.Done);
-                    }
-                }),
-                () => (done.Length > 0 ? $"{done}, and the next step may still be made" : "the change may still be made")
-                    + $": see `faultline cluster member list --data {parsed.GetValue(Data)}`, and repeat the command to finish it")
-                .ConfigureAwait(false);
-        }
-        catch (Exception error) when (done.Length > 0 && error is BadInputException or SetupException)
-        {
-            throw new BadInputException($"{error.Message}; {done}: repeat the command to finish it", error);
-        }
-    }
-
-    /// <summary>Opens the cluster, and reports what it waits for.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="act">Runs the command; the returned action prints the result.</param>
-    private static async Task<int> RunAsync(ParseResult parsed, Func<LocalCluster, MemberChange, Task<Action>> act)
-    {
-        using var cluster = LocalCluster.Open(parsed.GetValue(Data)!);
-        Action show;
-        using (var line = new ProgressLine()) show = await act(cluster, new MemberChange(line.ShowStage, [])).ConfigureAwait(false);
-        show();
-        if (cluster.FileTrouble is { } trouble) Words.Note(trouble);
-        return ExitCode.Held;
     }
 
     private static void Show(LocalCluster cluster, MemberList members)
@@ -229,27 +126,19 @@ internal static class ClusterMemberCommand
 
     private static Argument<string> NodeArgument(string name, string description) => new(name) { Description = description };
 
-    private static Option<string?> AddressOption() => CommandOption.Create<string?>("--address", "HOST:PORT",
-        "Where it listens, such as 10.0.0.4:7101 (default: a free port of this machine, where the cluster runs here)");
-
-    private static NodeId Node(ParseResult parsed, Argument<string> argument)
+    private static NodeId Node(ParseResult parsed, string argument)
     {
-        var name = parsed.GetValue(argument)!;
+        var name = parsed.GetValue<string>(argument)!;
         return NodeId.TryParse(name, out var id) && !id.IsClient
             ? id
             : throw new BadInputException($"\"{name}\" is not a valid node name: write n4, for example");
     }
 
-    private static EndPoint? Address(ParseResult parsed, Option<string?> option)
+    private static EndPoint? AddressOf(ParseResult parsed)
     {
-        if (parsed.GetValue(option) is not { } text) return null;
+        if (parsed.GetValue(Address) is not { } text) return null;
         return NodeAddress.TryParse(text, out var address)
             ? address
             : throw new BadInputException($"--address cannot be \"{text}\": write a host and a port, such as 10.0.0.4:7101");
     }
-
-    /// <summary>A change of the members that is being made.</summary>
-    /// <param name="Waits">Shows what it waits for.</param>
-    /// <param name="Done">The steps that have been made.</param>
-    private sealed record MemberChange(Action<string> Waits, List<string> Done);
 }
