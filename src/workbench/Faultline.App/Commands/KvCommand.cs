@@ -15,7 +15,7 @@ internal static class KvCommand
 {
     public const string Help = "Read and write keys of a real cluster.";
 
-    /// <summary>The option of the cluster's folder. All commands share it, because <see cref="AskAsync"/> reads it.</summary>
+    /// <summary>The option of the cluster's folder. All commands share it, because <see cref="Open"/> reads it.</summary>
     public static Option<string> Data { get; } = ClusterCommand.DataOption();
 
     private static readonly Argument<string> Key = new("key") { Description = "Key" };
@@ -39,18 +39,18 @@ internal static class KvCommand
         ParseResult parsed, MachineOperation operation, Func<TResult, int> show, CancellationToken cancellation)
         where TResult : OperationResult
     {
-        var folder = parsed.GetValue(Data)!;
-        if (operation is KeySpaceOperation) MustHaveKeySpace(folder);
-        await using var clients = RealClients.Open(folder, 1);
+        await using var clients = Open(parsed, needsKeySpace: operation is KeySpaceOperation);
         var ending = await clients.AskAsync(0, operation).WaitAsync(cancellation).ConfigureAwait(false);
         return ending.Result is TResult result ? show(result) : Complain(clients, operation, ending);
     }
 
-    /// <summary>Rejects a cluster whose system has no key space.</summary>
-    public static void MustHaveKeySpace(string folder)
+    /// <summary>Opens clients of the cluster. It is rejected if the command needs a key space, and its system has none.</summary>
+    public static ClientPool Open(ParseResult parsed, bool needsKeySpace = true, int clients = 1)
     {
-        if (!RealClients.HaveKeySpace(folder))
-            throw new BadInputException(
+        var folder = parsed.GetValue(Data)!;
+        return !needsKeySpace || RealClients.HaveKeySpace(folder)
+            ? RealClients.Open(folder, clients)
+            : throw new BadInputException(
                 $"--data {folder}: this system knows get, put, cas and delete of one key alone; kv-paxos knows more");
     }
 
@@ -137,11 +137,7 @@ internal static class KvCommand
             var key = parsed.GetValue(Key)!;
             if (!parsed.GetValue(prefix)) return AskAsync<KvResult>(parsed, new KvDelete(key), Tell, cancellation);
             var delete = new KvTxn([], [new KvAction(KvActionKind.Delete, key, KeyOrder.EndOfPrefix(key))], []);
-            return AskAsync<KvCommit>(parsed, delete, static commit =>
-            {
-                Console.WriteLine($"{commit.Outcomes[0].Deleted} deleted");
-                return ExitCode.Held;
-            }, cancellation);
+            return AskAsync<KvCommit>(parsed, delete, static commit => Tell($"{commit.Outcomes[0].Deleted} deleted"), cancellation);
         });
         return command;
     }
@@ -157,19 +153,19 @@ internal static class KvCommand
         command.SetAction((parsed, cancellation) =>
         {
             var transaction = OptionValues.WellFormed(() => TransactionJson.Read(json.Of(parsed)));
-            return AskAsync<KvCommit>(parsed, transaction, commit =>
-            {
-                Console.WriteLine(TransactionJson.Write(transaction, commit));
-                return commit.Succeeded ? ExitCode.Held : ExitCode.Broken;
-            }, cancellation);
+            return AskAsync<KvCommit>(
+                parsed, transaction, commit => Tell(TransactionJson.Write(transaction, commit), commit.Succeeded), cancellation);
         });
         return command;
     }
 
     /// <summary>Prints the result of a write.</summary>
-    public static int Tell(KvResult result)
+    public static int Tell(KvResult result) => Tell($"{result}", result.Applied);
+
+    /// <summary>Prints a result, and gives its exit code.</summary>
+    public static int Tell(string result, bool isSuccess = true)
     {
         Console.WriteLine(result);
-        return result.Applied ? ExitCode.Held : ExitCode.Broken;
+        return isSuccess ? ExitCode.Held : ExitCode.Broken;
     }
 }

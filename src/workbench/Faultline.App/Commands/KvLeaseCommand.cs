@@ -24,11 +24,7 @@ internal static class KvLeaseCommand
         {
             var grant = new KvGrant(parsed.GetValue(ttl));
             if (KeySpaceLimits.ObjectionTo(grant) is { } objection) throw new BadInputException(objection);
-            return KvCommand.AskAsync<KvLease>(parsed, grant, static lease =>
-            {
-                Console.WriteLine(lease.Lease);
-                return ExitCode.Held;
-            }, cancellation);
+            return KvCommand.AskAsync<KvLease>(parsed, grant, static lease => KvCommand.Tell($"{lease.Lease}"), cancellation);
         });
         return command;
     }
@@ -49,9 +45,7 @@ internal static class KvLeaseCommand
                     .ConfigureAwait(false);
             }
 
-            var folder = parsed.GetValue(KvCommand.Data)!;
-            KvCommand.MustHaveKeySpace(folder);
-            await using var clients = RealClients.Open(folder, 1);
+            await using var clients = KvCommand.Open(parsed);
             while (true)
             {
                 var ending = await clients.AskAsync(0, keep).WaitAsync(cancellation).ConfigureAwait(false);

@@ -32,18 +32,13 @@ internal static class KvListCommand
         {
             Prefix, Keys, Count, Json, KvCommand.Revision, KvCommand.Data,
         };
-        command.SetAction(async (parsed, cancellation) =>
-        {
-            var folder = parsed.GetValue(KvCommand.Data)!;
-            KvCommand.MustHaveKeySpace(folder);
-            await using var clients = RealClients.Open(folder, 1);
-            return await PrintAsync(clients, parsed, cancellation).ConfigureAwait(false);
-        });
+        command.SetAction(PrintAsync);
         return command;
     }
 
-    private static async Task<int> PrintAsync(ClientPool clients, ParseResult parsed, CancellationToken cancellation)
+    private static async Task<int> PrintAsync(ParseResult parsed, CancellationToken cancellation)
     {
+        await using var clients = KvCommand.Open(parsed);
         var (start, revision) = (parsed.GetValue(Prefix)!, parsed.GetValue(KvCommand.Revision));
         var end = KeyOrder.EndOfPrefix(start);
         var detail = parsed.GetValue(Count) ? KvDetail.Count : parsed.GetValue(Keys) ? KvDetail.Keys : KvDetail.Items;

@@ -41,10 +41,9 @@ internal static class KvLockCommand
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
-        var (folder, name, ttl) = (parsed.GetValue(KvCommand.Data)!, parsed.GetValue(Name)!, parsed.GetValue(Ttl));
+        var (name, ttl) = (parsed.GetValue(Name)!, parsed.GetValue(Ttl));
         if (KeySpaceLimits.ObjectionTo(new KvGrant(ttl)) is { } objection) throw new BadInputException($"--ttl {ttl}: {objection}");
-        KvCommand.MustHaveKeySpace(folder);
-        await using var clients = RealClients.Open(folder, 2);
+        await using var clients = KvCommand.Open(parsed, clients: 2);
         var held = new KvLock(clients, name, ttl);
         var shown = "";
         try

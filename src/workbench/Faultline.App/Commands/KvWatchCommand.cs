@@ -31,10 +31,9 @@ internal static class KvWatchCommand
         };
         command.SetAction(async (parsed, cancellation) =>
         {
-            var folder = parsed.GetValue(KvCommand.Data)!;
-            if (parsed.GetValue(Prefix) || parsed.GetValue(Revision) > 0 || parsed.GetValue(Previous)) KvCommand.MustHaveKeySpace(folder);
-            await using var clients = RealClients.Open(folder, 1);
-            return RealClients.HaveKeySpace(folder)
+            await using var clients = KvCommand.Open(
+                parsed, needsKeySpace: parsed.GetValue(Prefix) || parsed.GetValue(Revision) > 0 || parsed.GetValue(Previous));
+            return RealClients.HaveKeySpace(parsed.GetValue(KvCommand.Data)!)
                 ? await WatchAsync(clients, parsed, cancellation).ConfigureAwait(false)
                 : await ReadAgainAsync(clients, new KvGet(parsed.GetValue(Key)!), cancellation).ConfigureAwait(false);
         });
