@@ -6,12 +6,8 @@ using System.Text.RegularExpressions;
 namespace Faultline.App;
 
 /// <summary>Help that writes each default once and in one way, whether the library or a description names it.</summary>
-internal sealed partial class CommandHelp : SynchronousCommandLineAction
+internal sealed partial class CommandHelp(SynchronousCommandLineAction usual) : SynchronousCommandLineAction
 {
-    private readonly SynchronousCommandLineAction _usual;
-
-    private CommandHelp(SynchronousCommandLineAction usual) => _usual = usual;
-
     /// <summary>Whoever asks for help need not give the rest.</summary>
     public override bool ClearsParseErrors => true;
 
@@ -28,7 +24,7 @@ internal sealed partial class CommandHelp : SynchronousCommandLineAction
         var output = configuration.Output;
         using var help = new StringWriter();
         configuration.Output = help;
-        var code = _usual.Invoke(parseResult);
+        var code = usual.Invoke(parseResult);
         configuration.Output = output;
         output.Write(Default().Replace(help.ToString(), "(default: $1)"));
         return code;

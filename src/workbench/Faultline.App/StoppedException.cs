@@ -1,12 +1,8 @@
 namespace Faultline.App;
 
 /// <summary>The user has stopped a command that may have changed something.</summary>
-internal sealed class StoppedException : OperationCanceledException
+internal sealed class StoppedException(string message, Exception cause) : OperationCanceledException(message, cause)
 {
-    public StoppedException(string message, Exception cause) : base(message, cause)
-    {
-    }
-
     /// <summary>Runs the part of a command that changes something.</summary>
     /// <param name="act">The part.</param>
     /// <param name="left">Says, after a stop, what has happened and how to go on; called only then.</param>

@@ -113,10 +113,6 @@ internal sealed class MaelstromCommand
 
     private readonly Argument<string[]> _arguments = NodeProgram.Arguments();
 
-    private MaelstromCommand()
-    {
-    }
-
     public static Command Create() =>
         new(Name, Help) { new MaelstromCommand().Test() };
 

@@ -16,27 +16,22 @@ internal static class IdWords
     {
         (string, string)[] lines = text.Length > 0 && text.All(char.IsAsciiDigit) && text.Length != Ulid.Length ? Snowflake(text, layout)
             : Guid.TryParse(text, out var uuid) ? Uuid(uuid)
-            : Ulid.TryParse(text, out var ulid) ? Parts(ulid)
-            : throw new BadInputException($"--parse: {Validate(text)}");
+            : Parts(ParseUlid(text));
         return string.Join(Environment.NewLine, lines.Select(static line => $"{line.Item1,-9} {line.Item2}"));
     }
 
-    private static string Validate(string text)
+    private static Ulid ParseUlid(string text)
     {
         try
         {
-            Ulid.Parse(text);
+            return Ulid.Parse(text);
         }
-        catch (FormatException error) when (text.Length == Ulid.Length)
+        catch (FormatException error)
         {
-            return error.Message;
+            throw new BadInputException(text.Length == Ulid.Length
+                ? $"--parse: {error.Message}"
+                : $"--parse: \"{text}\" is not a valid id: write a UUID, a ULID of {Ulid.Length} characters or a number");
         }
-        catch (FormatException)
-        {
-            // It is not meant to be one.
-        }
-
-        return $"\"{text}\" is not a valid id: write a UUID, a ULID of {Ulid.Length} characters or a number";
     }
 
     private static (string, string)[] Snowflake(string text, SnowflakeLayout layout)
