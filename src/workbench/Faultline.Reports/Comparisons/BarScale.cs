@@ -25,14 +25,14 @@ internal sealed class BarScale
         (_steps, _isLinear) = ([.. Enumerable.Range(0, count + 1).Select(place => place * step)], true);
     }
 
-    private BarScale(IReadOnlyList<double> steps, IEnumerable<double> numbers)
+    private BarScale(double[] steps, IEnumerable<double> numbers)
     {
         double[] above = [.. numbers.Where(static number => number > 0).DefaultIfEmpty(1)];
 
         // One step more to the left, so that the shortest bar is one.
-        var first = Math.Max(0, Last(steps, step => step < above.Min() * (1 - 1e-9)));
-        var last = Last(steps, step => step < above.Max() * (1 - 1e-9)) + 1;
-        _steps = [.. steps.Take(Math.Clamp(last, first + 1, steps.Count - 1) + 1).Skip(first)];
+        var first = Math.Max(0, Array.FindLastIndex(steps, step => step < above.Min() * (1 - 1e-9)));
+        var last = Array.FindLastIndex(steps, step => step < above.Max() * (1 - 1e-9)) + 1;
+        _steps = [.. steps.Take(Math.Clamp(last, first + 1, steps.Length - 1) + 1).Skip(first)];
     }
 
     /// <summary>A scale for numbers; those that are not positive have no bar.</summary>
@@ -67,11 +67,4 @@ internal sealed class BarScale
         >= 1 => $"{milliseconds:0} ms",
         _ => $"{1_000 * milliseconds:0} µs",
     };
-
-    private static int Last(IReadOnlyList<double> steps, Func<double, bool> isBelow)
-    {
-        var last = steps.Count - 1;
-        while (last >= 0 && !isBelow(steps[last])) last--;
-        return last;
-    }
 }

@@ -114,11 +114,12 @@ internal sealed class OperationLayout
     private void Place(IReadOnlyList<HistoryEntry> evidence, List<HistoryMoment> moments, int firstNumber)
     {
         var completions = new Dictionary<long, (long Invoked, double Width)>();
-        var end = 0.0;
-        for (var place = 0; place < evidence.Count; place++)
+        var (end, open) = (0.0, new List<(long Invoked, double Width)>());
+        foreach (var (place, entry) in evidence.Index())
         {
-            var entry = evidence[place];
-            if (Ends(entry)) completions[entry.Completed.Index] = (entry.Invoked.Index, WidthOf(LabelOf(entry, firstNumber + place)));
+            var bar = (entry.Invoked.Index, WidthOf(LabelOf(entry, firstNumber + place)));
+            if (Ends(entry)) completions[entry.Completed.Index] = bar;
+            else open.Add(bar);
         }
 
         var x = Left;
@@ -131,13 +132,7 @@ internal sealed class OperationLayout
             x += gap;
         }
 
-        for (var place = 0; place < evidence.Count; place++)
-        {
-            var entry = evidence[place];
-            if (!Ends(entry))
-                end = Math.Max(end, _places[entry.Invoked.Index] + WidthOf(LabelOf(entry, firstNumber + place)) + OpenEnd);
-        }
-
+        foreach (var (invoked, width) in open) end = Math.Max(end, _places[invoked] + width + OpenEnd);
         Width = end;
         if (end >= MinWidth) return;
 
