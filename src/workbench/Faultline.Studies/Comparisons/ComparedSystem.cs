@@ -5,7 +5,7 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Workbench.Comparisons;
 
 /// <summary>A system in a comparison: its settings, and the time of the faults.</summary>
-internal sealed class ComparedSystem
+internal sealed class ComparedSystem(string name, SystemDefinition definition, RunSetup prepared)
 {
     /// <summary>The option that says how deep a block must be.</summary>
     private const string Depth = "confirmations";
@@ -14,18 +14,15 @@ internal sealed class ComparedSystem
 
     private const decimal UsualRate = 100;
 
-    private ComparedSystem(SystemVariant variant, SystemDefinition system, RunSetup setup) =>
-        (Name, System, Settings, Setup) = (variant.ToString(), system, setup.Settings, setup);
-
     /// <summary>The name of the system with the options that the user has set.</summary>
-    public string Name { get; }
+    public string Name => name;
 
-    public SystemDefinition System { get; }
+    public SystemDefinition System => definition;
 
     /// <summary>The settings that all runs of the system share: everything except the seed.</summary>
-    public RunSettings Settings { get; }
+    public RunSettings Settings => Setup.Settings;
 
-    public RunSetup Setup { get; }
+    public RunSetup Setup => prepared;
 
     public FaultTolerance Tolerance => System.Tolerates(Setup.Cluster);
 
@@ -42,8 +39,8 @@ internal sealed class ComparedSystem
     {
         var variant = SystemVariant.Parse(argument);
         var system = SystemRegistry.Find(variant.System);
-        return new ComparedSystem(
-            variant, system, SystemRegistry.IsOfPrograms(system) ? SetupOfPrograms(variant, request) : SetupOf(variant, system, request));
+        var setup = SystemRegistry.IsOfPrograms(system) ? SetupOfPrograms(variant, request) : SetupOf(variant, system, request);
+        return new ComparedSystem(variant.ToString(), system, setup);
     }
 
     /// <summary>The clients are programs, too: they and their load are as their file says.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Text;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 
 namespace Faultline.Workbench.Comparisons;
@@ -31,10 +32,7 @@ public static class ComparisonWords
     {
         { NotPossible: { } why } => why,
         { Verdict: Verdict.Held, IsStandstill: true } => "standstill",
-        { Verdict: Verdict.Held } => "held",
-        { Verdict: Verdict.Broken } => "broken",
-        { Verdict: Verdict.Exceeded } => "exceeded",
-        _ => "undecided",
+        _ => RunSummary.NameOf(report.Verdict),
     };
 
     /// <summary>Summarises the service during a situation, its longest pause and the recovery time.</summary>

@@ -24,17 +24,9 @@ internal static class SituationMeter
     }
 
     /// <summary>The time until the last operation that was waiting at a given moment was answered; null if none was.</summary>
-    public static TimeSpan? Back(History history, TimeSpan healed)
-    {
-        TimeSpan? last = null;
-        foreach (var entry in history.Entries)
-        {
-            if (!IsAnswered(entry) || entry.Scheduled >= healed || entry.Completed.Time < healed) continue;
-            if (last is null || entry.Completed.Time - healed > last) last = entry.Completed.Time - healed;
-        }
-
-        return last;
-    }
+    public static TimeSpan? Back(History history, TimeSpan healed) => history.Entries
+        .Where(entry => IsAnswered(entry) && entry.Scheduled < healed && entry.Completed.Time >= healed)
+        .Max(entry => (TimeSpan?)(entry.Completed.Time - healed));
 
     /// <summary>The times from a user's wish to the answer of each write, shortest first.</summary>
     public static IEnumerable<TimeSpan> Writes(History history) => history.Entries
@@ -45,5 +37,5 @@ internal static class SituationMeter
     public static TimeSpan? Percentile(IReadOnlyList<TimeSpan> inOrder, int percent) =>
         inOrder.Count == 0 ? null : inOrder[(int)Math.Min(inOrder.Count - 1, (long)inOrder.Count * percent / 100)];
 
-    private static bool IsAnswered(HistoryEntry entry) => entry.HasEnded && entry.Outcome == OperationOutcome.Ok;
+    public static bool IsAnswered(HistoryEntry entry) => entry.HasEnded && entry.Outcome == OperationOutcome.Ok;
 }

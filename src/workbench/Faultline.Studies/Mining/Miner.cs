@@ -49,13 +49,12 @@ public static class Miner
         private long _next = -1;
         private long _hashes;
         private long _foundAt = long.MaxValue;
-        private TimeSpan _end;
 
         public BlockHeader? Found { get; private set; }
 
         public long Hashes => _hashes;
 
-        public TimeSpan Elapsed => _end;
+        public TimeSpan Elapsed { get; private set; }
 
         public void Search()
         {
@@ -79,7 +78,7 @@ public static class Miner
                 request.Progress?.Invoke(Volatile.Read(ref _hashes), _watch.Elapsed);
             }
 
-            lock (_lock) _end = _watch.Elapsed;
+            lock (_lock) Elapsed = _watch.Elapsed;
         }
 
         private bool IsOver() => cancellation.IsCancellationRequested || (request.TimeLimit is { } limit && _watch.Elapsed >= limit);

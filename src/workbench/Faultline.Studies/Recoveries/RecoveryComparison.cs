@@ -85,7 +85,7 @@ public static class RecoveryComparison
     private static StrategyReport Compare(
         RecoveryRequest request, SystemVariant strategy, RunSettings settings, CancellationToken cancellation)
     {
-        var outcomes = new Dictionary<MachineFailure, List<FailureOutcome>> { [MachineFailure.Crash] = [], [MachineFailure.Loss] = [] };
+        var (crashes, losses) = (new List<FailureOutcome>(), new List<FailureOutcome>());
         WriteCosts? costs = null;
         for (var place = 0; place < request.Seeds.Count; place++)
         {
@@ -95,26 +95,23 @@ public static class RecoveryComparison
             var leader = new LeaderWatch(failure);
             var calm = Run(seeded, FaultPlan.Empty, Script(request, reads: false), leader, cancellation);
             costs ??= CostsOf(calm);
-            foreach (var (kind, results) in outcomes)
+            crashes.Add(Fail(new CrashFault { Start = failure, End = failure + request.Outage, Nodes = [leader.Leader] }));
+            losses.Add(Fail(new DiskLossFault { Start = failure, End = failure + request.Outage, Nodes = [leader.Leader] }));
+
+            FailureOutcome Fail(Fault fault)
             {
-                var watch = new RecoveryWatch(failure, failure + request.Outage);
-                var plan = new FaultPlan([Fault(kind, leader.Leader, failure, failure + request.Outage)]);
-                var report = Run(seeded, plan, Script(request, reads: true), watch, cancellation);
-                results.Add(OutcomeOf(report.History, failure, watch));
+                var watch = new RecoveryWatch(fault.Start, fault.End);
+                var report = Run(seeded, new FaultPlan([fault]), Script(request, reads: true), watch, cancellation);
+                return OutcomeOf(report.History, failure, watch);
             }
         }
 
-        return new StrategyReport(
-            strategy, settings.Nodes, costs!, Worst(outcomes[MachineFailure.Crash]), Worst(outcomes[MachineFailure.Loss]));
+        return new StrategyReport(strategy, settings.Nodes, costs!, Worst(crashes), Worst(losses));
     }
 
     private static RunReport Run(
         RunSettings settings, FaultPlan plan, WorkloadScript script, WorldObserver observer, CancellationToken cancellation) =>
         Runner.Run(RunSetup.Create(settings, plan, script), new RunOptions { Observer = observer, Cancellation = cancellation }).Report;
-
-    private static Fault Fault(MachineFailure kind, NodeId node, TimeSpan start, TimeSpan end) => kind == MachineFailure.Crash
-        ? new CrashFault { Start = start, End = end, Nodes = [node] }
-        : new DiskLossFault { Start = start, End = end, Nodes = [node] };
 
     /// <summary>Writes at a steady rate, and afterwards a read of each key.</summary>
     private static WorkloadScript Script(RecoveryRequest request, bool reads)
@@ -136,7 +133,7 @@ public static class RecoveryComparison
 
     private static WriteCosts CostsOf(RunReport calm)
     {
-        TimeSpan[] writes = [.. calm.History.Entries.Where(static entry => IsAnswered(entry) && entry.Scheduled >= Begin)
+        TimeSpan[] writes = [.. calm.History.Entries.Where(SituationMeter.IsAnswered).Where(static entry => entry.Scheduled >= Begin)
             .Select(static entry => entry.Completed.Time - entry.Scheduled).Order()];
         var median = SituationMeter.Percentile(writes, 50) ?? TimeSpan.Zero;
         var all = Math.Max(1.0, calm.ServiceLevels.Ok);
@@ -147,14 +144,14 @@ public static class RecoveryComparison
 
     private static FailureOutcome OutcomeOf(History history, TimeSpan failure, RecoveryWatch watch)
     {
-        var there = history.Entries.Where(IsAnswered)
+        var there = history.Entries.Where(SituationMeter.IsAnswered)
             .Where(static entry => entry is { Operation: KvGet, Result: KvResult { Value: not null } })
             .Select(static entry => ((KvGet)entry.Operation).Key).ToHashSet(StringComparer.Ordinal);
         var (lost, oldest) = (0, failure);
         TimeSpan? served = null;
         foreach (var entry in history.Entries)
         {
-            if (entry.Operation is not KvPut put || !IsAnswered(entry)) continue;
+            if (entry.Operation is not KvPut put || !SituationMeter.IsAnswered(entry)) continue;
             if (entry.Scheduled >= failure && !(entry.Completed.Time >= served)) served = entry.Completed.Time;
             if (there.Contains(put.Key)) continue;
             lost++;
@@ -168,6 +165,4 @@ public static class RecoveryComparison
     private static FailureOutcome Worst(IReadOnlyList<FailureOutcome> outcomes) => new(
         outcomes.Max(static outcome => outcome.LostWrites), outcomes.Max(static outcome => outcome.LostTime),
         outcomes.Any(static outcome => outcome.Served is null) ? null : outcomes.MaxBy(static outcome => outcome.Served!.Total)!.Served);
-
-    private static bool IsAnswered(HistoryEntry entry) => entry.HasEnded && entry.Outcome == OperationOutcome.Ok;
 }
