@@ -1,11 +1,10 @@
 // The block tree of a run: branches, intervals, difficulty, and what a change of the past does.
 import { did } from "./lesson.js";
-import { attempt, button, clock, make, svg } from "./page.js";
+import { $, attempt, button, clock, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
 import { record, saved } from "./recording.js";
 
-const $ = selector => document.querySelector(selector);
 const form = $("#settings");
 const [step, width, height, rowHeight, left] = [54, 40, 28, 44, 78];
 const [cutAt, confirmations, miners] = [2 * 3600, 6, 10];

@@ -1,9 +1,7 @@
 // A cluster of real processes on the stage: looks at it each second, and does things to its nodes.
-import { attempt, button, make } from "./page.js";
+import { $, attempt, button, make } from "./page.js";
 import { ask } from "./player.js";
 import { Stage } from "./stage.js";
-
-const $ = selector => document.querySelector(selector);
 
 let stage = null;
 let state = null;

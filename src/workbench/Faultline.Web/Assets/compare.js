@@ -2,14 +2,13 @@
 import { ChatWindow } from "./chat.js";
 import { Lanes } from "./lanes.js";
 import { did, prediction } from "./lesson.js";
-import { attempt, clock, fromLink, keepLink, make, speedText } from "./page.js";
+import { $, attempt, clock, fromLink, keepLink, make, speedText } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
 import { isRecorded, record } from "./recording.js";
 import { saveButton } from "./save.js";
 import { Stage } from "./stage.js";
 
-const $ = selector => document.querySelector(selector);
 const form = $("#pair");
 const bar = $("#when");
 const cut = $("#cut");

@@ -1,6 +1,8 @@
 // Shared by the scripts of several pages: elements, texts for times, and links that open the same run again.
 import { recorder, saved } from "./recording.js";
 
+export const $ = selector => document.querySelector(selector);
+
 export const make = (name, properties = {}, ...content) => {
   const element = Object.assign(document.createElement(name), properties);
   element.append(...content);

@@ -1,12 +1,11 @@
 // One round of Paxos: the server runs the real nodes, and this page shows one message after another.
 import { did } from "./lesson.js";
-import { attempt, button, fromLink, keepLink, make, svg } from "./page.js";
+import { $, attempt, button, fromLink, keepLink, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
 import { pose } from "./question.js";
 import { record } from "./recording.js";
 
-const $ = selector => document.querySelector(selector);
 const kinds = ["Prepare", "Promise", "Accept", "Accepted", "Nack"];
 const wishes = { n1: "Monday", n2: "Wednesday", n3: "Friday" };
 

@@ -1,5 +1,5 @@
 // Saves what a stage or a diagram shows as a picture, for slides and papers.
-import { button, download, make } from "./page.js";
+import { button, download, make, svg } from "./page.js";
 
 // Buttons that save a picture; draw gives it as an <svg> element.
 export const pictureButtons = (name, draw) => make("span", { className: "pictures" },
@@ -20,18 +20,8 @@ async function toPng(text, drawing) {
   return new Promise(done => canvas.toBlob(done));
 }
 
-const element = (name, attributes, text = "") => {
-  const made = document.createElementNS("http://www.w3.org/2000/svg", name);
-  for (const [key, value] of Object.entries(attributes)) if (value !== undefined && value !== "") made.setAttribute(key, value);
-  if (text) made.textContent = text;
-  return made;
-};
-
-const sheet = (width, height, ground) => {
-  const made = element("svg", { width, height, viewBox: `0 0 ${width} ${height}` });
-  made.append(element("rect", { width, height, fill: ground }));
-  return made;
-};
+const sheet = (width, height, ground) =>
+  svg("svg", { width, height, viewBox: `0 0 ${width} ${height}` }, svg("rect", { width, height, fill: ground }));
 
 const looks = [
   "fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linejoin", "paint-order", "opacity", "font-size", "font-family",
@@ -91,7 +81,9 @@ export class SvgPen {
     this.add("text", { x, y, fill: this.fillStyle, "font-size": size, "font-family": family, "text-anchor": this.textAlign === "center" ? "middle" : "start" }, words);
   }
 
-  add(name, attributes, text) {
-    this.drawing.append(element(name, { ...attributes, opacity: this.globalAlpha < 1 ? this.globalAlpha : undefined }, text));
+  add(name, attributes, text = "") {
+    const all = Object.entries({ ...attributes, opacity: this.globalAlpha < 1 ? this.globalAlpha : undefined });
+    const given = all.filter(([, value]) => value !== undefined && value !== "");
+    this.drawing.append(svg(name, Object.fromEntries(given), ...text ? [text] : []));
   }
 }

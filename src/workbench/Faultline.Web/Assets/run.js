@@ -2,7 +2,7 @@
 import { bitsOf } from "./bits.js";
 import { did, isAsking, prediction } from "./lesson.js";
 import { Menu } from "./menu.js";
-import { attempt, button, clock, fromLink, keepLink, make, moment, speedText, toLink } from "./page.js";
+import { $, attempt, button, clock, fromLink, keepLink, make, moment, speedText, toLink } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { Player, ask, readLines, request } from "./player.js";
 import { isRecorded, record, recorder, saved } from "./recording.js";
@@ -12,7 +12,6 @@ import { listenForSeeds, listenForTargets, measure } from "./studies.js";
 import { drawTimeline } from "./timeline.js";
 import { isWatched, onNewCode } from "./watch.js";
 
-const $ = selector => document.querySelector(selector);
 const settings = $("#settings");
 const canvas = $("#stage");
 const bar = $("#bar");

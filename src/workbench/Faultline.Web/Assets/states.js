@@ -1,10 +1,9 @@
 // The tree of states of a small system: the server runs the real nodes, and the reader chooses each step.
 import { did } from "./lesson.js";
-import { attempt, button, fromLink, keepLink, make, svg } from "./page.js";
+import { $, attempt, button, fromLink, keepLink, make, svg } from "./page.js";
 import { ask } from "./player.js";
 import { pose } from "./question.js";
 
-const $ = selector => document.querySelector(selector);
 const form = $("#case");
 
 let place = { system: form.system.value, mistake: "none", crashes: 0, timers: 0, path: [] };

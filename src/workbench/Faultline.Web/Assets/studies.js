@@ -1,8 +1,6 @@
 // What else a run can be asked: whether it meets objectives, and how other seeds end.
-import { attempt, button, make } from "./page.js";
+import { $, attempt, button, make } from "./page.js";
 import { ask, readLines } from "./player.js";
-
-const $ = selector => document.querySelector(selector);
 
 // ---- objectives
 

@@ -52,35 +52,23 @@ internal sealed class ClusterEndpoints(ClusterAccess access)
     {
         var stop = context.RequestAborted;
         using var cluster = LocalCluster.Open(access.Folder);
-        if (!NodeId.TryParse(context.Request.RouteValues["node"] as string, out var node) || !cluster.Nodes.Contains(node))
+        if (!NodeId.TryParse(context.Part("node"), out var node) || !cluster.Nodes.Contains(node))
             throw new BadInputException("There is no such node in this cluster.");
         if (Interlocked.Exchange(ref _isBusy, 1) == 1)
             throw new BadInputException("Another change is under way: try again when it is done.");
         try
         {
-            switch (context.Request.RouteValues["action"])
+            var action = context.Part("action") switch
             {
-                case "crash":
-                    await Task.Run(() => cluster.Kill([node]), stop).ConfigureAwait(false);
-                    break;
-                case "pause":
-                    await Task.Run(() => cluster.Pause([node]), stop).ConfigureAwait(false);
-                    break;
-                case "resume":
-                    await Task.Run(() => cluster.Resume([node]), stop).ConfigureAwait(false);
-                    break;
-                case "start" when access.Command.Count > 0:
-                    await cluster.StartAsync(access.Command, [node], stop).ConfigureAwait(false);
-                    break;
-                case "isolate":
-                    await cluster.PartitionAsync([[node]], stop).ConfigureAwait(false);
-                    break;
-                case "heal":
-                    await cluster.HealAsync(stop).ConfigureAwait(false);
-                    break;
-                default:
-                    throw new BadInputException("This cannot be done to a node from here: use `faultline cluster`.");
-            }
+                "crash" => Task.Run(() => cluster.Kill([node]), stop),
+                "pause" => Task.Run(() => cluster.Pause([node]), stop),
+                "resume" => Task.Run(() => cluster.Resume([node]), stop),
+                "start" when access.Command.Count > 0 => cluster.StartAsync(access.Command, [node], stop),
+                "isolate" => cluster.PartitionAsync([[node]], stop),
+                "heal" => cluster.HealAsync(stop),
+                _ => throw new BadInputException("This cannot be done to a node from here: use `faultline cluster`."),
+            };
+            await action.ConfigureAwait(false);
         }
         finally
         {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Trees;
@@ -49,16 +50,27 @@ internal static class PageEndpoints
 
     private static async Task<JsonObject> RoundAsync(HttpContext context)
     {
-        var actions = await context.ReadAsync(RoundJson.Default.RoundActions, IncompleteLink).ConfigureAwait(false);
-        return Answers.Object(PaxosRound.Play(actions), RoundJson.Default.PaxosRound);
+        var actions = await context.ReadAsync(PageJson.Default.RoundActions, IncompleteLink).ConfigureAwait(false);
+        return Answers.Object(PaxosRound.Play(actions), PageJson.Default.PaxosRound);
     }
 
     private static async Task<JsonObject> TreeViewAsync(HttpContext context) =>
-        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).View(), TreeJson.Default.TreeView);
+        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).View(), PageJson.Default.TreeView);
 
     private static async Task<JsonObject> TreeFutureAsync(HttpContext context) =>
-        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).Explore(context.RequestAborted), TreeJson.Default.TreeFuture);
+        Answers.Object((await TreeAsync(context).ConfigureAwait(false)).Explore(context.RequestAborted), PageJson.Default.TreeFuture);
 
     private static async Task<WebTree> TreeAsync(HttpContext context) =>
-        new(await context.ReadAsync(TreeJson.Default.TreePlace, IncompleteLink).ConfigureAwait(false));
+        new(await context.ReadAsync(PageJson.Default.TreePlace, IncompleteLink).ConfigureAwait(false));
 }
+
+/// <summary>The JSON options for rounds of Paxos and trees of states.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(RoundActions))]
+[JsonSerializable(typeof(PaxosRound))]
+[JsonSerializable(typeof(TreePlace))]
+[JsonSerializable(typeof(TreeView))]
+[JsonSerializable(typeof(TreeFuture))]
+internal sealed partial class PageJson : JsonSerializerContext;

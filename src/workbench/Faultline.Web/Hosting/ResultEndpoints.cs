@@ -6,6 +6,7 @@ using Faultline.Workbench.Cap;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Mining;
 using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -19,14 +20,18 @@ internal sealed class ResultEndpoints(RunShelf runs)
     {
         app.Get("/runs/{run}/frames", FramesAsync);
         app.GetJson("/runs/{run}/outcome", OutcomeAsync);
-        app.Get("/runs/{run}/answers", AnswersAsync);
         app.GetJson("/runs/{run}/chat", async context => ChatJson.Of(await runs.Of(context).Outcome.ConfigureAwait(false)) ?? []);
         app.GetJson("/runs/{run}/blocks", BlocksAsync);
         app.GetJson("/runs/{run}/objectives", ObjectivesAsync);
-        app.Get("/runs/{run}/report.html", ReportAsync);
-        app.Get("/runs/{run}/run.json", RunFileAsync);
-        app.Get("/runs/{run}/scenario.yaml", ScenarioAsync);
-        app.Get("/runs/{run}/test.cs", TestAsync);
+        GetResult("answers", static (context, run) => context.WriteJsonAsync(output => FramesJson.Write(output, ClientAnswer.From(run))));
+        GetResult("report.html", ReportAsync);
+        GetResult("run.json", static (context, run) => context.FileAsync("run.json", RunFile.From(run).ToJson()));
+        GetResult("scenario.yaml", ScenarioAsync);
+        GetResult("test.cs", static (context, run) => context.FileAsync("FoundByHand.cs", TestSource.Of(run)));
+
+        void GetResult(string name, Func<HttpContext, CompletedRun, Task> answer) => app.Get(
+            "/runs/{run}/" + name,
+            async context => await answer(context, await runs.Of(context).Outcome.ConfigureAwait(false)).ConfigureAwait(false));
     }
 
     private async Task FramesAsync(HttpContext context)
@@ -44,12 +49,6 @@ internal sealed class ResultEndpoints(RunShelf runs)
         return run.Outcome.IsCompleted
             ? OutcomeJson.Of(await run.Outcome.ConfigureAwait(false))
             : new JsonObject { ["progress"] = run.Progress };
-    }
-
-    private async Task AnswersAsync(HttpContext context)
-    {
-        var answers = ClientAnswer.From(await runs.Of(context).Outcome.ConfigureAwait(false));
-        await context.WriteJsonAsync(output => FramesJson.Write(output, answers)).ConfigureAwait(false);
     }
 
     private async Task<JsonObject> BlocksAsync(HttpContext context)
@@ -78,31 +77,15 @@ internal sealed class ResultEndpoints(RunShelf runs)
         return new JsonObject { ["objectives"] = new JsonArray([.. measured]) };
     }
 
-    private async Task ReportAsync(HttpContext context)
+    private static async Task ReportAsync(HttpContext context, CompletedRun run)
     {
-        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
         context.Response.ContentType = "text/html; charset=utf-8";
         var output = new StreamWriter(context.Response.Body, leaveOpen: true);
         await using (output.ConfigureAwait(false))
             await HtmlReport.RenderAsync(run.Report, output, context.RequestAborted).ConfigureAwait(false);
     }
 
-    private async Task RunFileAsync(HttpContext context)
-    {
-        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
-        await context.FileAsync("run.json", RunFile.From(run).ToJson()).ConfigureAwait(false);
-    }
-
-    private async Task ScenarioAsync(HttpContext context)
-    {
-        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
-        var text = ScenarioWriter.Write(run.Setup, run.Report.Verdict, TestSource.Summary);
-        await context.FileAsync($"{Path.GetFileNameWithoutExtension(run.Setup.System.Name)}.yaml", text).ConfigureAwait(false);
-    }
-
-    private async Task TestAsync(HttpContext context)
-    {
-        var run = await runs.Of(context).Outcome.ConfigureAwait(false);
-        await context.FileAsync("FoundByHand.cs", TestSource.Of(run)).ConfigureAwait(false);
-    }
+    private static Task ScenarioAsync(HttpContext context, CompletedRun run) => context.FileAsync(
+        $"{Path.GetFileNameWithoutExtension(run.Setup.System.Name)}.yaml",
+        ScenarioWriter.Write(run.Setup, run.Report.Verdict, TestSource.Summary));
 }

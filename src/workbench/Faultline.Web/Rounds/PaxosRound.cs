@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Faultline.Model.Operations;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Faults;
@@ -114,11 +113,3 @@ internal sealed record RoundMessage(int From, int To, string Name, string Text, 
 /// <param name="Answer">The right one.</param>
 /// <param name="Reason">The reason why it is right.</param>
 internal sealed record RoundQuestion(string Text, IReadOnlyList<string> Choices, string Answer, string Reason);
-
-/// <summary>The JSON options for rounds.</summary>
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true,
-    GenerationMode = JsonSourceGenerationMode.Metadata)]
-[JsonSerializable(typeof(RoundActions))]
-[JsonSerializable(typeof(PaxosRound))]
-internal sealed partial class RoundJson : JsonSerializerContext;

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Faultline.Web.Rounds;
 
 namespace Faultline.Web.Trees;
@@ -41,12 +40,3 @@ internal sealed record TreeHost(string Name, RoundAcceptor? Acceptor, IReadOnlyL
 /// <param name="Chosen">The values that can be chosen; null unless all runs of Paxos hold.</param>
 /// <param name="Path">The path to a state that breaks a guarantee; null if none does.</param>
 internal sealed record TreeFuture(string Text, IReadOnlyList<string>? Chosen, IReadOnlyList<int>? Path);
-
-/// <summary>The JSON options for trees of states.</summary>
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectRequiredConstructorParameters = true, RespectNullableAnnotations = true,
-    GenerationMode = JsonSourceGenerationMode.Metadata)]
-[JsonSerializable(typeof(TreePlace))]
-[JsonSerializable(typeof(TreeView))]
-[JsonSerializable(typeof(TreeFuture))]
-internal sealed partial class TreeJson : JsonSerializerContext;
