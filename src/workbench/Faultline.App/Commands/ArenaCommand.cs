@@ -8,7 +8,6 @@ using Faultline.Serving.Arena;
 using Faultline.Workbench;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Replays;
-using Faultline.Workbench.Runs;
 
 namespace Faultline.App.Commands;
 

@@ -5,7 +5,6 @@ using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Comparisons;
 using Faultline.Workbench.Files;
-using Faultline.Workbench.Scenarios;
 
 namespace Faultline.App.Commands;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Faultline.Model.Keys;
 using Faultline.Model.Operations;
 using Faultline.Workbench;
-using Faultline.Workbench.Clusters;
 
 namespace Faultline.App.Commands;
 

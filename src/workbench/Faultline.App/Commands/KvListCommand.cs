@@ -1,10 +1,8 @@
 using System.CommandLine;
 using Faultline.Model.Keys;
 using Faultline.Model.Operations;
-using Faultline.Runtime.Clients;
 using Faultline.Service.Keys;
 using Faultline.Systems.Sessions;
-using Faultline.Workbench.Clusters;
 
 namespace Faultline.App.Commands;
 

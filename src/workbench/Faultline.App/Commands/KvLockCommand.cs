@@ -5,7 +5,6 @@ using System.Globalization;
 using Faultline.Model.Keys;
 using Faultline.Model.Operations;
 using Faultline.Workbench;
-using Faultline.Workbench.Clusters;
 
 namespace Faultline.App.Commands;
 

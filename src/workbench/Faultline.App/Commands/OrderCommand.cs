@@ -2,7 +2,6 @@ using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Model.Text;
 using Faultline.Workbench.Orders;
-using Faultline.Workbench.Runs;
 using Spectre.Console;
 
 namespace Faultline.App.Commands;

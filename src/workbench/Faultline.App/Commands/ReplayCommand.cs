@@ -1,8 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Workbench.Files;
-using Faultline.Workbench.Replays;
-using Faultline.Workbench.Runs;
 
 namespace Faultline.App.Commands;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Faultline.App.Screens;
-using Faultline.Workbench;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Shrinking;

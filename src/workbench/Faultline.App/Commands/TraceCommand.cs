@@ -1,9 +1,7 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Model.Text;
-using Faultline.Workbench;
 using Faultline.Workbench.Files;
-using Faultline.Workbench.Runs;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.App.Commands;
