@@ -6,45 +6,27 @@ using Faultline.Workbench.Runs;
 namespace Faultline.App;
 
 /// <summary>The help of the program itself: its commands in groups, or the first group alone for a user who has given no command.</summary>
-internal sealed class RootHelp : SynchronousCommandLineAction
+internal sealed class RootHelp(SynchronousCommandLineAction usual, CommandGroup[] groups, bool isFirstLook) : SynchronousCommandLineAction
 {
-    private readonly SynchronousCommandLineAction _usual;
-    private readonly List<(string Title, List<Command> Commands)> _groups = [];
-    private readonly bool _isFirstLook;
-
-    private RootHelp(Command root, SynchronousCommandLineAction usual, CommandGroup[] groups, bool isFirstLook)
-    {
-        (_usual, _isFirstLook) = (usual, isFirstLook);
-        var left = root.Subcommands.ToList();
-        foreach (var (title, listed) in groups)
-        {
-            var commands = listed.Select(one => left.Find(command => command.Name == one.Name)).OfType<Command>().ToList();
-            left.RemoveAll(commands.Contains);
-            _groups.Add((title, commands));
-        }
-
-        if (left.Count > 0) _groups.Add(("Use the chat", left));
-    }
-
     /// <summary>Replaces the help of the program. Its commands keep theirs.</summary>
     public static void AddTo(Command root, CommandGroup[] groups, bool isFirstLook)
     {
         var option = root.Options.OfType<HelpOption>().Single();
-        option.Action = new RootHelp(root, (SynchronousCommandLineAction)option.Action!, groups, isFirstLook);
+        option.Action = new RootHelp((SynchronousCommandLineAction)option.Action!, groups, isFirstLook);
     }
 
     public override int Invoke(ParseResult parseResult)
     {
         var root = parseResult.RootCommandResult.Command;
-        if (parseResult.CommandResult.Command != root) return _usual.Invoke(parseResult);
+        if (parseResult.CommandResult.Command != root) return usual.Invoke(parseResult);
         var output = parseResult.InvocationConfiguration.Output;
         output.WriteLine(root.Description);
         output.WriteLine();
-        if (_isFirstLook)
+        if (isFirstLook)
         {
             output.WriteLine($"New here? {ThisProgram.Command} web");
             output.WriteLine();
-            Write(output, _groups[0].Commands);
+            Write(output, root.Subcommands.GroupBy(TitleOf).First());
             output.WriteLine();
             output.WriteLine($"All commands: {ThisProgram.Command} --help");
             return ExitCode.Held;
@@ -52,15 +34,18 @@ internal sealed class RootHelp : SynchronousCommandLineAction
 
         output.WriteLine($"Usage: {ThisProgram.Command} COMMAND [options]");
         output.WriteLine($"Options of a command: {ThisProgram.Command} COMMAND --help");
-        foreach (var (title, commands) in _groups)
+        foreach (var commands in root.Subcommands.GroupBy(TitleOf))
         {
             output.WriteLine();
-            output.WriteLine($"{title}:");
+            output.WriteLine($"{commands.Key}:");
             Write(output, commands);
         }
 
         return ExitCode.Held;
     }
+
+    private string TitleOf(Command command) =>
+        Array.Find(groups, group => group.Commands.Any(listed => listed.Name == command.Name))?.Title ?? "Use the chat";
 
     /// <summary>A line for each command. Its examples are in its own help.</summary>
     private static void Write(TextWriter output, IEnumerable<Command> commands)
