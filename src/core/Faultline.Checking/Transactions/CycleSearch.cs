@@ -20,35 +20,14 @@ internal sealed class CycleSearch(DependencyGraph graph, TransactionTable table,
     private List<(int State, int Parent, EdgeKind Edge)> _now = [], _next = [];
     private int _search;
 
-    /// <summary>The kind of cycle to find.</summary>
-    internal readonly record struct Wanted
-    {
-        public required CycleShape Shape { get; init; }
-
-        /// <summary>The edges of which the cycle must contain one.</summary>
-        public required EdgeKinds First { get; init; }
-
-        /// <summary>The other edges that the cycle may contain.</summary>
-        public required EdgeKinds Rest { get; init; }
-
-        /// <summary>Numbers for the nodes that never increase along an edge of <see cref="Rest"/>; null if there are none.</summary>
-        public int[]? Descending { get; init; }
-
-        /// <summary>The additional order that <see cref="Rest"/> includes.</summary>
-        public SideOrder Order { get; init; }
-
-        /// <summary>Whether the cycle must not contain any transaction twice.</summary>
-        public bool IsSimple { get; init; }
-    }
-
     /// <summary>Finds the shortest cycle of each component, for a limited number of components.</summary>
     /// <param name="wanted">The kind of cycle to find.</param>
-    /// <param name="componentOf">Gets the component of an edge, from 0; -1 if it is in none.</param>
+    /// <param name="components">The components in which to look.</param>
     /// <param name="most">The maximum number of components.</param>
     /// <param name="steps">The approximate maximum number of edges to follow.</param>
     /// <param name="isComplete">Whether all edges were tried, so that there are no other cycles.</param>
     public List<List<(int Transaction, EdgeKind Edge)>> Find(
-        in Wanted wanted, Func<int, int, int> componentOf, int most, long steps, out bool isComplete)
+        in WantedCycle wanted, Components components, int most, long steps, out bool isComplete)
     {
         var best = new OrderedDictionary<int, List<(int Transaction, EdgeKind Edge)>>();
         isComplete = true;
@@ -58,7 +37,7 @@ internal sealed class CycleSearch(DependencyGraph graph, TransactionTable table,
             for (var edge = graph.Starts[node]; edge < graph.Starts[node + 1]; edge++)
             {
                 if (((int)wanted.First & (1 << (int)graph.Kind[edge])) == 0) continue;
-                var component = componentOf(node, edge);
+                var component = ComponentOf(node, edge, wanted.Shape, components);
                 if (component < 0) continue;
                 var known = best.GetValueOrDefault(component);
                 if (known is { Count: 2 } || (known is null && best.Count == most)) continue;
@@ -76,11 +55,25 @@ internal sealed class CycleSearch(DependencyGraph graph, TransactionTable table,
         return [.. best.Values];
     }
 
+    /// <summary>The component that contains both ends of an edge; -1 if there is none.</summary>
+    private int ComponentOf(int node, int edge, CycleShape shape, Components components)
+    {
+        var (from, to) = (node, graph.To[edge]);
+        if (shape is not (CycleShape.Any or CycleShape.Adjacent))
+        {
+            // These are components of NonadjacentArcs, in which an anti-dependency leads to the second copy of a node.
+            var isRw = ((1 << (int)graph.Kind[edge]) & (int)EdgeKinds.AnyRw) != 0;
+            (from, to) = (2 * from, (2 * to) + (isRw ? 1 : 0));
+        }
+
+        return components.Of[from] == components.Of[to] ? components.Of[from] : -1;
+    }
+
     private bool IsTransaction(int node) => Original(node) < table.Count;
 
     private int Original(int node) => graph.Original is { } original ? original[node] : node;
 
-    private List<(int Transaction, EdgeKind Edge)>? Shortest(int from, int edge, in Wanted wanted, int below, ref long steps)
+    private List<(int Transaction, EdgeKind Edge)>? Shortest(int from, int edge, in WantedCycle wanted, int below, ref long steps)
     {
         var (target, kind) = (graph.To[edge], graph.Kind[edge]);
         if (wanted.Shape is CycleShape.Any or CycleShape.Single && wanted.Order != SideOrder.None && IsTransaction(target)
@@ -119,7 +112,7 @@ internal sealed class CycleSearch(DependencyGraph graph, TransactionTable table,
     }
 
     /// <summary>Adds the states that can be reached from a state. Leaving an auxiliary node does not count as a step.</summary>
-    private int Expand(int state, in Wanted wanted, int goal)
+    private int Expand(int state, in WantedCycle wanted, int goal)
     {
         var (node, flags) = (state / States, state % States);
         for (var edge = graph.Starts[node]; edge < graph.Starts[node + 1]; edge++)
@@ -189,6 +182,16 @@ internal sealed class CycleSearch(DependencyGraph graph, TransactionTable table,
     private static bool IsSimple(List<(int Transaction, EdgeKind Edge)> cycle) =>
         cycle.DistinctBy(static step => step.Transaction).Count() == cycle.Count;
 }
+
+/// <summary>The kind of cycle to find.</summary>
+/// <param name="Shape">Its shape.</param>
+/// <param name="First">The edges of which the cycle must contain one.</param>
+/// <param name="Rest">The other edges that the cycle may contain.</param>
+/// <param name="Order">The additional order that <paramref name="Rest"/> includes.</param>
+/// <param name="IsSimple">Whether the cycle must not contain any transaction twice.</param>
+/// <param name="Descending">Numbers for the nodes that never increase along an edge of <paramref name="Rest"/>; null for none.</param>
+internal readonly record struct WantedCycle(
+    CycleShape Shape, EdgeKinds First, EdgeKinds Rest, SideOrder Order, bool IsSimple = false, int[]? Descending = null);
 
 /// <summary>The shapes of cycles.</summary>
 internal enum CycleShape

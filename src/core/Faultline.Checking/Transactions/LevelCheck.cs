@@ -50,14 +50,7 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
 
         CheckSnapshots(order, forward, rw, derivedWw);
         if (Breaks(LevelBase.Serializable, order))
-            Tell(AnomalyKind.G2Item, order, new CycleSearch.Wanted
-            {
-                Shape = CycleShape.Adjacent,
-                First = rw,
-                Rest = forward | rw,
-                Order = order,
-                IsSimple = true,
-            }, (node, edge) => InOne(all, node, graph.To[edge]));
+            Tell(AnomalyKind.G2Item, new WantedCycle(CycleShape.Adjacent, rw, forward | rw, order, IsSimple: true), all);
     }
 
     /// <summary>Looks for fractured reads. Each of them is on a cycle of data dependencies.</summary>
@@ -73,29 +66,17 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
     {
         var components = Components.Find(new PlainArcs(graph, rest));
         if (!components.AnyCyclic || !Breaks(level, order)) return;
-        Tell(kind, order, new CycleSearch.Wanted
-        {
-            Shape = CycleShape.Any,
-            First = first,
-            Rest = rest,
-            Order = order,
-        }, (node, edge) => InOne(components, node, graph.To[edge]));
+        Tell(kind, new WantedCycle(CycleShape.Any, first, rest, order), components);
     }
 
     /// <summary>A transaction must not miss a write that it has seen, directly or through another transaction.</summary>
     private void CheckCausal(SideOrder order, EdgeKinds seen, EdgeKinds rw)
     {
-        var components = Components.Find(new NonadjacentArcs(graph, seen | rw));
+        var components = Components.Find(new NonadjacentArcs(graph, seen, rw));
         if (!components.AnyCyclic || _broken.Contains((LevelBase.Causal, SideOrder.None))) return;
         var descending = Components.Find(new PlainArcs(graph, seen));
-        var (any, isComplete) = Tell(AnomalyKind.GSingle, order, new CycleSearch.Wanted
-        {
-            Shape = CycleShape.Single,
-            First = rw,
-            Rest = seen,
-            Descending = descending.Of,
-            Order = order,
-        }, (node, edge) => InOne(components, 2 * node, (2 * graph.To[edge]) + 1), LevelBase.Causal);
+        var wanted = new WantedCycle(CycleShape.Single, rw, seen, order, Descending: descending.Of);
+        var (any, isComplete) = Tell(AnomalyKind.GSingle, wanted, components, LevelBase.Causal);
         if (any || descending.AnyCyclic) _broken.Add((LevelBase.Causal, order));
         else if (!isComplete) Undecided.Add((LevelBase.Causal, order));
     }
@@ -103,41 +84,25 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
     /// <summary>A transaction that has seen another must have seen everything before it in the common order.</summary>
     private void CheckPrefix(SideOrder order, EdgeKinds seen, EdgeKinds ww, EdgeKinds rw)
     {
-        var components = Components.Find(new PrefixArcs(graph, seen, ww, rw));
+        var components = Components.Find(new NonadjacentArcs(graph, seen, rw, unseen: ww));
         if (!components.AnyCyclic || !Breaks(LevelBase.Prefix, order)) return;
-        var wanted = new CycleSearch.Wanted
-        {
-            Shape = CycleShape.Prefix,
-            First = rw,
-            Rest = seen | ww | rw,
-            Order = order,
-            IsSimple = true,
-        };
+        var wanted = new WantedCycle(CycleShape.Prefix, rw, seen | ww | rw, order);
 
         // Report a cycle that contains a transaction twice only if there is no simple one.
-        if (!Find(wanted)) Find(wanted with { IsSimple = false });
-
-        bool Find(in CycleSearch.Wanted some) => Tell(
-            AnomalyKind.GNonadjacent, order, some, (node, edge) =>
-                InOne(components, 2 * node, (2 * graph.To[edge]) + 1), LevelBase.Prefix).Any;
+        if (Tell(AnomalyKind.GNonadjacent, wanted with { IsSimple = true }, components, LevelBase.Prefix).Any) return;
+        Tell(AnomalyKind.GNonadjacent, wanted, components, LevelBase.Prefix);
     }
 
     private void CheckSnapshots(SideOrder order, EdgeKinds forward, EdgeKinds rw, EdgeKinds derivedWw)
     {
-        var components = Components.Find(new NonadjacentArcs(graph, forward | rw));
+        var components = Components.Find(new NonadjacentArcs(graph, forward, rw));
         if (!components.AnyCyclic || !Breaks(LevelBase.SnapshotIsolation, order)) return;
         var isNew = Breaks(LevelBase.ConsistentView, order);
         if (!isNew) _broken.Add((LevelBase.ConsistentView, order));
         var descending = Components.Find(new PlainArcs(graph, forward));
         var isCircular = descending.AnyCyclic;
-        (bool Any, bool IsComplete) found = isNew ? Tell(AnomalyKind.GSingle, order, new CycleSearch.Wanted
-        {
-            Shape = CycleShape.Single,
-            First = rw | derivedWw,
-            Rest = forward,
-            Descending = descending.Of,
-            Order = order,
-        }, Product) : (true, true);
+        var single = new WantedCycle(CycleShape.Single, rw | derivedWw, forward, order, Descending: descending.Of);
+        (bool Any, bool IsComplete) found = isNew ? Tell(AnomalyKind.GSingle, single, components) : (true, true);
         if (!found.Any && !isCircular)
         {
             _broken.Remove((LevelBase.ConsistentView, order));
@@ -145,20 +110,8 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
         }
 
         // Report a cycle that contains a transaction twice only if there is no simpler violation.
-        Tell(AnomalyKind.GNonadjacent, order, new CycleSearch.Wanted
-        {
-            Shape = CycleShape.Nonadjacent,
-            First = rw,
-            Rest = forward | rw,
-            Order = order,
-            IsSimple = found.Any || isCircular,
-        }, Product);
-
-        int Product(int node, int edge)
-        {
-            var isRw = ((1 << (int)graph.Kind[edge]) & (int)EdgeKinds.AnyRw) != 0;
-            return InOne(components, 2 * node, (2 * graph.To[edge]) + (isRw ? 1 : 0));
-        }
+        var wanted = new WantedCycle(CycleShape.Nonadjacent, rw, forward | rw, order, IsSimple: found.Any || isCircular);
+        Tell(AnomalyKind.GNonadjacent, wanted, components);
     }
 
     /// <summary>Marks a level as broken. Returns false if it was already broken without this order or with a weaker one.</summary>
@@ -171,15 +124,11 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
         return true;
     }
 
-    private static int InOne(Components components, int from, int to) =>
-        components.Of[from] == components.Of[to] ? components.Of[from] : -1;
-
-    private (bool Any, bool IsComplete) Tell(
-        AnomalyKind kind, SideOrder order, in CycleSearch.Wanted wanted, Func<int, int, int> componentOf, LevelBase? breaks = null)
+    private (bool Any, bool IsComplete) Tell(AnomalyKind kind, in WantedCycle wanted, Components components, LevelBase? breaks = null)
     {
-        var cycles = _search.Find(wanted, componentOf, Findings.MaxPerKind, steps, out var isComplete);
-        foreach (var cycle in cycles.OrderBy(static cycle => cycle.Count)) findings.Add(
-            ToAnomaly(kind, order, cycle) with { Breaks = breaks });
+        var cycles = _search.Find(wanted, components, Findings.MaxPerKind, steps, out var isComplete);
+        foreach (var cycle in cycles.OrderBy(static cycle => cycle.Count))
+            findings.Add(ToAnomaly(kind, wanted.Order, cycle) with { Breaks = breaks });
         return (cycles.Count > 0, isComplete);
     }
 
