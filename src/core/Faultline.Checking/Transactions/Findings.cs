@@ -10,9 +10,10 @@ internal sealed class Findings(TransactionTable table)
 
     public TransactionTable Table => table;
 
-    public IEnumerable<(AnomalyKind Kind, SideOrder Order)> Kinds => _found.Keys;
-
     public IEnumerable<Anomaly> All => _found.Values.SelectMany(static found => found);
+
+    /// <summary>The levels that could be neither confirmed nor ruled out within the limits.</summary>
+    public HashSet<(LevelBase Level, SideOrder Order)> Undecided { get; } = [];
 
     /// <summary>Adds an anomaly that is not a cycle.</summary>
     /// <param name="kind">The kind of anomaly.</param>

@@ -15,26 +15,13 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
     /// <summary>Whether the cycles forbid a level.</summary>
     public bool Forbids(LevelBase level, SideOrder order) => _broken.Contains((level, order));
 
-    /// <summary>The levels that forbid a kind of cycle for which the search was incomplete and found none.</summary>
-    public List<(LevelBase Level, SideOrder Order)> Undecided { get; } = [];
-
     /// <summary>The components of all dependencies, without an additional order.</summary>
     private Components? Data { get; set; }
 
     public void Check(SideOrder order)
     {
-        var side = EdgeKinds.Through | EdgeKinds.Key | order switch
-        {
-            SideOrder.Process => EdgeKinds.Process,
-            SideOrder.RealTime => EdgeKinds.RealTime,
-            _ => EdgeKinds.None,
-        };
-        var (derivedWw, derivedRw) = order switch
-        {
-            SideOrder.Process => (EdgeKinds.ProcessWw, EdgeKinds.ProcessRw),
-            SideOrder.RealTime => (EdgeKinds.RealTimeWw, EdgeKinds.RealTimeRw),
-            _ => (EdgeKinds.None, EdgeKinds.None),
-        };
+        var side = EdgeKinds.Through | EdgeKinds.Key | order.Edges();
+        var (derivedWw, derivedRw) = (order.DerivedEdges() & EdgeKinds.AnyWw, order.DerivedEdges() & EdgeKinds.AnyRw);
         var (ww, wr) = (EdgeKinds.Ww | side, EdgeKinds.Ww | EdgeKinds.Wr | side);
         var (forward, rw) = (wr | derivedWw, EdgeKinds.Rw | derivedRw);
         var all = Components.Find(new PlainArcs(graph, forward | rw));
@@ -78,7 +65,7 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
         var wanted = new WantedCycle(CycleShape.Single, rw, seen, order, Descending: descending.Of);
         var (any, isComplete) = Tell(AnomalyKind.GSingle, wanted, components, LevelBase.Causal);
         if (any || descending.AnyCyclic) _broken.Add((LevelBase.Causal, order));
-        else if (!isComplete) Undecided.Add((LevelBase.Causal, order));
+        else if (!isComplete) findings.Undecided.Add((LevelBase.Causal, order));
     }
 
     /// <summary>A transaction that has seen another must have seen everything before it in the common order.</summary>
@@ -106,7 +93,7 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
         if (!found.Any && !isCircular)
         {
             _broken.Remove((LevelBase.ConsistentView, order));
-            if (!found.IsComplete) Undecided.Add((LevelBase.ConsistentView, order));
+            if (!found.IsComplete) findings.Undecided.Add((LevelBase.ConsistentView, order));
         }
 
         // Report a cycle that contains a transaction twice only if there is no simpler violation.

@@ -1,10 +1,9 @@
-using Faultline.Checking.Transactions.Versions;
 using Faultline.Checking.Verdicts;
 
 namespace Faultline.Checking.Transactions;
 
 /// <summary>Determines the isolation levels that the anomalies of a history allow.</summary>
-internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, RegisterLevels registers, SideOrder[] orders)
+internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, SideOrder[] orders)
 {
     /// <summary>Whether the history is known to be allowed at a level, and so at all weaker ones.</summary>
     public bool Allows(LevelBase level, SideOrder order) =>
@@ -24,14 +23,13 @@ internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, Regis
         };
     }
 
-    public IsolationResult ToResult(
-        IsolationLevel asked, TransactionTable table, long dependencies, IReadOnlyList<HistoryEntry> serialOrder)
+    public IsolationResult ToResult(IsolationLevel asked, long dependencies, IReadOnlyList<HistoryEntry> serialOrder)
     {
         List<IsolationLevel> allowed =
             [.. IsolationLevels.All.Where(level => Allows(IsolationLevels.BaseOf(level), IsolationLevels.OrderOf(level)))];
         List<IsolationLevel> undecided = [.. IsolationLevels.All.Where(level => !allowed.Contains(level) && IsUndecided(level))];
         var strongest = IsolationLevels.StrongestOf(allowed);
-        var transactions = table.Committed.Count(static isCommitted => isCommitted);
+        var transactions = findings.Table.Committed.Count(static isCommitted => isCommitted);
         return new IsolationResult(Conclude(asked, allowed, undecided, strongest, transactions), strongest, [.. findings.All])
         {
             Allowed = allowed,
@@ -62,8 +60,7 @@ internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, Regis
     private bool IsBarred(LevelBase level, SideOrder order)
     {
         if (level == LevelBase.RepeatableRead) level = LevelBase.Serializable;
-        return registers.IsUndecided(level, order)
-            || (cycles is not null && (cycles.Forbids(level, order) || cycles.Undecided.Contains((level, order))));
+        return findings.Undecided.Contains((level, order)) || cycles?.Forbids(level, order) == true;
     }
 
     /// <summary>Whether a level is undecided only because this level, or a weaker one, hit a limit.</summary>
@@ -72,9 +69,7 @@ internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, Regis
         var (level, order) = (IsolationLevels.BaseOf(asked), IsolationLevels.OrderOf(asked));
         return orders.Contains(order)
             && !findings.All.Any(found => IsForbidden(found, level, order))
-            && ((cycles is not null
-                    && cycles.Undecided.Any(one => one.Order <= order && IsolationLevels.Implies(level, one.Level)))
-                || registers.Undecided.Any(one => one.Order <= order && IsolationLevels.Implies(level, one.Level)));
+            && findings.Undecided.Any(one => one.Order <= order && IsolationLevels.Implies(level, one.Level));
     }
 
     /// <summary>A level and all levels that it implies.</summary>

@@ -3,6 +3,22 @@ namespace Faultline.Checking.Transactions;
 /// <summary>Adds the orders of transactions that do not result from their data.</summary>
 internal static class SideOrders
 {
+    /// <summary>The edges that stand for an order.</summary>
+    public static EdgeKinds Edges(this SideOrder order) => order switch
+    {
+        SideOrder.Process => EdgeKinds.Process,
+        SideOrder.RealTime => EdgeKinds.RealTime,
+        _ => EdgeKinds.None,
+    };
+
+    /// <summary>The write dependencies and anti-dependencies that are inferred from an order.</summary>
+    public static EdgeKinds DerivedEdges(this SideOrder order) => order switch
+    {
+        SideOrder.Process => EdgeKinds.ProcessWw | EdgeKinds.ProcessRw,
+        SideOrder.RealTime => EdgeKinds.RealTimeWw | EdgeKinds.RealTimeRw,
+        _ => EdgeKinds.None,
+    };
+
     /// <summary>Adds the order of transactions within each process.</summary>
     public static void AddProcesses(TransactionTable table, Dependencies dependencies) =>
         AddProcesses(table, dependencies, Committed(table), EdgeKind.Process);

@@ -73,9 +73,9 @@ public static class TransactionChecker
         }
 
         var registers = new RegisterLevels(inferred.Findings, options, cancellation);
-        var levels = new LevelVerdicts(inferred.Findings, cycles, registers, inferred.Orders);
+        var levels = new LevelVerdicts(inferred.Findings, cycles, inferred.Orders);
         registers.Decide(inferred.Keys, graph, inferred.Orders, (level, order) => !levels.Allows(level, order));
-        return levels.ToResult(options.Level, table, inferred.DataCount, SerialOrder(levels, inferred, components));
+        return levels.ToResult(options.Level, inferred.DataCount, SerialOrder(levels, inferred, components));
     }
 
     /// <summary>The transactions in the order of their dependencies, if that order is a proof.</summary>

@@ -106,22 +106,8 @@ internal sealed class LevelGraph
 
     private void AddKnown(DependencyGraph known, SideOrder order)
     {
-        var allowed = EdgeKinds.Ww | EdgeKinds.Wr | EdgeKinds.Key | order switch
-        {
-            SideOrder.Process => EdgeKinds.Process,
-            SideOrder.RealTime => EdgeKinds.RealTime,
-            _ => EdgeKinds.None,
-        };
-        if (Level is LevelBase.Prefix or >= LevelBase.ConsistentView)
-        {
-            allowed |= EdgeKinds.Rw | order switch
-            {
-                SideOrder.Process => EdgeKinds.ProcessWw | EdgeKinds.ProcessRw,
-                SideOrder.RealTime => EdgeKinds.RealTimeWw | EdgeKinds.RealTimeRw,
-                _ => EdgeKinds.None,
-            };
-        }
-
+        var allowed = EdgeKinds.Ww | EdgeKinds.Wr | EdgeKinds.Key | order.Edges();
+        if (Level is LevelBase.Prefix or >= LevelBase.ConsistentView) allowed |= EdgeKinds.Rw | order.DerivedEdges();
         for (var from = 0; from < known.Nodes; from++)
         {
             for (var edge = known.Starts[from]; edge < known.Starts[from + 1]; edge++)

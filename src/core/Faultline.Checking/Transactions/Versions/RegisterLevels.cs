@@ -12,14 +12,6 @@ internal sealed class RegisterLevels(Findings findings, TransactionOptions optio
     /// <summary>The maximum number of dependencies in a history of which the unread appends are ordered, which limits the memory.</summary>
     private const int MaxEdgesForLists = 2_000_000;
 
-    private readonly HashSet<(LevelBase Level, SideOrder Order)> _undecided = [];
-
-    /// <summary>The levels that could be neither confirmed nor ruled out.</summary>
-    public IReadOnlyCollection<(LevelBase Level, SideOrder Order)> Undecided => _undecided;
-
-    /// <summary>Whether a level could be neither confirmed nor ruled out.</summary>
-    public bool IsUndecided(LevelBase level, SideOrder order) => _undecided.Contains((level, order));
-
     /// <summary>Checks the levels, strongest first.</summary>
     /// <param name="keys">The steps of each key.</param>
     /// <param name="known">The known dependencies between transactions.</param>
@@ -66,7 +58,7 @@ internal sealed class RegisterLevels(Findings findings, TransactionOptions optio
                 var answer = IsPossible(graph, versions.Pairs, options.Steps, cancellation, out var involved);
                 if (answer == true) held.Add((level, order));
                 else if (answer == false) broken.Add((level, order, involved));
-                else if (registers.Pairs > 0) _undecided.Add((level, order));
+                else if (registers.Pairs > 0) findings.Undecided.Add((level, order));
             }
         }
         finally

@@ -28,12 +28,7 @@ internal sealed class SerialRun
     {
         _isAsBegun = isAsBegun;
         (_table, _known, _keys) = (table, known, versions.Keys);
-        _allowed = (int)(EdgeKinds.Ww | EdgeKinds.Wr | EdgeKinds.Rw | EdgeKinds.Key | EdgeKinds.Through | order switch
-        {
-            SideOrder.Process => EdgeKinds.Process,
-            SideOrder.RealTime => EdgeKinds.RealTime,
-            _ => EdgeKinds.None,
-        });
+        _allowed = (int)(EdgeKinds.Ww | EdgeKinds.Wr | EdgeKinds.Rw | EdgeKinds.Key | EdgeKinds.Through | order.Edges());
         _before = new int[known.Nodes];
         for (var edge = 0; edge < known.To.Length; edge++)
             if ((_allowed & (1 << (int)known.Kind[edge])) != 0) _before[known.To[edge]]++;
