@@ -1,25 +1,13 @@
 namespace Faultline.Checking.Transactions;
 
 /// <summary>A graph of transactions in arrays. The edges of a node are stored consecutively.</summary>
-internal sealed class DependencyGraph
+/// <param name="Starts">The index of the first edge of each node. The edges of a node end where those of the next begin.</param>
+/// <param name="To">The node to which each edge leads.</param>
+/// <param name="Kind">The kind of each edge.</param>
+/// <param name="Original">For a subgraph: the node numbers in the whole graph; otherwise null.</param>
+internal sealed record DependencyGraph(int[] Starts, int[] To, EdgeKind[] Kind, int[]? Original)
 {
-    private DependencyGraph(int[] starts, int[] to, EdgeKind[] kind, int[]? original)
-    {
-        (Starts, To, Kind) = (starts, to, kind);
-        Original = original;
-    }
-
     public int Nodes => Starts.Length - 1;
-
-    /// <summary>For a subgraph: the node numbers in the whole graph; otherwise null.</summary>
-    public int[]? Original { get; }
-
-    /// <summary>The index of the first edge of each node. The edges of a node end where those of the next begin.</summary>
-    public int[] Starts { get; }
-
-    public int[] To { get; }
-
-    public EdgeKind[] Kind { get; }
 
     public static DependencyGraph Create(int nodes, Column<int> from, Column<int> to, Column<EdgeKind> kind)
     {
@@ -63,7 +51,6 @@ internal sealed class DependencyGraph
             }
         }
 
-        var part = Create(original.Count, from, to, kind);
-        return new DependencyGraph(part.Starts, part.To, part.Kind, [.. original]);
+        return Create(original.Count, from, to, kind) with { Original = [.. original] };
     }
 }

@@ -30,9 +30,9 @@ internal sealed class EdgeWords(TransactionTable table, ListKeys lists)
         var (isWr, isRw) = (kind == EdgeKind.Wr, kind is EdgeKind.Rw or EdgeKind.ProcessRw or EdgeKind.RealTimeRw);
         var isDerived = kind > EdgeKind.Key;
         var (mine, theirs, distance) = (-1, -1, long.MaxValue);
-        foreach (var a in StepsOf(from))
+        foreach (var a in table.StepsOf(from))
         {
-            foreach (var b in StepsOf(to))
+            foreach (var b in table.StepsOf(to))
             {
                 if (table.KeyOf[a] != table.KeyOf[b]) continue;
                 if ((table.KindOf[a] == StepKind.Read) != isRw || (table.KindOf[b] == StepKind.Read) != isWr) continue;
@@ -60,9 +60,6 @@ internal sealed class EdgeWords(TransactionTable table, ListKeys lists)
             _ => "",
         }));
     }
-
-    private IEnumerable<int> StepsOf(int transaction) =>
-        Enumerable.Range(table.Starts[transaction], table.Starts[transaction + 1] - table.Starts[transaction]);
 
     /// <summary>The distance between two steps in the order of their list; the maximum value if they do not have this dependency.</summary>
     private long ListDistance(int from, int to, int a, int b, EdgeKind kind)

@@ -90,6 +90,9 @@ internal sealed class TransactionTable
 
     public ReadOnlySpan<StepKind> KindOf => CollectionsMarshal.AsSpan(_stepKind);
 
+    public IEnumerable<int> StepsOf(int transaction) =>
+        Enumerable.Range(Starts[transaction], Starts[transaction + 1] - Starts[transaction]);
+
     /// <summary>The value of a write or an append.</summary>
     public string Written(int step) => (string)ValueOf(step).Value!;
 

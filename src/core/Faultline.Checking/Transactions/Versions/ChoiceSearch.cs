@@ -1,46 +1,16 @@
 namespace Faultline.Checking.Transactions.Versions;
 
-/// <summary>Choices with two sides each. Some combinations of sides are contradictory.</summary>
-internal interface IChoices
-{
-    /// <summary>The number of choices. Choice i has the sides 2 i and 2 i + 1.</summary>
-    int Count { get; }
-
-    /// <summary>The number of steps so far.</summary>
-    long Steps { get; }
-
-    /// <summary>The side to try first.</summary>
-    int Preferred(int choice);
-
-    /// <summary>Selects a side.</summary>
-    /// <returns>
-    /// False if it contradicts sides that are already selected. <see cref="Conflict"/> then contains those and the new one.
-    /// </returns>
-    bool TryTake(int side);
-
-    /// <summary>Whether the selected sides are a solution. If not, <see cref="Conflict"/> contains a contradictory set.</summary>
-    bool IsSolved();
-
-    /// <summary>Sides that cannot all be selected together.</summary>
-    List<int> Conflict { get; }
-
-    /// <summary>Creates a marker for <see cref="GoBack"/>.</summary>
-    int Mark();
-
-    /// <summary>Undoes all selections since a marker.</summary>
-    void GoBack(int mark);
-}
-
 /// <summary>
 /// Selects a side of each choice so that none are contradictory, and learns from every conflict: Marques-Silva and Sakallah, "GRASP: A
 /// Search Algorithm for Propositional Satisfiability" (1999).
 /// </summary>
 /// <remarks>Deterministic: the same choices and limit give the same result.</remarks>
-internal sealed class ChoiceSearch(IChoices choices, long steps, CancellationToken cancellation)
+internal sealed class ChoiceSearch(VersionChoices choices, long steps, CancellationToken cancellation)
 {
     private const int Free = -1, Decided = -1;
 
-    private readonly int[] _side = Filled(choices.Count, Free), _depth = new int[choices.Count], _reason = new int[choices.Count];
+    private readonly int[] _side = [.. Enumerable.Repeat(Free, choices.Count)];
+    private readonly int[] _depth = new int[choices.Count], _reason = new int[choices.Count];
     private readonly List<int>?[] _watchedBy = new List<int>?[2 * choices.Count];
     private readonly List<int[]> _learned = [];
     private readonly List<int> _taken = [];
@@ -82,13 +52,6 @@ internal sealed class ChoiceSearch(IChoices choices, long steps, CancellationTok
                 return false;
             }
         }
-    }
-
-    private static int[] Filled(int count, int value)
-    {
-        var all = new int[count];
-        Array.Fill(all, value);
-        return all;
     }
 
     private void Take(int side, int reason)

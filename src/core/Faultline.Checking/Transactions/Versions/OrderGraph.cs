@@ -16,7 +16,6 @@ internal sealed class OrderGraph
     public static int SeenBy(int transaction) => Always - 1 - transaction;
 
     private readonly List<Edge> _edges;
-    private readonly int _fixed;
     private readonly int[] _firstOut, _firstIn, _rank, _seen, _enteredBy;
     private readonly List<int> _forward = [], _backward = [], _ranks = [];
     private readonly Stack<int> _open = new();
@@ -24,7 +23,7 @@ internal sealed class OrderGraph
 
     private OrderGraph(int nodes, List<Edge> edges)
     {
-        (_edges, _fixed) = (edges, edges.Count);
+        _edges = edges;
         (_firstOut, _firstIn, _rank, _seen, _enteredBy) = (new int[nodes], new int[nodes], new int[nodes], new int[nodes], new int[nodes]);
         Array.Fill(_firstOut, -1);
         Array.Fill(_firstIn, -1);
@@ -167,7 +166,7 @@ internal sealed class OrderGraph
     private bool Sort(Func<int, long> placeOf)
     {
         var before = new int[_rank.Length];
-        for (var i = 0; i < _fixed; i++) before[_edges[i].To]++;
+        foreach (var edge in _edges) before[edge.To]++;
         var ready = new PriorityQueue<int, (long, int)>();
         for (var node = 0; node < before.Length; node++)
             if (before[node] == 0) ready.Enqueue(node, (placeOf(node), node));

@@ -19,7 +19,7 @@ internal sealed class RegisterVersions
         {
             var isList = table.KindOfKey[key] == StepKind.Append;
             if (isList && !withLists) continue;
-            var versions = isList ? EndOf(table, key, steps.Of(key)) : Of(table, key, steps.Of(key));
+            var versions = Of(table, key, steps.Of(key), isList);
             if (versions.Length < (isList ? 3 : 2)) continue;
             _keys.Add(versions);
             Pairs += (long)(versions.Length - 1) * (versions.Length - 2) / 2;
@@ -32,44 +32,28 @@ internal sealed class RegisterVersions
     /// <summary>The total number of pairs of writes to the same register.</summary>
     public long Pairs { get; }
 
-    private static Version[] Of(TransactionTable table, int key, ReadOnlySpan<int> steps)
-    {
-        var versions = new OrderedDictionary<int, Version> { [-1] = new Version(key, -1, [], []) };
-        foreach (var step in steps)
-            if (table.KindOf[step] != StepKind.Read && table.Committed[table.TransactionOf[step]])
-                versions.TryAdd(table.TransactionOf[step], new Version(key, table.TransactionOf[step], [], []));
-        foreach (var step in steps)
-        {
-            var (reader, found) = (table.TransactionOf[step], table.Version[step]);
-            if (table.KindOf[step] != StepKind.Read || !table.Committed[reader] || found == TransactionTable.Unknown) continue;
-            var writer = found == TransactionTable.Initial ? -1 : table.TransactionOf[found];
-            if (writer == reader || !versions.TryGetValue(writer, out var version)) continue;
-
-            // The steps of a transaction are consecutive.
-            var readers = versions.ContainsKey(reader) ? version.Updaters : version.Readers;
-            if (readers.Count == 0 || readers[^1] != reader) readers.Add(reader);
-        }
-
-        return [.. versions.Values];
-    }
-
-    private static Version[] EndOf(TransactionTable table, int key, ReadOnlySpan<int> steps)
+    private static Version[] Of(TransactionTable table, int key, ReadOnlySpan<int> steps, bool isList)
     {
         var versions = new OrderedDictionary<int, Version> { [-1] = new Version(key, -1, [], []) };
         var length = 0;
         foreach (var step in steps)
         {
             if (table.KindOf[step] == StepKind.Read) continue;
-            if (table.Version[step] != TransactionTable.Unplaced) length = Math.Max(length, table.Version[step] + 1);
-            else if (table.Committed[table.TransactionOf[step]])
-                versions.TryAdd(table.TransactionOf[step], new Version(key, table.TransactionOf[step], [], []));
+            var writer = table.TransactionOf[step];
+            if (isList && table.Version[step] != TransactionTable.Unplaced) length = Math.Max(length, table.Version[step] + 1);
+            else if (table.Committed[writer]) versions.TryAdd(writer, new Version(key, writer, [], []));
         }
 
         foreach (var step in steps)
         {
-            var reader = table.TransactionOf[step];
-            if (table.KindOf[step] != StepKind.Read || !table.Committed[reader] || table.Version[step] != length) continue;
-            var readers = versions.ContainsKey(reader) ? versions[-1].Updaters : versions[-1].Readers;
+            var (reader, found) = (table.TransactionOf[step], table.Version[step]);
+            if (table.KindOf[step] != StepKind.Read || !table.Committed[reader] || found == TransactionTable.Unknown) continue;
+            if (isList && found != length) continue;
+            var writer = isList || found == TransactionTable.Initial ? -1 : table.TransactionOf[found];
+            if (writer == reader || !versions.TryGetValue(writer, out var version)) continue;
+
+            // The steps of a transaction are consecutive.
+            var readers = versions.ContainsKey(reader) ? version.Updaters : version.Readers;
             if (readers.Count == 0 || readers[^1] != reader) readers.Add(reader);
         }
 

@@ -11,7 +11,7 @@ namespace Faultline.Checking.Transactions.Versions;
 /// transaction that overwrote a value back to one that read it. PolySI leaves the same choices to a solver (Huang et al., "Efficient
 /// Black-box Checking of Snapshot Isolation in Databases", 2023).
 /// </remarks>
-internal sealed class VersionChoices : IChoices
+internal sealed class VersionChoices
 {
     private readonly LevelGraph _nodes;
     private readonly OrderGraph _graph;
@@ -31,10 +31,13 @@ internal sealed class VersionChoices : IChoices
         }
     }
 
+    /// <summary>The number of choices. Choice i has the sides 2 i and 2 i + 1.</summary>
     public int Count => _pairs.Count;
 
+    /// <summary>The number of steps so far.</summary>
     public long Steps => _graph.Steps;
 
+    /// <summary>Sides that cannot all be selected together.</summary>
     public List<int> Conflict { get; } = [];
 
     /// <summary>The cycle of the last conflict.</summary>
@@ -65,12 +68,14 @@ internal sealed class VersionChoices : IChoices
         return (_nodes.Keys[key][one], _nodes.Keys[key][other]);
     }
 
+    /// <summary>The side to try first.</summary>
     public int Preferred(int choice)
     {
         var (one, other) = PairOf(choice);
         return (2 * choice) + (_graph.RankOf(_nodes.CommitOf(one.Writer)) < _graph.RankOf(_nodes.CommitOf(other.Writer)) ? 0 : 1);
     }
 
+    /// <summary>Selects a side; false if it contradicts selected ones. <see cref="Conflict"/> then contains those and it.</summary>
     public bool TryTake(int side)
     {
         var (before, after) = PairOf(side / 2);
@@ -88,6 +93,7 @@ internal sealed class VersionChoices : IChoices
         return true;
     }
 
+    /// <summary>Whether the selected sides are a solution. If not, <see cref="Conflict"/> contains a contradictory set.</summary>
     public bool IsSolved()
     {
         if (!IsConsistent()) return false;
@@ -113,8 +119,10 @@ internal sealed class VersionChoices : IChoices
         return true;
     }
 
+    /// <summary>Creates a marker for <see cref="GoBack"/>.</summary>
     public int Mark() => _graph.Count;
 
+    /// <summary>Undoes all selections since a marker.</summary>
     public void GoBack(int mark) => _graph.TakeBack(mark);
 
     private int SideOf(int key, int before, int after, int writers)

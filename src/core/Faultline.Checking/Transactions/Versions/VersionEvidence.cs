@@ -169,8 +169,7 @@ internal sealed class VersionEvidence(
         string Seen(Edge edge)
         {
             var (seen, reader) = (inferred.Table, edge.SeenBy);
-            var found = Enumerable.Range(seen.Starts[reader], seen.Starts[reader + 1] - seen.Starts[reader])
-                .Where(step => seen.KindOf[step] == StepKind.Read).ToList();
+            var found = seen.StepsOf(reader).Where(step => seen.KindOf[step] == StepKind.Read).ToList();
             var ofOther = found.Find(step => seen.CommittedWriter(seen.Version[step]) == (edge.To == edge.From ? -1 : edge.To)
                 && Writes(edge.From, seen.KeyOf[step]));
             var conclusion = edge.To == edge.From
@@ -186,8 +185,7 @@ internal sealed class VersionEvidence(
             return $"T{reader + 1} {seen.Words(ofOne)}, which T{edge.From + 1} wrote, and {seen.Words(ofOther)}, {conclusion}";
 
             bool Writes(int transaction, int key) =>
-                Enumerable.Range(seen.Starts[transaction], seen.Starts[transaction + 1] - seen.Starts[transaction])
-                    .Any(step => seen.KeyOf[step] == key && seen.KindOf[step] != StepKind.Read);
+                seen.StepsOf(transaction).Any(step => seen.KeyOf[step] == key && seen.KindOf[step] != StepKind.Read);
         }
     }
 }
