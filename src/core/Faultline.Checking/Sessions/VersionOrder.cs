@@ -1,40 +1,25 @@
 using Faultline.Checking.Causal;
+using Faultline.Checking.Graphs;
 
 namespace Faultline.Checking.Sessions;
 
 /// <summary>Checks whether versions can be ordered as required.</summary>
 /// <remarks>They can if and only if there are no two different writes that must each be older than the other.</remarks>
-internal sealed class VersionOrder
+internal sealed class VersionOrder(ReadsFrom history, IReadOnlyList<Demand> demands)
 {
     private const int MaxTried = 64;
 
-    private readonly ReadsFrom _history;
-    private readonly IReadOnlyList<Demand> _demands;
-    private readonly int[] _firstFrom;
-    private readonly int[] _next;
-
-    public VersionOrder(ReadsFrom history, IReadOnlyList<Demand> demands)
-    {
-        _history = history;
-        _demands = demands;
-        _firstFrom = new int[2 * history.Count];
-        Array.Fill(_firstFrom, -1);
-        _next = new int[demands.Count];
-        for (var i = demands.Count - 1; i >= 0; i--)
-        {
-            _next[i] = _firstFrom[demands[i].From];
-            _firstFrom[demands[i].From] = i;
-        }
-    }
+    /// <summary>For each version, the numbers of the requirements in which it is the older one.</summary>
+    private readonly Groups _from = new(2 * history.Count, [.. demands.Select(static demand => demand.From)]);
 
     /// <summary>Finds a small set of contradictory requirements, not necessarily the smallest; null if there is none.</summary>
     public List<Demand>? FindContradiction()
     {
         // A read that found no version although one had to be visible.
-        foreach (var demand in _demands)
+        foreach (var demand in demands)
         {
             if (demand.To != Demand.Absent) continue;
-            if (demand.From < _history.Count) return [demand];
+            if (demand.From < history.Count) return [demand];
             var gathered = FirstGathered(demand.From);
             return [gathered, .. Path(gathered.To, demand.From)!, demand];
         }
@@ -44,10 +29,10 @@ internal sealed class VersionOrder
 
     private Demand FirstGathered(int newest)
     {
-        var read = newest - _history.Count;
-        var process = _history.Order.Processes[_history.Order.ProcessOf[read]];
-        var first = Array.Find(process, i => _history.SourceOf[i] >= 0 && _history.KeyOf[i] == _history.KeyOf[read]);
-        return new Demand(_history.SourceOf[first], _history.Count + first, DemandKind.Gathered, Via: first);
+        var read = newest - history.Count;
+        var process = history.Order.Processes[history.Order.ProcessOf[read]];
+        var first = Array.Find(process, i => history.SourceOf[i] >= 0 && history.KeyOf[i] == history.KeyOf[read]);
+        return new Demand(history.SourceOf[first], history.Count + first, DemandKind.Gathered, Via: first);
     }
 
     private List<Demand> CycleThrough(List<int> writes)
@@ -69,9 +54,9 @@ internal sealed class VersionOrder
         var queue = new Queue<int>([from]);
         while (!cameBy.ContainsKey(to) && queue.TryDequeue(out var here))
         {
-            for (var i = _firstFrom[here]; i >= 0; i = _next[i])
+            foreach (var i in _from.Of(here))
             {
-                if (_demands[i].To != Demand.Absent && cameBy.TryAdd(_demands[i].To, _demands[i])) queue.Enqueue(_demands[i].To);
+                if (demands[i].To != Demand.Absent && cameBy.TryAdd(demands[i].To, demands[i])) queue.Enqueue(demands[i].To);
             }
         }
 
@@ -82,58 +67,22 @@ internal sealed class VersionOrder
         return path;
     }
 
-    /// <summary>Finds two or more writes that must all be older than each other, with Tarjan's algorithm for components.</summary>
+    /// <summary>Finds two or more writes that must all be older than each other.</summary>
     private List<int>? FindTangle()
     {
-        var (index, low) = (new int[_firstFrom.Length], new int[_firstFrom.Length]);
-        var cursor = (int[])_firstFrom.Clone();
-        var isOpen = new bool[_firstFrom.Length];
-        var (open, path) = (new Stack<int>(), new Stack<int>());
-        var count = 0;
-        for (var root = 0; root < index.Length; root++)
-        {
-            if (index[root] == 0) Enter(root);
-            while (path.TryPeek(out var node))
-            {
-                if (cursor[node] >= 0)
-                {
-                    var to = _demands[cursor[node]].To;
-                    cursor[node] = _next[cursor[node]];
-                    if (to == Demand.Absent) continue;
-                    if (index[to] == 0) Enter(to);
-                    else if (isOpen[to]) low[node] = Math.Min(low[node], index[to]);
-                    continue;
-                }
+        var components = Components.Find(new DemandArcs(2 * history.Count, _from, demands));
+        var writes = Enumerable.Range(0, history.Count).Where(components.IsCyclic).GroupBy(write => components.Of[write]);
+        return writes.Where(static tangle => tangle.Count() > 1).MinBy(static tangle => tangle.Key)?.ToList();
+    }
 
-                path.Pop();
-                if (path.TryPeek(out var parent)) low[parent] = Math.Min(low[parent], low[node]);
-                if (low[node] == index[node] && Close(node) is { Count: > 1 } tangle) return tangle;
-            }
-        }
+    private readonly struct DemandArcs(int versions, Groups from, IReadOnlyList<Demand> demands) : IArcs
+    {
+        public int Nodes => versions;
 
-        return null;
+        public int StartOf(int node) => 0;
 
-        void Enter(int node)
-        {
-            index[node] = low[node] = ++count;
-            isOpen[node] = true;
-            open.Push(node);
-            path.Push(node);
-        }
+        public int EndOf(int node) => from.Of(node).Length;
 
-        List<int> Close(int node)
-        {
-            var writes = new List<int>();
-            int member;
-            do
-            {
-                member = open.Pop();
-                isOpen[member] = false;
-                if (member < _history.Count) writes.Add(member);
-            }
-            while (member != node);
-            writes.Sort();
-            return writes;
-        }
+        public int Follow(int node, int edge) => demands[from.Of(node)[edge]].To;
     }
 }

@@ -1,17 +1,6 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Transactions;
-
-/// <summary>The view of a graph that a traversal uses.</summary>
-internal interface IArcs
-{
-    int Nodes { get; }
-
-    int StartOf(int node);
-
-    int EndOf(int node);
-
-    /// <summary>The node to which an edge leads; -1 if the edge must not be followed.</summary>
-    int Follow(int node, int edge);
-}
 
 /// <summary>The edges of the given kinds.</summary>
 internal readonly struct PlainArcs(DependencyGraph graph, EdgeKinds kinds) : IArcs

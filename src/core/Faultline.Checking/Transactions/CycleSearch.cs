@@ -1,3 +1,5 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Transactions;
 
 /// <summary>Finds the shortest cycles of a kind. Each contains an edge that the kind requires.</summary>

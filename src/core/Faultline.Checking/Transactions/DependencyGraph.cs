@@ -1,3 +1,5 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Transactions;
 
 /// <summary>A graph of transactions in arrays. The edges of a node are stored consecutively.</summary>

@@ -1,3 +1,4 @@
+using Faultline.Checking.Graphs;
 using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Transactions;
@@ -15,7 +16,7 @@ internal sealed class InferredHistory
         _options = options;
         Findings = findings;
         Lists = new ListKeys(Findings);
-        Keys = new KeySteps(Table);
+        Keys = new Groups(Table.Keys.Count, Table.KeyOf);
         Orders =
         [
             SideOrder.None,
@@ -37,7 +38,8 @@ internal sealed class InferredHistory
 
     public ListKeys Lists { get; }
 
-    public KeySteps Keys { get; }
+    /// <summary>The steps of each key, in the order of their transactions.</summary>
+    public Groups Keys { get; }
 
     /// <summary>The orders that are known for the history.</summary>
     public SideOrder[] Orders { get; }

@@ -1,3 +1,5 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Transactions;
 
 /// <summary>Determines the isolation levels that the cycles of a graph allow, and finds the shortest cycles.</summary>

@@ -1,3 +1,4 @@
+using Faultline.Checking.Graphs;
 using Faultline.Checking.Transactions.Versions;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;

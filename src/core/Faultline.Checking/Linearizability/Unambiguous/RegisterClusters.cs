@@ -1,3 +1,4 @@
+using Faultline.Checking.Graphs;
 using Faultline.Checking.Linearizability.Search;
 
 namespace Faultline.Checking.Linearizability.Unambiguous;
@@ -28,8 +29,7 @@ internal sealed class RegisterClusters
     private readonly int[] _writers;
     private readonly int[] _next;
     private readonly int[] _previous;
-    private readonly int[] _firstReader;
-    private readonly int[] _readers;
+    private readonly Groups _readers;
 
     private RegisterClusters(RegisterPart part, int[] writerOf, int[] finderOf)
     {
@@ -44,7 +44,6 @@ internal sealed class RegisterClusters
         Array.Fill(_next, None);
         Array.Fill(_previous, None);
         Link();
-        _firstReader = new int[Count + 1];
         _readers = FindReaders();
     }
 
@@ -52,7 +51,7 @@ internal sealed class RegisterClusters
     public int Count => _writers.Length;
 
     /// <summary>The number of operations in clusters.</summary>
-    public int Operations => _writers.Length - 1 + _readers.Length;
+    public int Operations => _writers.Length - 1 + _readers.Members;
 
     /// <summary>An operation that found a value that was never written, or <see cref="None"/>.</summary>
     public int FoundUnwritten { get; private set; } = None;
@@ -89,8 +88,7 @@ internal sealed class RegisterClusters
     public int Previous(int cluster) => _previous[cluster];
 
     /// <summary>The operations that found the value and did not change it, in the order of their invocations.</summary>
-    public ReadOnlySpan<int> Readers(int cluster) =>
-        _readers.AsSpan(_firstReader[cluster].._firstReader[cluster + 1]);
+    public ReadOnlySpan<int> Readers(int cluster) => _readers.Of(cluster);
 
     /// <summary>The operation that wrote a value that was found; <see cref="None"/> for the initial value.</summary>
     public int WriterOf(int value) => _writers[_clusterOf[value]];
@@ -198,30 +196,11 @@ internal sealed class RegisterClusters
         }
     }
 
-    private int[] FindReaders()
+    private Groups FindReaders()
     {
-        var count = 0;
         var clusters = new int[_part.Operations.Length];
-        for (var i = 0; i < clusters.Length; i++)
-        {
-            clusters[i] = None;
-            if (Changes(_part.Operations[i]) || !TookEffect(i)) continue;
-            clusters[i] = ClusterFoundBy(i);
-            if (clusters[i] == None) continue;
-            _firstReader[clusters[i] + 1]++;
-            count++;
-        }
-
-        for (var cluster = 0; cluster < Count; cluster++) _firstReader[cluster + 1] += _firstReader[cluster];
-        var readers = new int[count];
-        var filled = new int[Count];
-        for (var i = 0; i < clusters.Length; i++)
-        {
-            var cluster = clusters[i];
-            if (cluster != None) readers[_firstReader[cluster] + filled[cluster]++] = i;
-        }
-
-        return readers;
+        for (var i = 0; i < clusters.Length; i++) clusters[i] = !Changes(_part.Operations[i]) && TookEffect(i) ? ClusterFoundBy(i) : None;
+        return new Groups(Count, clusters);
     }
 
     private int ClusterFoundBy(int finder)

@@ -1,3 +1,5 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Transactions.Versions;
 
 /// <summary>Finds the levels at which some order of the writes to registers, and of unread appends to lists, explains the reads.</summary>
@@ -17,7 +19,7 @@ internal sealed class RegisterLevels(Findings findings, TransactionOptions optio
     /// <param name="known">The known dependencies between transactions.</param>
     /// <param name="orders">The orders that are known for the history.</param>
     /// <param name="isRuledOut">Whether a level has already been ruled out.</param>
-    public void Decide(KeySteps keys, DependencyGraph known, SideOrder[] orders, Func<LevelBase, SideOrder, bool> isRuledOut)
+    public void Decide(Groups keys, DependencyGraph known, SideOrder[] orders, Func<LevelBase, SideOrder, bool> isRuledOut)
     {
         var registers = new RegisterVersions(findings.Table, keys, withLists: false);
 

@@ -1,3 +1,4 @@
+using Faultline.Checking.Graphs;
 using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Transactions.Versions;
@@ -13,7 +14,7 @@ internal sealed class RegisterVersions
     /// <param name="withLists">
     /// Whether to include the ends of lists. The order of unread appends does not matter to serializability.
     /// </param>
-    public RegisterVersions(TransactionTable table, KeySteps steps, bool withLists)
+    public RegisterVersions(TransactionTable table, Groups steps, bool withLists)
     {
         for (var key = 0; key < table.Keys.Count; key++)
         {

@@ -1,4 +1,17 @@
-namespace Faultline.Checking.Transactions;
+namespace Faultline.Checking.Graphs;
+
+/// <summary>The view of a graph that a traversal uses.</summary>
+internal interface IArcs
+{
+    int Nodes { get; }
+
+    int StartOf(int node);
+
+    int EndOf(int node);
+
+    /// <summary>The node to which an edge leads; -1 if the edge must not be followed.</summary>
+    int Follow(int node, int edge);
+}
 
 /// <summary>
 /// The strongly connected components of a graph: Tarjan, "Depth-First Search and Linear Graph Algorithms" (1972), without recursion.
