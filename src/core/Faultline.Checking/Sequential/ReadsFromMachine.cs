@@ -1,5 +1,6 @@
 using Faultline.Checking.Causal;
 using Faultline.Checking.Linearizability;
+using Faultline.Checking.Linearizability.Search;
 using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Sequential;

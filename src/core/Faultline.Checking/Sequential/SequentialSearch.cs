@@ -1,4 +1,5 @@
 using Faultline.Checking.Causal;
+using Faultline.Checking.Linearizability.Search;
 
 namespace Faultline.Checking.Sequential;
 

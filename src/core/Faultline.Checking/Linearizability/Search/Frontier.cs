@@ -42,8 +42,8 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
     private readonly int[] _pending = new int[MaxOpen];
     private FrontierNodes _live;
     private FrontierNodes _next;
-    private IntStack _rowClasses = new();
-    private IntStack _alternatives = new();
+    private readonly List<int> _rowClasses = [];
+    private readonly List<int> _alternatives = [];
     private readonly ulong[] _dependent = new ulong[MaxOpen];
     private ulong _relevant;
     private ulong _open;
@@ -61,7 +61,7 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
         _used = sibling?._used ?? new UsedCounts();
         _rows = new UnknownRows<TMachine>(machine, unknown);
         (_live, _next, _nodes) = (new FrontierNodes(_used), new FrontierNodes(_used), new FrontierNodes(_used));
-        _live.Add(Start(0, machine.Initial, UsedCounts.None, FrontierNode.None, -1, Trunk.Root));
+        _live.Add(new FrontierNode(0, machine.Initial, UsedCounts.None, Trunk.Root));
     }
 
     /// <summary>The number of configurations.</summary>
@@ -119,11 +119,11 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
         _relevant = RelevantTo(place, calls, now);
         _next.Clear();
         _nodes.Clear();
-        _rowClasses.Truncate(0);
+        _rowClasses.Clear();
         Array.Fill(_firstOfSize, FrontierNode.None);
         foreach (ref readonly var node in _live.All)
         {
-            var start = Start(node.Done, node.State, node.Used, FrontierNode.None, -1, node.Trunk);
+            var start = new FrontierNode(node.Done, node.State, node.Used, node.Trunk);
             if ((node.Done & bit) == 0) Enqueue(_nodes.Add(start));
             else AddFinal(start, bit);
         }
@@ -307,8 +307,8 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
         Span<int> operations = stackalloc int[count];
         for (var i = 0; i < count; i++) operations[i] = _operationAt[_pending[i]];
         _unknown.Load(_used.PairsOf(node.Used));
-        _alternatives.Truncate(0);
-        Steps += _rows.Find(node.State, calls, now, operations, ref _alternatives, StepLimit - Steps);
+        _alternatives.Clear();
+        Steps += _rows.Find(node.State, calls, now, operations, _alternatives, StepLimit - Steps);
 
         // There may be more sequences than these.
         GaveUp |= Steps > StepLimit;
@@ -316,8 +316,8 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
         {
             var (operation, state, length) = (_alternatives[at], _alternatives[at + 1], _alternatives[at + 2]);
             var row = _rowClasses.Count;
-            _rowClasses.Push(length);
-            for (var i = 0; i < length; i++) _rowClasses.Push(_alternatives[at + 3 + i]);
+            _rowClasses.Add(length);
+            for (var i = 0; i < length; i++) _rowClasses.Add(_alternatives[at + 3 + i]);
             at += 3 + length;
             var place = _pending[operations.IndexOf(operation)];
             Reach(node, number, operation, 1UL << place, row, state, bit);
@@ -344,8 +344,8 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
     {
         var used = from.Used;
         for (var i = 0; row >= 0 && i < _rowClasses[row]; i++) used = _used.WithOneMore(used, _rowClasses[row + 1 + i]);
-        var reached = Start(from.Done | operationBit, state, used, number, operation, FrontierNode.None);
-        reached.Row = row;
+        var reached = new FrontierNode(from.Done | operationBit, state, used, FrontierNode.None);
+        (reached.Parent, reached.Operation, reached.Row) = (number, operation, row);
         reached.Reads = LegalReads(reached);
         reached.Done |= reached.Reads;
         if ((reached.Done & completingBit) != 0)
@@ -423,15 +423,4 @@ internal sealed class Frontier<TMachine> where TMachine : struct, IPartMachine
         Steps++;
         return _machine.Step(state, operation, out next);
     }
-
-    private static FrontierNode Start(ulong done, int state, int used, int parent, int operation, int trunk) => new()
-    {
-        Done = done,
-        State = state,
-        Used = used,
-        Parent = parent,
-        Operation = operation,
-        Trunk = trunk,
-        Row = -1,
-    };
 }

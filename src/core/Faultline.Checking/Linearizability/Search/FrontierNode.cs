@@ -1,30 +1,30 @@
 namespace Faultline.Checking.Linearizability.Search;
 
 /// <summary>A configuration of a <see cref="Frontier{TMachine}"/>, and how it was reached.</summary>
-internal struct FrontierNode
+internal struct FrontierNode(ulong done, int state, int used, int trunk)
 {
     /// <summary>None, or not known yet.</summary>
     public const int None = -1;
 
     /// <summary>The slots of open operations with known outcomes that have already been linearized.</summary>
-    public ulong Done;
+    public ulong Done = done;
 
-    public int State;
+    public int State = state;
 
     /// <summary>The number of used unknown operations in each class, as a number in <see cref="UsedCounts"/>.</summary>
-    public int Used;
+    public int Used = used;
 
     /// <summary>Its node in the trunk, or none.</summary>
-    public int Trunk;
+    public int Trunk = trunk;
 
     /// <summary>The node that it was reached from, or none.</summary>
-    public int Parent;
+    public int Parent = None;
 
     /// <summary>The operation that led to it.</summary>
-    public int Operation;
+    public int Operation = None;
 
     /// <summary>The index of the sequence of unknown operations directly before that operation, or none.</summary>
-    public int Row;
+    public int Row = None;
 
     /// <summary>The read-only operations that took effect directly after that operation.</summary>
     public ulong Reads;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Faultline.Checking.Linearizability.Models;
+using System.Runtime.InteropServices;
 
 namespace Faultline.Checking.Linearizability.Search;
 
@@ -40,9 +40,9 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
 
     private Configuration[] _path = new Configuration[64];
     private int _depth;
-    private IntStack _alternatives = new();
-    private IntStack _usedClasses = new();
-    private IntStack _pendingNow = new();
+    private readonly List<int> _alternatives = [];
+    private readonly List<int> _usedClasses = [];
+    private readonly List<int> _pendingNow = [];
     private long _steps;
     private long _states;
     private int _longest;
@@ -237,7 +237,7 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
             {
                 var used = _alternatives[here.Cursor + 3 + i];
                 _unknown.Use(used);
-                _usedClasses.Push(used);
+                _usedClasses.Add(used);
             }
 
             here.Cursor += 3 + length;
@@ -251,7 +251,7 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
             ReleaseDownTo(usedBefore);
         }
 
-        _alternatives.Truncate(here.AlternativesStart);
+        CollectionsMarshal.SetCount(_alternatives, here.AlternativesStart);
         here.Phase = Phase.Exhausted;
         return false;
     }
@@ -259,17 +259,17 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
     // Rule 2.
     private void FindAlternatives(int state)
     {
-        _pendingNow.Truncate(0);
+        _pendingNow.Clear();
         var node = _pending.First;
-        for (; PendingEvents.IsCall(node); node = _pending.After(node)) _pendingNow.Push(PendingEvents.OperationOf(node));
+        for (; PendingEvents.IsCall(node); node = _pending.After(node)) _pendingNow.Add(PendingEvents.OperationOf(node));
         var firstReturn = _timeline.Returns[PendingEvents.OperationOf(node)];
         _steps += _rows.Find(
-            state, _timeline.Calls, firstReturn, _pendingNow.From(0), ref _alternatives, _budget.Steps - _steps);
+            state, _timeline.Calls, firstReturn, CollectionsMarshal.AsSpan(_pendingNow), _alternatives, _budget.Steps - _steps);
     }
 
     private bool Visit(UInt128 linearisedSet, int operation, int next)
     {
-        var key = linearisedSet ^ Fixed.NumberOf(operation, Fixed.Operations) ^ Fixed.NumberOf(next, Fixed.States);
+        var key = linearisedSet ^ Digests.OfOperation(operation) ^ Digests.OfState(0, next);
         var comparisons = _visited.Comparisons;
         var isNew = _visited.TryAdd(key, _unknown.Used, _unknown.UsedTotal);
         _steps += _visited.Comparisons - comparisons;
@@ -278,7 +278,7 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
 
     private void Enter(ref Configuration from, int operation, int next)
     {
-        var linearisedSet = from.LinearisedSet ^ Fixed.NumberOf(operation, Fixed.Operations);
+        var linearisedSet = from.LinearisedSet ^ Digests.OfOperation(operation);
         _pending.Lift(operation);
         _states++;
         _depth++;
@@ -304,7 +304,11 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
 
     private void ReleaseDownTo(int usedBefore)
     {
-        while (_usedClasses.Count > usedBefore) _unknown.Release(_usedClasses.Pop());
+        for (var last = _usedClasses.Count - 1; last >= usedBefore; last--)
+        {
+            _unknown.Release(_usedClasses[last]);
+            _usedClasses.RemoveAt(last);
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -323,18 +327,5 @@ internal sealed class PartSearch<TMachine> where TMachine : struct, IPartMachine
         public int AlternativesStart;
         public int UsedBefore;
         public Phase Phase;
-    }
-}
-
-/// <summary>The pseudo-random numbers that identify operations and states.</summary>
-internal static class Fixed
-{
-    public const ulong Operations = 0x6F7065726174696F;
-    public const ulong States = 0x7374617465732121;
-
-    public static UInt128 NumberOf(int item, ulong kind)
-    {
-        var hash = StableHash.Mix(StableHash.Mix(StableHash.Start, kind), (ulong)item);
-        return StateDigest.Spread(hash);
     }
 }

@@ -17,12 +17,7 @@ internal sealed class PendingEvents
     {
         _next = new int[(2 * timeline.Count) + 1];
         _previous = new int[_next.Length];
-        var known = 0;
-        foreach (var moment in timeline.Returns)
-        {
-            if (moment != Timeline.Never) known++;
-        }
-
+        var known = timeline.Count - timeline.Returns.AsSpan().Count(Timeline.Never);
         var returns = new long[known];
         var byReturn = new int[known];
         var calls = new int[known];

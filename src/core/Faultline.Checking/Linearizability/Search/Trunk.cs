@@ -13,29 +13,20 @@ internal sealed class Trunk
     private const int MinGrowth = 1 << 12;
 
     private readonly List<int> _settled = [];
-    private int[] _parents = new int[64];
-    private int[] _operations = new int[64];
-    private int _count = 1;
+    private readonly List<(int Parent, int Operation)> _nodes = [default];
     private int _cutAt = MinGrowth;
 
     /// <summary>Whether the tree has grown enough to be worth cutting.</summary>
-    public bool IsOvergrown => _count >= _cutAt;
+    public bool IsOvergrown => Count >= _cutAt;
 
     /// <summary>The number of nodes.</summary>
-    public int Count => _count;
+    public int Count => _nodes.Count;
 
     /// <summary>Adds an operation after a node.</summary>
     public int Grow(int parent, int operation)
     {
-        if (_count == _parents.Length)
-        {
-            Array.Resize(ref _parents, 2 * _count);
-            Array.Resize(ref _operations, 2 * _count);
-        }
-
-        _parents[_count] = parent;
-        _operations[_count] = operation;
-        return _count++;
+        _nodes.Add((parent, operation));
+        return Count - 1;
     }
 
     /// <summary>Discards nodes that lead to none of the given ones, and moves the prefix common to all of them to the list.</summary>
@@ -43,9 +34,9 @@ internal sealed class Trunk
     public void Cut(Span<int> tips)
     {
         // A parent has a smaller number than its children.
-        var children = new int[_count];
-        var child = new int[_count];
-        var isKept = new bool[_count];
+        var children = new int[Count];
+        var child = new int[Count];
+        var isKept = new bool[Count];
         foreach (var tip in tips)
         {
             isKept[tip] = true;
@@ -54,34 +45,33 @@ internal sealed class Trunk
             children[tip] = 2;
         }
 
-        for (var node = _count - 1; node > Root; node--)
+        for (var node = Count - 1; node > Root; node--)
         {
             if (!isKept[node]) continue;
-            isKept[_parents[node]] = true;
-            children[_parents[node]]++;
-            child[_parents[node]] = node;
+            isKept[_nodes[node].Parent] = true;
+            children[_nodes[node].Parent]++;
+            child[_nodes[node].Parent] = node;
         }
 
         var root = Root;
         while (children[root] == 1)
         {
             root = child[root];
-            _settled.Add(_operations[root]);
+            _settled.Add(_nodes[root].Operation);
         }
 
-        var numbers = new int[_count];
+        var numbers = new int[Count];
         var count = 1;
         for (var node = root + 1; node < numbers.Length; node++)
         {
             if (!isKept[node]) continue;
             numbers[node] = count;
-            _parents[count] = numbers[_parents[node]];
-            _operations[count] = _operations[node];
+            _nodes[count] = (numbers[_nodes[node].Parent], _nodes[node].Operation);
             count++;
         }
 
         foreach (ref var tip in tips) tip = numbers[tip];
-        _count = count;
+        _nodes.RemoveRange(count, Count - count);
         _cutAt = Math.Max(MinGrowth, 2 * count);
     }
 
@@ -89,10 +79,10 @@ internal sealed class Trunk
     public int[] OrderTo(int node)
     {
         var length = 0;
-        for (var at = node; at != Root; at = _parents[at]) length++;
+        for (var at = node; at != Root; at = _nodes[at].Parent) length++;
         var order = new int[_settled.Count + length];
         _settled.CopyTo(order);
-        for (var at = node; at != Root; at = _parents[at]) order[_settled.Count + --length] = _operations[at];
+        for (var at = node; at != Root; at = _nodes[at].Parent) order[_settled.Count + --length] = _nodes[at].Operation;
         return order;
     }
 }

@@ -10,8 +10,7 @@ internal sealed class UnknownOperations
 {
     private const int MaxComparisons = 1_000_000;
 
-    private readonly List<List<int>> _classes = [];
-    private readonly List<Traits> _traits = [];
+    private readonly List<OperationClass> _classes = [];
     private readonly List<int> _added = [];
     private int[] _used = new int[4];
 
@@ -61,10 +60,10 @@ internal sealed class UnknownOperations
     }
 
     /// <summary>Whether the operations of a class are blind writes.</summary>
-    public bool IsBlind(int number) => _traits[number].IsBlind;
+    public bool IsBlind(int number) => _classes[number].IsBlind;
 
     /// <summary>The operations of a class, in the order of invocation.</summary>
-    public List<int> Members(int number) => _classes[number];
+    public List<int> Members(int number) => _classes[number].Members;
 
     /// <summary>Adds an empty class.</summary>
     /// <param name="isBlind">Whether its operations are blind writes.</param>
@@ -72,8 +71,7 @@ internal sealed class UnknownOperations
     /// <returns>Its number.</returns>
     public int AddClass(bool isBlind, long lastNeed = Timeline.Never)
     {
-        _classes.Add([]);
-        _traits.Add(new Traits(isBlind, lastNeed));
+        _classes.Add(new OperationClass([], isBlind, lastNeed));
         if (_used.Length < _classes.Count) Array.Resize(ref _used, 2 * _used.Length);
         return _classes.Count - 1;
     }
@@ -81,7 +79,7 @@ internal sealed class UnknownOperations
     /// <summary>Adds an operation at the end of a class.</summary>
     public void Add(int number, int operation)
     {
-        _classes[number].Add(operation);
+        Members(number).Add(operation);
         _added.Add(number);
     }
 
@@ -93,13 +91,12 @@ internal sealed class UnknownOperations
     {
         for (var i = _added.Count - 1; i >= mark.Operations; i--)
         {
-            var members = _classes[_added[i]];
+            var members = Members(_added[i]);
             members.RemoveAt(members.Count - 1);
         }
 
         _added.RemoveRange(mark.Operations, _added.Count - mark.Operations);
         _classes.RemoveRange(mark.Classes, _classes.Count - mark.Classes);
-        _traits.RemoveRange(mark.Classes, _traits.Count - mark.Classes);
     }
 
     /// <summary>Discards the first operations of each class, and classes that become empty.</summary>
@@ -111,25 +108,19 @@ internal sealed class UnknownOperations
         var kept = 0;
         for (var number = 0; number < numbers.Length; number++)
         {
-            _classes[number].RemoveRange(0, counts[number]);
-            numbers[number] = _classes[number].Count == 0 ? -1 : kept;
-            if (numbers[number] < 0) continue;
-            (_classes[kept], _traits[kept]) = (_classes[number], _traits[number]);
-            kept++;
+            Members(number).RemoveRange(0, counts[number]);
+            numbers[number] = Members(number).Count == 0 ? -1 : kept++;
         }
 
-        _classes.RemoveRange(kept, _classes.Count - kept);
-        _traits.RemoveRange(kept, _traits.Count - kept);
+        _classes.RemoveAll(static one => one.Members.Count == 0);
         _added.Clear();
-        for (var number = 0; number < kept; number++)
-            foreach (var _ in _classes[number]) _added.Add(number);
         return numbers;
     }
 
     /// <summary>Renumbers the operations.</summary>
     public void Renumber(int[] numbers)
     {
-        foreach (var members in _classes)
+        foreach (var (members, _, _) in _classes)
             for (var i = 0; i < members.Count; i++) members[i] = numbers[members[i]];
     }
 
@@ -140,14 +131,11 @@ internal sealed class UnknownOperations
     /// <returns>The operation; -1 if there is none, or if no operation that completes from then on can need it.</returns>
     public int NextOf(int number, ReadOnlySpan<long> calls, long before)
     {
-        var members = _classes[number];
-        if (_used[number] == members.Count || _traits[number].LastNeed < before) return -1;
+        var (members, _, lastNeed) = _classes[number];
+        if (_used[number] == members.Count || lastNeed < before) return -1;
         var operation = members[_used[number]];
         return calls[operation] < before ? operation : -1;
     }
-
-    /// <summary>The operation of a class that was used last.</summary>
-    public int LastUsedOf(int number) => _classes[number][_used[number] - 1];
 
     public void Use(int number)
     {
@@ -174,7 +162,7 @@ internal sealed class UnknownOperations
         }
     }
 
-    private readonly record struct Traits(bool IsBlind, long LastNeed);
+    private readonly record struct OperationClass(List<int> Members, bool IsBlind, long LastNeed);
 
     private sealed class AlikeComparer<TMachine>(TMachine machine) : IEqualityComparer<int>
         where TMachine : struct, IPartMachine

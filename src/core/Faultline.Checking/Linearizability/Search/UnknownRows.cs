@@ -31,28 +31,20 @@ internal sealed class UnknownRows<TMachine>(TMachine machine, UnknownOperations 
     /// <param name="stepLimit">The number of steps after which to stop. The caller must check whether it was reached.</param>
     /// <returns>The number of steps taken.</returns>
     public long Find(
-        int state, ReadOnlySpan<long> calls, long before, ReadOnlySpan<int> pending, ref IntStack found, long stepLimit)
+        int state, ReadOnlySpan<long> calls, long before, ReadOnlySpan<int> pending, List<int> found, long stepLimit)
     {
         _steps = 0;
         if (machine.UnansweredHelp != UnansweredHelp.Any)
         {
             foreach (var known in pending)
-                if (!Step(state, known, out _)) FindHelpful(known, state, calls, before, ref found, stepLimit);
+                if (!Step(state, known, out _)) FindHelpful(known, state, calls, before, found, stepLimit);
             return _steps;
         }
 
         _row.Start(state);
-        while (_row.Length >= 0)
+        while (NextClass(stepLimit) is >= 0 and var number)
         {
-            if (_steps > stepLimit) break;
             ref var last = ref _row.Last;
-            var number = last.NextClass++;
-            if (number == unknown.ClassCount)
-            {
-                if (_row.Length > 0) unknown.Release(_row.Last.Class);
-                _row.RemoveLast();
-                continue;
-            }
 
             // A blind write would make the unknown operation before it redundant.
             if (_row.Length > 0 && unknown.IsBlind(number)) continue;
@@ -62,61 +54,59 @@ internal sealed class UnknownRows<TMachine>(TMachine machine, UnknownOperations 
             // Of two sequences that differ only in the order of two operations that commute, one is enough.
             if (_row.Length > 0 && number < last.Class && machine.Commute(last.Operation, operation)) continue;
             if (_row.Length > 0 && Step(_row.StateBeforeLast, operation, out var without) && without == next) continue;
-            TryKnownAfter(last.State, operation, next, number, pending, ref found);
-            if (IsLongest()) continue;
-            unknown.Use(number);
-            _row.Add(number, operation, next);
+            TryKnownAfter(last.State, operation, next, number, pending, found);
+            Extend(number, operation, next);
         }
 
-        ReleaseRow();
         return _steps;
     }
 
     // Only sequences in which every operation helps the known one, up to the state in which it is legal.
-    private void FindHelpful(int known, int state, ReadOnlySpan<long> calls, long before, ref IntStack found, long stepLimit)
+    private void FindHelpful(int known, int state, ReadOnlySpan<long> calls, long before, List<int> found, long stepLimit)
     {
         _row.Start(state);
-        while (_row.Length >= 0 && _steps <= stepLimit)
+        while (NextClass(stepLimit) is >= 0 and var number)
         {
             ref var last = ref _row.Last;
-            var number = last.NextClass++;
-            if (number == unknown.ClassCount)
-            {
-                if (_row.Length > 0) unknown.Release(_row.Last.Class);
-                _row.RemoveLast();
-                continue;
-            }
-
             var operation = unknown.NextOf(number, calls, before);
             if (operation < 0 || !Helps(last.State, known, operation)) continue;
             if (!Step(last.State, operation, out var next) || _row.Contains(next) || IsSameAsEarlier(known, operation, number)) continue;
             if (machine.UnansweredHelp == UnansweredHelp.AllHelpful) last.NextClass = unknown.ClassCount;
-            if (Step(next, known, out var after))
-            {
-                Push(known, after, number, ref found);
-                continue;
-            }
-
-            if (IsLongest()) continue;
-            unknown.Use(number);
-            _row.Add(number, operation, next);
+            if (Step(next, known, out var after)) Push(known, after, number, found);
+            else Extend(number, operation, next);
         }
-
-        ReleaseRow();
     }
 
-    private bool IsLongest()
+    // The next class to try after the sequence, which is shortened whenever all classes were tried; -1 if nothing is left of it. After
+    // running out of steps, the whole sequence is given up. The search is inconclusive then.
+    private int NextClass(long stepLimit)
     {
-        if (_row.Length + 1 < MaxLength) return false;
-        WasCut = true;
-        return true;
+        for (; _row.Length >= 0; _row.RemoveLast())
+        {
+            if (_steps <= stepLimit && _row.Last.NextClass < unknown.ClassCount) return _row.Last.NextClass++;
+            if (_row.Length > 0) unknown.Release(_row.Last.Class);
+        }
+
+        return -1;
+    }
+
+    private void Extend(int number, int operation, int state)
+    {
+        if (_row.Length + 1 >= MaxLength)
+        {
+            WasCut = true;
+            return;
+        }
+
+        unknown.Use(number);
+        _row.Add(number, operation, state);
     }
 
     // Of two sequences that differ only in the order of two operations that commute, one is enough.
     private bool IsSameAsEarlier(int known, int operation, int number)
     {
         if (_row.Length == 0 || number >= _row.Last.Class) return false;
-        var previous = unknown.LastUsedOf(_row.Last.Class);
+        var previous = _row.Last.Operation;
         return machine.Commute(previous, operation) && Helps(_row.StateBeforeLast, known, operation)
             && Step(_row.StateBeforeLast, operation, out var other) && Helps(other, known, previous);
     }
@@ -127,14 +117,8 @@ internal sealed class UnknownRows<TMachine>(TMachine machine, UnknownOperations 
         return machine.CanHelp(state, known, operation);
     }
 
-    // After running out of steps within a sequence, its operations are still in use. The search is inconclusive then.
-    private void ReleaseRow()
-    {
-        for (; _row.Length > 0; _row.RemoveLast()) unknown.Release(_row.Last.Class);
-    }
-
     private void TryKnownAfter(
-        int before, int operation, int state, int number, ReadOnlySpan<int> pending, ref IntStack found)
+        int before, int operation, int state, int number, ReadOnlySpan<int> pending, List<int> found)
     {
         foreach (var known in pending)
         {
@@ -145,7 +129,7 @@ internal sealed class UnknownRows<TMachine>(TMachine machine, UnknownOperations 
                 if (Step(without, operation, out var later) && later == next) continue;
             }
 
-            Push(known, next, number, ref found);
+            Push(known, next, number, found);
         }
     }
 
@@ -155,23 +139,23 @@ internal sealed class UnknownRows<TMachine>(TMachine machine, UnknownOperations 
         if (machine.Commute(last, known)) return true;
         for (var i = _row.Length; i > 0; i--)
         {
-            var operation = _row[i];
+            var operation = _row[i].Operation;
             if (!machine.Commute(operation, known) || !machine.Commute(operation, last)) continue;
             var later = i + 1;
-            while (later <= _row.Length && machine.Commute(operation, _row[later])) later++;
+            while (later <= _row.Length && machine.Commute(operation, _row[later].Operation)) later++;
             if (later > _row.Length) return true;
         }
 
         return false;
     }
 
-    private void Push(int known, int next, int number, ref IntStack found)
+    private void Push(int known, int next, int number, List<int> found)
     {
-        found.Push(known);
-        found.Push(next);
-        found.Push(_row.Length + 1);
-        _row.PushClasses(ref found);
-        found.Push(number);
+        found.Add(known);
+        found.Add(next);
+        found.Add(_row.Length + 1);
+        for (var i = 1; i <= _row.Length; i++) found.Add(_row[i].Class);
+        found.Add(number);
     }
 
     private bool Step(int state, int operation, out int next)
@@ -191,7 +175,7 @@ internal sealed class RowOfUnknown
 
     public ref Link Last => ref _links[Length];
 
-    public int this[int place] => _links[place].Operation;
+    public ref Link this[int place] => ref _links[place];
 
     public int StateBeforeLast => _links[Length - 1].State;
 
@@ -220,11 +204,6 @@ internal sealed class RowOfUnknown
         return false;
     }
 
-    public void PushClasses(ref IntStack stack)
-    {
-        for (var i = 1; i <= Length; i++) stack.Push(_links[i].Class);
-    }
-
     internal struct Link
     {
         public int State;
@@ -232,26 +211,4 @@ internal sealed class RowOfUnknown
         public int Operation;
         public int NextClass;
     }
-}
-
-/// <summary>A stack of numbers.</summary>
-internal struct IntStack()
-{
-    private int[] _items = new int[64];
-
-    public int Count { get; private set; }
-
-    public readonly int this[int index] => _items[index];
-
-    public void Push(int item)
-    {
-        if (Count == _items.Length) Array.Resize(ref _items, 2 * _items.Length);
-        _items[Count++] = item;
-    }
-
-    public int Pop() => _items[--Count];
-
-    public void Truncate(int count) => Count = count;
-
-    public readonly Span<int> From(int start) => _items.AsSpan(start, Count - start);
 }

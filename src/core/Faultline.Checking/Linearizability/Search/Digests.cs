@@ -1,13 +1,16 @@
 using Faultline.Checking.Linearizability.Models;
 
-namespace Faultline.Checking.Sequential;
+namespace Faultline.Checking.Linearizability.Search;
 
 /// <summary>Fixed pseudo-random numbers. A configuration is identified by the exclusive-or of the numbers of its parts.</summary>
-/// <remarks>Different configurations collide with probability 2^-128; see <c>VisitedConfigurations</c> for the consequences.</remarks>
+/// <remarks>Different configurations collide with probability 2^-128; see <see cref="VisitedConfigurations"/> for the effect.</remarks>
 internal static class Digests
 {
+    private const ulong Operation = 0x6F7065726174696F;
     private const ulong Position = 0x706F736974696F6E;
     private const ulong State = 0x7374617465206F66;
+
+    public static UInt128 OfOperation(int operation) => Of(Operation, 0, operation);
 
     public static UInt128 OfPosition(int process, int position) => Of(Position, process, position);
 
