@@ -1,15 +1,11 @@
 namespace Faultline.Ids;
 
 /// <summary>Decides which ticks a generator may use, according to its clock and options. Ticks are the time unit of its ids.</summary>
-internal sealed class TickRules
+/// <param name="options">The policies and the bound.</param>
+/// <param name="toMilliseconds">Converts a tick to milliseconds since 1970.</param>
+internal sealed class TickRules(IdOptions options, Func<long, long> toMilliseconds)
 {
-    private readonly IdOptions _options;
-    private readonly Func<long, long> _toMilliseconds;
     private long _seen;
-
-    /// <param name="options">The policies and the bound.</param>
-    /// <param name="toMilliseconds">Converts a tick to milliseconds since 1970.</param>
-    public TickRules(IdOptions options, Func<long, long> toMilliseconds) => (_options, _toMilliseconds) = (options, toMilliseconds);
 
     /// <summary>
     /// The latest time that the clock has shown. Read it before the clock. Otherwise, a delayed thread would think that the clock went
@@ -33,13 +29,13 @@ internal sealed class TickRules
         if (wanted > now)
         {
             var shortage = now < seen ? IdShortage.ClockWentBack : IdShortage.Exhausted;
-            if ((shortage == IdShortage.ClockWentBack ? _options.ClockWentBack : _options.Exhausted) != IdPolicy.Borrow)
+            if ((shortage == IdShortage.ClockWentBack ? options.ClockWentBack : options.Exhausted) != IdPolicy.Borrow)
             {
                 wait = wanted - now;
                 return shortage;
             }
         }
 
-        return _options.Bound is not { } bound || bound.Allows(_toMilliseconds(wanted)) ? IdShortage.None : IdShortage.Bound;
+        return options.Bound is not { } bound || bound.Allows(toMilliseconds(wanted)) ? IdShortage.None : IdShortage.Bound;
     }
 }

@@ -6,22 +6,10 @@ namespace Faultline.Checking.Causal;
 /// (Bouajjani et al. 2017, theorems for CC, CCv and CM). Of each process's writes that precede a read, only the last one to the read's key
 /// is checked, because the others precede that one.
 /// </remarks>
-internal sealed class CausalSearch
+internal sealed class CausalSearch(ReadsFrom history, long limit, CancellationToken cancellation)
 {
-    private readonly ReadsFrom _history;
-    private readonly long _limit;
-    private readonly CancellationToken _cancellation;
-
-    public CausalSearch(ReadsFrom history, long limit, CancellationToken cancellation)
-    {
-        _history = history;
-        _limit = limit;
-        _cancellation = cancellation;
-        Precedence = new Precedence(history);
-    }
-
     /// <summary>The order that the last result is based on.</summary>
-    public Precedence Precedence { get; private set; }
+    public Precedence Precedence { get; private set; } = new(history);
 
     /// <summary>Whether the search hit its step limit; a null result is then inconclusive.</summary>
     public bool IsOutOfSteps { get; private set; }
@@ -29,7 +17,7 @@ internal sealed class CausalSearch
     /// <summary>The first contradiction; null if there is none.</summary>
     public Contradiction? Find(CausalModel model)
     {
-        var thinAir = Array.IndexOf(_history.SourceOf, ReadsFrom.ThinAir);
+        var thinAir = Array.IndexOf(history.SourceOf, ReadsFrom.ThinAir);
         if (thinAir >= 0) return new Contradiction(CausalPattern.ThinAirRead, thinAir, []);
         if (!Precedence.TrySort(out var sorted))
             return new Contradiction(CausalPattern.CyclicCO, -1, Precedence.ShortCycle(sorted));
@@ -43,11 +31,11 @@ internal sealed class CausalSearch
 
     private Contradiction? FindReplaced()
     {
-        for (var read = 0; read < _history.Count; read++)
+        for (var read = 0; read < history.Count; read++)
         {
-            var source = _history.SourceOf[read];
+            var source = history.SourceOf[read];
             if (source == ReadsFrom.Nothing) continue;
-            foreach (var lane in _history.WritesOf[_history.KeyOf[read]])
+            foreach (var lane in history.WritesOf[history.KeyOf[read]])
             {
                 var write = lane.LastBefore(Precedence.CountBefore(read, lane.Process));
                 if (write < 0 || write == source) continue;
@@ -64,11 +52,11 @@ internal sealed class CausalSearch
 
     private Contradiction? FindDivergence()
     {
-        for (var read = 0; read < _history.Count; read++)
+        for (var read = 0; read < history.Count; read++)
         {
-            var source = _history.SourceOf[read];
+            var source = history.SourceOf[read];
             if (source < 0) continue;
-            foreach (var lane in _history.WritesOf[_history.KeyOf[read]])
+            foreach (var lane in history.WritesOf[history.KeyOf[read]])
             {
                 var write = lane.LastBefore(Precedence.CountBefore(read, lane.Process));
                 if (write < 0 || write == source || Precedence.Precedes(write, source)) continue;
@@ -84,13 +72,13 @@ internal sealed class CausalSearch
     private Contradiction? FindConfusion()
     {
         var causal = Precedence;
-        foreach (var process in _history.Order.Processes)
+        foreach (var process in history.Order.Processes)
         {
-            _cancellation.ThrowIfCancellationRequested();
-            int[] reads = [.. process.Where(operation => _history.SourceOf[operation] != ReadsFrom.Nothing)];
+            cancellation.ThrowIfCancellationRequested();
+            int[] reads = [.. process.Where(operation => history.SourceOf[operation] != ReadsFrom.Nothing)];
             if (reads.Length < 2) continue;
             Precedence = causal.Copy();
-            var saturation = new Saturation(_history, Precedence, reads, readsPrecede: false, _limit, _cancellation);
+            var saturation = new Saturation(history, Precedence, reads, readsPrecede: false, limit, cancellation);
             if (saturation.Run() is { } contradiction) return contradiction;
             IsOutOfSteps |= saturation.IsOutOfSteps;
         }

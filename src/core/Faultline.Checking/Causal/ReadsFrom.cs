@@ -187,22 +187,10 @@ internal sealed record Lane(int Process, int[] Positions, int[] Operations)
     {
         var lanes = new List<Lane>[keys];
         for (var key = 0; key < keys; key++) lanes[key] = [];
-        var ofKey = new Dictionary<int, List<int>>();
         for (var process = 0; process < order.Processes.Length; process++)
         {
-            ofKey.Clear();
-            foreach (var operation in order.Processes[process])
-            {
-                if (!writes[operation]) continue;
-                if (!ofKey.TryGetValue(keyOf[operation], out var operations)) ofKey.Add(keyOf[operation], operations = []);
-                if (operations.Count == 0) lanes[keyOf[operation]].Add(new Lane(process, [], []));
-                operations.Add(operation);
-            }
-
-            foreach (var (key, operations) in ofKey)
-            {
-                lanes[key][^1] = new Lane(process, [.. operations.Select(i => order.PositionOf[i])], [.. operations]);
-            }
+            foreach (var ofKey in order.Processes[process].Where(i => writes[i]).GroupBy(i => keyOf[i]))
+                lanes[ofKey.Key].Add(new Lane(process, [.. ofKey.Select(i => order.PositionOf[i])], [.. ofKey]));
         }
 
         return [.. lanes.Select(static list => list.ToArray())];

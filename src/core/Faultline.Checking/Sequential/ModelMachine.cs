@@ -14,16 +14,14 @@ internal readonly struct ModelMachine<TState> : ISequentialMachine
     private readonly bool[] _isReadOnly;
     private readonly int[] _current;
     private readonly StateNumbers<TState> _states;
-    private readonly Stack<int> _before;
-    private readonly UInt128[] _digest;
+    private readonly Stack<int> _before = new();
+    private readonly UInt128[] _digest = [UInt128.Zero];
 
     public ModelMachine(SequentialModel<TState> model, ProcessOrder order)
     {
         _model = model;
         _order = order;
         _states = new StateNumbers<TState>(model);
-        _before = new Stack<int>();
-        _digest = [UInt128.Zero];
         _partOf = new int[order.Count];
         _isReadOnly = new bool[order.Count];
         var parts = new Dictionary<string, int>(StringComparer.Ordinal);

@@ -15,8 +15,8 @@ internal readonly struct ReadsFromMachine : ISequentialMachine
     private readonly int[] _readsLeft;
     private readonly int[] _readsOfInitialLeft;
     private readonly bool[] _hasMisses;
-    private readonly Stack<int> _replaced;
-    private readonly UInt128[] _digest;
+    private readonly Stack<int> _replaced = new();
+    private readonly UInt128[] _digest = [UInt128.Zero];
 
     public ReadsFromMachine(ReadsFrom history, string? initial)
     {
@@ -32,9 +32,6 @@ internal readonly struct ReadsFromMachine : ISequentialMachine
             if (history.SourceOf[i] == ReadsFrom.Initial) _readsOfInitialLeft[history.KeyOf[i]]++;
             if (history.Accesses[i].Rule == ReadRule.NotEqual) _hasMisses[history.KeyOf[i]] = true;
         }
-
-        _replaced = new Stack<int>();
-        _digest = [UInt128.Zero];
     }
 
     public UInt128 Digest => _digest[0];

@@ -12,35 +12,22 @@ namespace Faultline.Checking.Sequential;
 /// everything that must precede it is done. Operations are tried in the order of their invocations, which in real systems is close to the
 /// order in which they took effect. Optional operations come last.
 /// </remarks>
-internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISequentialMachine
+/// <param name="machine">The object.</param>
+/// <param name="order">The operations.</param>
+/// <param name="precedence">The precedence that is already known; null for none.</param>
+internal sealed class SequentialSearch<TMachine>(TMachine machine, ProcessOrder order, Precedence? precedence)
+    where TMachine : struct, ISequentialMachine
 {
     private const long StepsBetweenCancellationChecks = 1 << 14;
     private const int Untried = -1;
     private const int Exhausted = int.MaxValue;
 
-    private readonly TMachine _machine;
-    private readonly ProcessOrder _order;
-    private readonly Precedence? _precedence;
-    private readonly int[] _position;
-    private readonly int _needed;
+    private readonly int[] _position = new int[order.Processes.Length];
     private readonly HashSet<UInt128> _visited = [];
     private readonly List<int> _path = [];
     private readonly List<int> _cursors = [Untried];
     private UInt128 _positions;
     private int _done;
-
-    /// <summary>Creates a search.</summary>
-    /// <param name="machine">The object.</param>
-    /// <param name="order">The operations.</param>
-    /// <param name="precedence">The precedence that is already known; null for none.</param>
-    public SequentialSearch(TMachine machine, ProcessOrder order, Precedence? precedence)
-    {
-        _machine = machine;
-        _order = order;
-        _precedence = precedence;
-        _position = new int[order.Processes.Length];
-        _needed = Enumerable.Range(0, order.Count).Count(i => !machine.IsOptional(i));
-    }
 
     /// <summary>The number of times that an operation was tried.</summary>
     public long Steps { get; private set; }
@@ -52,7 +39,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
     public int Longest { get; private set; }
 
     /// <summary>The number of operations that are not optional.</summary>
-    public int Needed => _needed;
+    public int Needed { get; } = Enumerable.Range(0, order.Count).Count(i => !machine.IsOptional(i));
 
     /// <summary>Whether the search hit a limit.</summary>
     public bool IsOutOfSteps { get; private set; }
@@ -62,7 +49,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
     public List<int>? Run(long stepLimit, long stateLimit, CancellationToken cancellation)
     {
         var nextCancellationCheck = 0L;
-        while (_done < _needed)
+        while (_done < Needed)
         {
             if (Steps >= nextCancellationCheck)
             {
@@ -90,7 +77,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
         for (var process = 0; process < _position.Length; process++)
         {
             var operation = HeadOf(process);
-            if (operation < 0 || !_machine.IsReadOnly(operation) || !IsReady(operation) || !TryDo(operation)) continue;
+            if (operation < 0 || !machine.IsReadOnly(operation) || !IsReady(operation) || !TryDo(operation)) continue;
             _cursors[^1] = Exhausted;
             Enter(operation);
             return true;
@@ -107,15 +94,15 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
             for (var process = 0; process < _position.Length; process++)
             {
                 var head = HeadOf(process);
-                if (head < 0 || _machine.IsReadOnly(head)) continue;
-                var rank = _machine.IsOptional(head) ? head + _order.Count : head;
+                if (head < 0 || machine.IsReadOnly(head)) continue;
+                var rank = machine.IsOptional(head) ? head + order.Count : head;
                 if (rank > _cursors[^1] && rank < least) (operation, least) = (head, rank);
             }
 
             _cursors[^1] = least;
             if (operation < 0 || !IsReady(operation) || !TryDo(operation)) continue;
             Advance(operation, 1);
-            if (_visited.Add(_positions ^ _machine.Digest))
+            if (_visited.Add(_positions ^ machine.Digest))
             {
                 Advance(operation, -1);
                 Enter(operation);
@@ -123,7 +110,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
             }
 
             Advance(operation, -1);
-            _machine.Undo(operation);
+            machine.Undo(operation);
         }
 
         return false;
@@ -131,14 +118,14 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
 
     private int HeadOf(int process)
     {
-        var operations = _order.Processes[process];
+        var operations = order.Processes[process];
         return _position[process] < operations.Length ? operations[_position[process]] : -1;
     }
 
     private bool IsReady(int operation)
     {
-        if (_precedence is null) return true;
-        var before = _precedence.ClockOf(operation);
+        if (precedence is null) return true;
+        var before = precedence.ClockOf(operation);
         for (var process = 0; process < before.Length; process++)
         {
             if (before[process] > _position[process]) return false;
@@ -150,7 +137,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
     private bool TryDo(int operation)
     {
         Steps++;
-        return _machine.TryDo(operation);
+        return machine.TryDo(operation);
     }
 
     private void Enter(int operation)
@@ -159,7 +146,7 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
         States++;
         _path.Add(operation);
         _cursors.Add(Untried);
-        if (!_machine.IsOptional(operation)) _done++;
+        if (!machine.IsOptional(operation)) _done++;
         Longest = Math.Max(Longest, _done);
     }
 
@@ -168,14 +155,14 @@ internal sealed class SequentialSearch<TMachine> where TMachine : struct, ISeque
         var operation = _path[^1];
         _path.RemoveAt(_path.Count - 1);
         _cursors.RemoveAt(_cursors.Count - 1);
-        if (!_machine.IsOptional(operation)) _done--;
+        if (!machine.IsOptional(operation)) _done--;
         Advance(operation, -1);
-        _machine.Undo(operation);
+        machine.Undo(operation);
     }
 
     private void Advance(int operation, int by)
     {
-        var process = _order.ProcessOf[operation];
+        var process = order.ProcessOf[operation];
         _positions ^= Digests.OfPosition(process, _position[process]) ^ Digests.OfPosition(process, _position[process] + by);
         _position[process] += by;
     }

@@ -5,19 +5,11 @@ using Faultline.Model.Operations;
 namespace Faultline.Checking.Sessions;
 
 /// <summary>The proof that a session guarantee was violated.</summary>
-internal sealed class SessionContradiction
+/// <param name="history">The history.</param>
+/// <param name="impossible">A read that is impossible by itself; -1 if there is none.</param>
+/// <param name="demands">Otherwise, requirements that contradict each other.</param>
+internal sealed class SessionContradiction(ReadsFrom history, int impossible, IReadOnlyList<Demand> demands)
 {
-    private readonly ReadsFrom _history;
-    private readonly int _impossible;
-    private readonly IReadOnlyList<Demand> _demands;
-
-    private SessionContradiction(ReadsFrom history, int impossible, IReadOnlyList<Demand> demands)
-    {
-        _history = history;
-        _impossible = impossible;
-        _demands = demands;
-    }
-
     public static SessionContradiction? Find(ReadsFrom history, SessionGuarantee guarantee)
     {
         var impossible = Array.IndexOf(history.SourceOf, ReadsFrom.ThinAir);
@@ -33,34 +25,34 @@ internal sealed class SessionContradiction
     public List<int> Operations()
     {
         var operations = new List<int>();
-        Add(_impossible);
-        foreach (var demand in _demands)
+        Add(impossible);
+        foreach (var demand in demands)
         {
             Add(demand.From);
             Add(demand.To);
             Add(demand.Read);
             Add(demand.Via);
-            if (demand.From >= _history.Count) Add(demand.From - _history.Count);
+            if (demand.From >= history.Count) Add(demand.From - history.Count);
         }
 
-        return _history.WithWitnesses(operations);
+        return history.WithWitnesses(operations);
 
         void Add(int operation)
         {
-            if (operation < 0 || operation >= _history.Count) return;
+            if (operation < 0 || operation >= history.Count) return;
             operations.Add(operation);
-            if (_history.SourceOf[operation] >= 0) operations.Add(_history.SourceOf[operation]);
+            if (history.SourceOf[operation] >= 0) operations.Add(history.SourceOf[operation]);
         }
     }
 
     /// <summary>Explains the violation.</summary>
     public string Why()
     {
-        if (_impossible < 0)
-            return string.Join("; ", _demands.Select(Sentence).Where(static sentence => sentence.Length > 0).Distinct());
-        return _history.SourceOf[_impossible] == ReadsFrom.ThinAir
-            ? $"{Saw(_impossible)}, but no other operation wrote that value"
-            : $"{Saw(_impossible)}, which it wrote only later";
+        if (impossible < 0)
+            return string.Join("; ", demands.Select(Sentence).Where(static sentence => sentence.Length > 0).Distinct());
+        return history.SourceOf[impossible] == ReadsFrom.ThinAir
+            ? $"{Saw(impossible)}, but no other operation wrote that value"
+            : $"{Saw(impossible)}, which it wrote only later";
     }
 
     private static int FutureRead(ReadsFrom history)
@@ -86,22 +78,22 @@ internal sealed class SessionContradiction
         DemandKind.WriterWrote => $"{Saw(demand.Read)}, after it had read {Read(demand.Via)} at {At(demand.Via)}, which "
             + $"{Process(demand.From)} wrote after {Named(demand.From)}",
         DemandKind.WriterRead => $"{Saw(demand.Read)}, after it had read {Read(demand.Via)} at {At(demand.Via)}, which "
-            + $"{Process(_history.SourceOf[demand.Via])} wrote after it had read {Read(demand.From - _history.Count)}",
+            + $"{Process(history.SourceOf[demand.Via])} wrote after it had read {Read(demand.From - history.Count)}",
         DemandKind.WroteAfterRead =>
-            $"{Process(demand.To)} executed {Named(demand.To)} after it had read {Read(demand.From - _history.Count)}",
+            $"{Process(demand.To)} executed {Named(demand.To)} after it had read {Read(demand.From - history.Count)}",
         DemandKind.Gathered when demand.Via >= 0 => $"{Process(demand.Via)} read {Read(demand.Via)} at {At(demand.Via)}",
         _ => "",
     };
 
     private string Saw(int read) => $"{Process(read)} read {Read(read)} at {At(read)}";
 
-    private string Read(int read) => $"{_history.Keys[_history.KeyOf[read]]} = {_history.Accesses[read].Read ?? "nothing"}";
+    private string Read(int read) => $"{history.Keys[history.KeyOf[read]]} = {history.Accesses[read].Read ?? "nothing"}";
 
-    private string Process(int operation) => $"{_history.Order.Entries[operation].Who}";
+    private string Process(int operation) => $"{history.Order.Entries[operation].Who}";
 
-    private string Named(int operation) => $"`{_history.Order.Entries[operation].Operation}`";
+    private string Named(int operation) => $"`{history.Order.Entries[operation].Operation}`";
 
-    private string At(int operation) => _history.Order.Entries[operation] is { Outcome: OperationOutcome.Ok, Completed.Time: var time }
+    private string At(int operation) => history.Order.Entries[operation] is { Outcome: OperationOutcome.Ok, Completed.Time: var time }
         ? Words.Seconds(time)
         : "an unknown time";
 }

@@ -15,7 +15,7 @@ internal sealed class PartCheck<TState>(SequentialModel<TState> model, SearchLim
 
     public PartFinding Check(HistoryPart part, string name, Action<long, int>? progress)
     {
-        if (model.Lock is { } rules && LockHolds.Decide(part, rules) is { } holds) return Finding(part, name, holds);
+        if (model.Lock is { } rules && new LockHolds(part, rules).Decide() is { } holds) return Finding(part, name, holds);
         if (RegisterPart.Create(part, model) is { } register) return CheckRegister(register, name, progress);
         return UnambiguousCheck.Of(part, model) is { } found ? Finding(part, name, found) : CheckModel(part, name, progress);
     }

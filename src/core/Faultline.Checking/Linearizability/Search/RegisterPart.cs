@@ -5,28 +5,11 @@ namespace Faultline.Checking.Linearizability.Search;
 /// Only values in the result or condition of some operation get their own number. No operation can distinguish the others, so all of them
 /// have number 0. Writes of values that were never observed are therefore equivalent.
 /// </remarks>
-internal sealed class RegisterPart
+internal sealed record RegisterPart(HistoryPart Part, RegisterOperation[] Operations, ValueAccess[] Accesses, int Initial)
 {
     private const int Unnamed = 0;
 
-    private RegisterPart(HistoryPart part, RegisterOperation[] operations, ValueAccess[] accesses, int initial)
-    {
-        Part = part;
-        Operations = operations;
-        Accesses = accesses;
-        Initial = initial;
-        Timeline = part.ToTimeline();
-    }
-
-    public HistoryPart Part { get; }
-
-    public RegisterOperation[] Operations { get; }
-
-    public ValueAccess[] Accesses { get; }
-
-    public int Initial { get; }
-
-    public Timeline Timeline { get; }
+    public Timeline Timeline { get; } = Part.ToTimeline();
 
     /// <summary>Converts a part to accesses to a single value; null if the model does not support this.</summary>
     public static RegisterPart? Create<TState>(HistoryPart part, SequentialModel<TState> model)

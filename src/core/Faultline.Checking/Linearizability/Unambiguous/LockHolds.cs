@@ -21,42 +21,26 @@ internal sealed record LockRules(bool HasOwners, bool IsReentrant);
 /// acquired, the first release after an acquisition is by the same process, because no other process can have acquired the lock in between.
 /// </para>
 /// </remarks>
-internal sealed class LockHolds
+internal sealed class LockHolds(HistoryPart part, LockRules rules)
 {
     private const int None = -1;
 
-    private readonly HistoryPart _part;
-    private readonly LockRules _rules;
-    private readonly Timeline _timeline;
+    private readonly Timeline _timeline = part.ToTimeline();
     private readonly List<Hold> _holds = [];
     private readonly Dictionary<(string? Owner, int Process), Holder> _holders = [];
 
     /// <summary>For each operation, the next one of the same hold.</summary>
-    private readonly int[] _next;
+    private readonly int[] _next = [.. Enumerable.Repeat(None, part.Entries.Count)];
 
-    private LockHolds(HistoryPart part, LockRules rules)
-    {
-        (_part, _rules, _timeline) = (part, rules, part.ToTimeline());
-        _next = new int[part.Entries.Count];
-        Array.Fill(_next, None);
-    }
-
-    /// <summary>Checks a part; null if it is unclear who held the lock when.</summary>
-    public static UnambiguousOutcome? Decide(HistoryPart part, LockRules rules) => new LockHolds(part, rules).Decide();
-
-    private UnambiguousOutcome? Decide()
+    /// <summary>Checks the part; null if it is unclear who held the lock when.</summary>
+    public UnambiguousOutcome? Decide()
     {
         UnambiguousOutcome? broken = null;
         for (var i = 0; i < _next.Length; i++)
         {
-            var entry = _part.Entries[i];
-            var (isAcquisition, owner) = Unkeyed(entry.Operation) switch
-            {
-                Acquire acquire => (true, acquire.Owner),
-                Release release => (false, release.Owner),
-                _ => throw new ArgumentException($"`{entry.Operation}` is not an operation on a lock"),
-            };
-            var key = _rules.HasOwners ? (owner, 0) : (null, entry.Process);
+            var entry = part.Entries[i];
+            var (isAcquisition, owner) = AccessOf(entry);
+            var key = rules.HasOwners ? (owner, 0) : (null, entry.Process);
             if (!_holders.TryGetValue(key, out var holder)) _holders.Add(key, holder = new Holder());
 
             // An owner may use several processes at once, and then the order of its operations is unknown.
@@ -64,7 +48,7 @@ internal sealed class LockHolds
             holder.BusyUntil = _timeline.Returns[i];
             if (!isAcquisition && holder.Times == 0)
             {
-                if (!_rules.HasOwners) return null;
+                if (!rules.HasOwners) return null;
                 broken ??= Found([i], $"{Seen(i)}, but {Named(i)} did not hold the lock");
             }
             else if (isAcquisition)
@@ -91,7 +75,7 @@ internal sealed class LockHolds
         else
         {
             var hold = _holds[holder.Hold];
-            if (!_rules.IsReentrant)
+            if (!rules.IsReentrant)
             {
                 return broken ?? Found([hold.First, operation],
                     $"{Seen(operation)}, but {Named(operation)} had already held the lock since {Completed(hold.First)}");
@@ -124,7 +108,7 @@ internal sealed class LockHolds
             {
                 var (first, release) = (_holds[i - 1].First, _holds[i - 1].Release);
                 var until = release == None ? "never released it"
-                    : $"released it only at {Words.Seconds(_part.Entries[release].Invoked.Time)}";
+                    : $"released it only at {Words.Seconds(part.Entries[release].Invoked.Time)}";
                 return Found([first, hold.First],
                     $"{Seen(hold.First)} while {Named(first)} held it: {Named(first)} had acquired it at {Completed(first)} and {until}");
             }
@@ -161,28 +145,27 @@ internal sealed class LockHolds
 
     private bool IsKnown(int operation) => _timeline.Returns[operation] != Timeline.Never;
 
-    private long? TokenOf(int operation) => (_part.Entries[operation].Observed() as FencingToken)?.Token;
+    private long? TokenOf(int operation) => (part.Entries[operation].Observed() as FencingToken)?.Token;
 
     private string Seen(int operation)
     {
-        var entry = _part.Entries[operation];
-        var what = Unkeyed(entry.Operation) is Acquire ? "acquired" : "released";
+        var entry = part.Entries[operation];
+        var what = AccessOf(entry).IsAcquisition ? "acquired" : "released";
         var which = entry.Operation is KeyedOperation keyed ? $"lock {keyed.Key}" : "the lock";
         return $"{Named(operation)} {what} {which} at {Completed(operation)}";
     }
 
-    private string Named(int operation)
-    {
-        var entry = _part.Entries[operation];
-        return (_rules.HasOwners ? Unkeyed(entry.Operation) switch
-        {
-            Acquire acquire => acquire.Owner,
-            Release release => release.Owner,
-            _ => null,
-        } : null) ?? entry.Who;
-    }
+    private string Named(int operation) =>
+        (rules.HasOwners ? AccessOf(part.Entries[operation]).Owner : null) ?? part.Entries[operation].Who;
 
-    private string Completed(int operation) => Words.Seconds(_part.Entries[operation].Completed.Time);
+    private string Completed(int operation) => Words.Seconds(part.Entries[operation].Completed.Time);
+
+    private static (bool IsAcquisition, string? Owner) AccessOf(HistoryEntry entry) => Unkeyed(entry.Operation) switch
+    {
+        Acquire acquire => (true, acquire.Owner),
+        Release release => (false, release.Owner),
+        _ => throw new ArgumentException($"`{entry.Operation}` is not an operation on a lock"),
+    };
 
     private static Operation Unkeyed(Operation operation) => operation is KeyedOperation keyed ? keyed.Operation : operation;
 

@@ -21,19 +21,11 @@ namespace Faultline.Checking.Linearizability.Unambiguous;
 /// allows.
 /// </para>
 /// </remarks>
-internal sealed class QueueOrder
+internal sealed class QueueOrder(CollectionHistory history)
 {
-    private readonly CollectionHistory _history;
-    private readonly int[] _order;
-    private readonly byte[] _readiness;
+    private readonly int[] _order = new int[history.Count + history.Values.Count(static value => value.Remove != CollectionHistory.None)];
+    private readonly byte[] _readiness = new byte[history.Values.Length];
     private int _length;
-
-    private QueueOrder(CollectionHistory history)
-    {
-        _history = history;
-        _order = new int[history.Count + history.Values.Count(static value => value.Remove != CollectionHistory.None)];
-        _readiness = new byte[history.Values.Length];
-    }
 
     /// <summary>A legal order of all operations; null if there is none.</summary>
     public static int[]? Of(CollectionHistory history) => new QueueOrder(history).Find();
@@ -48,7 +40,7 @@ internal sealed class QueueOrder
         for (var value = 0; value < values.Length; value++)
         {
             values[value] = value;
-            stretches[value] = times.CountWhile(_history.RemoveCalls[value], static (one, time) => one < time);
+            stretches[value] = times.CountWhile(history.RemoveCalls[value], static (one, time) => one < time);
         }
 
         Array.Sort(stretches, values);
@@ -58,7 +50,7 @@ internal sealed class QueueOrder
             while (end < values.Length && stretches[end] == stretch) end++;
             if (InTurn(values[start..end]) is not { } turns) return null;
             AddAndRemove(turns);
-            if (stretch < empties.Length) _order[_length++] = _history.Empties[empties[stretch]];
+            if (stretch < empties.Length) _order[_length++] = history.Empties[empties[stretch]];
             start = end;
         }
 
@@ -68,14 +60,14 @@ internal sealed class QueueOrder
     /// <summary>Chooses a time for each operation that found the queue empty.</summary>
     private int[]? EmptyTimes()
     {
-        var covered = new CoveredCells(_history.Never);
+        var covered = new CoveredCells(history.Never);
         for (var value = 0; value < _readiness.Length; value++)
-            covered.Cover(_history.InsertReturns[value], _history.RemoveCalls[value]);
-        var times = new int[_history.Empties.Length];
+            covered.Cover(history.InsertReturns[value], history.RemoveCalls[value]);
+        var times = new int[history.Empties.Length];
         for (var empty = 0; empty < times.Length; empty++)
         {
-            times[empty] = covered.NextFree(_history.EmptyCalls[empty]);
-            if (times[empty] >= _history.EmptyReturns[empty]) return null;
+            times[empty] = covered.NextFree(history.EmptyCalls[empty]);
+            if (times[empty] >= history.EmptyReturns[empty]) return null;
         }
 
         return times;
@@ -84,8 +76,8 @@ internal sealed class QueueOrder
     /// <summary>Sorts values into an order in which they can be enqueued and dequeued; null if there is none.</summary>
     private int[]? InTurn(int[] values)
     {
-        var additions = new Turns(_history.InsertCalls, _history.InsertReturns, values);
-        var removals = new Turns(_history.RemoveCalls, _history.RemoveReturns, values);
+        var additions = new Turns(history.InsertCalls, history.InsertReturns, values);
+        var removals = new Turns(history.RemoveCalls, history.RemoveReturns, values);
         var ready = new Queue<int>();
         var turns = new int[values.Length];
         for (var i = 0; i < turns.Length; i++)
@@ -106,17 +98,17 @@ internal sealed class QueueOrder
         int lastAdded = 0, lastRemoved = 0, removed = 0;
         for (var i = 0; i <= turns.Length; i++)
         {
-            lastAdded = i == turns.Length ? _history.Never : Math.Max(lastAdded, _history.InsertCalls[turns[i]]);
-            for (; removed < i && _history.Values[turns[removed]].Remove != CollectionHistory.None; removed++)
+            lastAdded = i == turns.Length ? history.Never : Math.Max(lastAdded, history.InsertCalls[turns[i]]);
+            for (; removed < i && history.Values[turns[removed]].Remove != CollectionHistory.None; removed++)
             {
-                lastRemoved = Math.Max(lastRemoved, Math.Max(added[removed], _history.RemoveCalls[turns[removed]]));
+                lastRemoved = Math.Max(lastRemoved, Math.Max(added[removed], history.RemoveCalls[turns[removed]]));
                 if (lastRemoved >= lastAdded) break;
-                _order[_length++] = _history.Values[turns[removed]].Remove;
+                _order[_length++] = history.Values[turns[removed]].Remove;
             }
 
             if (i == turns.Length) return;
             added[i] = lastAdded;
-            _order[_length++] = _history.Values[turns[i]].Insert;
+            _order[_length++] = history.Values[turns[i]].Insert;
         }
     }
 

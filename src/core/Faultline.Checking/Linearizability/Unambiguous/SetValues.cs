@@ -16,26 +16,18 @@ namespace Faultline.Checking.Linearizability.Unambiguous;
 /// help, and of several the one invoked first helps most.
 /// </para>
 /// </remarks>
-internal sealed class SetValues
+internal sealed class SetValues(CollectionPart part)
 {
     private const int None = CollectionHistory.None;
 
-    private readonly CollectionPart _part;
-    private readonly CollectionProof _proof;
-    private readonly long[] _calls;
-    private readonly long[] _returns;
+    private readonly CollectionProof _proof = new(part);
+    private readonly long[] _calls = part.Timeline.Calls;
+    private readonly long[] _returns = part.Timeline.Returns;
     private readonly List<(long Time, int Turn)> _times = [];
     private readonly List<int> _order = [];
 
-    private SetValues(CollectionPart part)
+    public UnambiguousOutcome? Decide()
     {
-        (_part, _proof) = (part, new CollectionProof(part));
-        (_calls, _returns) = (part.Timeline.Calls, part.Timeline.Returns);
-    }
-
-    public static UnambiguousOutcome? Decide(CollectionPart part)
-    {
-        var set = new SetValues(part);
         var operations = new List<int>[part.Values];
         var isUnclear = false;
         for (var i = 0; i < part.ValueOf.Length; i++)
@@ -45,9 +37,9 @@ internal sealed class SetValues
         }
 
         foreach (var ofValue in operations)
-            if (set.Decide(ofValue) is { } broken) return isUnclear ? null : broken;
-        var order = set._order.ToArray();
-        Array.Sort(set._times.ToArray(), order);
+            if (Decide(ofValue) is { } broken) return isUnclear ? null : broken;
+        var order = _order.ToArray();
+        Array.Sort(_times.ToArray(), order);
         return new UnambiguousOutcome(CheckMethod.Set, order, [], "");
     }
 
@@ -58,22 +50,22 @@ internal sealed class SetValues
         List<int> found = [], missed = [];
         foreach (var i in operations)
         {
-            switch (_part.Accesses[i]!.Value.Act)
+            switch (part.Accesses[i]!.Value.Act)
             {
                 case CollectionAct.Insert:
                     insert = i;
                     break;
-                case CollectionAct.Remove when !_part.IsKnown(i):
+                case CollectionAct.Remove when !part.IsKnown(i):
                     if (mayRemove == None) mayRemove = i;
                     break;
                 case CollectionAct.Remove:
                     if (remove != None) return Twice(insert, remove, i);
                     remove = i;
                     break;
-                case CollectionAct.Find when _part.IsKnown(i):
+                case CollectionAct.Find when part.IsKnown(i):
                     found.Add(i);
                     break;
-                case CollectionAct.Miss when _part.IsKnown(i):
+                case CollectionAct.Miss when part.IsKnown(i):
                     missed.Add(i);
                     break;
             }
@@ -81,7 +73,7 @@ internal sealed class SetValues
 
         var finder = found.Count > 0 ? found[0] : remove;
         if (insert == None && finder != None) return _proof.Of([finder], $"{_proof.Seen(finder)}, but the value was never added");
-        if (insert == None || (finder == None && !_part.IsKnown(insert)))
+        if (insert == None || (finder == None && !part.IsKnown(insert)))
         {
             Happen(missed);
             return null;
@@ -109,7 +101,7 @@ internal sealed class SetValues
         foreach (var i in missed)
         {
             if (_calls[i] < from || _returns[i] > to) continue;
-            var later = starts == None || !_part.IsKnown(starts) ? [] : new[] { starts, remove };
+            var later = starts == None || !part.IsKnown(starts) ? [] : new[] { starts, remove };
             return _proof.Of([insert, ends, i, .. later],
                 $"{_proof.Seen(i)}, but {_proof.Seen(ends)}, before that invocation, and " + (starts == None || starts == mayRemove
                     ? "no operation had removed the value"

@@ -26,7 +26,7 @@ internal static class UnambiguousCheck
         CollectionPart.Create(part, model) switch
         {
             null => null,
-            { Kind: CollectionKind.Set } set => SetValues.Decide(set),
+            { Kind: CollectionKind.Set } set => new SetValues(set).Decide(),
             var other => TakenValues.Decide(other),
         };
 }
