@@ -1,7 +1,7 @@
 using Faultline.Checking.Properties;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
-using static Faultline.Checking.Chat.ChatPages;
+using static Faultline.Checking.Verdicts.Blame;
 
 namespace Faultline.Checking.Chat;
 

@@ -1,6 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
-using static Faultline.Checking.Chat.ChatPages;
+using static Faultline.Checking.Verdicts.Blame;
 
 namespace Faultline.Checking.Chat;
 

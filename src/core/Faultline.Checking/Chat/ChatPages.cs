@@ -1,4 +1,3 @@
-using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Chat;
@@ -18,15 +17,4 @@ internal static class ChatPages
         from entry in history.Entries
         where entry is { Outcome: OperationOutcome.Ok, Operation: ChatHistory, Result: ChatPage }
         select (entry, (ChatHistory)entry.Operation, (ChatPage)entry.Result!);
-
-    /// <summary>An operation as text.</summary>
-    public static string Named(HistoryEntry entry) =>
-        $"`{entry.Operation}` by {entry.Who} at {Words.Seconds(entry.Completed.Time)}";
-
-    /// <summary>A violation with its evidence.</summary>
-    public static CheckResult Broken(string words, params HistoryEntry[] evidence) =>
-        new(Verdict.Broken, words, [.. evidence.Distinct().OrderBy(static entry => entry.Invoked)])
-        {
-            ShownAt = evidence.Where(static entry => entry.HasEnded).Max(static entry => entry.Completed.Time),
-        };
 }

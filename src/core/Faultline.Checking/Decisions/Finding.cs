@@ -6,15 +6,16 @@ namespace Faultline.Checking.Decisions;
 internal sealed class Finding
 {
     private string? _first;
-    private TimeSpan _firstAt;
+    private TimeSpan? _firstAt;
+    private HistoryEntry[] _evidence = [];
     private long _count;
 
     /// <summary>Whether the next violation is the first. Only the first one needs a description.</summary>
     public bool IsFirst => _first is null;
 
-    public void Add(TimeSpan time, string? detail)
+    public void Add(TimeSpan? time, string? detail, params HistoryEntry[] evidence)
     {
-        if (IsFirst) (_first, _firstAt) = (detail, time);
+        if (IsFirst) (_first, _firstAt, _evidence) = (detail, time, evidence);
         _count++;
     }
 
@@ -23,12 +24,8 @@ internal sealed class Finding
     {
         if (_first is not null)
         {
-            return new CheckResult(
-                Verdict.Broken,
-                _count == 1 ? _first : $"{_first}; {Words.Count(_count - 1, "more violation")} followed")
-            {
-                ShownAt = _firstAt,
-            };
+            var detail = _count == 1 ? _first : $"{_first}; {Words.Count(_count - 1, "more violation")} followed";
+            return new CheckResult(Verdict.Broken, detail, _evidence) { ShownAt = _firstAt };
         }
 
         return undecided is null ? new CheckResult(Verdict.Held, held) : new CheckResult(Verdict.Undecided, undecided);

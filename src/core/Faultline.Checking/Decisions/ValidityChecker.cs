@@ -20,13 +20,9 @@ public sealed class ValidityChecker(int most = 1 << 20) : INodeEventChecker
     public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
     {
         if (nodeEvent.Kind != NodeEventKind.Decided) return;
-        if (nodeEvent.Text is null || (_decisions.Count == most && !IsKept(nodeEvent)))
-        {
-            _unchecked++;
-            return;
-        }
-
-        if (_kept.Add(KeyOf(nodeEvent))) _decisions.Add((node, time, nodeEvent.Index, nodeEvent.Text));
+        var key = (nodeEvent.Index, StableHash.Of(nodeEvent.Text ?? ""));
+        if (nodeEvent.Text is null || (_decisions.Count == most && !_kept.Contains(key))) _unchecked++;
+        else if (_kept.Add(key)) _decisions.Add((node, time, nodeEvent.Index, nodeEvent.Text));
     }
 
     /// <inheritdoc />
@@ -77,9 +73,4 @@ public sealed class ValidityChecker(int most = 1 << 20) : INodeEventChecker
                 + $"{Words.Number(most)} different values were decided",
             $"{Words.Count(_decisions.Count, "different decision")}, all of proposed values");
     }
-
-    private bool IsKept(in NodeEvent nodeEvent) => _kept.Contains(KeyOf(nodeEvent));
-
-    private static (long Index, ulong Value) KeyOf(in NodeEvent nodeEvent) =>
-        (nodeEvent.Index, StableHash.Of(nodeEvent.Text ?? ""));
 }

@@ -86,7 +86,7 @@ internal sealed class KnownRecords
         {
             if (isPolled) later = later is { } known && known.Log == log ? known : (log, offset, by);
             else if (later is { } past && past.Log == log)
-                return LogChecker.Found($"{value} was sent to log {log} and got offset {offset}, "
+                return Blame.Broken($"{value} was sent to log {log} and got offset {offset}, "
                     + $"but was never polled, although offset {past.Offset} was", by, past.By);
         }
 
@@ -98,9 +98,9 @@ internal sealed class KnownRecords
     private void AddPolled(HistoryEntry poll, LogRecord record)
     {
         var what = $"{poll.Who} polled {record.Value} from log {record.Log}";
-        if (SenderOf(record) is not { } sender) Broken ??= LogChecker.Found($"{what}, which was never sent", poll);
-        else if (sender == poll) Broken ??= LogChecker.Found($"{what} in the operation that sent it, so before it was committed", poll);
-        else if (sender.Outcome == OperationOutcome.Fail) Broken ??= LogChecker.Found($"{what}, but its send had failed", sender, poll);
+        if (SenderOf(record) is not { } sender) Broken ??= Blame.Broken($"{what}, which was never sent", poll);
+        else if (sender == poll) Broken ??= Blame.Broken($"{what} in the operation that sent it, so before it was committed", poll);
+        else if (sender.Outcome == OperationOutcome.Fail) Broken ??= Blame.Broken($"{what}, but its send had failed", sender, poll);
         Place(record, poll, isPolled: poll.Outcome == OperationOutcome.Ok);
     }
 
@@ -108,12 +108,12 @@ internal sealed class KnownRecords
     {
         if (record.Offset is not { } offset) return;
         if (_offsets.TryGetValue(KeyOf(record), out var known) && known.Offset != offset)
-            Broken ??= LogChecker.Found(
+            Broken ??= Blame.Broken(
                 $"{record.Value} is in log {record.Log} at offset {known.Offset} and at offset {offset}", known.By, by);
         _offsets.TryAdd(KeyOf(record), (offset, by));
         var isNew = !_records.TryGetValue((record.Log, offset), out var there);
         if (!isNew && there.Value != record.Value)
-            Broken ??= LogChecker.Found($"offset {offset} of log {record.Log} holds {there.Value} and {record.Value}", there.By, by);
+            Broken ??= Blame.Broken($"offset {offset} of log {record.Log} holds {there.Value} and {record.Value}", there.By, by);
         if (isNew || (isPolled && !there.IsPolled)) _records[(record.Log, offset)] = (record.Value, by, isPolled);
     }
 }

@@ -34,10 +34,4 @@ public static class LogChecker
         return new CheckResult(Verdict.Held,
             $"{Words.Count(records.Count, "record")}, each at one offset; {Words.Count(records.Polls, "poll")}{unseen}");
     }
-
-    internal static CheckResult Found(string words, params HistoryEntry[] evidence) =>
-        new(Verdict.Broken, words, [.. evidence.Distinct().OrderBy(static entry => entry.Invoked)])
-        {
-            ShownAt = evidence.Where(static entry => entry.HasEnded).Max(static entry => (TimeSpan?)entry.Completed.Time),
-        };
 }

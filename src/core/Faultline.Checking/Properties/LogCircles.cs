@@ -36,7 +36,7 @@ internal static class LogCircles
         var found = TransactionChecker.Check(new History([.. transactions]) { HasRealTime = history.HasRealTime }, options);
         if (found.Anomalies.FirstOrDefault(static anomaly => anomaly.Cycle.Count > 0) is not { } circle) return null;
         var originals = history.Entries.ToDictionary(static entry => entry.Invoked);
-        return LogChecker.Found(
+        return Blame.Broken(
             "operations must precede each other in a circle: " + string.Join("; ", circle.Cycle.Select(Describe)),
             [.. circle.Transactions.Select(entry => originals[entry.Invoked])]);
 

@@ -14,9 +14,9 @@ internal static class LogPositions
         CheckResult? Compare(HistoryEntry poll, LogRecord record, long offset, long before, HistoryEntry earlier)
         {
             var who = $"{poll.Who} polled offset {offset} of log {record.Log}";
-            if (offset <= before) return LogChecker.Found($"{who} after offset {before}", earlier, poll);
+            if (offset <= before) return Blame.Broken($"{who} after offset {before}", earlier, poll);
             return records.FirstBetween(record.Log, before, offset) is not var (skipped, value, by) ? null
-                : LogChecker.Found($"{who} right after offset {before}: it skipped {value} at offset {skipped}", earlier, by, poll);
+                : Blame.Broken($"{who} right after offset {before}: it skipped {value} at offset {skipped}", earlier, by, poll);
         }
     }
 
@@ -26,7 +26,7 @@ internal static class LogPositions
         return Find(history, KnownRecords.SentBy, records.OffsetOf, Compare);
 
         static CheckResult? Compare(HistoryEntry send, LogRecord record, long offset, long before, HistoryEntry earlier) =>
-            offset > before ? null : LogChecker.Found(
+            offset > before ? null : Blame.Broken(
                 $"{send.Who} sent {record.Value} to log {record.Log} and got offset {offset}, "
                     + $"but the record that it had sent before is at offset {before}", earlier, send);
     }

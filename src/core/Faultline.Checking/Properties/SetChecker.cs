@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
+using static Faultline.Checking.Verdicts.Blame;
 
 namespace Faultline.Checking.Properties;
 
@@ -121,15 +122,6 @@ public static class SetChecker
             ? $"the last read, which {read.Who} began at {Words.Seconds(read.Invoked.Time)}, "
                 + (read.HasEnded ? "did not succeed" : "has not ended")
             : "read the set at the end";
-
-    private static CheckResult Broken(string words, params HistoryEntry[] evidence) =>
-        new(Verdict.Broken, words, [.. evidence.OrderBy(static entry => entry.Invoked)])
-        {
-            ShownAt = evidence.Where(static entry => entry.HasEnded).Max(static entry => entry.Completed.Time),
-        };
-
-    private static string Named(HistoryEntry entry) =>
-        $"`{entry.Operation}` by {entry.Who} at {Words.Seconds(entry.Completed.Time)}";
 
     /// <summary>Lists missing elements, such as <c> (2, 7 and 3 more)</c>.</summary>
     private static string Names(List<Missing> missing)

@@ -36,38 +36,26 @@ public sealed class StreamIntegrityChecker(int most = 1 << 20) : INodeEventCheck
                 + "and could not be checked");
         }
 
-        var violations = new List<(string Detail, HistoryEntry[] Evidence)>();
+        var finding = new Finding();
         var transfers = history.Entries.Where(static entry => entry.Operation is Transfer).Select(static entry => new Sent(entry)).ToList();
         var sentBy = transfers.ToDictionary(static sent => sent.Transfer.Id);
         foreach (var (node, time, id, digest) in _received)
         {
             var what = $"{node} received transfer {id} at {Words.Seconds(time)}";
-            if (!sentBy.TryGetValue(id, out var sent)) violations.Add(($"{what}, which was never sent", []));
+            if (!sentBy.TryGetValue(id, out var sent)) finding.Add(null, $"{what}, which was never sent");
             else if (sent.ReceivedAt is { } before)
-                violations.Add(($"{what}, but had already received it at {Words.Seconds(before)}", [sent.Entry]));
+                finding.Add(null, $"{what}, but had already received it at {Words.Seconds(before)}", sent.Entry);
             else sent.ReceivedAt = time;
             if (sent is not null && digest != sent.Digest)
-                violations.Add(($"{what} with digest {Hex(digest)}, but {sent.Transfer} has {Hex(sent.Digest)}", [sent.Entry]));
+                finding.Add(null, $"{what} with digest {Hex(digest)}, but {sent.Transfer} has {Hex(sent.Digest)}", sent.Entry);
         }
 
         foreach (var sent in transfers)
             if (Validate(sent) is { } complaint)
-                violations.Add(($"{sent.Entry}, but {complaint}", [sent.Entry]));
-        return Conclude(violations, transfers);
-    }
-
-    private static CheckResult Conclude(List<(string Detail, HistoryEntry[] Evidence)> violations, List<Sent> transfers)
-    {
-        if (violations.Count == 0)
-        {
-            var received = transfers.Count(static sent => sent.ReceivedAt is not null);
-            return new CheckResult(Verdict.Held, $"{Words.Number(received)} of {Words.Count(transfers.Count, "transfer")} received, "
-                + "each once, intact and in order");
-        }
-
-        var (first, evidence) = violations[0];
-        return new CheckResult(Verdict.Broken,
-            violations.Count == 1 ? first : $"{first}; {Words.Count(violations.Count - 1, "more violation")} followed", evidence);
+                finding.Add(null, $"{sent.Entry}, but {complaint}", sent.Entry);
+        var received = transfers.Count(static sent => sent.ReceivedAt is not null);
+        return finding.Conclude(
+            null, $"{Words.Number(received)} of {Words.Count(transfers.Count, "transfer")} received, each once, intact and in order");
     }
 
     /// <summary>Finds an error in the result that the client received; null if there is none.</summary>

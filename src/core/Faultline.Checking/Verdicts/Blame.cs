@@ -2,10 +2,10 @@ using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Verdicts;
 
-/// <summary>Names the operation that cannot be correct, if no more specific explanation applies.</summary>
+/// <summary>Names the operations that prove a violation.</summary>
 internal static class Blame
 {
-    /// <summary>Blames the last operation that returned a result, because the others were observed before it.</summary>
+    /// <summary>If no more specific explanation applies: blames the last result, because the others were observed before it.</summary>
     /// <param name="evidence">A minimal set of operations without a legal order.</param>
     /// <param name="condition">
     /// An additional condition on the order, such as <c>if each process keeps its order</c>; null for real time.
@@ -30,6 +30,16 @@ internal static class Blame
         var what = IsSilent(entry) ? "succeeded" : $"returned {entry.Answer}";
         return $"{who} {what} at {Words.Seconds(entry.Completed.Time)}";
     }
+
+    /// <summary>Names a completed operation, such as <c>`get k` by process 3 at 1.200 s</c>.</summary>
+    public static string Named(HistoryEntry entry) => $"`{entry.Operation}` by {entry.Who} at {Words.Seconds(entry.Completed.Time)}";
+
+    /// <summary>A violation that became visible with the last completion of its evidence.</summary>
+    public static CheckResult Broken(string words, params HistoryEntry[] evidence) =>
+        new(Verdict.Broken, words, [.. evidence.Distinct().OrderBy(static entry => entry.Invoked)])
+        {
+            ShownAt = evidence.Where(static entry => entry.HasEnded).Max(static entry => (TimeSpan?)entry.Completed.Time),
+        };
 
     private static bool IsSilent(HistoryEntry entry) => entry.Answer is "done" or "nothing";
 }
