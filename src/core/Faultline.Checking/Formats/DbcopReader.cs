@@ -16,7 +16,7 @@ internal static class DbcopReader
         foreach (var form in new FormReader(input, isJson: true).ReadAll())
         {
             var sessions = form.IsSequence ? [form]
-                : Field(form, "data")?.Items ?? throw Wrong(form, "a dbcop history must have its sessions in \"data\"");
+                : Field(form, "data")?.Items ?? throw form.Wrong("a dbcop history must have its sessions in \"data\"");
             foreach (var one in sessions)
             {
                 foreach (var transaction in one.Items)
@@ -32,7 +32,7 @@ internal static class DbcopReader
 
     private static List<TransactionStep> StepsOf(Form transaction)
     {
-        var events = Field(transaction, "events") ?? throw Wrong(transaction, "a transaction must have its reads and writes in \"events\"");
+        var events = Field(transaction, "events") ?? throw transaction.Wrong("a transaction must have its reads and writes in \"events\"");
         return [.. events.Items.Select(StepOf)];
     }
 
@@ -49,7 +49,7 @@ internal static class DbcopReader
         var value = version is { IsNil: false } ? version.ToString() : null;
         return variable is { IsNil: false } && (kind == "Read" || value is not null)
             ? new TransactionStep(kind == "Read" ? StepKind.Read : StepKind.Write, variable.ToString(), value)
-            : throw Wrong(one, """
+            : throw one.Wrong("""
                 an event must have the form {"Read": {"variable": 0, "version": 1}}, or the same with "Write", or ["r", 0, 1]
                 """);
     }
@@ -60,6 +60,4 @@ internal static class DbcopReader
             if (map.Items[i].Text == name) return map.Items[i + 1];
         return null;
     }
-
-    private static HistoryFormatException Wrong(Form form, string message) => new(form.Line, form.Column, message);
 }

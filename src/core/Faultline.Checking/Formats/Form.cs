@@ -50,6 +50,9 @@ internal sealed class Form(FormKind kind, int line, int column)
     /// <summary>Characters that separate values, so that a text with them needs quotation marks inside a collection.</summary>
     private static readonly SearchValues<char> Separating = SearchValues.Create(" \t\r\n,;()[]{}\"\\");
 
+    /// <summary>Creates an error at the position of the form.</summary>
+    public HistoryFormatException Wrong(string message) => new(line, column, message);
+
     /// <summary>Converts the form to JSON. Values that JSON lacks become strings. Equal values give equal texts.</summary>
     public string ToJson()
     {

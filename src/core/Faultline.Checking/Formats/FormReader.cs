@@ -25,30 +25,15 @@ internal sealed class FormReader(TextScanner input, bool isJson)
         if (!SkipBlanks()) yield break;
         if (input.Peek() is '[' or '(')
         {
-            foreach (var form in ReadItems()) yield return form;
+            var close = input.Read() == '[' ? ']' : ')';
+            for (var count = 0; !AtEnd(close, count); count++)
+                if (TryRead() is { } form) yield return form;
             if (SkipBlanks()) throw Unreadable("unexpected text after the end of the collection: put all operations inside it");
             yield break;
         }
 
-        do
-        {
+        while (SkipBlanks())
             if (TryRead() is { } form) yield return form;
-        }
-        while (SkipBlanks());
-    }
-
-    /// <summary>Reads the items of the next collection one by one.</summary>
-    public IEnumerable<Form> ReadItems()
-    {
-        SkipBlanks();
-        var open = input.Read();
-        if (open is not ('[' or '(' or '{')) throw Unreadable($"expected a list, but found {Shown(open)}");
-        var close = open switch { '[' => ']', '(' => ')', _ => '}' };
-        for (var count = 0; ; count++)
-        {
-            if (AtEnd(close, count)) yield break;
-            if (TryRead() is { } form) yield return form;
-        }
     }
 
     /// <summary>Skips the given character, which must come next.</summary>
@@ -76,14 +61,8 @@ internal sealed class FormReader(TextScanner input, bool isJson)
 
     public Form Read()
     {
-        var form = TryRead();
-        while (form is null)
-        {
-            if (!SkipBlanks()) throw Unreadable("unexpected end of the text: a value is missing");
-            form = TryRead();
-        }
-
-        return form;
+        while (true)
+            if (TryRead() is { } form) return form;
     }
 
     /// <summary>Reads the next form; null if it was discarded with <c>#_</c>.</summary>
@@ -317,8 +296,7 @@ internal sealed class FormReader(TextScanner input, bool isJson)
 
     private string Taken()
     {
-        var text = _text.Length <= 256 ? null : _text.ToString();
-        if (text is not null) return text;
+        if (_text.Length > 256) return _text.ToString();
         Span<char> units = stackalloc char[256];
         _text.CopyTo(0, units, _text.Length);
         return _strings.Get(units[.._text.Length]);

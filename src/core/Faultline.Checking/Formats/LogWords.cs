@@ -66,6 +66,6 @@ internal static class LogWords
         return value.Items.Select(step => step.Untagged is { IsSequence: true, Items.Count: > 0 } one ? one : throw Wrong(call, step));
     }
 
-    private static HistoryFormatException Wrong(OperationCall call, Form step) => new(
-        call.Map.Line, call.Map.Column, $"{Quote.Of(step.ToString())} is not a valid step on a log: write [:send log value] or [:poll]");
+    private static HistoryFormatException Wrong(OperationCall call, Form step) =>
+        call.Wrong($"{Quote.Of(step.ToString())} is not a valid step on a log: write [:send log value] or [:poll]");
 }

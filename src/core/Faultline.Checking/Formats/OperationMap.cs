@@ -16,11 +16,7 @@ internal readonly record struct OperationMap(
     public static OperationMap From(Form form)
     {
         if (form.Kind != FormKind.Map)
-        {
-            throw new Model.Histories.HistoryFormatException(
-                form.Line, form.Column, $"{Quote.Of(form.ToString())} is not a valid operation: an operation is a map");
-        }
-
+            throw form.Wrong($"{Quote.Of(form.ToString())} is not a valid operation: an operation is a map");
         var map = new OperationMap(form, null, null, null, null, null, null, null, null);
         for (var i = 0; i < form.Items.Count; i += 2)
         {
@@ -64,6 +60,8 @@ internal readonly record struct OperationCall(Form Map, Form? F, Form? Key, Form
     public OperationCall Unwrapped => Key is null && Value is { IsSequence: true, Items: [var key, var value] }
         ? this with { Key = key, Value = value.Untagged is { IsNil: false } inner ? inner : null }
         : this;
+
+    public HistoryFormatException Wrong(string message) => Map.Wrong(message);
 
     /// <summary>Whether a value is a list of steps of a transaction, such as <c>[[:r 0 nil] [:w 1 2]]</c>.</summary>
     public static bool IsSteps(Form? value) => value is { IsSequence: true, Items.Count: > 0 } && value.Items.All(

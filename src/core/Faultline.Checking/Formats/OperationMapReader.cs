@@ -109,7 +109,7 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         }
 
         if (process is { Kind: FormKind.Integer, Integer: < int.MinValue or > int.MaxValue })
-            throw At(process, $"process number {process} is out of range");
+            throw process.Wrong($"process number {process} is out of range");
         var number = process.Kind == FormKind.Integer ? (int)process.Integer
             : int.TryParse(process.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var written) ? written
             : _assembler.NumberOf(process.Text);
@@ -145,7 +145,7 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         }
         else
         {
-            throw At(map.Map, "this completion matches no open operation: give each client's operations a :process number");
+            throw map.Map.Wrong("this completion matches no open operation: give each client's operations a :process number");
         }
     }
 
@@ -174,7 +174,7 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         {
             if (_lastIndex is { } last && index.Integer <= last.Index)
             {
-                throw At(map.Map, $"index {index} does not follow index {last.Index} in line {last.Line}: sort the operations by "
+                throw map.Map.Wrong($"index {index} does not follow index {last.Index} in line {last.Line}: sort the operations by "
                     + "index or, if they are in the order of events, leave out the indices");
             }
 
@@ -203,17 +203,17 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
     {
         const string Types = "invoke, ok, fail or info";
         if (map.Type is { IsNil: false } type)
-            return At(map.Map, $"the :type of an operation must be {Types}: this one has {Quote.Of(type.ToString())}");
+            return map.Map.Wrong($"the :type of an operation must be {Types}: this one has {Quote.Of(type.ToString())}");
         var names = map.Map.Items.Where(static (_, place) => (place & 1) == 0).Select(static name => name.Name).ToList();
         if (names.Contains("valid?"))
-            return At(map.Map, "these are the results of a Jepsen test, not its history: name history.edn in the same folder");
+            return map.Map.Wrong("these are the results of a Jepsen test, not its history: name history.edn in the same folder");
         if (names.Contains("Call") && names.Contains("Return"))
         {
-            return At(map.Map, "operations of Porcupine's Go library have inputs and outputs of your own types: write a line for each "
+            return map.Map.Wrong("operations of Porcupine's Go library have inputs and outputs of your own types: write a line for each "
                 + """invocation and completion, such as {"process":0,"type":"invoke","f":"put","key":"a","value":1}""");
         }
 
-        return At(map.Map, $"this is not an operation: an operation has a type ({Types}), a process and an f, and this has "
+        return map.Map.Wrong($"this is not an operation: an operation has a type ({Types}), a process and an f, and this has "
             + (names.Count == 0 ? "nothing" : "only " + Quote.Of(string.Join(", ", names))));
     }
 
@@ -234,6 +234,4 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         var text = reason?.Name ?? reason?.ToString();
         return text is null || text.Length <= MaxReasonLength ? text : text[..MaxReasonLength] + "...";
     }
-
-    private static HistoryFormatException At(Form form, string message) => new(form.Line, form.Column, message);
 }

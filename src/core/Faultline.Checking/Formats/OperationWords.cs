@@ -24,12 +24,12 @@ internal sealed class OperationWords(string? model, bool isKeyed)
     {
         if (isKeyed) call = call.Unwrapped;
         if (model == ScriptName) return Keyed(
-            call, new ScriptOperation(call.F?.Name ?? throw Wrong(call, "the operation needs an :f"), call.Value?.ToJson()));
+            call, new ScriptOperation(call.F?.Name ?? throw call.Wrong("the operation needs an :f"), call.Value?.ToJson()));
         if (IsOfLog(call)) return LogWords.OperationOf(call);
         if (call.IsTransaction) return _transactions.OperationOf(call);
         if (MayLackInvocations)
         {
-            throw Wrong(call,
+            throw call.Wrong(
                 $"{Quote.Of(call.Name ?? "this")} has no steps, unlike the transactions of this history: name one model with --model");
         }
 
@@ -41,17 +41,15 @@ internal sealed class OperationWords(string? model, bool isKeyed)
         call.Key is null ? operation : new KeyedOperation(call.Key.ToString(), operation);
 
     /// <summary>The result of a completed operation; null if the completion does not contain it.</summary>
-    public OperationResult? ResultOf(OperationCall call, Operation operation, int line) =>
-        GotOf(isKeyed ? call.Unwrapped : call, operation, line);
-
-    private OperationResult? GotOf(OperationCall call, Operation operation, int line)
+    public OperationResult? ResultOf(OperationCall call, Operation operation, int line)
     {
+        if (isKeyed) call = call.Unwrapped;
         if (operation is Transaction asked)
         {
             var result = _transactions.ResultOf(call);
             return TransactionWords.AreAlike(asked.Steps, result.Steps)
                 ? result
-                : throw Wrong(call, $"this completion does not match its invocation in line {line}: {Quote.Of(asked.ToString())}");
+                : throw call.Wrong($"this completion does not match its invocation in line {line}: {Quote.Of(asked.ToString())}");
         }
 
         var value = call.Value;
@@ -64,7 +62,7 @@ internal sealed class OperationWords(string? model, bool isKeyed)
             RegisterWrite or RegisterCas => RegisterResult.Done,
             KvGet when call.Name == "get" => new KvResult(true, value?.ToString()),
             KvOperation and not KvGet or KvAppend => KvResult.Done,
-            KeyedOperation { Operation: var inner } => GotOf(call, inner, line),
+            KeyedOperation { Operation: var inner } => ResultOf(call, inner, line),
             Dequeue or Pop or DeleteMin => new Taken(value?.ToString()),
             Drain => new Elements([.. (value?.Items ?? []).Select(static item => item.ToString())]),
             _ when value is null && operation is RegisterRead or KvGet or SetRead or CounterRead or BankRead => null,
@@ -123,12 +121,12 @@ internal sealed class OperationWords(string? model, bool isKeyed)
         "pop" => new Pop(),
         "insert" => call.Value is { Items: [var item, { Kind: FormKind.Integer } priority] }
             ? new Insert(item.ToString(), priority.Integer)
-            : throw Wrong(call, "an insert needs a value and a priority, such as [a 3]"),
+            : throw call.Wrong("an insert needs a value and a priority, such as [a 3]"),
         "delete-min" => new DeleteMin(),
         "acquire" => new Acquire { Owner = OwnerOf(call.Value) },
         "release" => new Release { Owner = OwnerOf(call.Value) },
         "transfer" => TransferOf(call),
-        _ => throw Wrong(call, (call.F is null ? "the operation needs an :f" : $"{Quote.Of(call.F.ToString())} is not a known operation")
+        _ => throw call.Wrong((call.F is null ? "the operation needs an :f" : $"{Quote.Of(call.F.ToString())} is not a known operation")
             + "; known are read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, insert, delete-min, "
             + "add, remove, contains, broadcast, generate, acquire, release, transfer, txn, send, poll and assign; "
             + "other operations need a script with --model"),
@@ -147,7 +145,7 @@ internal sealed class OperationWords(string? model, bool isKeyed)
 
     private static RegisterCas CasOf(OperationCall call) => call.Value is { IsSequence: true, Items: [var from, var to] }
         ? new RegisterCas(from.IsNil ? null : from.ToString(), to.ToString())
-        : throw Wrong(call, "a cas needs the expected and the new value, such as [1 2]");
+        : throw call.Wrong("a cas needs the expected and the new value, such as [1 2]");
 
     private static BankTransfer TransferOf(OperationCall call)
     {
@@ -163,31 +161,29 @@ internal sealed class OperationWords(string? model, bool isKeyed)
 
         return from is not null && to is not null && amount is { } sum
             ? new BankTransfer(from, to, sum)
-            : throw Wrong(call, "a transfer needs :from, :to and a whole :amount");
+            : throw call.Wrong("a transfer needs :from, :to and a whole :amount");
     }
 
     private static Account[] AccountsOf(OperationCall call)
     {
-        if (call.Value is not { Kind: FormKind.Map } value) throw Wrong(call, "a bank read must return a map of accounts to balances");
+        if (call.Value is not { Kind: FormKind.Map } value) throw call.Wrong("a bank read must return a map of accounts to balances");
         var accounts = new Account[value.Items.Count / 2];
         for (var i = 0; i < accounts.Length; i++)
         {
             var balance = value.Items[(2 * i) + 1];
             if (balance.Kind != FormKind.Integer)
-                throw Wrong(call, $"{Quote.Of(balance.ToString())} is not a valid balance: write whole numbers");
+                throw call.Wrong($"{Quote.Of(balance.ToString())} is not a valid balance: write whole numbers");
             accounts[i] = new Account(value.Items[2 * i].ToString(), balance.Integer);
         }
 
         return accounts;
     }
 
-    private static string KeyOf(OperationCall call) => call.Key?.ToString() ?? throw Wrong(call, "the operation needs a :key");
+    private static string KeyOf(OperationCall call) => call.Key?.ToString() ?? throw call.Wrong("the operation needs a :key");
 
-    private static string Needed(OperationCall call) => call.Value?.ToString() ?? throw Wrong(call, "the operation needs a :value");
+    private static string Needed(OperationCall call) => call.Value?.ToString() ?? throw call.Wrong("the operation needs a :value");
 
     private static long Number(OperationCall call) => call.Value is { Kind: FormKind.Integer } value
         ? value.Integer
-        : throw Wrong(call, "the operation needs a whole number as its :value");
-
-    private static HistoryFormatException Wrong(OperationCall call, string message) => new(call.Map.Line, call.Map.Column, message);
+        : throw call.Wrong("the operation needs a whole number as its :value");
 }

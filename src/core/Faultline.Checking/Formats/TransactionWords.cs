@@ -30,14 +30,14 @@ internal sealed class TransactionWords(string? model)
     private TransactionStep[] Steps(OperationCall call, bool read)
     {
         if (call.Value is not { IsSequence: true } value)
-            throw Wrong(call, "a transaction needs its steps as a list, such as [[:append x 1] [:r y nil]]");
+            throw call.Wrong("a transaction needs its steps as a list, such as [[:append x 1] [:r y nil]]");
         var steps = new TransactionStep[value.Items.Count];
         for (var i = 0; i < steps.Length; i++)
         {
             var step = value.Items[i].Untagged;
             if (!step.IsSequence || step.Items.Count is < 2 or > 3)
             {
-                throw Wrong(call, $"{Quote.Of(step.ToString())} is not a valid transaction step: write [:append key value], [:r key value] "
+                throw call.Wrong($"{Quote.Of(step.ToString())} is not a valid transaction step: write [:append key value], [:r key value] "
                     + "or [:w key value]");
             }
 
@@ -45,13 +45,13 @@ internal sealed class TransactionWords(string? model)
             var what = step.Items.Count == 3 && !step.Items[2].IsNil ? step.Items[2].Untagged : null;
             steps[i] = step.Items[0].Name switch
             {
-                "append" => new TransactionStep(StepKind.Append, key, what?.ToString() ?? throw Wrong(call, "an append needs a value")),
-                "w" or "write" => new TransactionStep(StepKind.Write, key, what?.ToString() ?? throw Wrong(call, "a write needs a value")),
+                "append" => new TransactionStep(StepKind.Append, key, what?.ToString() ?? throw call.Wrong("an append needs a value")),
+                "w" or "write" => new TransactionStep(StepKind.Write, key, what?.ToString() ?? throw call.Wrong("a write needs a value")),
                 "r" or "read" when !read => new TransactionStep(StepKind.Read, key),
                 "r" when model == "list-append" || (what is { IsSequence: true } && model is not ("rw-register" or "multi-register")) =>
                     new TransactionStep(StepKind.Read, key, List: what is null ? [] : ListOf(key, what)),
                 "r" or "read" => new TransactionStep(StepKind.Read, key, what?.ToString()),
-                _ => throw Wrong(call, $"{Quote.Of(step.Items[0].ToString())} is not a valid transaction step: use append, r or w"),
+                _ => throw call.Wrong($"{Quote.Of(step.Items[0].ToString())} is not a valid transaction step: use append, r or w"),
             };
         }
 
@@ -73,6 +73,4 @@ internal sealed class TransactionWords(string? model)
         for (var i = common; i < items.Count; i++) shared.Add(items[i].ToString());
         return new ListPrefix(shared, items.Count);
     }
-
-    private static HistoryFormatException Wrong(OperationCall call, string message) => new(call.Map.Line, call.Map.Column, message);
 }
