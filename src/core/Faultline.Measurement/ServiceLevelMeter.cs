@@ -33,24 +33,7 @@ public static class ServiceLevelMeter
     public static ServiceLevels Measure(History history)
     {
         var latencies = new LatencyHistogram(LongestLatency(history));
-        long ok = 0, failed = 0, unknown = 0;
-        foreach (var entry in history.Entries)
-        {
-            switch (OutcomeOf(entry))
-            {
-                case OperationOutcome.Ok:
-                    ok++;
-                    latencies.Record(LatencyOf(entry));
-                    break;
-                case OperationOutcome.Fail:
-                    failed++;
-                    break;
-                default:
-                    unknown++;
-                    break;
-            }
-        }
-
+        var (ok, failed, unknown) = Count(history.Entries, latencies);
         var all = ok + failed + unknown;
         var summary = new LatencySummary(latencies.Percentile(50), latencies.Percentile(90), latencies.Percentile(99),
             latencies.Percentile(99.9), latencies.Max.TotalMilliseconds);
@@ -114,8 +97,17 @@ public static class ServiceLevelMeter
 
     private static ServiceLevelBucket MeasureBucket(TimeSpan start, List<HistoryEntry> ended, LatencyHistogram latencies)
     {
+        var (ok, failed, unknown) = Count(ended, latencies);
+        return ok == 0
+            ? new ServiceLevelBucket(start, ok, failed, unknown, null, null)
+            : new ServiceLevelBucket(start, ok, failed, unknown, latencies.Percentile(50), latencies.Percentile(99));
+    }
+
+    /// <summary>Counts operations by outcome. If any succeeded, their latencies replace those in the histogram.</summary>
+    private static (long Ok, long Failed, long Unknown) Count(IReadOnlyList<HistoryEntry> entries, LatencyHistogram latencies)
+    {
         long ok = 0, failed = 0, unknown = 0;
-        foreach (var entry in ended)
+        foreach (var entry in entries)
         {
             switch (OutcomeOf(entry))
             {
@@ -132,9 +124,7 @@ public static class ServiceLevelMeter
             }
         }
 
-        return ok == 0
-            ? new ServiceLevelBucket(start, ok, failed, unknown, null, null)
-            : new ServiceLevelBucket(start, ok, failed, unknown, latencies.Percentile(50), latencies.Percentile(99));
+        return (ok, failed, unknown);
     }
 
     private static TimeSpan LongestLatency(History history)

@@ -29,8 +29,11 @@ internal static class SpaceTimeJson
             Write(json, "outages", trace.Outages, outage =>
                 Row(json, outage.Line, Offset(trace, outage.From), Offset(trace, outage.Until)));
             Write(json, "gaps", trace.Gaps, gap => Row(json, Offset(trace, gap.From), Offset(trace, gap.Until)));
-            WriteFaults(json, trace, layout);
-            WriteMoments(json, trace);
+            Write(json, "faults", layout.Faults, placed => Row(
+                json, [Offset(trace, placed.Fault.Start), Offset(trace, placed.Fault.End), placed.Lane],
+                [$"{placed.Fault.Kind} {placed.Fault.Where}", FaultWords.Of(placed.Fault)]));
+            Write(json, "moments", trace.Window.Moments, moment =>
+                Row(json, [Offset(trace, moment.From), Offset(trace, moment.Until), moment.Operation ?? -1], [moment.Label]));
             WriteItems(json, trace);
             Row(json, "backwards", BackwardsOf(trace));
             WriteOperations(json, trace);
@@ -45,28 +48,6 @@ internal static class SpaceTimeJson
         [.. trace.Items.Index().Where(static entry => entry.Item.IsBackwards).Select(static entry => (long)entry.Index)];
 
     private static long Offset(RunTrace trace, TimeSpan time) => (time - trace.From).Ticks;
-
-    private static void WriteFaults(Utf8JsonWriter json, RunTrace trace, SpaceTimeLayout layout) =>
-        Write(json, "faults", layout.Faults, placed =>
-        {
-            json.WriteStartArray();
-            json.WriteNumberValue(Offset(trace, placed.Fault.Start));
-            json.WriteNumberValue(Offset(trace, placed.Fault.End));
-            json.WriteNumberValue(placed.Lane);
-            json.WriteStringValue($"{placed.Fault.Kind} {placed.Fault.Where}");
-            json.WriteStringValue(FaultWords.Of(placed.Fault));
-            json.WriteEndArray();
-        });
-
-    private static void WriteMoments(Utf8JsonWriter json, RunTrace trace) => Write(json, "moments", trace.Window.Moments, moment =>
-    {
-        json.WriteStartArray();
-        json.WriteNumberValue(Offset(trace, moment.From));
-        json.WriteNumberValue(Offset(trace, moment.Until));
-        json.WriteNumberValue(moment.Operation ?? -1);
-        json.WriteStringValue(moment.Label);
-        json.WriteEndArray();
-    });
 
     private static void WriteItems(Utf8JsonWriter json, RunTrace trace)
     {
@@ -114,10 +95,13 @@ internal static class SpaceTimeJson
     private static void Strings(Utf8JsonWriter json, string name, IEnumerable<string> values) =>
         Write(json, name, values, json.WriteStringValue);
 
-    private static void Row(Utf8JsonWriter json, params ReadOnlySpan<long> numbers)
+    private static void Row(Utf8JsonWriter json, params ReadOnlySpan<long> numbers) => Row(json, numbers, []);
+
+    private static void Row(Utf8JsonWriter json, ReadOnlySpan<long> numbers, ReadOnlySpan<string> texts)
     {
         json.WriteStartArray();
         foreach (var number in numbers) json.WriteNumberValue(number);
+        foreach (var text in texts) json.WriteStringValue(text);
         json.WriteEndArray();
     }
 

@@ -1,3 +1,4 @@
+using Faultline.Model.Collections;
 using Faultline.Model.Operations;
 
 namespace Faultline.Measurement.Objectives;
@@ -45,14 +46,7 @@ public sealed class DataAge
     private static TimeSpan? Age(HistoryEntry read, string? value, List<(HistoryEntry Entry, string? Value)> writes)
     {
         // Writes are sorted by invocation. Find the last one that wrote the value and was invoked before the read completed.
-        var first = 0;
-        for (var last = writes.Count; first < last;)
-        {
-            var middle = (first + last) / 2;
-            if (writes[middle].Entry.Invoked < read.Completed) first = middle + 1;
-            else last = middle;
-        }
-
+        var first = writes.CountWhile(read.Completed, static (write, completed) => write.Entry.Invoked < completed);
         var source = first - 1;
         while (source >= 0 && (writes[source].Value != value || !MayHaveWritten(writes[source].Entry))) source--;
         if (source < 0 && value is not null) return null;
