@@ -3,9 +3,6 @@ namespace Faultline.Ids;
 /// <summary>Time in milliseconds since 1970, as in UUIDv7 and ULID.</summary>
 internal static class UnixTime
 {
-    /// <summary>The last millisecond that fits into 48 bits, in the year 10889.</summary>
-    public const long Max = (1L << 48) - 1;
-
     public static long Milliseconds(TimeProvider time) => Ticks(time) / TimeSpan.TicksPerMillisecond;
 
     public static long Ticks(TimeProvider time) => time.GetUtcNow().UtcTicks - DateTimeOffset.UnixEpoch.Ticks;

@@ -28,6 +28,10 @@ internal struct Piece
     public readonly Element First => Element.Of(Author, Start);
 
     public readonly Element Last => Element.Of(Author, End - 1);
+
+    /// <summary>Whether this piece and the one behind it could be a single piece.</summary>
+    public readonly bool IsContinuedBy(in Piece next) =>
+        next.IsDeleted == IsDeleted && next.Author == Author && next.Start == End && next.Left == Last && next.Right == Right;
 }
 
 /// <summary>A sequence of adjacent pieces.</summary>
@@ -53,10 +57,10 @@ internal sealed class Author(ulong replica)
 
     public int Count { get; private set; }
 
-    public char[] Text { get; private set; } = new char[16];
+    public char[] Text = new char[16];
 
     /// <summary>The chunk of each character.</summary>
-    public Chunk[] Chunks { get; private set; } = new Chunk[16];
+    public Chunk[] Chunks = new Chunk[16];
 
     public void Type(ReadOnlySpan<char> text, Chunk chunk)
     {
@@ -64,11 +68,11 @@ internal sealed class Author(ulong replica)
         if (count > Text.Length)
         {
             var length = Math.Max(count, 2 * Text.Length);
-            (Text, Chunks) = (Copy(Text, length), Copy(Chunks, length));
+            Array.Resize(ref Text, length);
+            Array.Resize(ref Chunks, length);
         }
 
-        text.CopyTo(Text.AsSpan(Count));
-        Chunks.AsSpan(Count, text.Length).Fill(chunk);
+        Put(Count, text.Length, text, chunk);
         Count = count;
     }
 
@@ -83,12 +87,6 @@ internal sealed class Author(ulong replica)
     {
         text.CopyTo(Text.AsSpan(start, length));
         Chunks.AsSpan(start, length).Fill(chunk);
-    }
-
-    private static T[] Copy<T>(T[] old, int length)
-    {
-        Array.Resize(ref old, length);
-        return old;
     }
 }
 
@@ -108,6 +106,9 @@ internal sealed class PieceTable
     public int Visible { get; private set; }
 
     public IReadOnlyList<Chunk> Chunks => _chunks;
+
+    /// <summary>All pieces, in their order.</summary>
+    public IEnumerable<Piece> All => _chunks.SelectMany(static chunk => chunk.Pieces.Take(chunk.Count));
 
     public Slot Start => new(_chunks[0], 0);
 
@@ -300,8 +301,7 @@ internal sealed class PieceTable
         if (index < 1 || index >= chunk.Count) return;
         ref var before = ref chunk.Pieces[index - 1];
         ref readonly var piece = ref chunk.Pieces[index];
-        if (!before.IsDeleted || !piece.IsDeleted || before.Last != piece.Left || piece.Author != before.Author || piece.Start != before.End
-            || piece.Right != before.Right) return;
+        if (!piece.IsDeleted || !before.IsContinuedBy(piece)) return;
         before.Length += piece.Length;
         chunk.Pieces.AsSpan(index + 1, chunk.Count - index - 1).CopyTo(chunk.Pieces.AsSpan(index));
         chunk.Count--;

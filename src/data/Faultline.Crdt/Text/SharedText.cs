@@ -140,8 +140,7 @@ public sealed class SharedText : IReplicated<SharedText>
     {
         ArgumentNullException.ThrowIfNull(version);
         var runs = _pieces.Authors.SelectMany((author, place) => RunsOf(place, version.GetValueOrDefault(author.Replica)));
-        var deleted = from chunk in _pieces.Chunks
-                      from piece in chunk.Pieces.Take(chunk.Count)
+        var deleted = from piece in _pieces.All
                       where piece.IsDeleted
                       select new TextRange(PositionOf(piece.First), piece.Length);
         return new TextDelta(Epoch, [.. runs], [.. deleted]);
@@ -376,21 +375,17 @@ public sealed class SharedText : IReplicated<SharedText>
     private IEnumerable<(ulong Replica, int Start, int Length, bool IsDeleted)> Characters()
     {
         (ulong Replica, int Start, int Length, bool IsDeleted) last = default;
-        foreach (var chunk in _pieces.Chunks)
+        foreach (var piece in _pieces.All)
         {
-            foreach (var piece in chunk.Pieces.Take(chunk.Count))
+            var replica = _pieces.Authors[piece.Author].Replica;
+            if (last.Length > 0 && last.Replica == replica && last.Start + last.Length == piece.Start && last.IsDeleted == piece.IsDeleted)
             {
-                var replica = _pieces.Authors[piece.Author].Replica;
-                if (last.Length > 0 && last.Replica == replica && last.Start + last.Length == piece.Start
-                    && last.IsDeleted == piece.IsDeleted)
-                {
-                    last.Length += piece.Length;
-                    continue;
-                }
-
-                if (last.Length > 0) yield return last;
-                last = (replica, piece.Start, piece.Length, piece.IsDeleted);
+                last.Length += piece.Length;
+                continue;
             }
+
+            if (last.Length > 0) yield return last;
+            last = (replica, piece.Start, piece.Length, piece.IsDeleted);
         }
 
         if (last.Length > 0) yield return last;

@@ -180,15 +180,11 @@ internal static class TextFormat
     private static List<Piece> Joined(PieceTable table)
     {
         var pieces = new List<Piece>();
-        foreach (var chunk in table.Chunks)
+        foreach (var piece in table.All)
         {
-            foreach (var piece in chunk.Pieces.AsSpan(0, chunk.Count))
-            {
-                if (pieces.Count > 0 && pieces[^1] is var before && before.IsDeleted == piece.IsDeleted && before.Right == piece.Right
-                    && before.Last == piece.Left && before.Author == piece.Author && before.End == piece.Start)
-                    pieces[^1] = before with { Length = before.Length + piece.Length };
-                else pieces.Add(piece);
-            }
+            if (pieces is [.., var before] && before.IsContinuedBy(piece))
+                pieces[^1] = before with { Length = before.Length + piece.Length };
+            else pieces.Add(piece);
         }
 
         return pieces;
