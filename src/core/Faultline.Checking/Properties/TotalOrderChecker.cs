@@ -1,3 +1,4 @@
+using Faultline.Checking.Graphs;
 using Faultline.Checking.Verdicts;
 
 namespace Faultline.Checking.Properties;
@@ -57,8 +58,7 @@ public static class TotalOrderChecker
     private static CheckResult? FindCycle(IReadOnlyList<DeliveryLog> logs)
     {
         var numbers = new Dictionary<string, int>(StringComparer.Ordinal);
-        var next = new List<List<(int To, int Log, int Place)>>();
-        var waits = new List<int>();
+        var steps = new List<Step>();
         for (var log = 0; log < logs.Count; log++)
         {
             var seen = new HashSet<int>();
@@ -66,68 +66,32 @@ public static class TotalOrderChecker
             for (var place = 0; place < logs[log].Deliveries.Count; place++)
             {
                 if (!numbers.TryGetValue(logs[log].Deliveries[place].Message, out var message))
-                {
-                    numbers.Add(logs[log].Deliveries[place].Message, message = next.Count);
-                    next.Add([]);
-                    waits.Add(0);
-                }
-
+                    numbers.Add(logs[log].Deliveries[place].Message, message = numbers.Count);
                 if (!seen.Add(message)) continue;
-                if (before >= 0)
-                {
-                    next[before].Add((message, log, place));
-                    waits[message]++;
-                }
-
+                if (before >= 0) steps.Add(new Step(before, message, log, place));
                 before = message;
             }
         }
 
-        var sorted = new Queue<int>(Enumerable.Range(0, waits.Count).Where(i => waits[i] == 0));
-        while (sorted.TryDequeue(out var message))
-        {
-            foreach (var (to, _, _) in next[message])
-            {
-                if (--waits[to] == 0) sorted.Enqueue(to);
-            }
-        }
-
-        var inCycle = waits.FindIndex(static count => count > 0);
-        return inCycle < 0 ? null : Describe(logs, numbers.Keys.ToArray(), Cycle(next, waits));
+        var cycle = ShortestCycle(new EdgeGraph<Step>(numbers.Count, steps));
+        return cycle is null ? null : Describe(logs, numbers.Keys.ToArray(), cycle);
     }
 
-    // Messages that cannot be sorted lead to a cycle. The shortest one found is reported.
-    private static List<(int From, int To, int Log, int Place)> Cycle(
-        List<List<(int To, int Log, int Place)>> next, List<int> waits)
+    private static List<Step>? ShortestCycle(EdgeGraph<Step> graph)
     {
-        List<(int From, int To, int Log, int Place)>? shortest = null;
-        var starts = Enumerable.Range(0, waits.Count).Where(i => waits[i] > 0);
-        foreach (var start in starts)
+        List<Step>? shortest = null;
+        foreach (var start in Enumerable.Range(0, graph.Nodes).Where(Components.Find(graph).IsCyclic))
         {
-            var cameBy = new Dictionary<int, (int From, int To, int Log, int Place)>();
-            var queue = new Queue<int>([start]);
-            while (!cameBy.ContainsKey(start) && queue.TryDequeue(out var here))
-            {
-                foreach (var (to, log, place) in next[here])
-                {
-                    if (waits[to] > 0 && cameBy.TryAdd(to, (here, to, log, place))) queue.Enqueue(to);
-                }
-            }
-
-            if (!cameBy.TryGetValue(start, out var step)) continue;
-            List<(int From, int To, int Log, int Place)> cycle = [step];
-            while (cycle[^1].From != start) cycle.Add(cameBy[cycle[^1].From]);
-            cycle.Reverse();
-            if (cycle.Count < (shortest?.Count ?? int.MaxValue)) shortest = cycle;
-            if (shortest!.Count == 2) break;
+            var cycle = graph.Path(start, start);
+            if (shortest is null || cycle.Count < shortest.Count) shortest = cycle;
+            if (shortest.Count == 2) break;
         }
 
-        return shortest!;
+        return shortest;
     }
 
     // Consecutive steps within one log are reported as one step from its first message to its last.
-    private static CheckResult Describe(
-        IReadOnlyList<DeliveryLog> logs, string[] messages, List<(int From, int To, int Log, int Place)> cycle)
+    private static CheckResult Describe(IReadOnlyList<DeliveryLog> logs, string[] messages, List<Step> cycle)
     {
         while (cycle[0].Log == cycle[^1].Log)
         {
@@ -148,4 +112,7 @@ public static class TotalOrderChecker
 
         return new CheckResult(Verdict.Broken, string.Join(", but ", sentences)) { ShownAt = shown };
     }
+
+    /// <summary>Two consecutive messages of a log, and the position of the second one in it.</summary>
+    private readonly record struct Step(int From, int To, int Log, int Place) : IEdge;
 }

@@ -1,3 +1,5 @@
+using Faultline.Checking.Graphs;
+
 namespace Faultline.Checking.Sessions;
 
 /// <summary>The reason why one version of a key must be older than another.</summary>
@@ -35,7 +37,7 @@ internal enum DemandKind : byte
 /// <param name="Kind">The reason.</param>
 /// <param name="Read">The read that returned the newer version; -1 if there is none.</param>
 /// <param name="Via">For some kinds: the read that proves the requirement.</param>
-internal readonly record struct Demand(int From, int To, DemandKind Kind, int Read = -1, int Via = -1)
+internal readonly record struct Demand(int From, int To, DemandKind Kind, int Read = -1, int Via = -1) : IEdge
 {
     public const int Absent = -1;
 }

@@ -9,8 +9,7 @@ internal sealed class VersionOrder(ReadsFrom history, IReadOnlyList<Demand> dema
 {
     private const int MaxTried = 64;
 
-    /// <summary>For each version, the numbers of the requirements in which it is the older one.</summary>
-    private readonly Groups _from = new(2 * history.Count, [.. demands.Select(static demand => demand.From)]);
+    private readonly EdgeGraph<Demand> _graph = new(2 * history.Count, demands);
 
     /// <summary>Finds a small set of contradictory requirements, not necessarily the smallest; null if there is none.</summary>
     public List<Demand>? FindContradiction()
@@ -21,7 +20,7 @@ internal sealed class VersionOrder(ReadsFrom history, IReadOnlyList<Demand> dema
             if (demand.To != Demand.Absent) continue;
             if (demand.From < history.Count) return [demand];
             var gathered = FirstGathered(demand.From);
-            return [gathered, .. Path(gathered.To, demand.From)!, demand];
+            return gathered.To == demand.From ? [gathered, demand] : [gathered, .. _graph.Path(gathered.To, demand.From), demand];
         }
 
         return FindTangle() is { } tangle ? CycleThrough(tangle) : null;
@@ -40,49 +39,18 @@ internal sealed class VersionOrder(ReadsFrom history, IReadOnlyList<Demand> dema
         List<Demand>? shortest = null;
         foreach (var other in writes.Skip(1).Take(MaxTried))
         {
-            List<Demand> cycle = [.. Path(writes[0], other)!, .. Path(other, writes[0])!];
+            List<Demand> cycle = [.. _graph.Path(writes[0], other), .. _graph.Path(other, writes[0])];
             if (cycle.Count < (shortest?.Count ?? int.MaxValue)) shortest = cycle;
         }
 
         return shortest!;
     }
 
-    private List<Demand>? Path(int from, int to)
-    {
-        if (from == to) return [];
-        var cameBy = new Dictionary<int, Demand>();
-        var queue = new Queue<int>([from]);
-        while (!cameBy.ContainsKey(to) && queue.TryDequeue(out var here))
-        {
-            foreach (var i in _from.Of(here))
-            {
-                if (demands[i].To != Demand.Absent && cameBy.TryAdd(demands[i].To, demands[i])) queue.Enqueue(demands[i].To);
-            }
-        }
-
-        if (!cameBy.ContainsKey(to)) return null;
-        var path = new List<Demand>();
-        for (var at = to; at != from; at = path[^1].From) path.Add(cameBy[at]);
-        path.Reverse();
-        return path;
-    }
-
     /// <summary>Finds two or more writes that must all be older than each other.</summary>
     private List<int>? FindTangle()
     {
-        var components = Components.Find(new DemandArcs(2 * history.Count, _from, demands));
+        var components = Components.Find(_graph);
         var writes = Enumerable.Range(0, history.Count).Where(components.IsCyclic).GroupBy(write => components.Of[write]);
         return writes.Where(static tangle => tangle.Count() > 1).MinBy(static tangle => tangle.Key)?.ToList();
-    }
-
-    private readonly struct DemandArcs(int versions, Groups from, IReadOnlyList<Demand> demands) : IArcs
-    {
-        public int Nodes => versions;
-
-        public int StartOf(int node) => 0;
-
-        public int EndOf(int node) => from.Of(node).Length;
-
-        public int Follow(int node, int edge) => demands[from.Of(node)[edge]].To;
     }
 }
