@@ -144,9 +144,7 @@ public sealed class SetModel(bool byValue = false) : SequentialModel<ValueSet>
         (SetAdd or SetRemove, Done) => null,
         (SetAdd or SetRemove or SetContains, Answer answer) => answer.Yes,
         (SetRead, Elements) => null,
-        (SetAdd or SetRemove, _) => throw ModelInput.Mistyped(operation, observed),
-        (SetContains, _) => throw ModelInput.Mistyped(operation, observed),
-        (SetRead, _) => throw ModelInput.Mistyped(operation, observed),
+        (SetAdd or SetRemove or SetContains or SetRead, _) => throw ModelInput.Mistyped(operation, observed),
         _ => null,
     };
 }

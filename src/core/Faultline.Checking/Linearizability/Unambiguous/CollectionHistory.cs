@@ -30,15 +30,7 @@ internal sealed class CollectionHistory
     public CollectionHistory(Timeline timeline, CollectionValue[] values, int[] empties)
     {
         (_timeline, Values, Empties) = (timeline, values, empties);
-        var events = new Events((4 * values.Length) + (2 * empties.Length));
-        foreach (var value in values)
-        {
-            events.Add(timeline, value.Insert);
-            events.Add(timeline, value.Remove);
-        }
-
-        foreach (var empty in empties) events.Add(timeline, empty);
-        var (numbers, count) = events.Number();
+        var (numbers, count) = NumberEvents();
         Never = count + 1;
         (InsertCalls, InsertReturns) = (new int[values.Length], new int[values.Length]);
         (RemoveCalls, RemoveReturns) = (new int[values.Length], new int[values.Length]);
@@ -95,33 +87,29 @@ internal sealed class CollectionHistory
     public List<int> Operations() =>
         [.. Values.SelectMany(static value => new[] { value.Insert, value.Remove }).Concat(Empties).Where(static i => i != None).Order()];
 
-    /// <summary>Numbers the events by time.</summary>
-    private sealed class Events(int most)
+    /// <summary>Numbers the events by time: four for each value, then two for each operation that found the collection empty.</summary>
+    private (int[] Numbers, int Count) NumberEvents()
     {
-        private readonly long[] _times = new long[most];
-        private readonly int[] _places = new int[most];
-        private int _place;
-        private int _count;
-
-        public void Add(Timeline timeline, int operation)
+        var times = new long[(4 * Values.Length) + (2 * Empties.Length)];
+        var added = 0;
+        foreach (var value in Values)
         {
-            Add(operation == None ? Timeline.Never : timeline.Calls[operation]);
-            Add(operation == None ? Timeline.Never : timeline.Returns[operation]);
+            Add(value.Insert);
+            Add(value.Remove);
         }
 
-        public (int[] Numbers, int Count) Number()
-        {
-            Array.Sort(_times, _places, 0, _count);
-            var numbers = new int[most];
-            Array.Fill(numbers, _count + 1);
-            for (var number = 1; number <= _count; number++) numbers[_places[number - 1]] = number;
-            return (numbers, _count);
-        }
+        foreach (var empty in Empties) Add(empty);
+        int[] places = [.. Enumerable.Range(0, times.Length)];
+        Array.Sort(times, places);
+        var count = times.Length - times.AsSpan().Count(Timeline.Never);
+        var numbers = new int[times.Length];
+        for (var i = 0; i < places.Length; i++) numbers[places[i]] = Math.Min(i, count) + 1;
+        return (numbers, count);
 
-        private void Add(long time)
+        void Add(int operation)
         {
-            if (time != Timeline.Never) (_times[_count], _places[_count++]) = (time, _place);
-            _place++;
+            times[added++] = operation == None ? Timeline.Never : _timeline.Calls[operation];
+            times[added++] = operation == None ? Timeline.Never : _timeline.Returns[operation];
         }
     }
 }
