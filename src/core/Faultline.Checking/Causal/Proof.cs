@@ -1,4 +1,3 @@
-using Faultline.Checking.Reduction;
 using Faultline.Checking.Verdicts;
 
 namespace Faultline.Checking.Causal;
@@ -9,8 +8,6 @@ namespace Faultline.Checking.Causal;
 /// <param name="History">The part.</param>
 internal sealed record Proof(CausalPattern Pattern, string Why, ReadsFrom History)
 {
-    private const int MaxShrunk = 2_000;
-
     /// <summary>Looks for a contradiction in a history.</summary>
     internal delegate Contradiction? Finder(ReadsFrom history, CancellationToken stop, out Precedence precedence);
 
@@ -22,10 +19,7 @@ internal sealed record Proof(CausalPattern Pattern, string Why, ReadsFrom Histor
     public static Proof? TryFind(ReadsFrom history, Finder find, CancellationToken stop)
     {
         if (find(history, stop, out var precedence) is not { } contradiction) return null;
-        var operations = contradiction.Operations(history, precedence);
-        if (operations.Count <= MaxShrunk)
-            operations = SmallestProof.Of(operations, kept => find(history.Restrict(kept), stop, out _) is not null);
-        var part = history.Restrict(operations);
+        var part = history.Shrink(contradiction.Operations(history, precedence), some => find(some, stop, out _) is not null);
         contradiction = find(part, CancellationToken.None, out precedence)!;
         return new Proof(contradiction.Pattern, new CausalWords(part, precedence).Why(contradiction), part);
     }

@@ -1,5 +1,6 @@
 using Faultline.Checking.Linearizability;
 using Faultline.Checking.Linearizability.Search;
+using Faultline.Checking.Reduction;
 using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Causal;
@@ -23,6 +24,8 @@ internal sealed class ReadsFrom
 
     /// <summary>The source of a read that returned a value that no other operation wrote.</summary>
     public const int ThinAir = -3;
+
+    private const int MaxShrunk = 2_000;
 
     private static readonly ValueAccess Mute = new(ReadRule.None, null, false, null);
 
@@ -165,6 +168,10 @@ internal sealed class ReadsFrom
             [.. operations.Select((i, number) => !happened[number] ? Nothing : SourceOf[i] >= 0 ? numbers[SourceOf[i]] : SourceOf[i])],
             [.. operations.Select(i => Accesses[i].Rule == ReadRule.NotEqual ? Mute : Accesses[i])]);
     }
+
+    /// <summary>A minimal subset of some operations that contain a violation; all of them if they are too many to shrink.</summary>
+    public ReadsFrom Shrink(List<int> operations, Func<ReadsFrom, bool> isBroken) =>
+        Restrict(operations.Count <= MaxShrunk ? SmallestProof.Of(operations, kept => isBroken(Restrict(kept))) : operations);
 
     private bool IsUnknown(int operation) => Order.Entries[operation].Outcome == OperationOutcome.Info;
 }

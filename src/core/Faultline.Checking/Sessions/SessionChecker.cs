@@ -1,6 +1,5 @@
 using Faultline.Checking.Causal;
 using Faultline.Checking.Linearizability;
-using Faultline.Checking.Reduction;
 using Faultline.Checking.Verdicts;
 
 namespace Faultline.Checking.Sessions;
@@ -36,8 +35,6 @@ namespace Faultline.Checking.Sessions;
 /// </remarks>
 public static class SessionChecker
 {
-    private const int MaxShrunk = 2_000;
-
     /// <summary>Checks a history for a session guarantee.</summary>
     /// <typeparam name="TState">The state type of the model.</typeparam>
     /// <param name="history">The history.</param>
@@ -65,17 +62,11 @@ public static class SessionChecker
                 + (reads.LeftOut == 0 ? "" : $"; ignored: {Words.Count(reads.LeftOut, "failed compare-and-set")}"));
         }
 
-        var operations = contradiction.Operations();
-        if (operations.Count <= MaxShrunk)
+        var proof = reads.Shrink(contradiction.Operations(), some =>
         {
-            operations = SmallestProof.Of(operations, kept =>
-            {
-                cancellation.ThrowIfCancellationRequested();
-                return SessionContradiction.Find(reads.Restrict(kept), guarantee) is not null;
-            });
-        }
-
-        var proof = reads.Restrict(operations);
+            cancellation.ThrowIfCancellationRequested();
+            return SessionContradiction.Find(some, guarantee) is not null;
+        });
         return new CheckResult(
             Verdict.Broken, $"{Name(guarantee)}: {SessionContradiction.Find(proof, guarantee)!.Why()}", proof.Order.Entries);
     }
