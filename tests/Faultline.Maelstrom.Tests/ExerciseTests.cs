@@ -108,6 +108,11 @@ public sealed class ExerciseTests : IDisposable
             message, Assert.Throws<BadInputException>(() => Read(Echo.Replace(right, wrong, StringComparison.Ordinal))).Message,
             StringComparison.Ordinal);
 
+    [Fact]
+    public void A_missing_entry_names_its_place_once() => Assert.Equal(
+        $"{_file}, line 6, column 5: the entry seeds is missing",
+        Assert.Throws<BadInputException>(() => Read(Echo.Replace("seeds: 1..2", "", StringComparison.Ordinal))).Message);
+
     private static IReadOnlyList<PartResult> Mark(Exercise exercise, string language, params string[] words)
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");

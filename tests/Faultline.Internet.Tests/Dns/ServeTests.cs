@@ -128,6 +128,17 @@ public sealed class ServeTests : IAsyncDisposable
         Assert.Contains("nowhere.zone cannot be used", Assert.Throws<SetupException>(static () => Start(0, "nowhere.zone")).Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_attack_on_zones_from_files_is_refused()
+    {
+        var zone = Write("$ORIGIN a.test.\n@ 60 SOA ns hostmaster 1 60 60 600 60\n@ 60 NS ns\nns 60 A 192.0.2.1\n");
+        var request = new ServeRequest(0, IPAddress.Loopback, null, new Dictionary<string, string> { ["attack"] = "kaminsky" }, [zone]);
+
+        var error = Assert.Throws<SetupException>(() => ServedSystem.All.Single(static system => system.Name == "dns").Start(request));
+
+        Assert.Contains("leave out the zone files", error.Message, StringComparison.Ordinal);
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (_running is not null) await _running.DisposeAsync();

@@ -102,6 +102,7 @@ public sealed class LinkQueueTests
 
     [Theory]
     [InlineData("0Mbit/s")]
+    [InlineData("99999999999999999999999999Gbit/s")]
     [InlineData("-1Mbit/s")]
     [InlineData("fast")]
     [InlineData("10")]

@@ -30,6 +30,16 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public void A_system_without_backups_leaves_no_file()
+    {
+        _faultline.Succeeds("cluster", "up", "kv-central", "--data", "central");
+
+        _faultline.Run("cluster", "backup", "saved", "--data", "central").IsBadInput("kv-central has no backups");
+
+        Assert.False(File.Exists(_faultline.PathOf("saved")));
+    }
+
+    [Fact]
     public async Task One_node_that_is_left_gives_back_what_it_knows()
     {
         await using var cluster = new ProcessCluster(nodes: 1);

@@ -47,6 +47,17 @@ public sealed class LoadCurveTests
         Assert.Equal([50, 100], told.Distinct());
     }
 
+    [Fact]
+    public void A_rate_at_which_faults_exceed_the_system_is_not_called_held()
+    {
+        var settings = Settings("shed") with { Duration = TimeSpan.FromSeconds(1) };
+        var curve = LoadCurve.Run(settings, null, [50], static (_, _) => { }, TestContext.Current.CancellationToken);
+
+        var exceeded = curve with { Points = [curve.Points[0], curve.Points[0] with { Verdict = Verdict.Exceeded }] };
+
+        Assert.Equal(Verdict.Exceeded, exceeded.Verdict);
+    }
+
     [Theory]
     [InlineData("50,fast", "\"50,fast\" is not a list of rates: write different rates such as 50,100,200")]
     [InlineData("50,50", "\"50,50\" is not a list of rates: write different rates such as 50,100,200")]

@@ -26,7 +26,7 @@ public readonly record struct Bandwidth(long BitsPerSecond)
             if (!text.EndsWith(suffix, StringComparison.Ordinal)) continue;
             var digits = text.AsSpan(0, text.Length - suffix.Length);
             if (!decimal.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)) continue;
-            if (number * bits is < 1 or > 1_000_000_000_000) return false;
+            if (number > 1_000_000_000_000m / bits || number * bits < 1) return false;
             bandwidth = new Bandwidth((long)(number * bits));
             return true;
         }

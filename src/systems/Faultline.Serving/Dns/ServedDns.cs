@@ -29,6 +29,8 @@ internal sealed class ServedDns : ServedSystem
         var system = zones.Length == 0 ? new DnsSystem() : new DnsSystem(zones);
         var cluster = CreateCluster(system, NodesOf(system, request), 1, request.Options);
         var world = new DnsWorld(cluster);
+        if (zones.Length > 0 && !world.Attacker.IsNone)
+            throw new SetupException("the attacker knows only the generated zones: leave out the zone files, or the option attack");
         using var sockets = new OpenSockets<DnsSockets>();
         var addresses = new List<ServedAddress>();
         var port = request.Port;

@@ -30,12 +30,11 @@ public static class BackupJob
             try
             {
                 await CopyAsync(cluster, source, path, cancellation).ConfigureAwait(false);
-                return Backup.Read(path);
+                return ReadBack(path);
             }
             catch (BadInputException error) when (error.InnerException is InvalidDataException && attempt < MaxAttempts)
             {
                 // The node was replacing its files, and what came meanwhile was not in them yet.
-                File.Delete(path);
             }
             catch (Exception error) when (error is IOException or System.Net.Sockets.SocketException)
             {
@@ -63,6 +62,12 @@ public static class BackupJob
             backup.Finish(files => ManifestOf(file, file.Node, null, files));
         }
 
+        return ReadBack(path);
+    }
+
+    /// <summary>Reads a backup that was just written. One that cannot be restored is removed, so that nobody relies on it.</summary>
+    private static Backup ReadBack(string path)
+    {
         try
         {
             return Backup.Read(path);

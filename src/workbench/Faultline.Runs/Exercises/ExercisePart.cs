@@ -19,7 +19,8 @@ public sealed record ExercisePart(
     internal static ExercisePart Read(YamlMap part, ExerciseConditions usual)
     {
         part.AllowOnly(["name", "points", "seeds", "faults", "hint", .. ExerciseConditions.Entries]);
-        var seeds = part.At("seeds", () => CampaignSeeds.Parse(part.Needed("seeds")));
+        var range = part.Needed("seeds");
+        var seeds = part.At("seeds", () => CampaignSeeds.Parse(range));
         part.Needed("points");
         return new ExercisePart(
             part.Needed("name"), part.Value("points", 0, Parsers.Whole(0, MaxPoints), $"a number from 0 to {MaxPoints}"), seeds,

@@ -142,9 +142,8 @@ internal static partial class ProgramSystemReader
         IReadOnlyDictionary<string, string> variables)
     {
         var (map, suffix) = entry;
-        map.Needed("command");
+        var command = map.Find("command") ?? throw map.ErrorAt("command", "the entry command is missing");
         var name = map.Text("name") is { } own ? CheckName(map, own) + suffix : null;
-        var command = map.Find("command")!;
         var words = command is YamlSequenceNode list
             ? [.. list.Children.Select(static word => word.ToString())]
             : Split(map, command, map.Text("command")!);

@@ -11,10 +11,7 @@ namespace Faultline.Workbench.Loads;
 public sealed record LoadReport(RunSettings Settings, string SystemSummary, IReadOnlyList<LoadPoint> Points)
 {
     /// <summary>The worst verdict of all rates.</summary>
-    public Verdict Verdict =>
-        Points.Any(static point => point.Verdict == Verdict.Broken) ? Verdict.Broken
-        : Points.Any(static point => point.Verdict == Verdict.Undecided) ? Verdict.Undecided
-        : Verdict.Held;
+    public Verdict Verdict => Verdicts.Worst(Points.Select(static point => point.Verdict));
 }
 
 /// <summary>The results at one rate.</summary>
