@@ -1,4 +1,3 @@
-using Faultline.Systems.Bitcoin.Blocks;
 using Faultline.Systems.Bitcoin.Mining;
 
 namespace Faultline.Systems.Bitcoin.Attacks;
@@ -27,8 +26,4 @@ internal sealed class Eclipse(NodeId victim, IReadOnlyList<NodeId> own, DateTime
     public override IReadOnlyList<NodeId> Lures => own;
 
     public override bool Shuns(NodeId other, DateTimeOffset now) => now >= at && !_insiders.Contains(other);
-
-    public override int OnFound(MiningView view, Block found) => view.Withheld.Count;
-
-    public override int OnOthers(MiningView view) => view.Withheld.Count;
 }

@@ -1,4 +1,3 @@
-using Faultline.Systems.Bitcoin.Blocks;
 using Faultline.Systems.Bitcoin.Mining;
 
 namespace Faultline.Systems.Bitcoin.Attacks;
@@ -12,8 +11,4 @@ namespace Faultline.Systems.Bitcoin.Attacks;
 internal sealed class HeaderSpam(LowWorkChain spam) : MiningStrategy
 {
     public override LowWorkChain Spam => spam;
-
-    public override int OnFound(MiningView view, Block found) => view.Withheld.Count;
-
-    public override int OnOthers(MiningView view) => view.Withheld.Count;
 }

@@ -1,4 +1,3 @@
-using Faultline.Systems.Bitcoin.Blocks;
 using Faultline.Systems.Bitcoin.Chain;
 using Faultline.Systems.Bitcoin.Mining;
 using Faultline.Systems.Bitcoin.Transactions;
@@ -25,8 +24,4 @@ internal sealed class Race(Transaction payment, Transaction conflict, NodeId pay
         _chain?.Coins.Find(conflict.Coin(0)) is null ? "has paid, and the payment stands" : AttackPlan.TakenBack;
 
     public override bool Wants(Transaction transaction) => transaction.Id != payment.Id;
-
-    public override int OnFound(MiningView view, Block found) => view.Withheld.Count;
-
-    public override int OnOthers(MiningView view) => view.Withheld.Count;
 }

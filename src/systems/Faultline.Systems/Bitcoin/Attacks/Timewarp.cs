@@ -45,6 +45,4 @@ internal sealed class Timewarp(NetworkParameters parameters) : MiningStrategy
         _own = view.Withheld[^1];
         return view.Withheld.Count;
     }
-
-    public override int OnOthers(MiningView view) => view.Withheld.Count;
 }

@@ -50,13 +50,13 @@ internal abstract class MiningStrategy
     /// <summary>Called when the node has found a block. Its own chain contains the block unless another chain has more work.</summary>
     /// <param name="view">The state, with the block among the withheld ones.</param>
     /// <param name="found">The block.</param>
-    /// <returns>The number of withheld blocks to publish, lowest first.</returns>
-    public abstract int OnFound(MiningView view, Block found);
+    /// <returns>The number of withheld blocks to publish, lowest first. Default: all.</returns>
+    public virtual int OnFound(MiningView view, Block found) => view.Withheld.Count;
 
     /// <summary>Called when others have extended or replaced the public chain.</summary>
     /// <param name="view">The state.</param>
-    /// <returns>The number of withheld blocks to publish, lowest first.</returns>
-    public abstract int OnOthers(MiningView view);
+    /// <returns>The number of withheld blocks to publish, lowest first. Default: all.</returns>
+    public virtual int OnOthers(MiningView view) => view.Withheld.Count;
 
     /// <summary>Called regularly. Default: publishes nothing.</summary>
     /// <param name="view">The state.</param>
@@ -97,8 +97,4 @@ internal abstract class MiningStrategy
 internal sealed class HonestMining : MiningStrategy
 {
     public override bool MeansItsDecisions => true;
-
-    public override int OnFound(MiningView view, Block found) => view.Withheld.Count;
-
-    public override int OnOthers(MiningView view) => view.Withheld.Count;
 }
