@@ -23,13 +23,14 @@ namespace Faultline.Systems.Bitcoin;
 internal sealed class BitcoinNode : Node, IHasFacts
 {
     private static readonly TimerKind MaintainTimer = new("maintain");
+    private static readonly TimeSpan BanFor = TimeSpan.FromHours(24);
 
     private readonly BitcoinNetwork _network;
     private readonly BitcoinSettings _settings;
     private readonly NodeId _self;
     private readonly MiningStrategy _strategy;
     private readonly Journal<StoredRecord> _journal = new(ChainFile);
-    private readonly BanList _bans;
+    private readonly BanList _bans = new(BanFor);
     private AddressBook _book = null!;
     private ulong _bookKey;
     private Parts? _parts;
@@ -47,7 +48,6 @@ internal sealed class BitcoinNode : Node, IHasFacts
         _settings = _network.Settings;
         _self = self;
         _strategy = strategy ?? AttackPlan.StrategyOf(_network, self);
-        _bans = new BanList(_settings.ConnectionsOf(self).BanFor);
     }
 
     public static StorageFile ChainFile { get; } = new("chain");
@@ -218,24 +218,14 @@ internal sealed class BitcoinNode : Node, IHasFacts
     private void Begin(NodeContext context, Recovered<StoredRecord> recovered)
     {
         _bookKey = _stored?.Key ?? context.Random.NextUInt64();
-        var connecting = _settings.ConnectionsOf(_self);
-        _book = new AddressBook(_bookKey, connecting.GroupOf, connecting.AddressPlaces, connecting.IsGuarded);
+        _book = new AddressBook(_bookKey, _settings.GroupOf, _settings.AddressPlaces, _settings.IsGuarded);
         foreach (var known in _stored?.Known ?? [])
-            if (known.Address.Number >= 1 && known.Address.Number <= connecting.Nodes && known.Address != _self)
+            if (known.Address.Number >= 1 && known.Address.Number <= _settings.Nodes && known.Address != _self)
                 _book.Load(known);
-        var parts = _parts = new Parts(_network, _self, connecting, _book, _bans, _journal, _strategy);
+        var parts = _parts = new Parts(_network, _self, _book, _bans, _journal, _strategy);
         parts.Connections.Remember(_stored?.Anchors ?? []);
-        parts.Connections.Besieged = _strategy.Victim;
-        parts.Connections.Shuns = _strategy.Shuns;
-        parts.Gossip.Lure = (_strategy.Victim, _strategy.Lures);
-        parts.Connections.Height = () => parts.Follower.PublicTip.Height;
         parts.Connections.Opened = (at, peer) => OnOpened(at, parts, peer);
         parts.Connections.Closed = (at, peer) => OnClosed(at, parts, peer);
-        parts.Connections.Ask = (at, peer, now) =>
-        {
-            peer.PingedAt = now;
-            at.Send(peer.Id, new Ping(now, parts.Follower.PublicTip.Hash));
-        };
         parts.Follower.Recover(context, recovered, _image);
         _recovered = null;
         _stored = null;
@@ -296,21 +286,20 @@ internal sealed class BitcoinNode : Node, IHasFacts
     internal sealed class Parts
     {
         public Parts(
-            BitcoinNetwork network, NodeId self, ConnectionSettings connecting, AddressBook book, BanList bans,
-            Journal<StoredRecord> journal, MiningStrategy strategy)
+            BitcoinNetwork network, NodeId self, AddressBook book, BanList bans, Journal<StoredRecord> journal, MiningStrategy strategy)
         {
             var settings = network.Settings;
             var tree = network.NewTree(self);
             Chain = new ChainState(tree, network.Coins);
             Pool = new TransactionPool(Chain, new MempoolPolicy());
-            Connections = new Connections(connecting, book, bans);
-            Gossip = new AddressGossip(connecting, book, Connections);
+            Connections = new Connections(settings, self, book, bans, strategy, () => Follower!.PublicTip);
+            Gossip = new AddressGossip(settings, book, Connections, strategy);
             Final = new FinalChain(Chain, settings.Mistake == Mistake.EarlyDecision ? 1 : settings.Confirmations);
             Coins = new OwnCoins(Chain, Pool, network.KeyOf(self), network.Endowment);
             Users = new UserRequests(Coins, settings.Patience);
             var hashesPerSecond = strategy.Spam is null ? network.HashesPerSecond * settings.ShareOf(self) : 0;
             Miner = new Miner(Chain, Pool, network.Proof, hashesPerSecond, settings.Shock, Coins.Lock);
-            Relay = new TransactionRelay(Connections, new PoolOfNode(Pool, strategy));
+            Relay = new TransactionRelay(Connections, Pool, strategy);
             Headers = new HeaderSync(tree, () => Follower!.PublicTip, settings.Sync);
             Download = new BlockDownload(tree, () => Follower!.PublicTip, Connections, settings.Sync);
             Compact = new CompactRelay(
@@ -343,15 +332,5 @@ internal sealed class BitcoinNode : Node, IHasFacts
         public CompactRelay Compact { get; }
 
         public Follower Follower { get; }
-    }
-
-    private sealed class PoolOfNode(TransactionPool pool, MiningStrategy strategy) : IPool
-    {
-        private static readonly BlockChain.Rejection NotWanted = new("not-wanted", BlockChain.RejectionKind.Unwanted);
-
-        public Transactions.Transaction? Find(BlockChain.Hash256 id) => pool.Find(id)?.Transaction;
-
-        public BlockChain.Rejection? TryAdd(NodeContext context, Transactions.Transaction transaction) =>
-            strategy.Wants(transaction) ? pool.TryAdd(transaction, context.Clock.GetUtcNow().ToUnixTimeSeconds()) : NotWanted;
     }
 }

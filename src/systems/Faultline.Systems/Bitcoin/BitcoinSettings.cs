@@ -1,7 +1,6 @@
 using Faultline.Systems.Bitcoin.Analysis;
 using Faultline.Systems.Bitcoin.Attacks;
 using Faultline.Systems.Bitcoin.Mining;
-using Faultline.Systems.Bitcoin.Peers;
 using Faultline.Systems.Bitcoin.Sync;
 using Faultline.Systems.KeyValue;
 using Faultline.Systems.Signatures;
@@ -98,6 +97,9 @@ internal sealed class BitcoinSettings(Cluster cluster)
 
     public Cluster Cluster { get; } = cluster;
 
+    /// <summary>The maximum number of nodes. Higher addresses are invalid.</summary>
+    public int Nodes { get; } = cluster.Nodes.Count;
+
     public TimeSpan BlockInterval { get; } = TimeSpan.FromSeconds(cluster.Options.Number("block-interval", 1, 86_400));
 
     public int RetargetInterval { get; } = cluster.Options.Number("retarget", 0, 1_000_000) is not 1 and var blocks
@@ -151,12 +153,15 @@ internal sealed class BitcoinSettings(Cluster cluster)
     public int MinerOutbound { get; } =
         cluster.Options.Number("miner-outbound", 0, 1_000) is not 0 and var many ? many : cluster.Options.Number("outbound");
 
+    /// <summary>The number of outbound block-relay-only connections.</summary>
     public int BlocksOnly { get; } = cluster.Options.Number("blocks-only", 0, 100);
 
+    /// <summary>The maximum number of inbound connections.</summary>
     public int Inbound { get; } = cluster.Options.Number("inbound", 1, 1_000);
 
     public int Seeds { get; } = cluster.Options.Number("seeds", 1, 100);
 
+    /// <summary>The number of consecutive node numbers in a group of addresses.</summary>
     public int GroupSize { get; } = cluster.Options.Number("group-size", 1, 1_000);
 
     /// <summary>The attack by the first node; see <see cref="AttackPlan"/>.</summary>
@@ -171,9 +176,15 @@ internal sealed class BitcoinSettings(Cluster cluster)
     /// <summary>The number of further nodes that the attacker controls, the last ones.</summary>
     public int Accomplices { get; } = cluster.Options.Number("accomplices", 0, Math.Max(0, cluster.Nodes.Count - 2));
 
+    /// <summary>The number of addresses per bucket of the address book.</summary>
     public int AddressPlaces { get; } = cluster.Options.Number("address-places", 1, 1_000);
 
-    /// <summary>Whether nodes use defences against eclipse attacks.</summary>
+    /// <summary>
+    /// Whether nodes use defences against eclipse attacks (Heilman et al. 2015, section 6). They include address buckets by group, a
+    /// test before an address is replaced, and only outbound peers counting as tried. They also include feelers, anchors, one connection
+    /// per group, and one more connection if no new blocks arrive. Inbound peers are evicted by diversity, and few unsolicited addresses
+    /// are accepted.
+    /// </summary>
     public bool IsGuarded { get; } = cluster.Options.IsOn("eclipse-defences");
 
     public Mistake Mistake { get; } = Choice.Parse<Mistake>(cluster.Options["mistake"]);
@@ -195,10 +206,19 @@ internal sealed class BitcoinSettings(Cluster cluster)
     /// <summary>
     /// The number of peers that a starting node must hear from before it considers itself up to date. Fewer than half may be running.
     /// </summary>
-    public int PeersToHear => Math.Min(3, Cluster.Nodes.Count / 2);
+    public int PeersToHear => Math.Min(3, Nodes / 2);
 
     /// <summary>The interval of a node's maintenance.</summary>
     public TimeSpan MaintainEvery => Between(BlockInterval / 10, TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));
+
+    /// <summary>The silence after which a node sends a ping.</summary>
+    public TimeSpan PingAfter => Between(2 * BlockInterval, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(20));
+
+    /// <summary>The timeout for the response.</summary>
+    public TimeSpan PingTimeout => Between(BlockInterval / 10, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(1));
+
+    /// <summary>The interval of feelers, which test addresses that are not needed at the moment.</summary>
+    public TimeSpan FeelerEvery => Between(BlockInterval, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(10));
 
     /// <summary>The interval at which a node saves its addresses and coins.</summary>
     public TimeSpan SaveEvery => 24 * BlockInterval;
@@ -206,7 +226,7 @@ internal sealed class BitcoinSettings(Cluster cluster)
     /// <summary>The maximum amount of money at a height, in satoshi, according to the guaranteed schedule.</summary>
     public long MaxCoins(int height)
     {
-        var most = Cluster.Nodes.Count * BitcoinNetwork.CoinsOfNode * BitcoinNetwork.AmountOfCoin;
+        var most = Nodes * BitcoinNetwork.CoinsOfNode * BitcoinNetwork.AmountOfCoin;
         var (subsidy, blocks) = (50 * Transactions.Money.Bitcoin, (long)height);
         for (; blocks > 0 && subsidy > 0; blocks -= Halving, subsidy /= 2) most += Math.Min(blocks, Halving) * subsidy;
         return most;
@@ -226,22 +246,7 @@ internal sealed class BitcoinSettings(Cluster cluster)
         return (int)Math.Clamp((PeriodsOfShocks * (long)RetargetInterval) + (2 * time.Ticks / BlockInterval.Ticks), 0, int.MaxValue);
     }
 
-    public SyncSettings Sync { get; } = SyncOf(cluster.Options);
-
-    private static SyncSettings SyncOf(SystemOptions options)
-    {
-        var interval = TimeSpan.FromSeconds(options.Number("block-interval"));
-        var timeout = TimeSpan.FromSeconds(options.Number("block-timeout", 0, 86_400));
-        return new SyncSettings
-        {
-            CountsWorkFirst = options.IsOn("presync"),
-            BlockInterval = interval,
-            BlockTimeout = timeout > TimeSpan.Zero
-                ? timeout
-                : Between(interval / 5, TimeSpan.FromSeconds(20), TimeSpan.FromMinutes(10)),
-            HeadersTimeout = TimeSpan.FromSeconds(20),
-        };
-    }
+    public SyncSettings Sync { get; } = new(cluster.Options);
 
     /// <summary>A node's share of the hash rate: 0 to 1.</summary>
     public double ShareOf(NodeId node) => HashRates.ShareOf(HashRateDistribution, node.Number - 1, Miners, FirstShare);
@@ -260,30 +265,19 @@ internal sealed class BitcoinSettings(Cluster cluster)
         return count;
     }
 
-    public ConnectionSettings ConnectionsOf(NodeId self) => new()
-    {
-        Seeds = SeedsOf(self),
-        Nodes = Cluster.Nodes.Count,
-        GroupSize = GroupSize,
-        Accomplices = Accomplices,
-        AddressPlaces = AddressPlaces,
-        IsGuarded = IsGuarded,
-        Outbound = self.Number <= Miners ? MinerOutbound : Outbound,
-        BlocksOnly = BlocksOnly,
-        Inbound = Inbound,
-        MaintainEvery = MaintainEvery,
-        PingAfter = Between(2 * BlockInterval, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(20)),
-        PingTimeout = Between(BlockInterval / 10, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(1)),
-        FeelerEvery = Between(BlockInterval, TimeSpan.FromSeconds(10), TimeSpan.FromMinutes(10)),
-    };
+    /// <summary>The number of outbound full-relay connections of a node.</summary>
+    public int OutboundOf(NodeId self) => self.Number <= Miners ? MinerOutbound : Outbound;
+
+    /// <summary>The group of an address. The attacker's accomplices form one group.</summary>
+    public int GroupOf(NodeId address) => address.Number > Nodes - Accomplices ? Nodes : (address.Number - 1) / GroupSize;
 
     /// <summary>
     /// The addresses that a new node knows. The first belongs to a node with a lower number, so that all nodes form one network whatever
     /// the others are. Accomplices of an attacker are not included.
     /// </summary>
-    private List<NodeId> SeedsOf(NodeId self)
+    public List<NodeId> SeedsOf(NodeId self)
     {
-        var count = Cluster.Nodes.Count - Accomplices;
+        var count = Nodes - Accomplices;
         var seeds = new List<NodeId>();
         if (count == 1) return seeds;
         var random = Prng.Stream((ulong)count, "seeds", self.Number);
@@ -297,5 +291,6 @@ internal sealed class BitcoinSettings(Cluster cluster)
         return seeds;
     }
 
-    private static TimeSpan Between(TimeSpan time, TimeSpan least, TimeSpan most) => time < least ? least : time > most ? most : time;
+    /// <summary>Limits a time to a range.</summary>
+    public static TimeSpan Between(TimeSpan time, TimeSpan least, TimeSpan most) => time < least ? least : time > most ? most : time;
 }

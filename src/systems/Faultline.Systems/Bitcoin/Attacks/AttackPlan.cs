@@ -136,7 +136,7 @@ internal static class AttackPlan
     /// Whether the attacker's nodes can take all outbound connections of the victim. If the victim does not know enough other nodes, it
     /// asks the seeds, none of which belong to the attacker.
     /// </summary>
-    private static bool CanSurround(BitcoinSettings settings) => settings.Accomplices + 1 >= settings.ConnectionsOf(Payee).Outbound;
+    private static bool CanSurround(BitcoinSettings settings) => settings.Accomplices + 1 >= settings.OutboundOf(Payee);
 
     private static LowWorkChain SpamOf(BitcoinNetwork network) => new(
         network.Parameters, network.Headers.Genesis, network.Proof, network.HashesPerSecond * network.Settings.ShareOf(Attacker),

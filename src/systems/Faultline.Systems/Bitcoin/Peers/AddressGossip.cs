@@ -1,9 +1,10 @@
 using Faultline.Systems.Bitcoin.Messages;
+using Faultline.Systems.Bitcoin.Mining;
 
 namespace Faultline.Systems.Bitcoin.Peers;
 
 /// <summary>Spreads addresses: requests them on new connections, and forwards fresh ones to a few peers.</summary>
-internal sealed class AddressGossip(ConnectionSettings settings, AddressBook book, Connections connections)
+internal sealed class AddressGossip(BitcoinSettings settings, AddressBook book, Connections connections, MiningStrategy strategy)
 {
     /// <summary>Messages with more addresses than this are responses, and are not forwarded.</summary>
     public const int MaxPassedOn = 10;
@@ -16,9 +17,6 @@ internal sealed class AddressGossip(ConnectionSettings settings, AddressBook boo
 
     /// <summary>The maximum age of an address to be forwarded, in seconds.</summary>
     private const long FreshFor = 600;
-
-    /// <summary>A peer that repeatedly receives these addresses and no others; none by default.</summary>
-    public (NodeId To, IReadOnlyList<NodeId> Addresses) Lure { get; set; }
 
     public static void OnOpened(NodeContext context, Peer peer)
     {
@@ -33,7 +31,7 @@ internal sealed class AddressGossip(ConnectionSettings settings, AddressBook boo
         // Answer once, and only inbound peers. Outbound peers could use the answers to explore the topology of the network.
         if (!peer.IsInbound || peer.Addresses.HasAsked) return;
         peer.Addresses.HasAsked = true;
-        var known = peer.Id == Lure.To ? Lures(context) : book.Sample(context.Random, Now(context));
+        var known = peer.Id == strategy.Victim ? Lures(context) : book.Sample(context.Random, Now(context));
         foreach (var address in known) peer.Addresses.Knows(address.Node);
         context.Send(peer.Id, new Addresses(known));
     }
@@ -61,7 +59,7 @@ internal sealed class AddressGossip(ConnectionSettings settings, AddressBook boo
         foreach (var peer in connections.Open)
         {
             if (!peer.RelaysTransactions) continue;
-            if (peer.Id == Lure.To)
+            if (peer.Id == strategy.Victim)
             {
                 context.Send(peer.Id, new Addresses(Lures(context)));
                 continue;
@@ -72,7 +70,7 @@ internal sealed class AddressGossip(ConnectionSettings settings, AddressBook boo
         }
     }
 
-    private SeenAddress[] Lures(NodeContext context) => [.. Lure.Addresses.Select(node => new SeenAddress(node, Now(context)))];
+    private SeenAddress[] Lures(NodeContext context) => [.. strategy.Lures.Select(node => new SeenAddress(node, Now(context)))];
 
     private void PassOn(NodeContext context, Peer from, SeenAddress address)
     {

@@ -1,4 +1,6 @@
+using Faultline.Systems.Bitcoin.Headers;
 using Faultline.Systems.Bitcoin.Messages;
+using Faultline.Systems.Bitcoin.Mining;
 
 namespace Faultline.Systems.Bitcoin.Peers;
 
@@ -6,9 +8,16 @@ namespace Faultline.Systems.Bitcoin.Peers;
 /// <remarks>
 /// The simulated network has no connections. Three messages replace those of TCP and of the protocol's handshake: a request, a response and
 /// an acknowledgement. <see cref="Disconnect"/> stands for a closed or refused connection. Limits: the numbers in
-/// <see cref="ConnectionSettings"/>, and <see cref="MaxOpenings"/>.
+/// <see cref="BitcoinSettings"/>, and <see cref="MaxOpenings"/>.
 /// </remarks>
-internal sealed class Connections(ConnectionSettings settings, AddressBook book, BanList bans)
+/// <param name="settings">The numbers and timeouts of connections.</param>
+/// <param name="self">The node.</param>
+/// <param name="book">The addresses that it knows.</param>
+/// <param name="bans">The nodes that it has banned.</param>
+/// <param name="strategy">Names the node that an attacker besieges, and those that it shuns.</param>
+/// <param name="tip">Gets the node's best block, of which it tells its peers.</param>
+internal sealed class Connections(
+    BitcoinSettings settings, NodeId self, AddressBook book, BanList bans, MiningStrategy strategy, Func<HeaderEntry> tip)
 {
     /// <summary>The maximum number of connections being opened at once.</summary>
     public const int MaxOpenings = 4;
@@ -16,6 +25,10 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     /// <summary>The maximum number of addresses to consider for one connection.</summary>
     private const int MaxPicks = 32;
 
+    /// <summary>The timeout for opening a connection.</summary>
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly List<NodeId> _seeds = settings.SeedsOf(self);
     private readonly SortedList<NodeId, Peer> _peers = [];
     private readonly List<NodeId> _anchors = [];
     private long _fedAt = long.MinValue / 2;
@@ -35,12 +48,6 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     /// </summary>
     public bool WantsOneMore { get; set; }
 
-    /// <summary>A node to connect to again and again, regardless of other connections; none by default.</summary>
-    public NodeId Besieged { get; set; }
-
-    /// <summary>Whether to refuse any connection with a node; false by default.</summary>
-    public Func<NodeId, DateTimeOffset, bool> Shuns { get; set; } = static (_, _) => false;
-
     /// <summary>Called when a connection has been opened.</summary>
     public Action<NodeContext, Peer> Opened { get; set; } = static (_, _) => { };
 
@@ -48,9 +55,6 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     public Action<NodeContext, Peer> Closed { get; set; } = static (_, _) => { };
 
     public int OutboundCount => Outbound(ConnectionKind.Full);
-
-    /// <summary>Gets the height of the node's best block, which is sent when a connection is opened.</summary>
-    public Func<long> Height { get; set; } = static () => 0;
 
     /// <summary>The open connection to a node; null if there is none.</summary>
     public Peer? Find(NodeId node) => _peers.TryGetValue(node, out var peer) && peer.IsOpen ? peer : null;
@@ -69,8 +73,8 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     {
         var now = context.Clock.GetTimestamp();
         foreach (var peer in _peers.Values.ToArray()) LookAfter(context, peer, now);
-        if (!Besieged.IsNone && IsPossible(context, Besieged, now)) Dial(context, Besieged, ConnectionKind.Full);
-        if (book.Count < settings.Outbound && now - _fedAt >= Math.Max(settings.MaintainEvery.Ticks, TimeSpan.TicksPerSecond))
+        if (!strategy.Victim.IsNone && IsPossible(context, strategy.Victim, now)) Dial(context, strategy.Victim, ConnectionKind.Full);
+        if (book.Count < settings.OutboundOf(self) && now - _fedAt >= Math.Max(settings.MaintainEvery.Ticks, TimeSpan.TicksPerSecond))
             AskSeed(context, now);
         while (_anchors.Count > 0 && Openings() < MaxOpenings)
         {
@@ -113,7 +117,7 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
         }
 
         _peers[from] = new Peer(from, message.Kind, isInbound: true, message.Nonce, now);
-        context.Send(from, new VersionMessage(message.Nonce, Height(), message.Kind, IsAnswer: true));
+        context.Send(from, new VersionMessage(message.Nonce, tip().Height, message.Kind, IsAnswer: true));
     }
 
     /// <summary>Completes an inbound connection.</summary>
@@ -143,17 +147,24 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
         Close(context, peer, DisconnectReason.Banned);
     }
 
+    /// <summary>Sends a ping.</summary>
+    public void Ask(NodeContext context, Peer peer, long now)
+    {
+        peer.PingedAt = now;
+        context.Send(peer.Id, new Ping(now, tip().Hash));
+    }
+
     private void LookAfter(NodeContext context, Peer peer, long now)
     {
-        if (Shuns(peer.Id, context.Clock.GetUtcNow()))
+        if (strategy.Shuns(peer.Id, context.Clock.GetUtcNow()))
         {
             Close(context, peer, DisconnectReason.Banned);
         }
         else if (!peer.IsOpen)
         {
-            if (now - peer.Since >= settings.HandshakeTimeout.Ticks) Drop(context, peer);
+            if (now - peer.Since >= HandshakeTimeout.Ticks) Drop(context, peer);
         }
-        else if (peer.Kind == ConnectionKind.AddressFetch && now - peer.Since >= settings.HandshakeTimeout.Ticks)
+        else if (peer.Kind == ConnectionKind.AddressFetch && now - peer.Since >= HandshakeTimeout.Ticks)
         {
             Close(context, peer, DisconnectReason.Done);
         }
@@ -166,9 +177,6 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
             Ask(context, peer, now);
         }
     }
-
-    /// <summary>Sends a ping.</summary>
-    public Action<NodeContext, Peer, long> Ask { get; set; } = static (_, _, _) => { };
 
     private void StandsNow(NodeContext context, Peer peer, long now)
     {
@@ -198,14 +206,14 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
         var peer = new Peer(address, kind, isInbound: false, unchecked((long)(context.Random.NextUInt64() >> 1)),
             context.Clock.GetTimestamp());
         _peers.Add(address, peer);
-        context.Send(address, new VersionMessage(peer.Nonce, Height(), kind, IsAnswer: false));
+        context.Send(address, new VersionMessage(peer.Nonce, tip().Height, kind, IsAnswer: false));
     }
 
     private void AskSeed(NodeContext context, long now)
     {
-        if (settings.Seeds.Count == 0) return;
+        if (_seeds.Count == 0) return;
         _fedAt = now;
-        var seed = context.Random.Pick(settings.Seeds);
+        var seed = context.Random.Pick(_seeds);
         if (!IsPossible(context, seed, now)) return;
         book.Add(seed, context.Self, Seconds(context));
         Dial(context, seed, ConnectionKind.AddressFetch);
@@ -223,7 +231,7 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     /// <summary>The kind of connection that is missing; null if there are enough.</summary>
     private ConnectionKind? Missing()
     {
-        if (OutboundCount < settings.Outbound + (WantsOneMore && settings.IsGuarded ? 1 : 0)) return ConnectionKind.Full;
+        if (OutboundCount < settings.OutboundOf(self) + (WantsOneMore && settings.IsGuarded ? 1 : 0)) return ConnectionKind.Full;
         return Outbound(ConnectionKind.BlocksOnly) < settings.BlocksOnly ? ConnectionKind.BlocksOnly : null;
     }
 
@@ -255,7 +263,8 @@ internal sealed class Connections(ConnectionSettings settings, AddressBook book,
     private bool IsPossible(NodeContext context, NodeId address, long now) =>
         address != context.Self && !_peers.ContainsKey(address) && !IsBarred(context, address, now);
 
-    private bool IsBarred(NodeContext context, NodeId node, long now) => bans.Has(node, now) || Shuns(node, context.Clock.GetUtcNow());
+    private bool IsBarred(NodeContext context, NodeId node, long now) =>
+        bans.Has(node, now) || strategy.Shuns(node, context.Clock.GetUtcNow());
 
     private bool TryEvict(NodeContext context)
     {

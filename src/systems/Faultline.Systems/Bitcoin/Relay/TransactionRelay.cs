@@ -1,4 +1,6 @@
+using Faultline.Systems.Bitcoin.Mempool;
 using Faultline.Systems.Bitcoin.Messages;
+using Faultline.Systems.Bitcoin.Mining;
 using Faultline.Systems.Bitcoin.Peers;
 using Faultline.Systems.Bitcoin.Transactions;
 using Faultline.Systems.BlockChain;
@@ -7,7 +9,7 @@ namespace Faultline.Systems.Bitcoin.Relay;
 
 /// <summary>Spreads transactions: announces them by id, requests each once, and forwards those accepted into the mempool.</summary>
 /// <remarks>The numbers of open requests, orphans and remembered rejections are limited.</remarks>
-internal sealed class TransactionRelay(Connections connections, IPool pool)
+internal sealed class TransactionRelay(Connections connections, TransactionPool pool, MiningStrategy strategy)
 {
     /// <summary>The maximum number of open requests.</summary>
     public const int MaxRequests = 5_000;
@@ -25,6 +27,7 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private static readonly TimerKind Trickle = new("announce transactions");
+    private static readonly Rejection NotWanted = new("not-wanted", RejectionKind.Unwanted);
 
     private readonly OrphanTransactions _orphans = new();
     private readonly RecentHashes _refused = new(10_000);
@@ -96,7 +99,7 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
         var missing = new List<Hash256>();
         foreach (var name in names.Take(MaxNames))
         {
-            if (pool.Find(name) is { } transaction) context.Send(peer.Id, new TransactionMessage(transaction));
+            if (pool.Find(name) is { } entry) context.Send(peer.Id, new TransactionMessage(entry.Transaction));
             else missing.Add(name);
         }
 
@@ -118,7 +121,7 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
         peer.Transactions.Known.Add(transaction.Id);
         if (_requests.Remove(transaction.Id, out var request) && connections.Find(request.From) is { } asked) asked.Transactions.Requests--;
         if (!peer.RelaysTransactions || _refused.Has(transaction.Id) || pool.Find(transaction.Id) is not null) return null;
-        var refused = pool.TryAdd(context, transaction);
+        var refused = TryAdd(context, transaction);
         if (refused is null)
         {
             peer.TransactionAt = context.Clock.GetTimestamp();
@@ -167,6 +170,11 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
             if (request.At <= limit)
                 AskNext(context, name, request);
     }
+
+    /// <summary>Adds a transaction to the mempool.</summary>
+    /// <returns>The reason for rejecting it; null if it was added.</returns>
+    private Rejection? TryAdd(NodeContext context, Transaction transaction) =>
+        strategy.Wants(transaction) ? pool.TryAdd(transaction, context.Clock.GetUtcNow().ToUnixTimeSeconds()) : NotWanted;
 
     private bool TryRequest(Peer peer, Hash256 name, long now)
     {
@@ -220,7 +228,7 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
         {
             foreach (var (child, from) in _orphans.TakeChildrenOf(next.Id))
             {
-                var refused = pool.TryAdd(context, child);
+                var refused = TryAdd(context, child);
                 if (refused is null)
                 {
                     Announce(context, child);
@@ -239,15 +247,4 @@ internal sealed class TransactionRelay(Connections connections, IPool pool)
     }
 
     private sealed record Request(NodeId From, long At, List<NodeId> Others);
-}
-
-/// <summary>The node's mempool as the relay sees it.</summary>
-internal interface IPool
-{
-    /// <summary>The transaction with an id; null if there is none.</summary>
-    Transaction? Find(Hash256 id);
-
-    /// <summary>Adds a transaction.</summary>
-    /// <returns>The reason for rejecting it; null if it was added.</returns>
-    Rejection? TryAdd(NodeContext context, Transaction transaction);
 }

@@ -1,7 +1,7 @@
 namespace Faultline.Systems.Bitcoin.Sync;
 
 /// <summary>The limits and timeouts for downloading headers and blocks.</summary>
-internal sealed record SyncSettings
+internal sealed class SyncSettings(SystemOptions options)
 {
     /// <summary>The maximum number of blocks requested from one peer at once (Bitcoin Core, MAX_BLOCKS_IN_TRANSIT_PER_PEER).</summary>
     public const int MaxInFlight = 16;
@@ -18,25 +18,29 @@ internal sealed record SyncSettings
     /// <summary>The number of consecutive timeouts after which a peer is disconnected.</summary>
     public const int MaxTimeouts = 3;
 
+    private readonly TimeSpan _blockTimeout = TimeSpan.FromSeconds(options.Number("block-timeout", 0, 86_400));
+
     /// <summary>Whether headers are kept only after they show enough work. Otherwise all valid ones are.</summary>
-    public bool CountsWorkFirst { get; init; } = true;
+    public bool CountsWorkFirst { get; } = options.IsOn("presync");
 
     /// <summary>The intended average time between blocks.</summary>
-    public required TimeSpan BlockInterval { get; init; }
+    public TimeSpan BlockInterval { get; } = TimeSpan.FromSeconds(options.Number("block-interval"));
 
     /// <summary>The timeout for a requested block.</summary>
-    public required TimeSpan BlockTimeout { get; init; }
+    public TimeSpan BlockTimeout => _blockTimeout > TimeSpan.Zero
+        ? _blockTimeout
+        : BitcoinSettings.Between(BlockInterval / 5, TimeSpan.FromSeconds(20), TimeSpan.FromMinutes(10));
 
     /// <summary>The timeout for requested headers.</summary>
-    public required TimeSpan HeadersTimeout { get; init; }
+    public TimeSpan HeadersTimeout { get; } = TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// The time for which a peer may stall the whole download. It doubles after each timeout, up to <see cref="LongestStall"/>.
     /// </summary>
-    public TimeSpan StallTimeout { get; init; } = TimeSpan.FromSeconds(2);
+    public TimeSpan StallTimeout { get; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The maximum of that time.</summary>
-    public TimeSpan LongestStall { get; init; } = TimeSpan.FromSeconds(64);
+    public TimeSpan LongestStall { get; } = TimeSpan.FromSeconds(64);
 
     /// <summary>The time after which a peer with less total work than the node gets a ping, and after which it is then
     /// disconnected.</summary>
