@@ -65,8 +65,8 @@ internal static class BlockConnector
                 ?? ConnectTransactions()
                 ?? CheckCoinbase();
             return rejection is null
-                ? new Connection(null, _coins.ToSet(), new BlockUndo([.. _spent]), _fees, _burnt)
-                : new Connection(rejection, before, new BlockUndo([]), 0, 0);
+                ? new Connection(null, _coins.ToSet(), new BlockUndo([.. _spent]), _burnt)
+                : new Connection(rejection, before, new BlockUndo([]), 0);
         }
 
         private Rejection? ConnectTransactions()

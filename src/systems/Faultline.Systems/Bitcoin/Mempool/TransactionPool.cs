@@ -35,9 +35,6 @@ internal sealed class TransactionPool(ChainState chain, MempoolPolicy policy)
     /// <summary>The estimator of fees and waiting times.</summary>
     public FeeEstimator Fees { get; } = new();
 
-    /// <summary>The number of transactions evicted because the mempool was full.</summary>
-    public long Evicted { get; private set; }
-
     /// <summary>The number of transactions removed because another one, here or in a block, spends the same coin.</summary>
     public long Replaced { get; private set; }
 
@@ -229,7 +226,7 @@ internal sealed class TransactionPool(ChainState chain, MempoolPolicy policy)
             if (Bytes <= room) return;
             if (_graph.Find(entry.Transaction.Id) is null) continue;
             _floor.Raise(entry.Descendants.Rate);
-            Evicted += Remove([entry]);
+            Remove([entry]);
         }
     }
 

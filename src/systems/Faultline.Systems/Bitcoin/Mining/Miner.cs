@@ -39,14 +39,6 @@ internal sealed class Miner(
         Wait(context, proof.Wait(context.Random, work, hashesPerSecond));
     }
 
-    /// <summary>Stops the search.</summary>
-    public void Stop(NodeContext context)
-    {
-        if (_parent is null) return;
-        (_parent, _found) = (null, null);
-        context.CancelTimer(Found);
-    }
-
     /// <summary>Completes the wait. Returns the block unless its hashes take longer.</summary>
     /// <param name="context">The node's context.</param>
     /// <param name="body">The transactions besides the coinbase; null to take them from the mempool.</param>

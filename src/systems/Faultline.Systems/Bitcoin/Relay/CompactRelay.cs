@@ -36,9 +36,6 @@ internal sealed class CompactRelay(
     private readonly List<NodeId> _highBandwidth = [];
     private (Hash256 Hash, CompactBlock Message)? _newest;
 
-    /// <summary>The number of compact blocks reconstructed at once, after a request for missing transactions, and not at all.</summary>
-    public (long AtOnce, long AfterAsking, long Whole) Outcomes { get; private set; }
-
     /// <summary>The compact form of a block. All receivers share one object.</summary>
     public CompactBlock CompactOf(NodeContext context, Block block)
     {
@@ -76,7 +73,7 @@ internal sealed class CompactRelay(
         var missing = partial.Missing;
         if (missing.Length == 0)
         {
-            Finish(context, peer, partial, wasAsked: false, out block);
+            block = Finish(context, peer, partial);
             return null;
         }
 
@@ -100,7 +97,7 @@ internal sealed class CompactRelay(
             return PartialBlock.Malformed;
         }
 
-        if (!chain.Tree.Is(partial.Entry, BlockStatus.HasData)) Finish(context, peer, partial, wasAsked: true, out block);
+        if (!chain.Tree.Is(partial.Entry, BlockStatus.HasData)) block = Finish(context, peer, partial);
         return null;
     }
 
@@ -128,16 +125,9 @@ internal sealed class CompactRelay(
     public void Prefer(NodeContext context, Peer peer, Connections connections)
     {
         if (!peer.RelaysBlocks) return;
-        if (_highBandwidth.Remove(peer.Id))
-        {
-            _highBandwidth.Add(peer.Id);
-            if (peer.Chain.SendsCompact) return;
-        }
-        else
-        {
-            _highBandwidth.Add(peer.Id);
-        }
-
+        var wasPreferred = _highBandwidth.Remove(peer.Id);
+        _highBandwidth.Add(peer.Id);
+        if (wasPreferred && peer.Chain.SendsCompact) return;
         peer.Chain.SendsCompact = true;
         context.Send(peer.Id, new SendCompact(HighBandwidth: true));
         _highBandwidth.RemoveAll(id => connections.Find(id) is null);
@@ -148,18 +138,15 @@ internal sealed class CompactRelay(
         context.Send(oldest.Id, new SendCompact(HighBandwidth: false));
     }
 
-    private void Finish(NodeContext context, Peer peer, PartialBlock partial, bool wasAsked, out Block? block)
+    private Block? Finish(NodeContext context, Peer peer, PartialBlock partial)
     {
-        block = partial.TryFinish();
-        var (atOnce, afterAsking, whole) = Outcomes;
+        var block = partial.TryFinish();
         if (block is null) FetchWhole(context, peer, partial.Entry);
-        else Outcomes = wasAsked ? (atOnce, afterAsking + 1, whole) : (atOnce + 1, afterAsking, whole);
+        return block;
     }
 
     private void FetchWhole(NodeContext context, Peer peer, HeaderEntry entry)
     {
-        var (atOnce, afterAsking, whole) = Outcomes;
-        Outcomes = (atOnce, afterAsking, whole + 1);
         peer.Chain.Partial = null;
         download.FetchWhole(context, peer, entry);
     }

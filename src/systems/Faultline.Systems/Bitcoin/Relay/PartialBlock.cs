@@ -16,17 +16,14 @@ internal sealed class PartialBlock
     private readonly BlockHeader _header;
     private readonly Transaction?[] _transactions;
 
-    private PartialBlock(HeaderEntry entry, in BlockHeader header, int count, int filler)
+    private PartialBlock(HeaderEntry entry, in BlockHeader header, int count)
     {
-        (Entry, _header, Filler) = (entry, header, filler);
+        (Entry, _header) = (entry, header);
         _transactions = new Transaction?[count];
     }
 
     /// <summary>The header of the block.</summary>
     public HeaderEntry Entry { get; }
-
-    /// <summary>The number of additional bytes that the block stands for.</summary>
-    public int Filler { get; }
 
     /// <summary>The indexes of the missing transactions, ascending.</summary>
     public int[] Missing => [.. Enumerable.Range(0, _transactions.Length).Where(place => _transactions[place] is null)];
@@ -61,7 +58,7 @@ internal sealed class PartialBlock
         var named = message.ShortIds.Length / ShortId.Size;
         var count = named + message.Prefilled.Length;
         if (count == 0 || count > maxTransactions || message.Places.Length != message.Prefilled.Length) return null;
-        var partial = new PartialBlock(entry, BlockHeader.From(message.Header), count, Math.Max(0, message.Filler));
+        var partial = new PartialBlock(entry, BlockHeader.From(message.Header), count);
         for (var i = 0; i < message.Places.Length; i++)
         {
             var place = message.Places[i];

@@ -132,11 +132,8 @@ internal sealed class BlockDownload(BlockTree tree, Func<HeaderEntry> tip, Conne
         var wanted = new List<HeaderEntry>();
         var common = end.Fork(best);
         var limit = common.Height + SyncSettings.Window;
-        var last = best.Ancestor(Math.Min(best.Height, limit));
-        var path = new HeaderEntry[last.Height - common.Height];
-        for (var (at, i) = (last, path.Length - 1); i >= 0; i--, at = at.Parent!) path[i] = at;
         NodeId waitsFor = default;
-        foreach (var entry in path)
+        foreach (var entry in Locator.Following(best, common, Hash256.Zero, SyncSettings.Window))
         {
             if (tree.Is(entry, BlockStatus.AnyFailure)) return [];
             if (tree.Is(entry, BlockStatus.HasData)) continue;

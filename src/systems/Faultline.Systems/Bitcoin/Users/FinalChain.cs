@@ -18,9 +18,8 @@ internal sealed class FinalChain(ChainState chain, int confirmations)
 {
     private const long BytesOfWriteId = 96;
 
-    private readonly KvMachine _store = new(sessionCapacity: 0);
     private readonly HashSet<WriteId> _executed = [];
-    private KvMachine? _rebuilt;
+    private KvMachine _store = new(sessionCapacity: 0);
 
     /// <summary>The last block that counts as final.</summary>
     public HeaderEntry Last { get; private set; } = chain.Tree.Genesis;
@@ -29,12 +28,10 @@ internal sealed class FinalChain(ChainState chain, int confirmations)
     public long Reverted { get; private set; }
 
     /// <summary>The approximate memory of the store and the executed writes, in bytes.</summary>
-    public long Bytes => Store.Bytes + (BytesOfWriteId * _executed.Count);
-
-    private KvMachine Store => _rebuilt ?? _store;
+    public long Bytes => _store.Bytes + (BytesOfWriteId * _executed.Count);
 
     /// <summary>Reads a key from the state after the last final block.</summary>
-    public KvResult Get(string key) => Store.Get(key);
+    public KvResult Get(string key) => _store.Get(key);
 
     /// <summary>Follows the chain.</summary>
     /// <param name="became">Called for each block that has become final, lowest first.</param>
@@ -50,15 +47,13 @@ internal sealed class FinalChain(ChainState chain, int confirmations)
             // A reorganisation deeper than expected: the blocks above the fork are reported again, and the store is rebuilt.
             told = Last.Fork(chain.Tip);
             Reverted += Last.Height - told.Height;
-            _rebuilt = new KvMachine(sessionCapacity: 0);
+            _store = new KvMachine(sessionCapacity: 0);
             _executed.Clear();
             Last = chain.Tree.Genesis;
         }
 
         if (height <= Last.Height) return;
-        var path = new HeaderEntry[height - Last.Height];
-        for (var (at, i) = (chain.Tip.Ancestor(height), path.Length - 1); i >= 0; i--, at = at.Parent!) path[i] = at;
-        foreach (var entry in path)
+        foreach (var entry in Locator.Following(chain.Tip, Last, stop: default, most: height - Last.Height))
         {
             Invariant.Holds(entry.Parent == Last, $"blocks become final one after another: {entry.Height} after {Last.Height}");
             foreach (var transaction in chain.Find(entry)!.Transactions) Execute(transaction, executed);
@@ -70,6 +65,6 @@ internal sealed class FinalChain(ChainState chain, int confirmations)
     private void Execute(Transaction transaction, Action<WriteId, KvResult> executed)
     {
         if (transaction.IsCoinbase || KvCarrier.Read(transaction) is not { } carried || !_executed.Add(carried.Write)) return;
-        executed(carried.Write, Store.Execute(carried.Operation));
+        executed(carried.Write, _store.Execute(carried.Operation));
     }
 }
