@@ -22,7 +22,7 @@ internal static class Decoders
 
     public static IReadOnlyList<Decoder> All { get; } =
     [
-        Headers(), Proofs(), Transactions(), Blocks(), Undo(), CompactSizes(), EvidenceOfReplicas(),
+        Headers(), Proofs(), Transactions(), Blocks(), CompactSizes(), EvidenceOfReplicas(),
         Images(), ChatImages(), CoinImages(), .. SystemCatalog.All.Select(static system => Messages(system.Name, system.Codec)),
     ];
 
@@ -47,9 +47,6 @@ internal static class Decoders
 
     private static Decoder Blocks() => Canonical("block", static samples => samples.Block().Bytes, static bytes =>
         Block.TryRead(bytes, out _) is { } read ? new Block(read.Header, [.. read.Transactions]).Bytes : null);
-
-    private static Decoder Undo() => Canonical("undo data", static samples => UndoOf(samples).ToBytes(), static bytes =>
-        BlockUndo.TryRead(bytes, out _)?.ToBytes());
 
     private static Decoder EvidenceOfReplicas()
     {
@@ -125,7 +122,7 @@ internal static class Decoders
     private static CoinImage CoinsOf(Samples samples)
     {
         var coins = CoinSet.Empty.Edit();
-        foreach (var coin in UndoOf(samples).Spent)
+        foreach (var coin in SomeCoins(samples))
         {
             if (Money.IsInRange(coins.Total + coin.Amount))
                 coins.TryAdd(coin);
@@ -172,8 +169,8 @@ internal static class Decoders
         return MerkleProof.Create(leaves, samples.Bytes(1)[0] % leaves.Length);
     }
 
-    private static BlockUndo UndoOf(Samples samples) => new(
+    private static Coin[] SomeCoins(Samples samples) =>
     [
         .. samples.Transaction().Outputs.ToArray().Select(output => new Coin(new OutPoint(samples.Hash(), 1), output, 7, 8, samples.Bytes(1)[0] % 2 == 0)),
-    ]);
+    ];
 }

@@ -124,17 +124,14 @@ public sealed class ChainStateTests
     }
 
     [Fact]
-    public void Undo_data_are_read_back_as_they_were_written()
+    public void Undo_data_take_their_block_back()
     {
         _bench.Extend(_bench.Pay(0), _bench.Pay(1));
         var block = Chain.Find(Chain.Tip)!;
         var undo = Chain.UndoOf(Chain.Tip)!;
 
-        var read = BlockUndo.TryRead(undo.ToBytes(), out var rejection)!;
+        var before = BlockConnector.Disconnect(block, Chain.Coins, undo)!;
 
-        Assert.Null(rejection);
-        Assert.Equal(undo.ToBytes(), read.ToBytes());
-        var before = BlockConnector.Disconnect(block, Chain.Coins, read)!;
         Assert.Equal(_bench.Pool.Genesis.Select(static coin => coin.At), before.Select(static coin => coin.At));
     }
 
@@ -146,7 +143,7 @@ public sealed class ChainStateTests
         var two = _bench.Extend(_bench.Pay(1));
 
         Assert.Null(BlockConnector.Disconnect(two, Chain.Coins, undoOfOne));
-        Assert.Null(BlockConnector.Disconnect(two, Chain.Coins, new BlockUndo([])));
+        Assert.Null(BlockConnector.Disconnect(two, Chain.Coins, []));
         Assert.Null(BlockConnector.Disconnect(one, _bench.Pool.Genesis, undoOfOne));
     }
 }

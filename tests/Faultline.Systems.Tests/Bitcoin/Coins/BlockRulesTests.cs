@@ -213,7 +213,7 @@ public sealed class BlockRulesTests
         // Such a pair needs two coinbases of one height in one chain, which BIP34 prevents, so the first one is inserted directly.
         var coinbase = Coinbase.Create(1, _bench.Rules.Subsidy(1), CoinBench.LockOf(CoinBench.Miner), 7);
         var coins = _bench.Chain.Coins.Edit();
-        coins.TryAdd(new Systems.Bitcoin.Coins.Coin(coinbase.Coin(0), coinbase.Outputs[0], 0, 0, isCoinbase: true));
+        coins.TryAdd(new Systems.Bitcoin.Coins.Coin(coinbase.Coin(0), coinbase.Outputs[0], 0, 0, IsCoinbase: true));
 
         var connection = Systems.Bitcoin.Coins.BlockConnector.Connect(
             CoinBench.MineBody(_bench.Chain.Tip, [coinbase]), coins.ToSet(), new Systems.Bitcoin.Coins.BlockPlace(1, 0, _bench.Rules));

@@ -58,5 +58,5 @@ public sealed class CoinSetTests
         seed: "0000KaDgLqT8",
         iter: 300);
 
-    private static Coin CoinAt(OutPoint name) => new(name, TransactionOutput.To(1 + name.Index, Hash256.Zero), 0, 0, isCoinbase: false);
+    private static Coin CoinAt(OutPoint name) => new(name, TransactionOutput.To(1 + name.Index, Hash256.Zero), 0, 0, IsCoinbase: false);
 }

@@ -39,7 +39,7 @@ public sealed class LockTimesTests
     [InlineData(ByTime | 3 | Off, true)]
     public void BIP68_A_coin_must_be_so_many_blocks_or_units_of_512_seconds_old(uint sequence, bool expected)
     {
-        var coin = new Coin(default, TransactionOutput.To(1, default), height: 90, medianTimePast: Time - 1_024, isCoinbase: false);
+        var coin = new Coin(default, TransactionOutput.To(1, default), Height: 90, MedianTimePast: Time - 1_024, IsCoinbase: false);
 
         Assert.Equal(expected, LockTimes.AreCoinsOldEnough(Spending(sequence, 0, version: 2), [coin], height: 100, medianTimePast: Time));
     }
@@ -50,7 +50,7 @@ public sealed class LockTimesTests
     [InlineData(-1, false)]
     public void BIP68_Versions_below_2_have_no_such_lock(int version, bool expected)
     {
-        var coin = new Coin(default, TransactionOutput.To(1, default), height: 99, medianTimePast: Time, isCoinbase: false);
+        var coin = new Coin(default, TransactionOutput.To(1, default), Height: 99, MedianTimePast: Time, IsCoinbase: false);
 
         Assert.Equal(expected, LockTimes.AreCoinsOldEnough(Spending(2, 0, version), [coin], height: 100, medianTimePast: Time));
     }

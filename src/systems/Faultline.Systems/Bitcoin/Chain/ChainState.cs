@@ -15,7 +15,7 @@ namespace Faultline.Systems.Bitcoin.Chain;
 internal sealed class ChainState(BlockTree tree, CoinPool pool)
 {
     private readonly Dictionary<HeaderEntry, Block> _blocks = [];
-    private readonly Dictionary<HeaderEntry, BlockUndo> _undo = [];
+    private readonly Dictionary<HeaderEntry, Coin[]> _undo = [];
 
     /// <summary>The node's headers.</summary>
     public BlockTree Tree => tree;
@@ -40,7 +40,7 @@ internal sealed class ChainState(BlockTree tree, CoinPool pool)
     public Block? Find(HeaderEntry entry) => _blocks.GetValueOrDefault(entry);
 
     /// <summary>The undo data of a block in the chain; null for the first block and for blocks outside the chain.</summary>
-    public BlockUndo? UndoOf(HeaderEntry entry) => _undo.GetValueOrDefault(entry);
+    public Coin[]? UndoOf(HeaderEntry entry) => _undo.GetValueOrDefault(entry);
 
     /// <summary>The number of attempts to connect a block.</summary>
     public long Connections { get; private set; }

@@ -20,7 +20,7 @@ internal sealed record ChainUpdate(
 /// <param name="Entry">Its header.</param>
 /// <param name="Block">The block.</param>
 /// <param name="Undo">The coins that it spent.</param>
-internal sealed record ChainBlock(HeaderEntry Entry, Block Block, BlockUndo Undo);
+internal sealed record ChainBlock(HeaderEntry Entry, Block Block, Coin[] Undo);
 
 /// <summary>An invalid block.</summary>
 /// <param name="Entry">Its header.</param>

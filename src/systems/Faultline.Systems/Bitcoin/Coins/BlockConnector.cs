@@ -23,12 +23,11 @@ internal static class BlockConnector
     /// <summary>Disconnects a block.</summary>
     /// <param name="block">The block that was connected last.</param>
     /// <param name="after">The coins after it.</param>
-    /// <param name="undo">The coins that it spent.</param>
+    /// <param name="spent">The undo data: the coins that it spent, in their order.</param>
     /// <returns>The coins before it; null if the undo data and the block do not match these coins.</returns>
-    public static CoinSet? Disconnect(Block block, CoinSet after, BlockUndo undo)
+    public static CoinSet? Disconnect(Block block, CoinSet after, ReadOnlySpan<Coin> spent)
     {
         var coins = after.Edit();
-        var spent = undo.Spent;
 
         // Reverse order throughout: a coin that the block both created and spent must be restored before it is removed.
         for (var i = block.Transactions.Length - 1; i >= 0; i--)
@@ -65,8 +64,8 @@ internal static class BlockConnector
                 ?? ConnectTransactions()
                 ?? CheckCoinbase();
             return rejection is null
-                ? new Connection(null, _coins.ToSet(), new BlockUndo([.. _spent]), _burnt)
-                : new Connection(rejection, before, new BlockUndo([]), 0);
+                ? new Connection(null, _coins.ToSet(), [.. _spent], _burnt)
+                : new Connection(rejection, before, [], 0);
         }
 
         private Rejection? ConnectTransactions()

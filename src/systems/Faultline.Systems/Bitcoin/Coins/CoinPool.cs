@@ -39,7 +39,7 @@ internal sealed class CoinPool(CoinRules rules, CoinSet genesis, int most = Coin
         var coins = CoinSet.Empty.Edit();
         for (var i = 0; i < outputs.Length; i++)
             if (outputs[i].IsSpendable)
-                coins.TryAdd(new Coin(transaction.Coin(i), outputs[i], height: 0, medianTimePast: 0, isCoinbase: false));
+                coins.TryAdd(new Coin(transaction.Coin(i), outputs[i], Height: 0, MedianTimePast: 0, IsCoinbase: false));
         return (transaction, coins.ToSet());
     }
 

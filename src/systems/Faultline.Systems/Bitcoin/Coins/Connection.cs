@@ -5,9 +5,9 @@ namespace Faultline.Systems.Bitcoin.Coins;
 /// <summary>The result of connecting a block to a set of coins.</summary>
 /// <param name="Rejection">The reason why the block is invalid; null if it is valid.</param>
 /// <param name="After">The coins after the block; if it is invalid, the coins before it.</param>
-/// <param name="Undo">The data to disconnect it.</param>
+/// <param name="Undo">The coins that it spent, in their order, which are needed to disconnect it.</param>
 /// <param name="Burnt">The amount lost forever in satoshi: what the coinbase does not claim, and the amounts of data outputs.</param>
-internal sealed record Connection(Rejection? Rejection, CoinSet After, BlockUndo Undo,  long Burnt);
+internal sealed record Connection(Rejection? Rejection, CoinSet After, Coin[] Undo, long Burnt);
 
 /// <summary>Everything that a block's validity depends on besides the block and the coins.</summary>
 /// <param name="Height">Its height.</param>

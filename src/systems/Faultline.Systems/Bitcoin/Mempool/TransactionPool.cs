@@ -147,7 +147,7 @@ internal sealed class TransactionPool(ChainState chain, MempoolPolicy policy)
                 return IsConfirmed(transaction) ? MempoolRules.AlreadyConfirmed : MempoolRules.MissingInputs;
             var outputs = parent.Transaction.Outputs;
             if (at.Index >= outputs.Length || !outputs[(int)at.Index].IsSpendable) return CoinChecks.Missing;
-            coins[i] = new Coin(at, outputs[(int)at.Index], chain.Next.Height, chain.Next.MedianTimePast, isCoinbase: false);
+            coins[i] = new Coin(at, outputs[(int)at.Index], chain.Next.Height, chain.Next.MedianTimePast, IsCoinbase: false);
         }
 
         return null;

@@ -46,7 +46,7 @@ internal sealed class OwnCoins
             foreach (var transaction in left.Block.Transactions)
                 for (var i = 0; i < transaction.Outputs.Length; i++)
                     _coins.Remove(transaction.Coin(i));
-            foreach (var coin in left.Undo.Spent)
+            foreach (var coin in left.Undo)
                 if (coin.Output.Lock == _lock)
                     _coins[coin.At] = coin.Output;
         }
