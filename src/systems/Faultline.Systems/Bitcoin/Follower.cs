@@ -313,18 +313,20 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         NoteCaughtUp(context);
     }
 
+    /// <summary>Adds the header of a block that a peer has sent.</summary>
+    /// <returns>Its entry; null if it was rejected.</returns>
+    private HeaderEntry? TakeHeader(NodeContext context, Peer peer, in BlockHeader header)
+    {
+        if (parts.Headers.Take(context, peer, header, out var entry) is not { } rejection) return entry;
+        if (rejection == HeaderRules.UnknownParent) parts.Headers.Ask(context, peer);
+        else Punish(context, peer, rejection);
+        return null;
+    }
+
     private void OnCompactBlock(NodeContext context, Peer peer, CompactBlock message)
     {
-        var header = BlockHeader.From(message.Header);
-        var rejection = parts.Headers.Take(context, peer, header, out var entry);
-        if (rejection is not null)
-        {
-            if (rejection == HeaderRules.UnknownParent) parts.Headers.Ask(context, peer);
-            else Punish(context, peer, rejection);
-            return;
-        }
-
-        Punish(context, peer, parts.Compact.OnCompactBlock(context, peer, message, entry!, out var block));
+        if (TakeHeader(context, peer, BlockHeader.From(message.Header)) is not { } entry) return;
+        Punish(context, peer, parts.Compact.OnCompactBlock(context, peer, message, entry, out var block));
         if (block is not null) OnBlock(context, peer, block, wasWhole: false);
         else parts.Download.Fetch(context, peer);
     }
@@ -332,24 +334,17 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     private void OnBlock(NodeContext context, Peer peer, Block block, bool wasWhole)
     {
         // Accept unrequested blocks only if they could improve the chain.
-        var rejection = parts.Headers.Take(context, peer, block.Header, out var entry);
-        if (rejection is not null)
-        {
-            if (rejection == HeaderRules.UnknownParent) parts.Headers.Ask(context, peer);
-            else Punish(context, peer, rejection);
-            return;
-        }
-
-        var wasAsked = parts.Download.IsInFlight(entry!);
-        if (wasAsked) parts.Download.OnDelivered(peer, entry!);
-        if (Tree.Is(entry!, BlockStatus.HasData)) return;
-        if (!wasAsked && wasWhole && entry!.ChainWork <= _public.ChainWork) return;
-        if (!wasAsked && entry!.Height > parts.Chain.Tip.Height + SyncSettings.Window) return;
-        if (parts.Chain.Add(entry!, block) is { } broken)
+        if (TakeHeader(context, peer, block.Header) is not { } entry) return;
+        var wasAsked = parts.Download.IsInFlight(entry);
+        if (wasAsked) parts.Download.OnDelivered(peer, entry);
+        if (Tree.Is(entry, BlockStatus.HasData)) return;
+        if (!wasAsked && wasWhole && entry.ChainWork <= _public.ChainWork) return;
+        if (!wasAsked && entry.Height > parts.Chain.Tip.Height + SyncSettings.Window) return;
+        if (parts.Chain.Add(entry, block) is { } broken)
         {
             if (broken.IsFinal)
                 context.Emit(new NodeEvent(
-                    NodeEventKind.Note, entry!.Height, Text: $"refuses block {entry.Height}, {Name(entry)}: {broken}"));
+                    NodeEventKind.Note, entry.Height, Text: $"refuses block {entry.Height}, {Name(entry)}: {broken}"));
             Punish(context, peer, broken);
             parts.Download.Fetch(context);
             return;

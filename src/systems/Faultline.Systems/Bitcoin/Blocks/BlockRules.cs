@@ -25,15 +25,13 @@ internal static class BlockRules
     public static readonly Rejection BadHeight = Invalid("bad-cb-height");
     public static readonly Rejection NotFinal = Invalid("bad-txns-nonfinal");
 
-    private static readonly Rejection Kept = Invalid("kept");
-
     /// <summary>Checks the rules that depend only on the block, once for all nodes of a network.</summary>
     /// <returns>The first violated rule; null if there is none.</returns>
     public static Rejection? Check(Block block, CoinRules rules)
     {
         if (block.Verdict is not { } known || known.Rules != rules)
-            block.Verdict = known = new BodyVerdict(rules, FirstBroken(block, rules) ?? Kept);
-        return ReferenceEquals(known.Found, Kept) ? null : known.Found;
+            block.Verdict = known = new BodyVerdict(rules, FirstBroken(block, rules));
+        return known.Found;
     }
 
     /// <summary>Checks the rules that depend only on the block's position.</summary>
@@ -83,5 +81,5 @@ internal static class BlockRules
 
 /// <summary>The cached result of <see cref="BlockRules"/>.</summary>
 /// <param name="Rules">The network's rules.</param>
-/// <param name="Found">The violated rule, or the marker for none.</param>
-internal sealed record BodyVerdict(CoinRules Rules, Rejection Found);
+/// <param name="Found">The violated rule; null if there is none.</param>
+internal sealed record BodyVerdict(CoinRules Rules, Rejection? Found);

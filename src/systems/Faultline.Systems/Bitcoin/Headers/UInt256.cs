@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using Faultline.Systems.BlockChain;
@@ -202,14 +201,8 @@ public readonly partial record struct UInt256(ulong Word0, ulong Word1, ulong Wo
     public static bool TryParse([NotNullWhen(true)] string? text, out UInt256 value)
     {
         value = default;
-        if (text is not { Length: > 0 and <= 64 }) return false;
-        Span<byte> bytes = stackalloc byte[Hash256.Size];
-        if (Convert.FromHexString(text.PadLeft(64, '0'), bytes, out _, out _) != System.Buffers.OperationStatus.Done) return false;
-        value = new UInt256(
-            BinaryPrimitives.ReadUInt64BigEndian(bytes[24..]),
-            BinaryPrimitives.ReadUInt64BigEndian(bytes[16..]),
-            BinaryPrimitives.ReadUInt64BigEndian(bytes[8..]),
-            BinaryPrimitives.ReadUInt64BigEndian(bytes));
+        if (text is not { Length: > 0 and <= 64 } || !Hash256.TryParse(text.PadLeft(64, '0'), out var hash)) return false;
+        value = From(hash);
         return true;
     }
 

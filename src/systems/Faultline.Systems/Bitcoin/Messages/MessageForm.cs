@@ -1,5 +1,6 @@
 using Faultline.Systems.Bitcoin.Headers;
 using Faultline.Systems.Bitcoin.Peers;
+using Faultline.Systems.Bitcoin.Transactions;
 using Faultline.Systems.BlockChain;
 
 namespace Faultline.Systems.Bitcoin.Messages;
@@ -16,30 +17,24 @@ internal static class MessageForm
     /// <summary>Whether all parts are present and none is too long.</summary>
     public static bool IsGood(BitcoinMessage message) => message switch
     {
-        Addresses { Known: { } known } => known.Length <= AddressBook.MaxTold,
-        Addresses => false,
-        Inventory { Transactions: { } transactions, Blocks: { } blocks } => AreFew(transactions, blocks),
-        Inventory => false,
-        GetData { Transactions: { } transactions, Blocks: { } blocks } => AreFew(transactions, blocks),
-        GetData => false,
-        NotFound { Transactions: { } transactions, Blocks: { } blocks } => AreFew(transactions, blocks),
-        NotFound => false,
-        GetHeaders { Locator: { } locator } => locator.Length <= Locator.MostHashes,
-        GetHeaders => false,
-        Headers { Bytes: { } bytes } => bytes.Length % BlockHeader.Size == 0 && bytes.Length <= BlockHeader.Size * Locator.MostHeaders,
-        Headers => false,
-        BlockMessage { Block: not null, Filler: >= 0 and <= MaxFiller } => true,
-        BlockMessage => false,
-        TransactionMessage { Transaction: null } => false,
-        CompactBlock { Header.Length: BlockHeader.Size, ShortIds: not null, Prefilled: { } prefilled, Places: not null } compact =>
-            compact.Filler is >= 0 and <= MaxFiller && !prefilled.Contains(null),
-        CompactBlock => false,
-        GetBlockTransactions { Places: { } places } => places.Length <= MaxNames,
-        GetBlockTransactions => false,
-        BlockTransactions { Transactions: { } transactions } => !transactions.Contains(null),
-        BlockTransactions => false,
+        Addresses addresses => addresses.Known is { Length: <= AddressBook.MaxTold },
+        Inventory inventory => AreFew(inventory.Transactions, inventory.Blocks),
+        GetData data => AreFew(data.Transactions, data.Blocks),
+        NotFound notFound => AreFew(notFound.Transactions, notFound.Blocks),
+        GetHeaders get => get.Locator is { Length: <= Locator.MostHashes },
+        Headers { Bytes: var bytes } =>
+            bytes is { Length: <= BlockHeader.Size * Locator.MostHeaders } && bytes.Length % BlockHeader.Size == 0,
+        BlockMessage block => block is { Block: not null, Filler: >= 0 and <= MaxFiller },
+        TransactionMessage transaction => transaction.Transaction is not null,
+        CompactBlock compact => compact is { Header.Length: BlockHeader.Size, ShortIds: not null, Places: not null }
+            && compact.Filler is >= 0 and <= MaxFiller && AreThere(compact.Prefilled),
+        GetBlockTransactions get => get.Places is { Length: <= MaxNames },
+        BlockTransactions sent => AreThere(sent.Transactions),
         _ => true,
     };
 
-    private static bool AreFew(Hash256[] transactions, Hash256[] blocks) => (long)transactions.Length + blocks.Length <= MaxNames;
+    private static bool AreFew(Hash256[]? transactions, Hash256[]? blocks) =>
+        transactions is not null && blocks is not null && (long)transactions.Length + blocks.Length <= MaxNames;
+
+    private static bool AreThere(Transaction?[]? transactions) => transactions is not null && !transactions.Contains(null);
 }

@@ -117,19 +117,10 @@ internal sealed class AddressBook(ulong key, Func<NodeId, int> groupOf, int plac
 
             var bucket = TriedBucketOf(address);
             var holder = _tried.At(bucket, address);
-            if (!holder.IsNone)
-            {
-                var holding = _entries[holder];
-                if (holding.Tried <= entry.Succeeded && holding.Succeeded <= entry.Succeeded) continue;
-                _collisions.RemoveAt(i);
-                if (holding.Failures == 0) continue;
-            }
-            else
-            {
-                _collisions.RemoveAt(i);
-            }
-
-            MoveToTried(address, entry, bucket);
+            var holding = holder.IsNone ? null : _entries[holder];
+            if (holding is not null && holding.Tried <= entry.Succeeded && holding.Succeeded <= entry.Succeeded) continue;
+            _collisions.RemoveAt(i);
+            if (holding is not { Failures: 0 }) MoveToTried(address, entry, bucket);
         }
     }
 
