@@ -16,21 +16,21 @@ public sealed class SnapshotNeedTests
     {
         // ASCII: two bytes a character in memory, and one in the journal.
         var need = new SnapshotNeed(() => _recorded);
-        need.Recover(2 * saved * Megabyte);
+        need.Recover(new WrittenSnapshot(1, saved * Megabyte), 2 * saved * Megabyte);
         _recorded = added / 2 * Megabyte;
         need.Begin((2 * saved * Megabyte) + (added * Megabyte));
         _recorded = added * Megabyte;
 
-        Assert.Equal(isFull, need.IsNearlyTooLarge(new WrittenSnapshot(1, saved * Megabyte), 2 * (saved + added) * Megabyte));
+        Assert.Equal(isFull, need.IsNearlyTooLarge(2 * (saved + added) * Megabyte));
     }
 
     [Fact]
     public void Values_that_replace_others_do_not_fill_a_store()
     {
         var need = new SnapshotNeed(() => _recorded);
-        need.Recover(2_000 * Megabyte);
+        need.Recover(new WrittenSnapshot(1, 1_000 * Megabyte), 2_000 * Megabyte);
         _recorded = 5_000 * Megabyte;
 
-        Assert.False(need.IsNearlyTooLarge(new WrittenSnapshot(1, 1_000 * Megabyte), 2_000 * Megabyte));
+        Assert.False(need.IsNearlyTooLarge(2_000 * Megabyte));
     }
 }

@@ -87,7 +87,7 @@ public sealed class CheckpointTests
         Cast.StartAgain(after, N2, bench);
 
         Assert.InRange(bench.MostWrittenInOneStep, 1, 2_000);
-        Assert.Equal((6L, 6L, 2L), (after.State.Executed, after.State.Stable.Sequence, after.State.Saved.Index));
+        Assert.Equal((6L, 6L, 2L), (after.State.Executed, after.State.Stable.Sequence, after.State.Need.Saved.Index));
         Assert.Equal(Cast.Save(before.State.Store), Cast.Save(after.State.Store));
     }
 
@@ -104,14 +104,14 @@ public sealed class CheckpointTests
 
         bench.MostWrittenInOneStep = 0;
         foreach (var other in new[] { N1, N4 }) bench.Hear(other, cast.Checkpoint(other, own.Sequence, own.StateDigest));
-        for (var i = 0; i < 100 && before.State.Saved.Index == 0; i++)
+        for (var i = 0; i < 100 && before.State.Need.Saved.Index == 0; i++)
         {
             bench.FinishDisk();
             if (bench.Timers.ContainsKey(NextPart)) bench.RingNext(NextPart);
         }
 
         bench.FinishDisk();
-        Assert.Equal(10, before.State.Saved.Index);
+        Assert.Equal(10, before.State.Need.Saved.Index);
         Assert.InRange(bench.MostWrittenInOneStep, 1, 300_000);
         var after = new Replica(cast.Cluster, N2);
         Cast.StartAgain(after, N2, bench);

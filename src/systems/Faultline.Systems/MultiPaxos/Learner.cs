@@ -21,7 +21,6 @@ internal sealed class Learner(
 
     private readonly SnapshotNeed _need = new(() => journal.BytesRecorded);
     private readonly SnapshotOffer _offer = new();
-    private WrittenSnapshot _snapshot;
     private IncomingSnapshot? _incoming;
     private long _askedAt = long.MinValue;
 
@@ -32,20 +31,19 @@ internal sealed class Learner(
     public long Bytes => _offer.Bytes + (_incoming?.Received ?? 0);
 
     /// <summary>Whether a snapshot could soon be too large for a file and for the nodes that fetch it.</summary>
-    public bool IsNearlyTooLarge => _need.IsNearlyTooLarge(_snapshot, machine.Bytes, settings.LargestState);
+    public bool IsNearlyTooLarge => _need.IsNearlyTooLarge(machine.Bytes, settings.LargestState);
 
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
     public void CheckInvariants() => Invariant.Holds(
-        log.CompactedIndex <= _snapshot.Index && _snapshot.Index <= log.CommitIndex,
-        $"only slots in a snapshot are forgotten: {log.CompactedIndex} of {_snapshot.Index} in it, and {log.CommitIndex} chosen");
+        log.CompactedIndex <= _need.Saved.Index && _need.Saved.Index <= log.CommitIndex,
+        $"only slots in a snapshot are forgotten: {log.CompactedIndex} of {_need.Saved.Index} in it, and {log.CommitIndex} chosen");
 
     /// <summary>Takes back the snapshot that the journal has, if any.</summary>
     public void Recover(NodeContext context, IReadOnlyList<JournalRecord> records)
     {
         if (Snapshot.NewestOf(records) is not { } snapshot) return;
         Invariant.Holds(TryLoad(context, snapshot, isOwn: true), $"a node can read its own snapshots: not that of slot {snapshot.Index}");
-        _snapshot = new WrittenSnapshot(snapshot.Index, snapshot.Length);
-        _need.Recover(machine.Bytes);
+        _need.Recover(new WrittenSnapshot(snapshot.Index, snapshot.Length), machine.Bytes);
         log.Install(snapshot.Index);
     }
 
@@ -62,7 +60,7 @@ internal sealed class Learner(
         _need.Add(entry.Bytes);
         Apply(context, entry.Accepted);
         entry.Pack();
-        if (_need.IsPressing(_snapshot, context.MemoryBudget) || log.CommitIndex - _snapshot.Index >= settings.SnapshotEvery)
+        if (_need.IsPressing(context.MemoryBudget) || log.CommitIndex - _need.Saved.Index >= settings.SnapshotEvery)
             TakeSnapshot(context);
     }
 
@@ -73,9 +71,9 @@ internal sealed class Learner(
     /// <param name="isShort">Whether it is short already, so that a snapshot for others is given up if there is a newer one.</param>
     public void GiveMemoryBack(NodeContext context, bool isShort)
     {
-        if (isShort && _offer.Index < _snapshot.Index) _offer.GiveUp();
+        if (isShort && _offer.Index < _need.Saved.Index) _offer.GiveUp();
         Compact(settings.FlowWindow / 8);
-        if (log.CommitIndex - _snapshot.Index > settings.FlowWindow || _need.FreesMemory(context.MemoryBudget)) TakeSnapshot(context);
+        if (log.CommitIndex - _need.Saved.Index > settings.FlowWindow || _need.FreesMemory(context.MemoryBudget)) TakeSnapshot(context);
     }
 
     /// <summary>
@@ -110,7 +108,7 @@ internal sealed class Learner(
         }
 
         // A node that has fetched a snapshot needs the slots after it, even if there are newer snapshots by then.
-        if (request.FromSlot <= _snapshot.Index - settings.FlowWindow) _offer.Keep(context);
+        if (request.FromSlot <= _need.Saved.Index - settings.FlowWindow) _offer.Keep(context);
         AcceptedEntry[] chosen = [.. log.ChosenFrom(request.FromSlot).Take(MaxEntries)];
         if (chosen.Length > 0) context.Send(from, new CatchUpEntries(chosen, log.CommitIndex));
     }
@@ -172,10 +170,9 @@ internal sealed class Learner(
     public void WriteSnapshot(NodeContext context)
     {
         if (_writer.Continue(context) is not { } written) return;
-        _snapshot = written;
-        _need.End();
+        _need.End(written);
         Compact(settings.FlowWindow);
-        context.Emit(new NodeEvent(NodeEventKind.SnapshotTaken, _snapshot.Index));
+        context.Emit(new NodeEvent(NodeEventKind.SnapshotTaken, written.Index));
     }
 
     /// <summary>Continues sending the snapshot that others are fetching; the slots after it are kept until they have it.</summary>
@@ -191,7 +188,7 @@ internal sealed class Learner(
     /// <param name="kept">The number of slots that are kept for such a follower.</param>
     private void Compact(int kept)
     {
-        var last = Math.Min(_snapshot.Index, log.CommitIndex - kept);
+        var last = Math.Min(_need.Saved.Index, log.CommitIndex - kept);
         if (_offer.Index > 0) last = Math.Min(last, _offer.Index);
         log.Compact(Math.Max(log.CompactedIndex, last));
     }
@@ -199,9 +196,8 @@ internal sealed class Learner(
     private long RewriteJournal(NodeContext context, Snapshot snapshot)
     {
         _writer.Stop();
-        _snapshot = new WrittenSnapshot(snapshot.Index, snapshot.Length);
         _need.Begin(machine.Bytes);
-        _need.End();
+        _need.End(new WrittenSnapshot(snapshot.Index, snapshot.Length));
         return journal.Rewrite(context, [.. snapshot.Records, .. acceptor.Records(snapshot.Index)]);
     }
 

@@ -95,8 +95,7 @@ internal static class Recovery
     private static void Begin(ReplicaState state, CheckpointCertificate certificate, long length)
     {
         state.Executed = certificate.Sequence;
-        state.Saved = new WrittenSnapshot(certificate.Sequence, length);
-        state.Need.Recover(state.Store.Bytes);
+        state.Need.Recover(new WrittenSnapshot(certificate.Sequence, length), state.Store.Bytes);
         state.MakeStable(certificate);
     }
 

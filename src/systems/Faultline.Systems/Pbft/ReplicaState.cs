@@ -68,10 +68,9 @@ internal sealed class ReplicaState
     /// <summary>The state of the stable checkpoint.</summary>
     public StateImage StableImage { get; private set; }
 
-    /// <summary>The latest state in the journal: that of the stable checkpoint, or of an earlier one.</summary>
-    public WrittenSnapshot Saved { get; set; }
-
-    /// <summary>Decides whether a newer state has to be written to the journal.</summary>
+    /// <summary>
+    /// The latest state in the journal, which is that of the stable checkpoint or of an earlier one, and whether a newer one is needed.
+    /// </summary>
     public SnapshotNeed Need { get; }
 
     /// <summary>

@@ -154,7 +154,7 @@ internal sealed class Requests(ReplicaState state)
         request.Author, state.Sign(new Reply(state.Self, state.View, request.Author, request.Timestamp, result, version, [])));
 
     private bool IsTooMuch(Request request) =>
-        request.Operation is not KvDelete && state.Need.IsNearlyTooLarge(state.Saved, state.Store.Bytes);
+        request.Operation is not KvDelete && state.Need.IsNearlyTooLarge(state.Store.Bytes);
 
     private bool IsShortOfMemory(NodeContext context) => state.Store.Bytes + state.Log.Bytes > context.MemoryBudget / 4 * 3;
 }

@@ -22,7 +22,7 @@ internal sealed class StateWriter(ReplicaState state)
     public void OnReached(NodeContext context)
     {
         var isAwaited = _turnedAt > state.Stable.Sequence;
-        if (isAwaited || _writer.IsUnderWay || !state.Need.IsWorthIt(state.Saved)) return;
+        if (isAwaited || _writer.IsUnderWay || !state.Need.IsWorthIt) return;
         _turnedAt = state.Executed;
         state.Journal.Turn(context, state.Records(behind: _turnedAt));
     }
@@ -43,9 +43,7 @@ internal sealed class StateWriter(ReplicaState state)
     /// <summary>Writes the next part of the state, if it is due.</summary>
     public void Continue(NodeContext context)
     {
-        if (_writer.Continue(context) is not { } written) return;
-        state.Saved = written;
-        state.Need.End();
+        if (_writer.Continue(context) is { } written) state.Need.End(written);
     }
 
     /// <summary>
@@ -63,9 +61,8 @@ internal sealed class StateWriter(ReplicaState state)
         }
 
         if (length > 0) records.Add(new StateEndRecord(state.Stable, length));
-        state.Saved = new WrittenSnapshot(state.Stable.Sequence, length);
         state.Need.Begin(state.Store.Bytes);
-        state.Need.End();
+        state.Need.End(new WrittenSnapshot(state.Stable.Sequence, length));
         state.Journal.Rewrite(context, [.. records, .. state.Records(behind: state.Stable.Sequence)]);
     }
 }

@@ -27,7 +27,6 @@ internal sealed class DurableStore
     private readonly Queue<(long Position, SessionCommand Command)> _pending = new();
     private readonly SnapshotNeed _need;
     private readonly SnapshotWriter<StoreRecord> _writer;
-    private WrittenSnapshot _snapshot;
 
     /// <summary>A store that is to be loaded.</summary>
     public DurableStore(IStateMachine machine)
@@ -59,14 +58,14 @@ internal sealed class DurableStore
     /// <param name="operation">The operation of the command; null to open a session.</param>
     public Shortage ShortageFor(MachineOperation? operation) =>
         _journal.Shortage != Shortage.None ? _journal.Shortage
-        : _need.IsNearlyTooLarge(_snapshot, Machine.Bytes, LargestState) && !SessionCommand.TakesNoRoom(operation) ? Shortage.Size
+        : _need.IsNearlyTooLarge(Machine.Bytes, LargestState) && !SessionCommand.TakesNoRoom(operation) ? Shortage.Size
         : Shortage.None;
 
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
     public void CheckInvariants()
     {
         Machine.CheckInvariants();
-        Invariant.Holds(_snapshot.Index <= Applied, $"a snapshot has only applied commands: {_snapshot.Index} of {Applied}");
+        Invariant.Holds(_need.Saved.Index <= Applied, $"a snapshot has only applied commands: {_need.Saved.Index} of {Applied}");
         Invariant.Holds(
             !_pending.TryPeek(out var next) || next.Position > _journal.Durable || AnswersBeforeSync,
             $"a durable command is applied: the one after {Applied} waits, and the disk has it");
@@ -102,9 +101,8 @@ internal sealed class DurableStore
         }
 
         records.Add(new StateEndRecord(applied, length));
-        _snapshot = new WrittenSnapshot(applied, length);
         _need.Begin(Machine.Bytes);
-        _need.End();
+        _need.End(new WrittenSnapshot(applied, length));
         _journal.Rewrite(context, records);
         return true;
     }
@@ -173,8 +171,7 @@ internal sealed class DurableStore
             Applied = last;
         }
 
-        _snapshot = new WrittenSnapshot(last, state.Length);
-        _need.Recover(Machine.Bytes);
+        _need.Recover(new WrittenSnapshot(last, state.Length), Machine.Bytes);
         var number = 0L;
         foreach (var record in records)
         {
@@ -196,16 +193,14 @@ internal sealed class DurableStore
     /// <summary>Starts a snapshot if it is worthwhile, and writes the next part when it is due.</summary>
     private void WriteSnapshot(NodeContext context)
     {
-        var isDue = Applied - _snapshot.Index >= SnapshotEvery && _need.IsWorthIt(_snapshot);
-        if (!_writer.IsUnderWay && (isDue || _need.IsPressing(_snapshot)))
+        var isDue = Applied - _need.Saved.Index >= SnapshotEvery && _need.IsWorthIt;
+        if (!_writer.IsUnderWay && (isDue || _need.IsPressing()))
         {
             _need.Begin(Machine.Bytes);
             var index = Applied;
             _writer.Begin(context, index, Machine.SaveInParts(), [], length => new StateEndRecord(index, length));
         }
 
-        if (_writer.Continue(context) is not { } written) return;
-        _snapshot = written;
-        _need.End();
+        if (_writer.Continue(context) is { } written) _need.End(written);
     }
 }
