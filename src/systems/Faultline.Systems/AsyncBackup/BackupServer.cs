@@ -125,26 +125,14 @@ internal sealed class BackupServer(Cluster cluster, NodeId self) : Node, IHasFac
         {
             case SessionRequest stranger when !_store.Machine.Understands(stranger.Operation):
                 break;
-            case OpenSession open when IsPrimary && _store.ShortageFor(null) is var shortage and not Shortage.None:
-                context.Send(from, new Busy(open.Nonce, shortage));
-                break;
-            case OpenSession open when IsPrimary:
-                _store.Append(context, new SessionCommand(from, 0, open.Nonce, null));
+            case OpenSession or SessionRequest when IsPrimary:
+                _store.Serve(context, from, message);
                 break;
             case OpenSession open:
                 context.Send(from, new Redirect(open.Nonce, _primary));
                 break;
-            case SessionRequest request when !IsPrimary:
-                context.Send(from, new Redirect(request.Sequence, _primary));
-                break;
-            case SessionRequest { Operation.IsRead: true } request:
-                context.Send(from, _store.Machine.Read(request.Sequence, request.Operation));
-                break;
-            case SessionRequest request when _store.ShortageFor(request.Operation) is var shortage and not Shortage.None:
-                context.Send(from, new Busy(request.Sequence, shortage));
-                break;
             case SessionRequest request:
-                _store.Append(context, new SessionCommand(from, request.Session, request.Sequence, request.Operation));
+                context.Send(from, new Redirect(request.Sequence, _primary));
                 break;
             case PrimaryAlive alive when Follows(context, from, alive.Epoch, alive.Applied):
                 if (!_missing.IsNeeded && alive.Applied > _received + MaxShippedAhead) _missing.Need(alive.Applied);

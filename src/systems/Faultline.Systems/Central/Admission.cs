@@ -31,10 +31,10 @@ internal abstract class Admission
             throw new ArgumentException("option admission needs option work above 0: where work takes no time nobody waits");
         return options["admission"] switch
         {
-            "shed" => new Shedding(options.Number("queue", 1)),
-            "deadline" => new DeadlineDrop(options.Milliseconds("patience", 1)),
+            "shed" => new OneQueue(options.Number("queue", 1), TimeSpan.MaxValue),
+            "deadline" => new OneQueue(int.MaxValue, options.Milliseconds("patience", 1)),
             "per-client" => new TurnsOfClients(options.Number("per-client", 1)),
-            _ => new Shedding(int.MaxValue),
+            _ => new OneQueue(int.MaxValue, TimeSpan.MaxValue),
         };
     }
 
@@ -44,28 +44,17 @@ internal abstract class Admission
     /// <summary>The next request that is worth working on, or null if none waits.</summary>
     public abstract WaitingRequest? Next(LocalClock clock);
 
-    /// <summary>First come, first served, with a bounded queue.</summary>
-    private sealed class Shedding(int bound) : Admission
+    /// <summary>
+    /// First come, first served, with a bounded queue. Requests that have waited for so long that their client has retried or gone are
+    /// dropped.
+    /// </summary>
+    private sealed class OneQueue(int bound, TimeSpan patience) : Admission
     {
         private readonly Queue<WaitingRequest> _waiting = new();
 
         public override bool TryAdmit(WaitingRequest request)
         {
             if (_waiting.Count >= bound) return false;
-            _waiting.Enqueue(request);
-            return true;
-        }
-
-        public override WaitingRequest? Next(LocalClock clock) => _waiting.TryDequeue(out var next) ? next : null;
-    }
-
-    /// <summary>All requests wait. Those that have waited for so long that their client has retried or gone are dropped.</summary>
-    private sealed class DeadlineDrop(TimeSpan patience) : Admission
-    {
-        private readonly Queue<WaitingRequest> _waiting = new();
-
-        public override bool TryAdmit(WaitingRequest request)
-        {
             _waiting.Enqueue(request);
             return true;
         }

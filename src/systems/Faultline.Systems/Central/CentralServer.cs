@@ -30,7 +30,7 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
     {
         if (!store.IsReady || message is not ClientMessage request) return;
         if (request is SessionRequest asked && !store.Machine.Understands(asked.Operation)) return;
-        if (_work == TimeSpan.Zero) Execute(context, from, request);
+        if (_work == TimeSpan.Zero) store.Serve(context, from, request);
         else if (!_admission.TryAdmit(new WaitingRequest(from, request, context.Clock.GetTimestamp()))) Refuse(context, from, request);
         else if (_inWork is null) WorkOnNext(context);
     }
@@ -39,7 +39,7 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
     {
         if (store.OnTimer(context, timer)) return;
         Invariant.Holds(_inWork is not null, $"a server ends only work that it has begun: {timer} fires, and it has none");
-        Execute(context, _inWork.Client, _inWork.Message);
+        store.Serve(context, _inWork.Client, _inWork.Message);
         WorkOnNext(context);
     }
 
@@ -47,28 +47,6 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
     {
         _inWork = _admission.Next(context.Clock);
         if (_inWork is not null) context.SetTimer(WorkDone, _work);
-    }
-
-    private void Execute(NodeContext context, NodeId client, ClientMessage message)
-    {
-        switch (message)
-        {
-            case OpenSession open when store.ShortageFor(null) is var shortage and not Shortage.None:
-                context.Send(client, new Busy(open.Nonce, shortage));
-                break;
-            case OpenSession open:
-                store.Append(context, new SessionCommand(client, 0, open.Nonce, null));
-                break;
-            case SessionRequest { Operation.IsRead: true } request:
-                context.Send(client, store.Machine.Read(request.Sequence, request.Operation));
-                break;
-            case SessionRequest request when store.ShortageFor(request.Operation) is var shortage and not Shortage.None:
-                context.Send(client, new Busy(request.Sequence, shortage));
-                break;
-            case SessionRequest request:
-                store.Append(context, new SessionCommand(client, request.Session, request.Sequence, request.Operation));
-                break;
-        }
     }
 
     private static void Refuse(NodeContext context, NodeId client, ClientMessage message)

@@ -54,13 +54,6 @@ internal sealed class DurableStore
     /// <summary>Whether the storage has been read back.</summary>
     public bool IsReady { get; private set; }
 
-    /// <summary>The reason why a command cannot be accepted now: the disk accepts no writes, or the state would become too large.</summary>
-    /// <param name="operation">The operation of the command; null to open a session.</param>
-    public Shortage ShortageFor(MachineOperation? operation) =>
-        _journal.Shortage != Shortage.None ? _journal.Shortage
-        : _need.IsNearlyTooLarge(Machine.Bytes, LargestState) && !SessionCommand.TakesNoRoom(operation) ? Shortage.Size
-        : Shortage.None;
-
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
     public void CheckInvariants()
     {
@@ -73,6 +66,23 @@ internal sealed class DurableStore
 
     /// <summary>Requests the stored records.</summary>
     public void Load(NodeContext context) => _journal.Load(context);
+
+    /// <summary>Serves a client: answers a read at once, and appends any other request unless something is short.</summary>
+    public void Serve(NodeContext context, NodeId client, Message message)
+    {
+        switch (message)
+        {
+            case OpenSession open:
+                Admit(context, new SessionCommand(client, 0, open.Nonce, null));
+                break;
+            case SessionRequest { Operation.IsRead: true } request:
+                context.Send(client, Machine.Read(request.Sequence, request.Operation));
+                break;
+            case SessionRequest request:
+                Admit(context, new SessionCommand(client, request.Session, request.Sequence, request.Operation));
+                break;
+        }
+    }
 
     /// <summary>Appends a command; it is applied when it is durable.</summary>
     public void Append(NodeContext context, SessionCommand command)
@@ -149,6 +159,21 @@ internal sealed class DurableStore
         else if (_writer.Owns(timer)) WriteSnapshot(context);
         else return false;
         return true;
+    }
+
+    /// <summary>The reason why a command cannot be accepted now: the disk accepts no writes, or the state would become too large.</summary>
+    /// <param name="operation">The operation of the command; null to open a session.</param>
+    private Shortage ShortageFor(MachineOperation? operation) =>
+        _journal.Shortage != Shortage.None ? _journal.Shortage
+        : _need.IsNearlyTooLarge(Machine.Bytes, LargestState) && !SessionCommand.TakesNoRoom(operation) ? Shortage.Size
+        : Shortage.None;
+
+    private void Admit(NodeContext context, SessionCommand command)
+    {
+        if (ShortageFor(command.Operation) is var shortage and not Shortage.None)
+            context.Send(command.Client, new Busy(command.Sequence, shortage));
+        else
+            Append(context, command);
     }
 
     /// <summary>Restores the newest snapshot and the commands after it. Some may be in both files if these were just switched.</summary>
