@@ -67,9 +67,5 @@ public sealed class KvCrdt : SystemDefinition
 
     public override Message? Flood(long number) => new CausalRead(-number, "flood", []);
 
-    public override Workload CreateWorkload(Cluster cluster)
-    {
-        var (keys, readShare) = KvWorkload.Read(cluster);
-        return new KvWorkload(cluster.Clients.Count, keys, readShare) { Compares = false, ValueSize = KvWorkload.SizeIn(cluster) };
-    }
+    public override Workload CreateWorkload(Cluster cluster) => KvWorkload.From(cluster, compares: false);
 }

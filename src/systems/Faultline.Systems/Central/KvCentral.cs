@@ -42,7 +42,7 @@ public sealed class KvCentral : SystemDefinition
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new SessionClient(cluster.Nodes);
 
-    public override Message? Flood(long number) => KvFlood.Request(number);
+    public override Message? Flood(long number) => Floods.Put(number);
 
     public override Workload CreateWorkload(Cluster cluster) => KvWorkload.From(cluster);
 }

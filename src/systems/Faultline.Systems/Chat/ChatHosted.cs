@@ -52,7 +52,7 @@ public sealed class ChatHosted : SystemDefinition
         return new SessionClient(cluster.Nodes);
     }
 
-    public override Message? Flood(long number) => ChatFlood.Request(number);
+    public override Message? Flood(long number) => Floods.Post(number);
 
     public override Workload CreateWorkload(Cluster cluster) => ChatWorkload.From(cluster);
 }

@@ -1,6 +1,7 @@
 using Faultline.Model.Operations;
 using Faultline.Systems.MultiPaxos;
 using Faultline.Systems.Replication;
+using Faultline.Systems.Sessions;
 
 namespace Faultline.Systems.Chat;
 
@@ -63,7 +64,7 @@ public sealed class ChatReplicated : SystemDefinition
 
     public override Node CreateClient(Cluster cluster, NodeId self) => _log.CreateClient(cluster, self);
 
-    public override Message? Flood(long number) => ChatFlood.Request(number);
+    public override Message? Flood(long number) => Floods.Post(number);
 
     public override Workload CreateWorkload(Cluster cluster) => ChatWorkload.From(cluster);
 }

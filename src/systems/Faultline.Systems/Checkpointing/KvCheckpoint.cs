@@ -64,7 +64,7 @@ public sealed class KvCheckpoint : SystemDefinition
         return new SessionClient([cluster.Nodes[0]]);
     }
 
-    public override Message? Flood(long number) => KvFlood.Request(number);
+    public override Message? Flood(long number) => Floods.Put(number);
 
     public override Workload CreateWorkload(Cluster cluster) => KvWorkload.From(cluster);
 }

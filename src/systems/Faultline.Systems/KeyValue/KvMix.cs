@@ -33,22 +33,7 @@ public sealed class KvMix(int clients, string prefix, int keys, int valueBytes, 
     public override void Completed(int client, Operation operation, OperationResult result)
     {
         // Only a comparison needs the previous value.
-        if (shares.Cas == 0) return;
-        switch (operation, (KvResult)result)
-        {
-            case (KvGet get, var read):
-                _seen[client][get.Key] = read.Value;
-                break;
-            case (KvPut put, _):
-                _seen[client][put.Key] = put.Value;
-                break;
-            case (KvCas cas, { Applied: true }):
-                _seen[client][cas.Key] = cas.Value;
-                break;
-            case (KvDelete delete, _):
-                _seen[client][delete.Key] = null;
-                break;
-        }
+        if (shares.Cas != 0) KvWorkload.Remember(_seen[client], operation, (KvResult)result);
     }
 
     private string NewValue(int client) =>

@@ -37,7 +37,7 @@ public sealed class KvWorkload(int clients, int keys, int readShare = 50) : Work
     /// <summary>The minimum length of written values in characters. Default: 0.</summary>
     public int ValueSize { get; init; }
 
-    /// <inheritdoc cref="From"/>
+    /// <inheritdoc cref="From(Cluster)"/>
     [Obsolete("Use From.")]
     public static KvWorkload Of(Cluster cluster) => From(cluster);
 
@@ -45,19 +45,19 @@ public sealed class KvWorkload(int clients, int keys, int readShare = 50) : Work
     /// <param name="cluster">The run's nodes, clients and options.</param>
     /// <returns>A new workload at its start.</returns>
     /// <exception cref="ArgumentException">An option is out of its range; the message is for the user.</exception>
-    public static KvWorkload From(Cluster cluster)
+    public static KvWorkload From(Cluster cluster) => From(cluster, compares: true);
+
+    /// <summary>The workload that a run's options ask for, with or without <see cref="Compares"/>.</summary>
+    internal static KvWorkload From(Cluster cluster, bool compares)
     {
         var (keys, readShare) = Read(cluster);
-        return new KvWorkload(cluster.Clients.Count, keys, readShare) { ValueSize = SizeIn(cluster) };
+        var size = cluster.Options.Values.ContainsKey(ValueSizeName) ? cluster.Options.Number(ValueSizeName, 0, 100_000) : 0;
+        return new KvWorkload(cluster.Clients.Count, keys, readShare) { Compares = compares, ValueSize = size };
     }
 
     /// <summary>The values of <see cref="Options"/>.</summary>
     internal static (int Keys, int ReadShare) Read(Cluster cluster) =>
         (cluster.Options.Number("keys", 1, 1_000_000), cluster.Options.Number("read-share", 0, 100));
-
-    /// <summary>The minimum length of values.</summary>
-    internal static int SizeIn(Cluster cluster) =>
-        cluster.Options.Values.ContainsKey(ValueSizeName) ? cluster.Options.Number(ValueSizeName, 0, 100_000) : 0;
 
     public override Operation NextOperation(int client, Prng random)
     {
@@ -73,22 +73,25 @@ public sealed class KvWorkload(int clients, int keys, int readShare = 50) : Work
         };
     }
 
-    public override void Completed(int client, Operation operation, OperationResult result)
+    public override void Completed(int client, Operation operation, OperationResult result) =>
+        Remember(_seen[client], operation, (KvResult)result);
+
+    /// <summary>Notes the value that a client has seen or written, which its next comparison expects.</summary>
+    internal static void Remember(Dictionary<string, string?> seen, Operation operation, KvResult result)
     {
-        var applied = (KvResult)result;
         switch (operation)
         {
             case KvGet get:
-                _seen[client][get.Key] = applied.Value;
+                seen[get.Key] = result.Value;
                 break;
             case KvPut put:
-                _seen[client][put.Key] = put.Value;
+                seen[put.Key] = put.Value;
                 break;
-            case KvCas cas when applied.Applied:
-                _seen[client][cas.Key] = cas.Value;
+            case KvCas cas when result.Applied:
+                seen[cas.Key] = cas.Value;
                 break;
             case KvDelete delete:
-                _seen[client][delete.Key] = null;
+                seen[delete.Key] = null;
                 break;
         }
     }

@@ -92,7 +92,7 @@ public sealed class KvPaxos : SystemDefinition
         ? new SnapshotClient(cluster, self)
         : new SessionClient(cluster.Members, cluster.Options.IsOn("follower-reads"), followsMembers: true);
 
-    public override Message? Flood(long number) => KvFlood.Request(number);
+    public override Message? Flood(long number) => Floods.Put(number);
 
     public override Workload CreateWorkload(Cluster cluster) => MemberWorkload.Of(
         SnapshotSettings.AreOn(cluster.Options) ? new SnapshotWorkload(cluster) : KeySpaceWorkload.Of(cluster), cluster);

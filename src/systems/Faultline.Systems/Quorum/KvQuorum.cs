@@ -92,12 +92,7 @@ public sealed class KvQuorum : SystemDefinition
 
     public override Message? Flood(long number) => new ReadKey(-number, "flood", 1, WritesBack: false);
 
-    public override Workload CreateWorkload(Cluster cluster)
-    {
-        var (keys, readShare) = KvWorkload.Read(cluster);
-        var size = KvWorkload.SizeIn(cluster);
-        return MemberWorkload.Of(new KvWorkload(cluster.Clients.Count, keys, readShare) { Compares = false, ValueSize = size }, cluster);
-    }
+    public override Workload CreateWorkload(Cluster cluster) => MemberWorkload.Of(KvWorkload.From(cluster, compares: false), cluster);
 
     public override string SparesOption => QuorumSettings.Spares;
 
