@@ -40,7 +40,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     public void Start(NodeContext context)
     {
         _highest = acceptor.Promised;
-        Wait(context);
+        GiveTime(context);
     }
 
     /// <summary>Whether a timer is the elector's own.</summary>
@@ -58,7 +58,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     /// <summary>Handles the election timeout: stands for election unless a leader was heard from in the meantime.</summary>
     public void OnTimeout(NodeContext context, bool leads)
     {
-        Wait(context);
+        GiveTime(context);
         if (leads || HasLeader(context)) return;
         switch (members.List.RoleOf(context.Self))
         {
@@ -122,8 +122,9 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
         context.Send(from, new Prepare(_ballot, last.Slot + 1, _transferredFrom));
     }
 
-    /// <summary>Restarts the election timeout, because phase 1 is making progress, here or at another candidate.</summary>
-    public void GiveTime(NodeContext context) => Wait(context);
+    /// <summary>Restarts the election timeout, for example because phase 1 is making progress, here or at another candidate.</summary>
+    public void GiveTime(NodeContext context) => context.SetTimer(
+        Timeout, context.Random.Between(settings.ElectionTimeout, settings.ElectionTimeout + settings.ElectionTimeout));
 
     /// <summary>A promise has come.</summary>
     /// <returns>The promises that count, once they are a quorum with this node's own among them; else null.</returns>
@@ -172,13 +173,10 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
         if (stage == Stage.Phase1) _highest = _ballot;
         _votes.Clear();
         _parts.Clear();
-        Wait(context);
+        GiveTime(context);
     }
 
     private static bool IsOfOneLife(NodeId node, Ballot[] lives, Ballot[] others) => Lives.Of(lives, node) == Lives.Of(others, node);
-
-    private void Wait(NodeContext context) => context.SetTimer(
-        Timeout, context.Random.Between(settings.ElectionTimeout, settings.ElectionTimeout + settings.ElectionTimeout));
 
     private void SendToVoters(NodeContext context, PaxosMessage message)
     {

@@ -16,28 +16,20 @@ internal sealed class KnownHashes<TItem> where TItem : struct, IStateItem<TItem>
     public Reader Read() => new(_items.GetEnumerator(), _hashes);
 
     /// <summary>Finds items in their order, in one pass.</summary>
-    internal sealed class Reader : IDisposable
+    internal sealed class Reader(IEnumerator<TItem> items, Hash256[] hashes) : IDisposable
     {
-        private readonly IEnumerator<TItem> _items;
-        private readonly Hash256[] _hashes;
         private int _place;
-        private bool _hasMore;
-
-        public Reader(IEnumerator<TItem> items, Hash256[] hashes)
-        {
-            (_items, _hashes) = (items, hashes);
-            _hasMore = items.MoveNext();
-        }
+        private bool _hasMore = items.MoveNext();
 
         /// <summary>Finds the hash of an item, if the item has not changed.</summary>
         public bool TryFind(in TItem item, out Hash256 hash)
         {
-            for (; _hasMore && _items.Current.CompareTo(item) < 0; _place++) _hasMore = _items.MoveNext();
-            var isThere = _hasMore && item.IsUnchanged(_items.Current);
-            hash = isThere ? _hashes[_place] : default;
+            for (; _hasMore && items.Current.CompareTo(item) < 0; _place++) _hasMore = items.MoveNext();
+            var isThere = _hasMore && item.IsUnchanged(items.Current);
+            hash = isThere ? hashes[_place] : default;
             return isThere;
         }
 
-        public void Dispose() => _items.Dispose();
+        public void Dispose() => items.Dispose();
     }
 }

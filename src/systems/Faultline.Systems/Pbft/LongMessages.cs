@@ -1,5 +1,7 @@
+using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using Faultline.Systems.BlockChain;
+using Faultline.Systems.Journals;
 using MemoryPack;
 
 namespace Faultline.Systems.Pbft;
@@ -81,7 +83,7 @@ internal sealed class LongMessages(ReplicaState state)
         if (!incoming.Take(part)) return false;
         Bytes += part.Bytes.Length;
         if (incoming.Bytes < incoming.Length) return false;
-        var bytes = Pieces.Join(incoming.Parts);
+        var bytes = BytesInParts.Of(incoming.Parts).ToArray();
         Bytes -= incoming.Bytes;
         incoming = null;
         return Hash256.Sha256(bytes) == part.Whole && StrangeBytes.TryRead(bytes, out message);
@@ -112,7 +114,7 @@ internal sealed class LongMessages(ReplicaState state)
 
         public int Length { get; } = length;
 
-        public byte[]?[] Parts { get; } = new byte[CountOf(length)][];
+        public ReadOnlyMemory<byte>[] Parts { get; } = new ReadOnlyMemory<byte>[CountOf(length)];
 
         public int Bytes { get; private set; }
 
@@ -120,7 +122,7 @@ internal sealed class LongMessages(ReplicaState state)
         /// <returns>Whether the part is new.</returns>
         public bool Take(MessagePart part)
         {
-            if (part.Index >= Parts.Length || Parts[part.Index] is not null) return false;
+            if (part.Index >= Parts.Length || !Parts[part.Index].IsEmpty) return false;
             if (part.Bytes.Length != Math.Min(PartBytes, Length - (part.Index * PartBytes))) return false;
             Parts[part.Index] = part.Bytes;
             Bytes += part.Bytes.Length;

@@ -42,8 +42,7 @@ public sealed partial record Request(NodeId Author, long Timestamp, bool IsReadO
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(stackalloc byte[256]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.Request, Author);
+        var writer = Statement.Begin(stackalloc byte[256], members.ClusterId, StatementKind.Request, Author);
         writer.Int64(Timestamp);
         writer.Byte(IsReadOnly ? (byte)1 : (byte)0);
         writer.Operation(Operation);
@@ -74,8 +73,7 @@ public sealed partial record Reply(
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(stackalloc byte[256]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.Reply, Author);
+        var writer = Statement.Begin(stackalloc byte[256], members.ClusterId, StatementKind.Reply, Author);
         writer.Int64(View);
         writer.Name(Client);
         writer.Int64(Timestamp);
@@ -181,8 +179,7 @@ public sealed partial record ViewChange(
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(new byte[4_096]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.ViewChange, Author);
+        var writer = Statement.Begin(new byte[4_096], members.ClusterId, StatementKind.ViewChange, Author);
         writer.Int64(View);
         Stable.Write(ref writer);
         writer.Int32(Prepared.Length);
@@ -222,8 +219,7 @@ public sealed partial record NewView(NodeId Author, long View, ViewChange[] View
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(new byte[4_096]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.NewView, Author);
+        var writer = Statement.Begin(new byte[4_096], members.ClusterId, StatementKind.NewView, Author);
         writer.Int64(View);
         writer.Int32(ViewChanges.Length);
         foreach (var change in ViewChanges)
@@ -260,8 +256,7 @@ public sealed partial record Status(NodeId Author, long View, bool IsChanging, l
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(stackalloc byte[128]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.Status, Author);
+        var writer = Statement.Begin(stackalloc byte[128], members.ClusterId, StatementKind.Status, Author);
         writer.Int64(View);
         writer.Byte(IsChanging ? (byte)1 : (byte)0);
         writer.Int64(Stable);
@@ -282,8 +277,7 @@ public sealed partial record CheckpointProof(NodeId Author, CheckpointCertificat
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(stackalloc byte[512]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.CheckpointProof, Author);
+        var writer = Statement.Begin(stackalloc byte[512], members.ClusterId, StatementKind.CheckpointProof, Author);
         Certificate.Write(ref writer);
         return writer.Digest();
     }
@@ -324,8 +318,7 @@ public sealed partial record StateChunk(
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(new byte[512 + Bytes.Length]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.StateChunk, Author);
+        var writer = Statement.Begin(new byte[512 + Bytes.Length], members.ClusterId, StatementKind.StateChunk, Author);
         writer.Int64(Sequence);
         writer.Int32(Index);
         writer.Int32(Length);
@@ -411,8 +404,7 @@ public sealed partial record RejoinReply(NodeId Author, long Attempt, long View,
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(stackalloc byte[512]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.RejoinReply, Author);
+        var writer = Statement.Begin(stackalloc byte[512], members.ClusterId, StatementKind.RejoinReply, Author);
         writer.Int64(Attempt);
         writer.Int64(View);
         Stable.Write(ref writer);
@@ -436,8 +428,7 @@ public sealed partial record MessagePart(NodeId Author, Hash256 Whole, int Lengt
 
     private protected override Hash256 ComputeDigest(Membership members)
     {
-        var writer = new CanonicalWriter(new byte[512 + Bytes.Length]);
-        Statement.Begin(ref writer, members.ClusterId, StatementKind.MessagePart, Author);
+        var writer = Statement.Begin(new byte[512 + Bytes.Length], members.ClusterId, StatementKind.MessagePart, Author);
         writer.Hash(Whole);
         writer.Int32(Length);
         writer.Int32(Index);

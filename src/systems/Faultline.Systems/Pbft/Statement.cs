@@ -77,20 +77,21 @@ internal static class Statement
     /// <param name="digest">The digest that the statement is about.</param>
     public static Hash256 About(in Hash256 cluster, StatementKind kind, NodeId author, long view, long sequence, in Hash256 digest)
     {
-        var writer = new CanonicalWriter(stackalloc byte[FixedLength]);
-        Begin(ref writer, cluster, kind, author);
+        var writer = Begin(stackalloc byte[FixedLength], cluster, kind, author);
         writer.Int64(view);
         writer.Int64(sequence);
         writer.Hash(digest);
         return writer.Digest();
     }
 
-    /// <summary>Writes the common beginning of all statements.</summary>
-    public static void Begin(ref CanonicalWriter writer, in Hash256 cluster, StatementKind kind, NodeId author)
+    /// <summary>Creates a writer on a buffer, and writes the common beginning of all statements.</summary>
+    public static CanonicalWriter Begin(Span<byte> buffer, scoped in Hash256 cluster, StatementKind kind, NodeId author)
     {
+        var writer = new CanonicalWriter(buffer);
         foreach (var octet in Domain) writer.Byte(octet);
         writer.Hash(cluster);
         writer.Byte((byte)kind);
         writer.Name(author);
+        return writer;
     }
 }

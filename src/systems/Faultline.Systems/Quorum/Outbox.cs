@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Faultline.Systems.Sessions;
 
 namespace Faultline.Systems.Quorum;
@@ -111,14 +112,8 @@ internal sealed class Outbox(NodeId self, Copies copies)
         IsAwaited = false;
     }
 
-    private static bool AreSame(List<StoreItem> items, List<StoreItem> others)
-    {
-        if (items.Count != others.Count) return false;
-        for (var i = 0; i < items.Count; i++)
-            if (!ReferenceEquals(items[i], others[i]))
-                return false;
-        return true;
-    }
+    private static bool AreSame(List<StoreItem> items, List<StoreItem> others) =>
+        CollectionsMarshal.AsSpan(items).SequenceEqual(CollectionsMarshal.AsSpan(others), ReferenceEqualityComparer.Instance);
 
     private static List<Store> Pack(List<StoreItem> items, bool isAwaited, Func<long> nextRequest)
     {

@@ -36,7 +36,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     {
         if (!_open.TryGetValue(fetched.Request, out var read) || read.Answers.Exists(answer => answer.From == from)) return;
         read.Answers.Add((from, fetched.Versions));
-        if (read.Answers.Count == read.Needed) Complete(context, read, fetched.Request);
+        if (read.Answers.Count == read.Request.Replicas) Complete(context, read, fetched.Request);
         else if (!read.IsAnswered && read.Found is not null) CountBack(context, read, from, fetched.Versions.Newest?.Stamp);
         if (read.IsAnswered && read.Answers.Count == read.Asked.Count) End(context, read, fetched.Request);
     }
@@ -54,7 +54,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
         if (_patience.Owns(timer))
         {
             foreach (var request in _patience.Take(context))
-                if (_open.TryGetValue(request, out var read) && read.Answers.Count < read.Needed)
+                if (_open.TryGetValue(request, out var read) && read.Answers.Count < read.Request.Replicas)
                     AskRest(context, read, request);
             return true;
         }
@@ -69,7 +69,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     private void Ask(NodeContext context, Read read, long request, NodeId node)
     {
         read.Asked.Add(node);
-        outbox.Send(context, node, new Fetch(request, read.Key));
+        outbox.Send(context, node, new Fetch(request, read.Request.Key));
     }
 
     private void AskOthers(NodeContext context, Read read, long request, int count)
@@ -88,7 +88,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     private void Complete(NodeContext context, Read read, long request)
     {
         var found = read.Found = Together(read);
-        if (!read.WritesBack || found.Newest is not { } newest || settings.Mistake == QuorumMistake.NoWriteBack)
+        if (!read.Request.WritesBack || found.Newest is not { } newest || settings.Mistake == QuorumMistake.NoWriteBack)
         {
             Answer(context, read);
             return;
@@ -98,7 +98,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
         if (read.IsAnswered) return;
         foreach (var replica in read.Place.Home)
             if (!read.Has.Contains(replica))
-                outbox.Store(replica, new StoreItem(request, read.Key, found, default), isAwaited: true);
+                outbox.Store(replica, new StoreItem(request, read.Request.Key, found, default), isAwaited: true);
     }
 
     /// <summary>Counts the replicas that have the result, until there are enough.</summary>
@@ -112,20 +112,20 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     private void Answer(NodeContext context, Read read)
     {
         read.IsAnswered = true;
-        context.Send(read.Client, new KeyRead(read.Sequence, read.Found!, store.Mark));
+        context.Send(read.Client, new KeyRead(read.Request.Sequence, read.Found!, store.Mark));
     }
 
     private void End(NodeContext context, Read read, long request)
     {
         _open.Remove(request);
-        if (!read.IsAnswered) context.Send(read.Client, new Refused(read.Sequence, Refusal.TooFewReplicas, IsCertain: true));
+        if (!read.IsAnswered) context.Send(read.Client, new Refused(read.Request.Sequence, Refusal.TooFewReplicas, IsCertain: true));
         if (!settings.ReadRepair || settings.Mistake == QuorumMistake.NoRepair || read.Answers.Count < 2) return;
         var first = read.Answers[0].Versions.Digest;
         if (read.Answers.TrueForAll(answer => answer.Versions.Digest == first)) return;
         var all = Together(read);
         foreach (var (from, versions) in read.Answers)
             if (versions.Digest != all.Digest && read.Place.IsHome(from))
-                outbox.Store(from, new StoreItem(0, read.Key, all, default));
+                outbox.Store(from, new StoreItem(0, read.Request.Key, all, default));
     }
 
     private KeyVersions Together(Read read)
@@ -139,13 +139,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     {
         public NodeId Client => client;
 
-        public long Sequence => asked.Sequence;
-
-        public string Key => asked.Key;
-
-        public int Needed => asked.Replicas;
-
-        public bool WritesBack => asked.WritesBack;
+        public ReadKey Request => asked;
 
         public Placement Place => place;
 

@@ -1,3 +1,5 @@
+using Faultline.Model.Collections;
+
 namespace Faultline.Systems.Quorum;
 
 /// <summary>
@@ -45,15 +47,7 @@ internal sealed class Ring
     /// <param name="hash">The key's hash (<see cref="HashOf"/>).</param>
     public Placement PlaceOf(ulong hash)
     {
-        var (low, high) = (0, _tokens.Length);
-        while (low < high)
-        {
-            var middle = (low + high) / 2;
-            if (_tokens[middle].Token < hash) low = middle + 1;
-            else high = middle;
-        }
-
-        var start = low % _tokens.Length;
+        var start = _tokens.CountWhile(hash, static (place, hash) => place.Token < hash) % _tokens.Length;
         return _placements[start] ??= From(start);
     }
 

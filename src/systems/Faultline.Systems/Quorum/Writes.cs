@@ -104,10 +104,10 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
         if (!_open.TryGetValue(request, out var write)) return false;
         if (write.Has.Contains(from)) return true;
         write.Has.Add(from);
-        if (!write.IsAnswered && (write.Has.Count >= write.Needed || settings.Mistake == QuorumMistake.EarlyAnswer))
+        if (!write.IsAnswered && (write.Has.Count >= write.Request.Replicas || settings.Mistake == QuorumMistake.EarlyAnswer))
         {
             write.IsAnswered = true;
-            context.Send(write.Client, new KeyWritten(write.Sequence, write.Versions.Seen, store.Mark));
+            context.Send(write.Client, new KeyWritten(write.Request.Sequence, write.Versions.Seen, store.Mark));
         }
 
         if (Array.TrueForAll(write.Place.Home, write.Has.Contains)) _open.Remove(request);
@@ -225,7 +225,7 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
     private void Ask(Write write, long request, NodeId node, NodeId instead, bool isAwaited)
     {
         write.Asked.Add(node);
-        var item = write.Item is { } same && instead.IsNone ? same : new StoreItem(request, write.Key, write.Versions, instead);
+        var item = write.Item is { } same && instead.IsNone ? same : new StoreItem(request, write.Request.Key, write.Versions, instead);
         if (instead.IsNone) write.Item = item;
         outbox.Store(node, item, isAwaited);
     }
@@ -233,20 +233,16 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
     /// <summary>Ends a write. Replicas that have not answered get it later from this node, unless another one keeps it for them.</summary>
     private void End(NodeContext context, Write write)
     {
-        if (!write.IsAnswered) context.Send(write.Client, new Refused(write.Sequence, Refusal.TooFewReplicas, IsCertain: false));
-        if (!settings.Hints || store.Find(write.Key) is null) return;
-        foreach (var replica in Missing(write)) store.Note(context, replica, write.Key, isOwed: true);
+        if (!write.IsAnswered) context.Send(write.Client, new Refused(write.Request.Sequence, Refusal.TooFewReplicas, IsCertain: false));
+        if (!settings.Hints || store.Find(write.Request.Key) is null) return;
+        foreach (var replica in Missing(write)) store.Note(context, replica, write.Request.Key, isOwed: true);
     }
 
     private sealed class Write(NodeId client, WriteKey asked, KeyVersions versions, Placement place)
     {
         public NodeId Client => client;
 
-        public long Sequence => asked.Sequence;
-
-        public string Key => asked.Key;
-
-        public int Needed => asked.Replicas;
+        public WriteKey Request => asked;
 
         public KeyVersions Versions => versions;
 
