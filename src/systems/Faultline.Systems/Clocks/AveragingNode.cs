@@ -32,12 +32,8 @@ internal sealed class AveragingNode(ClockSettings settings, NodeId self) : Clock
         return new ShownTime(time, half + Settings.DriftWithin(oldest), "average");
     }
 
-    protected override void OnPoll(NodeContext context)
-    {
-        foreach (var node in Settings.Nodes)
-            if (node != Self)
-                context.Send(node, new TimeReading(Oscillator.GetUtcNow().UtcTicks));
-    }
+    protected override void OnPoll(NodeContext context) =>
+        context.Broadcast(Settings.Nodes, new TimeReading(Oscillator.GetUtcNow().UtcTicks));
 
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {

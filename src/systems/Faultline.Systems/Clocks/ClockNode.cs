@@ -80,8 +80,8 @@ internal abstract class ClockNode(ClockSettings settings, NodeId self) : Node
     /// <summary>Gets the time that the node sends to others.</summary>
     protected virtual DateTimeOffset Serve() => Oscillator.GetUtcNow();
 
-    /// <summary>Starts a synchronisation.</summary>
-    protected abstract void OnPoll(NodeContext context);
+    /// <summary>Starts a synchronisation. Default: asks the nodes with a reference clock, if there are any.</summary>
+    protected virtual void OnPoll(NodeContext context) => Ask(context, settings.References);
 
     /// <summary>Handles other nodes' answers.</summary>
     protected virtual void OnAnswer(NodeContext context, NodeId from, Message message)

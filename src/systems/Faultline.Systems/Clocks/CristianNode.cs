@@ -11,8 +11,6 @@ internal sealed class CristianNode(ClockSettings settings, NodeId self) : ClockN
 
     protected override ShownTime Now() => MiddleOf(_clock!);
 
-    protected override void OnPoll(NodeContext context) => Ask(context, 1);
-
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {
         if (message is not TimeReply reply) return;

@@ -4,8 +4,4 @@ namespace Faultline.Systems.Clocks;
 internal sealed class FreeNode(ClockSettings settings, NodeId self) : ClockNode(settings, self)
 {
     protected override ShownTime Now() => new(Oscillator.Host.GetUtcNow() + Oscillator.Error, null);
-
-    protected override void OnPoll(NodeContext context)
-    {
-    }
 }

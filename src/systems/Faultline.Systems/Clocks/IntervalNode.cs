@@ -15,8 +15,6 @@ internal sealed class IntervalNode(ClockSettings settings, NodeId self) : ClockN
 
     protected override ShownTime Now() => MiddleOf(_clock!);
 
-    protected override void OnPoll(NodeContext context) => Ask(context, Settings.References);
-
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {
         if (message is not TimeReply reply) return;

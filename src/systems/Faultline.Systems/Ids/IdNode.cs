@@ -105,14 +105,9 @@ internal sealed class IdNode : Node
         var bound = CurrentBound;
         if (bound == _bound) return _source;
         _bound = bound;
-        return _source = bound is null ? null : _worker?.Lease is { } lease
-            ? IdSource.Snowflake(lease.Number, _settings, _time, new IdOptions
-            {
-                ClockWentBack = _settings.Policy,
-                Exhausted = _settings.Policy,
-                Bound = bound,
-            })
-            : IdSource.Create(_settings, context.Self.Number, _cluster.Nodes.Count, _time, context.Random, bound);
+        return _source = bound is null
+            ? null
+            : IdSource.Create(_settings, context.Self.Number, _cluster.Nodes.Count, _time, context.Random, bound, _worker?.Lease?.Number);
     }
 
     private void OnShortage(NodeContext context, IdShortage shortage, TimeSpan wait)

@@ -26,11 +26,11 @@ internal sealed class IdSettings(SystemOptions options)
             "none", TrustClock, NoBound, SharedWorker, ClockSeed, NoFence),
     ];
 
-    public string Kind => options["kind"];
+    public string Kind { get; } = options["kind"];
 
-    public string Mistake => options["mistake"];
+    public string Mistake { get; } = options["mistake"];
 
-    public bool LeasesWorkers => Kind == "snowflake" && options["workers"] == "leased";
+    public bool LeasesWorkers { get; } = options["kind"] == "snowflake" && options["workers"] == "leased";
 
     /// <summary>Whether the ids contain a time, rather than only a sequence number.</summary>
     public bool HasTime => Kind is "snowflake" or "uuid7" or "ulid";
@@ -38,12 +38,7 @@ internal sealed class IdSettings(SystemOptions options)
     /// <summary>Whether the ids must be in order.</summary>
     public bool IsSorted => HasTime || Kind == "sequence";
 
-    public IdPolicy Policy => options["clock-back"] switch
-    {
-        "wait" => IdPolicy.Wait,
-        "refuse" => IdPolicy.Refuse,
-        _ => IdPolicy.Borrow,
-    };
+    public IdPolicy Policy { get; } = Choice.Parse<IdPolicy>(options["clock-back"]);
 
     /// <summary>Checks that the options fit together.</summary>
     /// <exception cref="ArgumentException">They do not. The message is for the user.</exception>

@@ -23,7 +23,8 @@ internal abstract class IdSource
     /// <param name="time">The node's clock.</param>
     /// <param name="random">The node's random number generator.</param>
     /// <param name="bound">The times or numbers that the node used before its last restart, and those that it may use now.</param>
-    public static IdSource Create(IdSettings settings, int node, int nodes, NodeTime time, Prng random, TimeBound bound)
+    /// <param name="leased">The worker number that the node has leased; null where its number is fixed.</param>
+    public static IdSource Create(IdSettings settings, int node, int nodes, NodeTime time, Prng random, TimeBound bound, int? leased)
     {
         // The planted bug: machines that start from the same image at the same time draw the same random numbers.
         if (settings.Mistake == IdSettings.ClockSeed) random = new Prng((ulong)time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -35,9 +36,13 @@ internal abstract class IdSource
             Random = random.NextUInt64,
         };
         var trusts = settings.Mistake == IdSettings.TrustClock;
+        var worker = leased ?? (settings.Mistake == IdSettings.SharedWorker ? (node - 1) / 2 : node - 1);
         return settings.Kind switch
         {
-            "snowflake" => Snowflake(settings.Mistake == IdSettings.SharedWorker ? (node - 1) / 2 : node - 1, settings, time, options),
+            "snowflake" when trusts => new TrustingSnowflake(worker, time),
+            "snowflake" => new Generated<long>(
+                new SnowflakeGenerator(worker, Layout, time, options),
+                static id => new IssuedId(id.ToString(CultureInfo.InvariantCulture), (UInt128)(ulong)id)),
             "uuid7" => new Generated<Guid>(
                 new Uuid7Generator(trusts ? Uuid7Order.None : Uuid7Order.Counter, time, options),
                 static id => new IssuedId(id.ToString(), Ulid.From(id).Value), grows: !trusts),
@@ -47,14 +52,6 @@ internal abstract class IdSource
             _ => new Numbers(1, 1, bound),
         };
     }
-
-    /// <summary>Creates a source of Snowflake ids.</summary>
-    public static IdSource Snowflake(int worker, IdSettings settings, NodeTime time, IdOptions options) =>
-        settings.Mistake == IdSettings.TrustClock
-            ? new TrustingSnowflake(worker, time)
-            : new Generated<long>(
-                new SnowflakeGenerator(worker, Layout, time, options),
-                static id => new IssuedId(id.ToString(CultureInfo.InvariantCulture), (UInt128)(ulong)id));
 
     /// <param name="generator">The generator.</param>
     /// <param name="show">Gets the text of an id and its sort key.</param>
