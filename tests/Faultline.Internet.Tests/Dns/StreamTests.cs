@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Faultline.Internet.Dns.Wire;
-using Faultline.Model.Nodes;
 using Faultline.Serving.Dns;
 
 namespace Faultline.Internet.Tests.Dns;
