@@ -36,7 +36,7 @@ public sealed class ChatComparisonPageTests
         Assert.Equal(["broken", "held"], Row(html, "no-loss"));
         Assert.Contains("<li>hosted, no-loss: `read r from 1` by c2 at 0.202 s did not find `post a to r`", html, StringComparison.Ordinal);
         Assert.Equal(["replicated", "replicated", "replicated"], Choices(html));
-        Assert.Contains("hosted: 219 lines of its own, and it broke a promise", html, StringComparison.Ordinal);
+        Assert.Contains("hosted: 219 lines of its own, and it broke a guarantee", html, StringComparison.Ordinal);
     }
 
     private static string[] Row(string html, string name) =>

@@ -5,7 +5,7 @@ namespace Faultline.Ids;
 public sealed class SnowflakeGenerator : IdGenerator<long>
 {
     private readonly CounterSequence _sequence;
-    private readonly long _mostTicks;
+    private readonly long _maxTicks;
     private readonly long _tick;
 
     /// <summary>Creates a generator.</summary>
@@ -23,7 +23,7 @@ public sealed class SnowflakeGenerator : IdGenerator<long>
             throw new ArgumentException($"worker {worker} is invalid: the layout allows 0 to {Layout.Workers - 1}");
         Worker = worker;
         _tick = Layout.Tick.Ticks;
-        _mostTicks = (1L << Layout.TimeBits) - 1;
+        _maxTicks = (1L << Layout.TimeBits) - 1;
         var epoch = Layout.Epoch.UtcTicks;
         var rules = new TickRules(
             Options, tick => ((tick * _tick) + epoch - DateTimeOffset.UnixEpoch.Ticks) / TimeSpan.TicksPerMillisecond);
@@ -44,7 +44,7 @@ public sealed class SnowflakeGenerator : IdGenerator<long>
         var shortage = _sequence.TryNext(out var tick, out var sequence, out var ticks);
         (id, wait) = (0, new TimeSpan(ticks * _tick));
         if (shortage != IdShortage.None) return shortage;
-        if (tick > _mostTicks) throw new IdUnavailableException($"the layout has no ids after {Layout.End:O}: use another layout");
+        if (tick > _maxTicks) throw new IdUnavailableException($"the layout has no ids after {Layout.End:O}: use another layout");
         id = Layout.Compose(tick, Worker, sequence);
         return IdShortage.None;
     }

@@ -12,10 +12,8 @@ namespace Faultline.Maelstrom;
 public sealed partial record Envelope(
     [property: BoundedText] string From, [property: BoundedText] string To, [property: BoundedText] string Content) : Message
 {
-    /// <inheritdoc/>
     public override string ToString() => Content;
 
-    /// <inheritdoc/>
     public override string TypeName() => Body()["type"] is { } type ? Json.Plain(type) : "message";
 
     /// <summary>Creates a message.</summary>

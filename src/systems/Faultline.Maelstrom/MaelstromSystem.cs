@@ -88,25 +88,18 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     /// <summary>The names of the topologies.</summary>
     public static IReadOnlyList<string> Topologies { get; } = ["grid", "line", "total", "tree", "tree2", "tree3", "tree4"];
 
-    /// <inheritdoc/>
     public override string Name => "maelstrom";
 
-    /// <inheritdoc/>
     public override string Summary => "programs in any language that exchange lines of JSON, as in Maelstrom";
 
-    /// <inheritdoc/>
     public override string Source => "Kingsbury: Maelstrom";
 
-    /// <inheritdoc/>
     public override decimal DefaultRate => 5;
 
-    /// <inheritdoc/>
     public override TimeSpan DefaultDuration => TimeSpan.FromMinutes(1);
 
-    /// <inheritdoc/>
     public override bool HasLocalClients => true;
 
-    /// <inheritdoc/>
     public override IReadOnlyList<SystemOption> Options { get; } =
     [
         new(WorkloadName, "broadcast", "what clients ask, and what must be true of the answers", Workloads),
@@ -128,17 +121,14 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
         new(Reads, "at-once", "whether reads of sets wait for a node's next message, up to service-latency", "at-once", QueuedReads),
     ];
 
-    /// <inheritdoc/>
     public override MessageCodec Codec { get; } = MessageCodec.For<Envelope>();
 
-    /// <inheritdoc/>
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
     [
-        .. WorkloadOf(cluster).Promises(cluster.Options), Traffic.Promise(cluster.Options.Number(MaxMessages)),
-        Availability.Answers, .. Availability.Promises(cluster.Options[Available]), Problem.Protocol,
+        .. WorkloadOf(cluster).Guarantees(cluster.Options), Traffic.Guarantee(cluster.Options.Number(MaxMessages)),
+        Availability.Answers, .. Availability.Guarantees(cluster.Options[Available]), Problem.Protocol,
     ];
 
-    /// <inheritdoc/>
     public override Node CreateNode(Cluster cluster, NodeId self)
     {
         var names = NamesOf(cluster);
@@ -149,14 +139,12 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
             cluster.Options[Reads] == QueuedReads && WorkloadOf(cluster) is SetWorkload ? Arrivals.GetOrCreateValue(cluster) : null);
     }
 
-    /// <inheritdoc/>
     public override Node CreateClient(Cluster cluster, NodeId self)
     {
         var workload = WorkloadOf(cluster);
         return new MaelstromClient(NamesOf(cluster), workload, workload.Talk(cluster.Options), ServerOf(cluster, self));
     }
 
-    /// <inheritdoc/>
     public override Workload CreateWorkload(Cluster cluster) => WorkloadOf(cluster).Create(cluster.Options);
 
     /// <inheritdoc/>

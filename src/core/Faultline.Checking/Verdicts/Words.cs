@@ -5,14 +5,14 @@ namespace Faultline.Checking.Verdicts;
 /// <summary>Formats numbers and times in the explanation of a verdict.</summary>
 internal static class Words
 {
-    private const int FewestDigits = 3, MostDigits = 7;
+    private const int MinDigits = 3, MaxDigits = 7;
 
     /// <summary>Precedes each time in a sentence that is not complete yet.</summary>
     private const char TimeMark = '\u2063';
 
     /// <summary>Formats a time, such as <c>12.305 s</c>, for a sentence that <see cref="Complete"/> will complete.</summary>
     public static string Seconds(TimeSpan time) =>
-        TimeMark + Format(time.Ticks, MostDigits) + " s";
+        TimeMark + Format(time.Ticks, MaxDigits) + " s";
 
     /// <summary>Rounds the times of a sentence: to milliseconds, or to as many digits as tell them apart, and from zero.</summary>
     public static string Complete(string sentence)
@@ -24,10 +24,10 @@ internal static class Words
         {
             var point = pieces[i].IndexOf('.');
             ticks[i] = long.Parse(
-                string.Concat(pieces[i].AsSpan(0, point), pieces[i].AsSpan(point + 1, MostDigits)), CultureInfo.InvariantCulture);
+                string.Concat(pieces[i].AsSpan(0, point), pieces[i].AsSpan(point + 1, MaxDigits)), CultureInfo.InvariantCulture);
         }
 
-        var (digits, unit) = (FewestDigits, TimeSpan.TicksPerMillisecond);
+        var (digits, unit) = (MinDigits, TimeSpan.TicksPerMillisecond);
         for (; unit > 1 && AreMixedUp(ticks, unit); unit /= 10) digits++;
         for (var i = 1; i < ticks.Length; i++) pieces[i] = Format(ticks[i], digits) + pieces[i][pieces[i].IndexOf(' ')..];
         return string.Concat(pieces);

@@ -32,6 +32,5 @@ public sealed class SvgPath
         return this;
     }
 
-    /// <inheritdoc/>
     public override string ToString() => _commands.ToString();
 }

@@ -15,7 +15,7 @@ internal sealed class Scout : IOutcomes
     private List<StepAt> _missing = [];
 
     /// <summary>How many missing steps may be noted. What follows a missing step within a transition is only a guess.</summary>
-    private int _mostMissing = int.MaxValue;
+    private int _maxMissing = int.MaxValue;
     private int[] _images = [];
 
     /// <summary>Begins at the state from which runs are explored.</summary>
@@ -33,7 +33,7 @@ internal sealed class Scout : IOutcomes
     {
         var at = new StepAt(host, step, time);
         if (_known.Steps.Find(at) is { } outcomes) return outcomes;
-        if (_missing.Count < _mostMissing) _missing.Add(at);
+        if (_missing.Count < _maxMissing) _missing.Add(at);
         return [];
     }
 
@@ -41,7 +41,7 @@ internal sealed class Scout : IOutcomes
     public void Expand(Expansion expansion)
     {
         var state = new SystemState(expansion.State, _places);
-        (_missing, _mostMissing) = (expansion.Missing, int.MaxValue);
+        (_missing, _maxMissing) = (expansion.Missing, int.MaxValue);
         _missing.Clear();
         _transitions.Successors.Of(state, _found);
         if (_missing.Count > 0) return;
@@ -55,9 +55,9 @@ internal sealed class Scout : IOutcomes
                 continue;
             }
 
-            _mostMissing = _missing.Count + 1;
+            _maxMissing = _missing.Count + 1;
             var after = _transitions.After(state, _found[choice]);
-            if (_missing.Count == _mostMissing) continue;
+            if (_missing.Count == _maxMissing) continue;
             var hash = HashOf(after);
             if (_visited.Contains(hash)) expansion.Skip(choice);
             else expansion.Reach(choice, hash, after.Numbers, _transitions.Sent);

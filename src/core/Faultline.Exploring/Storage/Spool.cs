@@ -12,7 +12,7 @@ internal sealed class Spool<T>(long memory) : IDisposable where T : unmanaged
 {
     private const int FirstLength = 1 << 8;
 
-    private readonly long _mostInMemory = Math.Clamp(memory / Unsafe.SizeOf<T>(), FirstLength, int.MaxValue / Unsafe.SizeOf<T>());
+    private readonly long _maxInMemory = Math.Clamp(memory / Unsafe.SizeOf<T>(), FirstLength, int.MaxValue / Unsafe.SizeOf<T>());
     private T[] _newest = new T[FirstLength];
     private int _inMemory;
     private long _inFile;
@@ -56,9 +56,9 @@ internal sealed class Spool<T>(long memory) : IDisposable where T : unmanaged
 
     private void MakeRoom()
     {
-        if (_newest.Length < _mostInMemory)
+        if (_newest.Length < _maxInMemory)
         {
-            Array.Resize(ref _newest, (int)Math.Min(2L * _newest.Length, _mostInMemory));
+            Array.Resize(ref _newest, (int)Math.Min(2L * _newest.Length, _maxInMemory));
             return;
         }
 

@@ -11,7 +11,7 @@ internal sealed class VisitedStates(long memory) : IDisposable
     private const int HashBytes = 16;
 
     /// <summary>A table needs room for its half while it grows, and the steps take a quarter.</summary>
-    private readonly long _mostPlaces = Math.Min(memory / 2 / HashBytes, 1 << 30);
+    private readonly long _maxPlaces = Math.Min(memory / 2 / HashBytes, 1 << 30);
     private readonly Spool<(int Parent, int Choice)> _steps = new(memory / 4);
     private readonly SortedHashes _older = new();
     private UInt128[] _table = new UInt128[1 << 10];
@@ -40,7 +40,7 @@ internal sealed class VisitedStates(long memory) : IDisposable
     /// <summary>Moves the table into the file if it is half full and may not grow.</summary>
     public void MakeRoom()
     {
-        if (_inTable <= _table.Length / 2 || 2L * _table.Length <= _mostPlaces) return;
+        if (_inTable <= _table.Length / 2 || 2L * _table.Length <= _maxPlaces) return;
         Array.Sort(_table);
         _older.Merge(_table.AsSpan(_table.Length - _inTable));
         Array.Clear(_table);

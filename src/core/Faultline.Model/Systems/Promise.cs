@@ -143,14 +143,14 @@ public record Promise
 
     /// <summary>No acknowledged write is lost, although there is no order of all writes.</summary>
     /// <param name="bound">The maximum time until all nodes have it, also after the last fault.</param>
-    /// <returns>The promise.</returns>
+    /// <returns>The guarantee.</returns>
     public static Promise NoLostWrites(TimeSpan bound) => new(
         "no-lost-writes", $"{bound.TotalSeconds:0.###} s after a write is acknowledged and the last fault has ended, every read shows it, "
             + "or a write by a client that had seen it", bound);
 
     /// <summary>No read is staler than a bound, not even during faults.</summary>
     /// <param name="bound">The maximum age of a missed write, counted from its acknowledgement; zero if reads miss none.</param>
-    /// <returns>The promise.</returns>
+    /// <returns>The guarantee.</returns>
     public static Promise BoundedStaleness(TimeSpan bound) => new(
         "bounded-staleness",
         $"every read shows all writes that were acknowledged {(bound == TimeSpan.Zero ? "" : $"{bound.TotalSeconds:0.###} s ")}"
@@ -158,7 +158,7 @@ public record Promise
 
     /// <summary>All replicas come to the same contents.</summary>
     /// <param name="bound">The time limit, counted from the write and from the last fault.</param>
-    /// <returns>The promise.</returns>
+    /// <returns>The guarantee.</returns>
     public static Promise Convergence(TimeSpan bound) => new(
         "convergence", $"{bound.TotalSeconds:0.###} s after a write and the last fault, all replicas of its key have it or a newer one",
         bound);

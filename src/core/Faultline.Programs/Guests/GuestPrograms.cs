@@ -107,7 +107,6 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
         Change(() => _machine.Network.Find<DatagramSocket>(own, AddressOf(own, port))?.Arrive(content.ToArray(), ToAddress(from)));
     }
 
-    /// <inheritdoc/>
     public override void OnDown(TimeSpan time, NodeId node)
     {
         if (!_programs.TryGetValue(node, out var program)) return;

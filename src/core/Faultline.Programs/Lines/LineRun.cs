@@ -8,7 +8,6 @@ public abstract class LineRun : WorldObserver, IDisposable
 {
     private protected LineRun(World world) => World = world;
 
-    /// <inheritdoc/>
     public override bool WantsTrace => true;
 
     /// <summary>Gets a sentence that says why the run may not repeat; null if it does.</summary>
@@ -46,7 +45,6 @@ public abstract class LineRun : WorldObserver, IDisposable
     /// <exception cref="ProgramException">A program does something that cannot be simulated.</exception>
     public abstract void RunUntil(TimeSpan time);
 
-    /// <inheritdoc/>
     public override void OnTrace(in TraceEntry entry)
     {
         if (entry.Kind == TraceKind.Started && World.NodeOn(entry.Host) is LineNode node) Start(entry.Host, node);

@@ -36,10 +36,8 @@ internal sealed class RealTimeLineRun : LineRun
         }
     }
 
-    /// <inheritdoc/>
     public override string Warning { get; }
 
-    /// <inheritdoc/>
     public override void RunUntil(TimeSpan time)
     {
         _preparation.Start();
@@ -54,7 +52,6 @@ internal sealed class RealTimeLineRun : LineRun
         }
     }
 
-    /// <inheritdoc/>
     public override void OnDown(TimeSpan time, NodeId node)
     {
         if (_processes.Remove(node, out var process)) process.Dispose();

@@ -36,10 +36,8 @@ internal sealed class SimulatedLineRun : LineRun
         }
     }
 
-    /// <inheritdoc/>
     public override string? Warning => _runner.Warning;
 
-    /// <inheritdoc/>
     public override void RunUntil(TimeSpan time) => _tracer.Do(() =>
     {
         _ = _machine.Run(_runner, time.Ticks * Machine.Tick, () =>
@@ -50,7 +48,6 @@ internal sealed class SimulatedLineRun : LineRun
         World.RunUntil(time);
     });
 
-    /// <inheritdoc/>
     public override void OnDown(TimeSpan time, NodeId node)
     {
         if (_hosts.TryGetValue(node, out var host)) _tracer.Do(() => _runner.Kill(host));

@@ -14,7 +14,7 @@ internal static class Availability
     /// <summary>Creates the guarantee.</summary>
     /// <param name="least">The share in percent, such as <c>99.5</c>; empty for any.</param>
     /// <returns>The guarantee; none if any share will do.</returns>
-    public static IEnumerable<CheckedPromise> Promises(string least)
+    public static IEnumerable<CheckedPromise> Guarantees(string least)
     {
         if (least.Length == 0) return [];
         return decimal.TryParse(least, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var share) && share <= 100

@@ -11,7 +11,7 @@ internal static class StableLatency
     /// <summary>Creates the guarantee.</summary>
     /// <param name="median">The longest median; zero for any.</param>
     /// <param name="longest">The longest time of a single value; zero for any.</param>
-    public static CheckedPromise Promise(TimeSpan median, TimeSpan longest) => CheckedPromise.Create(
+    public static CheckedPromise Guarantee(TimeSpan median, TimeSpan longest) => CheckedPromise.Create(
         "stable-latency",
         median == TimeSpan.Zero && longest == TimeSpan.Zero ? "values may take any time to reach everybody"
             : "values reach everybody within" + (median > TimeSpan.Zero ? $" {Words(median)} in the median" : "")

@@ -13,7 +13,7 @@ internal static class Traffic
 
     /// <summary>Creates the guarantee.</summary>
     /// <param name="most">The most messages for each operation; 0 for any number.</param>
-    public static CheckedPromise Promise(int most) => new(
+    public static CheckedPromise Guarantee(int most) => new(
         "messages", most == 0 ? "nodes exchange any number of messages" : $"nodes exchange at most {most} messages for each operation",
         () => new Checker(most));
 

@@ -12,7 +12,7 @@ internal sealed class CounterWorkload(bool mayFall) : MaelstromWorkload
 
     public override Operation Last { get; } = new CounterRead();
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) =>
         [Eventually("eventual-sum", "everybody reads the sum of all additions sooner or later", Check)];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options) => random =>

@@ -8,7 +8,6 @@ namespace Faultline.Maelstrom.Workloads;
 /// <param name="Text">The text.</param>
 public sealed record Echo(string Text) : Operation
 {
-    /// <inheritdoc/>
     public override string ToString() => $"echo {Text}";
 }
 
@@ -16,7 +15,6 @@ public sealed record Echo(string Text) : Operation
 /// <param name="Text">The text.</param>
 public sealed record Echoed(string Text) : OperationResult
 {
-    /// <inheritdoc/>
     public override string ToString() => Text;
 }
 
@@ -27,7 +25,7 @@ internal sealed class EchoWorkload : MaelstromWorkload
 
     public override string Name => "echo";
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) =>
         [CheckedPromise.Create("same-text", "every answer has the text of its request", Check)];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options) => static random => new Echo($"Please echo {random.Below(Texts)}");

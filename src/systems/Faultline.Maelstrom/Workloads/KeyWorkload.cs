@@ -11,7 +11,7 @@ internal sealed class KeyWorkload : MaelstromWorkload
 
     public override string Name => "lin-kv";
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) => [Promise.Linearizable];
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) => [Promise.Linearizable];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options) => static random =>
     {

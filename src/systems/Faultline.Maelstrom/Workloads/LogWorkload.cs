@@ -11,7 +11,7 @@ internal sealed class LogWorkload : MaelstromWorkload
 {
     public override string Name => "kafka";
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) =>
         [CheckedPromise.Create("log-offsets", "no record is lost, and each has an offset of its own", Check)];
 
     /// <summary>A client subscribes only at the end: then it reads all logs until nothing more comes.</summary>

@@ -30,7 +30,7 @@ internal abstract class MaelstromWorkload
     public TimeSpan Settling => Last is null ? TimeSpan.Zero : TimeToSettle;
 
     /// <summary>What must be true.</summary>
-    public abstract IReadOnlyList<Promise> Promises(SystemOptions options);
+    public abstract IReadOnlyList<Promise> Guarantees(SystemOptions options);
 
     /// <summary>Creates the operations of the clients.</summary>
     public Workload Create(SystemOptions options) => new Drawn(this, Draw(options));

@@ -14,10 +14,10 @@ internal sealed class SetWorkload(bool isBroadcast) : MaelstromWorkload
 
     public override Operation Last { get; } = new SetRead();
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) =>
     [
         Eventually("eventual-elements", "everybody gets every acknowledged value sooner or later", Check),
-        StableLatency.Promise(options.Milliseconds(MaelstromSystem.MaxMedian), options.Milliseconds(MaelstromSystem.MaxLatency)),
+        StableLatency.Guarantee(options.Milliseconds(MaelstromSystem.MaxMedian), options.Milliseconds(MaelstromSystem.MaxLatency)),
     ];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options)

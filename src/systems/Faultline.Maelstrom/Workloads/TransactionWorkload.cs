@@ -12,7 +12,7 @@ internal sealed class TransactionWorkload(bool appends) : MaelstromWorkload
 {
     public override string Name => appends ? "txn-list-append" : "txn-rw-register";
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) =>
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) =>
     [
         .. options[MaelstromSystem.Isolation].Split(',').Select(static name =>
         {
@@ -28,17 +28,17 @@ internal sealed class TransactionWorkload(bool appends) : MaelstromWorkload
         // A key is replaced by a new one after some writes, so that lists stay short.
         var count = KeysOf(options, usual: 10);
         var (keys, writes, fresh) = (Enumerable.Range(0, count).ToArray(), new int[count], count);
-        var (mostSteps, mostWrites) =
+        var (maxSteps, maxWrites) =
             (options.Number(MaelstromSystem.TransactionLength, 1, 1_000), options.Number(MaelstromSystem.WritesPerKey, 1));
         return random => new Transaction(
         [
-            .. Enumerable.Range(0, 1 + random.Below(mostSteps)).Select(_ =>
+            .. Enumerable.Range(0, 1 + random.Below(maxSteps)).Select(_ =>
             {
                 var place = Math.Min(random.Below(count), random.Below(count));
                 var key = keys[place].ToString(CultureInfo.InvariantCulture);
                 if (random.Below(2) == 0) return new TransactionStep(StepKind.Read, key);
                 var value = ++writes[place];
-                if (value == mostWrites) (keys[place], writes[place]) = (fresh++, 0);
+                if (value == maxWrites) (keys[place], writes[place]) = (fresh++, 0);
                 return new TransactionStep(appends ? StepKind.Append : StepKind.Write, key, $"{value}");
             }),
         ]);

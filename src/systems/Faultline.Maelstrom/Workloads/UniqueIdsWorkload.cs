@@ -8,7 +8,7 @@ internal sealed class UniqueIdsWorkload : MaelstromWorkload
 {
     public override string Name => "unique-ids";
 
-    public override IReadOnlyList<Promise> Promises(SystemOptions options) => [Promise.UniqueIds];
+    public override IReadOnlyList<Promise> Guarantees(SystemOptions options) => [Promise.UniqueIds];
 
     protected override Func<Prng, Operation> Draw(SystemOptions options) => static _ => new GenerateId();
 

@@ -50,8 +50,8 @@ internal static class ArenaCommand
         {
             var address = OptionValues.Address(parsed.GetValue(listen), listen.Name);
             var link = new LinkSettings(
-                Milliseconds(parsed, latency, LinkSettings.MostLatency), Milliseconds(parsed, jitter, LinkSettings.MostJitter),
-                Percent(parsed, loss, LinkSettings.MostLoss), Percent(parsed, duplicates, LinkSettings.MostDuplication));
+                Milliseconds(parsed, latency, LinkSettings.MaxLatency), Milliseconds(parsed, jitter, LinkSettings.MaxJitter),
+                Percent(parsed, loss, LinkSettings.MaxLoss), Percent(parsed, duplicates, LinkSettings.MaxDuplication));
             if (parsed.GetValue(udp) is { } number) _ = OptionValues.InRange(number, 0, ushort.MaxValue, udp.Name);
             var place = new IPEndPoint(address, OptionValues.InRange(parsed.GetValue(port), 0, ushort.MaxValue, port.Name));
             return parsed.GetValue(replay) is { } file

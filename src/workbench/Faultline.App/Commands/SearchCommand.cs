@@ -94,7 +94,7 @@ internal static class SearchCommand
     {
         var setup = RunSetup.Create(finding.Trial.Settings, finding.Trial.Plan);
         var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true }).With(options.Objectives);
-        if (isRemote && run.Report.Verdict != Verdict.Broken && run.Report.Promises.Any(promise => promise.Name == finding.Guarantee))
+        if (isRemote && run.Report.Verdict != Verdict.Broken && run.Report.Promises.Any(guarantee => guarantee.Name == finding.Guarantee))
             FarmOptions.NoteDifference(setup.Settings.Seed);
         var folder = request.Out is { } named && number > 1 ? new RunFolder($"{named}-{number}") : request.Folder(run);
         await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);

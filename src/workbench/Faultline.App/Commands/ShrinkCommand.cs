@@ -6,7 +6,7 @@ using Faultline.Workbench.Shrinking;
 
 namespace Faultline.App.Commands;
 
-/// <summary><c>faultline shrink</c>: makes a run that broke a promise as small as it can be.</summary>
+/// <summary><c>faultline shrink</c>: makes a run that broke a guarantee as small as it can be.</summary>
 internal static class ShrinkCommand
 {
     public const string Help = "Find the smallest run that still fails in the same way, and save it.";
@@ -17,7 +17,7 @@ internal static class ShrinkCommand
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a failed run, or its folder");
-        var promise = CommandOption.Create<string?>(
+        var guarantee = CommandOption.Create<string?>(
             "--promise", "NAME", "Guarantee that must still fail (default: the first that failed in the run)");
         var timeLimit = CommandOption.Create<string?>("--time-limit", "TIME", "Time limit (default: 60s; 5m for programs)");
         var tries = CommandOption.Create<int?>("--tries", "N", "Maximum number of runs to try (default: 20000)");
@@ -25,13 +25,13 @@ internal static class ShrinkCommand
         var json = JsonOutput.Option();
         var command = new Command("shrink", Help)
         {
-            path, promise, timeLimit, tries, folder, json,
+            path, guarantee, timeLimit, tries, folder, json,
         };
         command.SetAction((parsed, cancellation) =>
         {
             var options = new ShrinkOptions
             {
-                Promise = parsed.GetValue(promise),
+                Promise = parsed.GetValue(guarantee),
                 Tries = OptionValues.Positive(parsed, tries) ?? new ShrinkOptions().Tries,
                 Cancellation = cancellation,
             };

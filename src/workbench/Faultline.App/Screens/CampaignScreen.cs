@@ -53,11 +53,11 @@ internal static class CampaignScreen
         if (notHeld == 0) return;
         var table = Words.Table("seed", "guarantee", "verdict", "finding");
         foreach (var run in report.Runs.Where(static run => run.NotHeld.Count > 0).Take(MaxFindings))
-            foreach (var promise in run.NotHeld)
+            foreach (var guarantee in run.NotHeld)
             {
                 table.AddRow(
-                    new Text(run.Seed.ToString(CultureInfo.InvariantCulture)), new Text(promise.Name),
-                    new Markup(Words.Verdict(promise.Result.Verdict)), new Text(promise.Result.Detail));
+                    new Text(run.Seed.ToString(CultureInfo.InvariantCulture)), new Text(guarantee.Name),
+                    new Markup(Words.Verdict(guarantee.Result.Verdict)), new Text(guarantee.Result.Detail));
             }
 
         AnsiConsole.Write(table);

@@ -36,9 +36,9 @@ internal static class ListScreen
         AnsiConsole.MarkupLineInterpolated($"[grey]{system.Source}; {nodes}[/]");
         AnsiConsole.WriteLine();
         var cluster = Cluster.Create(system.DefaultNodes, 1, new SystemOptions(system.Options));
-        var promises = Words.Table("guarantees");
-        foreach (var promise in system.Promises(cluster)) promises.AddRow(new Text(promise.Statement));
-        AnsiConsole.Write(promises);
+        var guarantees = Words.Table("guarantees");
+        foreach (var guarantee in system.Promises(cluster)) guarantees.AddRow(new Text(guarantee.Statement));
+        AnsiConsole.Write(guarantees);
         var tolerance = system.Tolerates(cluster);
         AnsiConsole.MarkupLineInterpolated(
             $"  [grey]tolerated: {tolerance.LyingNodes} malicious nodes, {tolerance.DamagedDisks} damaged disks[/]");

@@ -47,7 +47,7 @@ internal static class RunScreen
         if (report.Attack is { } attack) AnsiConsole.MarkupLineInterpolated($"[bold]attack[/]: {attack}");
         AnsiConsole.WriteLine();
         ShowGuarantees(report);
-        foreach (var promise in report.Promises) ShowEvidence(promise.Name, promise.Result);
+        foreach (var guarantee in report.Promises) ShowEvidence(guarantee.Name, guarantee.Result);
         ShowClocks(report);
         ShowService(report);
         ObjectiveScreen.Show(report.Objectives);
@@ -56,10 +56,10 @@ internal static class RunScreen
     }
 
     /// <summary>The operations that prove a finding.</summary>
-    public static void ShowEvidence(string promise, CheckResult result)
+    public static void ShowEvidence(string guarantee, CheckResult result)
     {
         if (result.Evidence.Count == 0) return;
-        AnsiConsole.MarkupLineInterpolated($"[bold]These operations violate the guarantee {promise}:[/]");
+        AnsiConsole.MarkupLineInterpolated($"[bold]These operations violate the guarantee {guarantee}:[/]");
         var table = Words.Table("from", "to", "process", "operation", "outcome");
         foreach (var entry in result.Evidence.Take(MaxEvidence))
         {
@@ -87,10 +87,10 @@ internal static class RunScreen
     private static void ShowGuarantees(RunReport report)
     {
         var table = Words.Table("guarantee", "verdict", "finding");
-        foreach (var promise in report.Promises)
+        foreach (var guarantee in report.Promises)
         {
             table.AddRow(
-                new Text(promise.Name), new Markup(Words.Verdict(promise.Result.Verdict)), new Text(promise.Result.Detail));
+                new Text(guarantee.Name), new Markup(Words.Verdict(guarantee.Result.Verdict)), new Text(guarantee.Result.Detail));
         }
 
         Words.Show(table);

@@ -23,10 +23,10 @@ internal static class ShrinkScreen
         AnsiConsole.WriteLine();
         ShowPlan(shrunk);
         ShowOperations(shrunk);
-        var promise = shrunk.Run.Report.Promises.First(promise => promise.Name == shrunk.Promise);
-        AnsiConsole.MarkupLineInterpolated($"[bold]{promise.Name}[/]: {promise.Result.Detail}");
+        var guarantee = shrunk.Run.Report.Promises.First(guarantee => guarantee.Name == shrunk.Promise);
+        AnsiConsole.MarkupLineInterpolated($"[bold]{guarantee.Name}[/]: {guarantee.Result.Detail}");
         AnsiConsole.WriteLine();
-        RunScreen.ShowEvidence(promise.Name, promise.Result);
+        RunScreen.ShowEvidence(guarantee.Name, guarantee.Result);
         ShowWork(shrunk, folder);
     }
 

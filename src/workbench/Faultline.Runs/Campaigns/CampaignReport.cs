@@ -32,7 +32,7 @@ public sealed record SeedReport(
 
     internal static SeedReport From(RunReport report, ObjectiveChoice objectives) => new(
         report.Settings.Seed, report.Verdict, report.TraceHash,
-        [.. report.Promises.Where(static promise => promise.Result.Verdict != Verdict.Held)],
+        [.. report.Promises.Where(static guarantee => guarantee.Result.Verdict != Verdict.Held)],
         report.ServiceLevels.Ok, report.ServiceLevels.Failed, report.ServiceLevels.Unknown, report.Network.Sent,
         report.VirtualTime, report.FaultKinds)
     {

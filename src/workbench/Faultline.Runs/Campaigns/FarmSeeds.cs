@@ -51,7 +51,7 @@ public static class FarmSeeds
         {
             var setup = RunSetup.Create(system, _seeds.SettingsOf(system, order.Settings, order.Seed + (ulong)run));
             var report = SeedReport.From(Runs.Runner.Run(setup, new RunOptions()).Report, _objectives);
-            var broken = report.NotHeld.FirstOrDefault(static promise => promise.Result.Verdict == Verdict.Broken);
+            var broken = report.NotHeld.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
             return new RunResult(run, report.VirtualTime.TotalSeconds)
             {
                 Report = SeedCodec.Encode(report),

@@ -33,12 +33,12 @@ internal sealed class SeedCodec
         writer.Write(report.Seed);
         Numbers((int)report.Verdict);
         writer.Write(report.TraceHash);
-        Each(report.NotHeld, promise =>
+        Each(report.NotHeld, guarantee =>
         {
-            writer.Write(promise.Name);
-            writer.Write(promise.Statement);
-            Numbers((int)promise.Result.Verdict);
-            writer.Write(promise.Result.Detail);
+            writer.Write(guarantee.Name);
+            writer.Write(guarantee.Statement);
+            Numbers((int)guarantee.Result.Verdict);
+            writer.Write(guarantee.Result.Detail);
         });
         Numbers(report.Ok, report.Failed, report.Unknown, report.Messages, report.VirtualTime.Ticks);
         writer.Write(report.NotCovered ?? "");

@@ -6,7 +6,7 @@ namespace Faultline.Workbench.Checks;
 /// <summary>The checks for the guarantees of a chat.</summary>
 public static class ChatChecks
 {
-    /// <summary>The promises by name, as <c>chat-hosted</c> and <c>chat-replicated</c> make them.</summary>
+    /// <summary>The guarantees by name, as <c>chat-hosted</c> and <c>chat-replicated</c> make them.</summary>
     public static readonly IReadOnlyList<(string Promise, Func<History, CheckResult> Check)> All =
     [
         ("no-loss", ChatLossChecker.Check),

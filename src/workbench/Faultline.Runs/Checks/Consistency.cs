@@ -100,11 +100,11 @@ public sealed class Consistency
     internal static IReadOnlyList<Consistency> OfSystem(SystemDefinition system)
     {
         var cluster = Cluster.Create(system.DefaultNodes, 1, new SystemOptions(system.Options));
-        CheckedPromise[] own = [.. system.Promises(cluster).OfType<CheckedPromise>().Where(static promise => promise.IsOfHistory)];
-        var each = own.Select(promise => Property(promise.Name, system.Name, history => promise.Start().Conclude(history)));
+        CheckedPromise[] own = [.. system.Promises(cluster).OfType<CheckedPromise>().Where(static guarantee => guarantee.IsOfHistory)];
+        var each = own.Select(guarantee => Property(guarantee.Name, system.Name, history => guarantee.Start().Conclude(history)));
         return own.Length < 2 ? [.. each] : [Property("guarantees", system.Name, All), .. each];
 
-        CheckResult All(History history) => Overall([.. own.Select(promise => (promise.Name, promise.Start().Conclude(history)))]);
+        CheckResult All(History history) => Overall([.. own.Select(guarantee => (guarantee.Name, guarantee.Start().Conclude(history)))]);
     }
 
     /// <summary>Combines several results: the worst verdict, with the details of all that have it and the evidence of the first.</summary>

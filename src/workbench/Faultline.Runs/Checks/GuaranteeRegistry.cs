@@ -38,7 +38,7 @@ public static class GuaranteeRegistry
     public static IReadOnlyList<Consistency> OfHistories =>
         [.. Consistency.BuiltIn, .. SystemRegistry.Own.SelectMany(Consistency.OfSystem)];
 
-    private static TimeSpan BoundOf(RunSetup setup, string name) => setup.Promises.First(promise => promise.Name == name).Bound;
+    private static TimeSpan BoundOf(RunSetup setup, string name) => setup.Promises.First(guarantee => guarantee.Name == name).Bound;
 
     /// <summary>The data models. If several match a history, the first one is used.</summary>
     public static IReadOnlyList<CheckedModel> Models =>

@@ -49,7 +49,8 @@ public static class Grading
                 return new PartResult(part, part.Points, null, null);
 
             // A mistake in the protocol is the reason for whatever else has failed.
-            var first = failed.NotHeld.OrderBy(static promise => (promise.Name != "protocol", promise.Result.Verdict != Verdict.Broken))
+            var first = failed.NotHeld
+                .OrderBy(static guarantee => (guarantee.Name != "protocol", guarantee.Result.Verdict != Verdict.Broken))
                 .FirstOrDefault();
             var reason = first is null ? "a run failed" : $"{first.Name}: {first.Result.Detail}";
             return new PartResult(part, 0, reason, settings with { Seed = failed.Seed });

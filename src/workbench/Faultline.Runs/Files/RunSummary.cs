@@ -116,8 +116,8 @@ public sealed record RunSummary
 /// <param name="Detail">The explanation.</param>
 public sealed record PromiseSummary(string Name, string Verdict, string Detail)
 {
-    internal static PromiseSummary From(PromiseReport promise) =>
-        new(promise.Name, RunSummary.NameOf(promise.Result.Verdict), promise.Result.Detail);
+    internal static PromiseSummary From(PromiseReport guarantee) =>
+        new(guarantee.Name, RunSummary.NameOf(guarantee.Result.Verdict), guarantee.Result.Detail);
 }
 
 /// <summary>The number of operations by outcome.</summary>

@@ -28,25 +28,18 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>The path of its file, or the name of an <see cref="InstalledSystems">installed system</see>.</summary>
     public override string Name { get; }
 
-    /// <inheritdoc />
     public override string Summary => _file.Text("summary") ?? "programs of this machine";
 
-    /// <inheritdoc />
     public override string Source => "programs";
 
-    /// <inheritdoc />
     public override int DefaultNodes => Nodes.Count;
 
-    /// <inheritdoc />
     public override int LeastNodes => Nodes.Count;
 
-    /// <inheritdoc />
     public override int MostNodes => Nodes.Count;
 
-    /// <inheritdoc />
     public override TimeSpan DefaultDuration => TimeSpan.FromMinutes(1);
 
-    /// <inheritdoc />
     public override MessageCodec Codec { get; } = MessageCodec.Combine();
 
     /// <summary>The path of its file.</summary>
@@ -55,7 +48,6 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>The command that installs its programs; null if the file names none.</summary>
     public string? Install => _file.Text("install");
 
-    /// <inheritdoc />
     public override IReadOnlyList<SystemOption> Options => [.. Declared.Select(static declared => declared.Option)];
 
     /// <summary>The options that the file declares.</summary>
@@ -141,17 +133,13 @@ internal sealed class ProgramSystem : SystemDefinition
         return settings.Swarm ? Swarm.Of(possible, settings.Seed) : possible;
     }
 
-    /// <inheritdoc />
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
         [.. ProgramSystemReader.Guarantees(_file, cluster.Options.Values).Select(name => ClientGuarantee.Create(name, Model, Initial))];
 
-    /// <inheritdoc />
     public override Node CreateNode(Cluster cluster, NodeId self) => new NoNode();
 
-    /// <inheritdoc />
     public override Node CreateClient(Cluster cluster, NodeId self) => new NoNode();
 
-    /// <inheritdoc />
     public override Workload CreateWorkload(Cluster cluster) => new NoWorkload();
 
     /// <summary>Says that nobody can enter a run of programs.</summary>

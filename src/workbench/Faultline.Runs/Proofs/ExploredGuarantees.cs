@@ -25,28 +25,28 @@ internal static class ExploredGuarantees
     };
 
     /// <summary>Whether a guarantee can be checked in a single state. Those about time cannot.</summary>
-    public static bool CanCheck(Promise promise) => promise.Bound == TimeSpan.Zero;
+    public static bool CanCheck(Promise guarantee) => guarantee.Bound == TimeSpan.Zero;
 
     /// <summary>Whether a guarantee says that clients are answered once nothing fails any more.</summary>
-    public static bool IsOfAnswers(Promise promise) => promise.Name == Promise.Progress(promise.Bound).Name;
+    public static bool IsOfAnswers(Promise guarantee) => guarantee.Name == Promise.Progress(guarantee.Bound).Name;
 
     /// <summary>Creates the check of a guarantee.</summary>
-    /// <param name="promise">The guarantee.</param>
+    /// <param name="guarantee">The guarantee.</param>
     /// <param name="setup">The case.</param>
     /// <param name="undecided">Receives the name of the guarantee if its check cannot judge a state.</param>
-    public static ObservedGuarantee Create(Promise promise, RunSetup setup, ISet<string> undecided)
+    public static ObservedGuarantee Create(Promise guarantee, RunSetup setup, ISet<string> undecided)
     {
         var terms = new CheckTerms(SearchLimits.Default, CancellationToken.None);
-        var isOfNodes = Guarantees.Watch(promise, setup) is not null;
-        var (reads, use) = Known.GetValueOrDefault(promise.Name, (isOfNodes ? null! : [], HistoryUse.Order));
-        return new ObservedGuarantee(promise.Name, Check) { Reads = reads, History = use, IsLasting = true };
+        var isOfNodes = Guarantees.Watch(guarantee, setup) is not null;
+        var (reads, use) = Known.GetValueOrDefault(guarantee.Name, (isOfNodes ? null! : [], HistoryUse.Order));
+        return new ObservedGuarantee(guarantee.Name, Check) { Reads = reads, History = use, IsLasting = true };
 
         CheckResult Check(IReadOnlyList<(NodeId Node, NodeEvent Event)> said, History history)
         {
-            var checker = Guarantees.Watch(promise, setup);
+            var checker = Guarantees.Watch(guarantee, setup);
             foreach (var (node, one) in said) checker?.Observe(node, TimeSpan.Zero, one);
-            var result = checker?.Conclude(history) ?? Guarantees.Check(promise, setup, history, terms);
-            if (result.Verdict == Verdict.Undecided) undecided.Add(promise.Name);
+            var result = checker?.Conclude(history) ?? Guarantees.Check(guarantee, setup, history, terms);
+            if (result.Verdict == Verdict.Undecided) undecided.Add(guarantee.Name);
             return result;
         }
     }

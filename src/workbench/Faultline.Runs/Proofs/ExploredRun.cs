@@ -73,7 +73,7 @@ internal static class ExploredRun
         ]);
 
         // Whoever is not answered must wait for longer than the guarantee allows.
-        var end = now + Pause + (setup.Promises.FirstOrDefault(promise => promise.Name == violation.Guarantee)?.Bound ?? TimeSpan.Zero);
+        var end = now + Pause + (setup.Promises.FirstOrDefault(guarantee => guarantee.Name == violation.Guarantee)?.Bound ?? TimeSpan.Zero);
         var duration = end > ShortestRun ? end : ShortestRun;
         return RunSetup.Create(
             setup.System, setup.Settings with { Duration = duration }, new FaultPlan(faults) { Timetable = timetable },

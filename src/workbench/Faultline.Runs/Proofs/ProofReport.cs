@@ -43,8 +43,8 @@ public sealed record ProofReport
     /// <summary>The run that breaks a guarantee, a sentence for each step.</summary>
     public IEnumerable<string> Story => Result.Violation?.Describe(FieldWords.Of) ?? [];
 
-    private PromiseReport? Repeated => Run?.Report.Promises.FirstOrDefault(promise =>
-        promise.Name == Result.Violation!.Guarantee && promise.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
+    private PromiseReport? Repeated => Run?.Report.Promises.FirstOrDefault(guarantee =>
+        guarantee.Name == Result.Violation!.Guarantee && guarantee.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
 
     /// <summary>
     /// The verdict: undecided if there were more states than allowed. It is held if every run within the requested bounds was explored.

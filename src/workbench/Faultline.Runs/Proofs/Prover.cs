@@ -43,10 +43,10 @@ public static class Prover
     {
         ArgumentNullException.ThrowIfNull(request);
         var setup = SetupOf(request, liar: null);
-        var promises = setup.Promises.Where(static promise => ExploredGuarantees.CanCheck(promise) && promise is not CheckedPromise);
+        var guarantees = setup.Promises.Where(ExploredGuarantees.CanCheck).Where(static guarantee => guarantee is not CheckedPromise);
         return CaseOf(setup, request) with
         {
-            Guarantees = [.. promises.Select(promise => ExploredGuarantees.Create(promise, setup, undecided: new HashSet<string>()))],
+            Guarantees = [.. guarantees.Select(guarantee => ExploredGuarantees.Create(guarantee, setup, undecided: new HashSet<string>()))],
         };
     }
 
@@ -64,17 +64,17 @@ public static class Prover
     private static ProofReport Prove(ProofRequest request, Liar? liar, Stopwatch watch)
     {
         var setup = SetupOf(request, liar);
-        Promise[] promises = [.. setup.Promises.Where(ExploredGuarantees.CanCheck)];
+        Promise[] guarantees = [.. setup.Promises.Where(ExploredGuarantees.CanCheck)];
         while (true)
         {
-            var report = Prove(request, setup, promises, watch);
+            var report = Prove(request, setup, guarantees, watch);
             var wrong = report.IsRepeated
                 ? null
-                : promises.OfType<CheckedPromise>().FirstOrDefault(promise => promise.Name == report.Result.Violation?.Guarantee);
+                : guarantees.OfType<CheckedPromise>().FirstOrDefault(guarantee => guarantee.Name == report.Result.Violation?.Guarantee);
             if (wrong is null) return report;
 
             // The check of a system's own guarantee may need the end of a run, or events of all nodes in their order.
-            promises = [.. promises.Except([wrong])];
+            guarantees = [.. guarantees.Except([wrong])];
         }
     }
 
@@ -87,7 +87,7 @@ public static class Prover
         return RunSetup.Create(WithOneKey(request.Settings) with { Faults = "none" }, new FaultPlan(faults));
     }
 
-    private static ProofReport Prove(ProofRequest request, RunSetup setup, Promise[] promises, Stopwatch watch)
+    private static ProofReport Prove(ProofRequest request, RunSetup setup, Promise[] guarantees, Stopwatch watch)
     {
         var undecided = new SortedSet<string>(StringComparer.Ordinal);
         Promise[] ofProgress = request.ChecksProgress ? [.. setup.Promises.Where(ExploredGuarantees.IsOfAnswers)] : [];
@@ -95,8 +95,8 @@ public static class Prover
         {
             Guarantees =
             [
-                .. promises.Select(promise => ExploredGuarantees.Create(promise, setup, undecided)),
-                .. ofProgress.Select(static promise => new ProgressGuarantee(promise.Name, promise.Bound)),
+                .. guarantees.Select(guarantee => ExploredGuarantees.Create(guarantee, setup, undecided)),
+                .. ofProgress.Select(static guarantee => new ProgressGuarantee(guarantee.Name, guarantee.Bound)),
             ],
         };
         var result = Explore(setup, small, request);
@@ -106,7 +106,7 @@ public static class Prover
             Operations = small.Operations,
             Liar = small.Liar,
             Checked = [.. small.Guarantees.Select(static one => one.Name).Except(undecided), "invariants"],
-            NotChecked = [.. setup.Promises.Except(promises).Except(ofProgress).Select(static promise => promise.Name), .. undecided],
+            NotChecked = [.. setup.Promises.Except(guarantees).Except(ofProgress).Select(static guarantee => guarantee.Name), .. undecided],
             Result = result,
             Run = result.Violation is { } violation
                 ? Runner.Run(ExploredRun.Create(setup, violation, result.IsTimed), new RunOptions { KeepFingerprints = true })

@@ -40,7 +40,7 @@ internal sealed record FinishedRun
     {
         var (settings, faults) = (Setup.Settings, Setup.Plan.Faults);
         var excess = Coverage.Of(Setup.System, Watch.AtItsSmallest(Setup.Cluster), faults, Effects);
-        var promises = GuaranteeChecks.Check(Setup, End, History, Watch, excess, stage, terms);
+        var guarantees = GuaranteeChecks.Check(Setup, End, History, Watch, excess, stage, terms);
         var sums = new FaultSums();
         foreach (var (fault, effect) in faults.Zip(Effects)) sums.Add(fault.Kind, 1, inert: effect.Count == 0 ? 1 : 0, effect);
         return new RunReport
@@ -49,11 +49,11 @@ internal sealed record FinishedRun
             ScriptedOperations = Setup.Script?.Operations.Count,
             SystemSummary = Setup.System.Summary,
             SystemSource = Setup.System.Source,
-            Verdict = GuaranteeChecks.Overall(promises),
+            Verdict = GuaranteeChecks.Overall(guarantees),
             NotCovered = excess?.Sentence,
             Attack = Watch.AttackIn(Setup),
             Swarm = settings.Swarm ? [.. Setup.Kinds.Select(static kind => kind.Name)] : null,
-            Promises = promises,
+            Promises = guarantees,
             History = History,
             Wanted = Wanted,
             ServiceLevels = ServiceLevelMeter.Measure(History),

@@ -13,15 +13,15 @@ internal static class GuaranteeChecks
         CheckTerms terms)
     {
         var reports = new List<PromiseReport>();
-        foreach (var (promise, checker) in watch.Checkers)
+        foreach (var (guarantee, checker) in watch.Checkers)
         {
-            stage("checking " + promise.Name);
+            stage("checking " + guarantee.Name);
             terms.Stop.ThrowIfCancellationRequested();
-            var isProgress = Guarantees.IsOfProgress(promise);
+            var isProgress = Guarantees.IsOfProgress(guarantee);
             var result = end.Obstacle is not null ? new CheckResult(Verdict.Undecided, "no client has started")
                 : isProgress && (end.Finding is not null || end.IsStopped) ? new CheckResult(Verdict.Undecided, "the run stopped early")
-                : checker?.Conclude(history) ?? Guarantees.Check(promise, setup, history, terms);
-            reports.Add(new PromiseReport(promise.Name, promise.Statement, excess?.Excuse(result, found: null, isProgress) ?? result));
+                : checker?.Conclude(history) ?? Guarantees.Check(guarantee, setup, history, terms);
+            reports.Add(new PromiseReport(guarantee.Name, guarantee.Statement, excess?.Excuse(result, found: null, isProgress) ?? result));
         }
 
         var invariants = end.Finding is { } finding ? new CheckResult(Verdict.Broken, finding) { ShownAt = end.FoundAt }
@@ -34,8 +34,8 @@ internal static class GuaranteeChecks
     }
 
     /// <summary>Broken if any is; else exceeded if any is; else undecided if any is; else held.</summary>
-    public static Verdict Overall(IEnumerable<PromiseReport> promises) => Verdicts.Worst(
-        promises.Select(static promise => promise.Result.Verdict));
+    public static Verdict Overall(IEnumerable<PromiseReport> guarantees) => Verdicts.Worst(
+        guarantees.Select(static guarantee => guarantee.Result.Verdict));
 }
 
 /// <summary>The way in which a run ended.</summary>

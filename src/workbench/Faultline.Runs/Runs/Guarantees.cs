@@ -20,7 +20,7 @@ internal static class Guarantees
     private static readonly Promise[] OfSessions =
         [Promise.ReadYourWrites, Promise.MonotonicReads, Promise.MonotonicWrites, Promise.WritesFollowReads];
 
-    private static readonly string[] OfSingleValues = [.. OfSessions.Select(static promise => promise.Name), Promise.Causal.Name];
+    private static readonly string[] OfSingleValues = [.. OfSessions.Select(static guarantee => guarantee.Name), Promise.Causal.Name];
 
     /// <summary>The guarantees that can be checked for any system, since the history alone decides them.</summary>
     public static IReadOnlyList<Promise> Checkable { get; } =
@@ -33,7 +33,7 @@ internal static class Guarantees
     public static bool TryParseNames(string text, out string names)
     {
         names = text;
-        return text.Split(',').All(static name => Checkable.Any(promise => promise.Name == name));
+        return text.Split(',').All(static name => Checkable.Any(guarantee => guarantee.Name == name));
     }
 
     /// <summary>Gets the guarantees that a run checks: those of its system, and those that the user has added.</summary>
@@ -41,41 +41,41 @@ internal static class Guarantees
     {
         var own = system.Promises(cluster);
         if (settings.Check is not { } names) return own;
-        var added = names.Split(',').Distinct().Where(name => own.All(promise => promise.Name != name));
-        return [.. own, .. added.Select(static name => Checkable.First(promise => promise.Name == name))];
+        var added = names.Split(',').Distinct().Where(name => own.All(guarantee => guarantee.Name != name));
+        return [.. own, .. added.Select(static name => Checkable.First(guarantee => guarantee.Name == name))];
     }
 
-    /// <summary>Whether a promise is one of progress: it says how soon something happens, and not what never happens.</summary>
-    public static bool IsOfProgress(Promise promise) => promise.Bound > TimeSpan.Zero && promise.Name != BoundedStaleness;
+    /// <summary>Whether a guarantee is one of progress: it says how soon something happens, and not what never happens.</summary>
+    public static bool IsOfProgress(Promise guarantee) => guarantee.Bound > TimeSpan.Zero && guarantee.Name != BoundedStaleness;
 
     /// <summary>Returns why a guarantee cannot be checked; null if it can.</summary>
-    public static string? Validate(Promise promise) =>
-        promise is CheckedPromise || IsOfProgress(promise) || promise.Name == BoundedStaleness
-            || GuaranteeRegistry.OfNodes.ContainsKey(promise.Name)
-            || Consistency.BuiltIn.Any(consistency => consistency.Name == promise.Name)
+    public static string? Validate(Promise guarantee) =>
+        guarantee is CheckedPromise || IsOfProgress(guarantee) || guarantee.Name == BoundedStaleness
+            || GuaranteeRegistry.OfNodes.ContainsKey(guarantee.Name)
+            || Consistency.BuiltIn.Any(consistency => consistency.Name == guarantee.Name)
             ? null
-            : $"nothing checks the guarantee {promise.Name}: make it a {nameof(CheckedPromise)}, which brings its check along";
+            : $"nothing checks the guarantee {guarantee.Name}: make it a {nameof(CheckedPromise)}, which brings its check along";
 
-    /// <summary>Starts the checker that watches the nodes for a promise; null if the history alone shows whether it held.</summary>
-    public static INodeEventChecker? Watch(Promise promise, RunSetup setup) =>
-        promise is CheckedPromise own
+    /// <summary>Starts the checker that watches the nodes for a guarantee; null if the history alone shows whether it held.</summary>
+    public static INodeEventChecker? Watch(Promise guarantee, RunSetup setup) =>
+        guarantee is CheckedPromise own
             ? own.Start(new FaultTimes(setup.Plan.HealedAt, setup.Settings.Duration, setup.Plan.Lost.ToHashSet()))
-        : GuaranteeRegistry.OfNodes.TryGetValue(promise.Name, out var start) ? start(setup)
+        : GuaranteeRegistry.OfNodes.TryGetValue(guarantee.Name, out var start) ? start(setup)
         : null;
 
-    /// <summary>Judges a promise by the history alone.</summary>
-    public static CheckResult Check(Promise promise, RunSetup setup, History history, CheckTerms terms)
+    /// <summary>Judges a guarantee by the history alone.</summary>
+    public static CheckResult Check(Promise guarantee, RunSetup setup, History history, CheckTerms terms)
     {
-        if (promise.Name == NoLostWrites)
-            return LostWritesChecker.Check(history, setup.Settings.Clients, setup.Plan.HealedAt, promise.Bound);
-        if (promise.Name == BoundedStaleness)
-            return LostWritesChecker.Check(history, setup.Settings.Clients, healed: TimeSpan.Zero, promise.Bound);
-        if (IsOfProgress(promise)) return CheckProgress(promise.Bound, setup, history);
+        if (guarantee.Name == NoLostWrites)
+            return LostWritesChecker.Check(history, setup.Settings.Clients, setup.Plan.HealedAt, guarantee.Bound);
+        if (guarantee.Name == BoundedStaleness)
+            return LostWritesChecker.Check(history, setup.Settings.Clients, healed: TimeSpan.Zero, guarantee.Bound);
+        if (IsOfProgress(guarantee)) return CheckProgress(guarantee.Bound, setup, history);
 
         var data = history.OfData();
-        return OfSingleValues.Contains(promise.Name)
-            ? Deletions.Check(data, values => CheckConsistency(promise, values, terms))
-            : CheckConsistency(promise, data, terms);
+        return OfSingleValues.Contains(guarantee.Name)
+            ? Deletions.Check(data, values => CheckConsistency(guarantee, values, terms))
+            : CheckConsistency(guarantee, data, terms);
     }
 
     /// <summary>
@@ -93,9 +93,9 @@ internal static class Guarantees
         return ProgressChecker.Check(history, setup.Settings.Clients, setup.Plan.HealedAt, bound, setup.Settings.Duration, lost);
     }
 
-    private static CheckResult CheckConsistency(Promise promise, History data, CheckTerms terms)
+    private static CheckResult CheckConsistency(Promise guarantee, History data, CheckTerms terms)
     {
-        foreach (var consistency in Consistency.BuiltIn.Where(consistency => consistency.Name == promise.Name))
+        foreach (var consistency in Consistency.BuiltIn.Where(consistency => consistency.Name == guarantee.Name))
             if (CheckedModel.BuiltIn.FirstOrDefault(model => consistency.AppliesTo(model) && model.FitsAll(data)) is { } model)
                 return consistency.Run(data, model, terms).Result;
         return new CheckResult(Verdict.Undecided,

@@ -110,7 +110,7 @@ public static class RunSettingTable
             static run => run.Inbox is < 1 ? $"an inbox of {run.Inbox} is not possible: give 1 or more" : null),
         Value<string>(
             "check", "GUARANTEES", "Guarantees to check besides those of the system, such as linearizable or read-your-writes,causal",
-            "none", "guarantees joined by commas: " + string.Join(", ", Guarantees.Checkable.Select(static promise => promise.Name)),
+            "none", "guarantees joined by commas: " + string.Join(", ", Guarantees.Checkable.Select(static guarantee => guarantee.Name)),
             Guarantees.TryParseNames, static run => run.Check, static (run, names) => run with { Check = names }),
         new()
         {

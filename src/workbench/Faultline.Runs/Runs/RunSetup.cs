@@ -37,7 +37,7 @@ public sealed class RunSetup
         Hosts = HasClientHosts ? cluster : cluster with { Clients = [] };
 
         // After the last fault there must be time to see progress, and to spare.
-        var quiet = Promises.Select(static promise => promise.Bound).DefaultIfEmpty().Max() + TimeSpan.FromSeconds(2);
+        var quiet = Promises.Select(static guarantee => guarantee.Bound).DefaultIfEmpty().Max() + TimeSpan.FromSeconds(2);
         HasDrawnPlan = plan is null;
         if (plan is null || settings.Swarm) Kinds = KindsOf(settings, system, cluster);
         Graph = NetworkGraph.Create(settings.Topology, Hosts, settings.Links, settings.Seed, settings.Latency);
@@ -276,7 +276,7 @@ public sealed class RunSetup
             ? new ClientLoad(world, script, UserHosts)
             : new ClientLoad(
                 world, System.CreateWorkload(cluster), UserHosts, Settings.Seed, Settings.Rate, Settings.Duration, Settings.Bursts);
-        if (Settings.FailFast && Promises.Any(static promise => promise.Name == Promise.Linearizable.Name))
+        if (Settings.FailFast && Promises.Any(static guarantee => guarantee.Name == Promise.Linearizable.Name))
             FirstViolation.Watch(world, load);
         return (world, load);
     }

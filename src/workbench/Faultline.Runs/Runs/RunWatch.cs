@@ -28,7 +28,7 @@ internal sealed class RunWatch : WorldObserver
     public RunWatch(RunSetup setup)
     {
         _unbound = setup.Unbound.Count > 0 ? setup.Unbound : null;
-        Checkers = [.. setup.Promises.Select(promise => (promise, Guarantees.Watch(promise, setup)))];
+        Checkers = [.. setup.Promises.Select(guarantee => (guarantee, Guarantees.Watch(guarantee, setup)))];
         _watching = [.. Checkers.Select(static watch => watch.Checker).OfType<INodeEventChecker>()];
     }
 

@@ -36,10 +36,10 @@ public static class VerdictWords
 
     private static string Share(RunReport report, Verdict verdict)
     {
-        var count = report.Promises.Count(promise => promise.Result.Verdict == verdict);
+        var count = report.Promises.Count(guarantee => guarantee.Result.Verdict == verdict);
         return $"{count} of {Figures.Count(report.Promises.Count, "guarantee")}";
     }
 
     private static string Names(RunReport report, Verdict verdict) =>
-        string.Join(", ", report.Promises.Where(promise => promise.Result.Verdict == verdict).Select(promise => promise.Name));
+        string.Join(", ", report.Promises.Where(guarantee => guarantee.Result.Verdict == verdict).Select(guarantee => guarantee.Name));
 }

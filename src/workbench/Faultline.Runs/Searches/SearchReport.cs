@@ -40,7 +40,7 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
         Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run, TimeSpan virtualTime)
     {
         var (setup, report, objectives) = (completed.Setup, completed.Report, options.Objectives);
-        if (report.Promises.FirstOrDefault(static promise => promise.Result.Verdict == Verdict.Broken) is { } broken)
+        if (report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
             return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime);
         if (options.LeaderDecidesWithin is { } bound && IdleLeaders.Find(setup, report, elections, bound) is { } idle)
             return new SearchFinding(trial, IdleLeaders.Guarantee, idle, run, virtualTime);

@@ -121,7 +121,8 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     /// </summary>
     public Trial? Longer(Trial trial, RunReport report)
     {
-        if (!report.Promises.Any(static promise => promise.Name == Progress && promise.Result.Verdict == Verdict.Undecided)) return null;
+        if (!report.Promises.Any(static guarantee => guarantee.Name == Progress && guarantee.Result.Verdict == Verdict.Undecided))
+            return null;
         var duration = trial.Plan.HealedAt + Quiet;
         return duration > trial.Settings.Duration && duration <= asked.Duration
             ? trial with { Settings = trial.Settings with { Duration = duration } }
@@ -162,7 +163,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
     /// <summary>The time needed to detect that a system has stopped for good.</summary>
     private TimeSpan Quiet { get; } = RunSetup.Create(system, asked, FaultPlan.Empty).Promises
-        .Select(static promise => promise.Bound).DefaultIfEmpty().Max() + TimeSpan.FromSeconds(2);
+        .Select(static guarantee => guarantee.Bound).DefaultIfEmpty().Max() + TimeSpan.FromSeconds(2);
 
     /// <summary>The possible targets and times of faults in a run.</summary>
     private FaultFrame FrameOf(RunSettings settings, TimeSpan rest)

@@ -9,9 +9,9 @@ namespace Faultline.Workbench.Shrinking;
 /// <summary>Runs a candidate and checks whether it fails like the original run: the same guarantee with the same verdict.</summary>
 /// <remarks>
 /// Candidates run on several threads, and the first in their order counts, so that the answer does not depend on the threads. A
-/// candidate that is not possible, that holds, that is undecided or that breaks only another promise does not fail.
+/// candidate that is not possible, that holds, that is undecided or that breaks only another guarantee does not fail.
 /// </remarks>
-internal sealed class Oracle(PromiseReport promise, ShrinkOptions options)
+internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
 {
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly ConcurrentDictionary<ulong, bool> _known = [];
@@ -68,7 +68,7 @@ internal sealed class Oracle(PromiseReport promise, ShrinkOptions options)
     {
         var digest = candidate.Digest();
         if (_known.TryGetValue(digest, out var known)) return known;
-        return _known[digest] = Run(candidate) is { } run && ResultOf(run) is { } result && result.Verdict == promise.Result.Verdict
+        return _known[digest] = Run(candidate) is { } run && ResultOf(run) is { } result && result.Verdict == guarantee.Result.Verdict
             && (!candidate.Settings.HasPrograms || IsSameEnd(result));
     }
 
@@ -88,12 +88,12 @@ internal sealed class Oracle(PromiseReport promise, ShrinkOptions options)
     }
 
     /// <summary>The result of a run for the guarantee; null if it was not checked.</summary>
-    public CheckResult? ResultOf(CompletedRun run) => run.Report.Promises.FirstOrDefault(one => one.Name == promise.Name)?.Result;
+    public CheckResult? ResultOf(CompletedRun run) => run.Report.Promises.FirstOrDefault(one => one.Name == guarantee.Name)?.Result;
 
     /// <summary>
     /// All ways in which programs end badly break the same guarantee, even a run that is too short for them to start. So the words must
     /// be the same, too, except for numbers.
     /// </summary>
     private bool IsSameEnd(CheckResult result) =>
-        SearchFinding.FailureOf(promise.Name, result.Detail) == SearchFinding.FailureOf(promise.Name, promise.Result.Detail);
+        SearchFinding.FailureOf(guarantee.Name, result.Detail) == SearchFinding.FailureOf(guarantee.Name, guarantee.Result.Detail);
 }

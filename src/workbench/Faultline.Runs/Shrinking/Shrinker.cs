@@ -25,15 +25,15 @@ public static class Shrinker
     public static ShrunkRun Shrink(CompletedRun run, ShrinkOptions options)
     {
         if (run.Report.IsReal) throw new BadInputException("a run in real time cannot be shrunk, because it does not repeat");
-        var promise = PromiseOf(run.Report, options.Promise);
-        var oracle = new Oracle(promise, options);
+        var guarantee = GuaranteeOf(run.Report, options.Promise);
+        var oracle = new Oracle(guarantee, options);
         var search = new Search(Candidate.From(run), oracle, options.Progress) { ChosenOperations = run.Invocations.Count };
         var original = search.Current;
         if (original.Settings.HasPrograms) ShrinkPrograms(search, oracle);
         else ShrinkNodes(search, oracle);
         var shrunk = Runner.Run(
             search.Current.Setup(), new RunOptions { KeepFingerprints = true, Cancellation = options.Cancellation });
-        return new ShrunkRun(promise.Name, (original, run), (search.Current, shrunk), oracle.Tries, oracle.End, oracle.Elapsed);
+        return new ShrunkRun(guarantee.Name, (original, run), (search.Current, shrunk), oracle.Tries, oracle.End, oracle.Elapsed);
     }
 
     private static void ShrinkNodes(Search search, Oracle oracle)
@@ -109,11 +109,11 @@ public static class Shrinker
         }
     }
 
-    /// <summary>The promise that failed: a broken one before one that was exceeded.</summary>
-    private static PromiseReport PromiseOf(RunReport report, string? wanted)
+    /// <summary>The guarantee that failed: a broken one before one that was exceeded.</summary>
+    private static PromiseReport GuaranteeOf(RunReport report, string? wanted)
     {
-        var broken = report.Promises.Where(static promise => promise.Result.Verdict is Verdict.Broken or Verdict.Exceeded)
-            .OrderBy(static promise => promise.Result.Verdict).ToArray();
+        var broken = report.Promises.Where(static guarantee => guarantee.Result.Verdict is Verdict.Broken or Verdict.Exceeded)
+            .OrderBy(static guarantee => guarantee.Result.Verdict).ToArray();
         if (broken.Length == 0)
         {
             throw report.Verdict == Verdict.Held
@@ -122,7 +122,7 @@ public static class Shrinker
         }
 
         if (wanted is null) return broken[0];
-        return broken.FirstOrDefault(promise => promise.Name == wanted) ?? throw new BadInputException(
+        return broken.FirstOrDefault(guarantee => guarantee.Name == wanted) ?? throw new BadInputException(
             $"the guarantee {wanted} did not fail in this run. These failed: {string.Join(", ", broken.Select(static p => p.Name))}");
     }
 }

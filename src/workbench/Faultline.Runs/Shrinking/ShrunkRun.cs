@@ -10,10 +10,10 @@ public sealed class ShrunkRun
     private readonly Candidate _after;
 
     internal ShrunkRun(
-        string promise, (Candidate Parts, CompletedRun Run) before, (Candidate Parts, CompletedRun Run) after, int tries, ShrinkEnd end,
+        string guarantee, (Candidate Parts, CompletedRun Run) before, (Candidate Parts, CompletedRun Run) after, int tries, ShrinkEnd end,
         TimeSpan wallTime)
     {
-        (Promise, Run, Tries, End, WallTime) = (promise, after.Run, tries, end, wallTime);
+        (Promise, Run, Tries, End, WallTime) = (guarantee, after.Run, tries, end, wallTime);
         (_before, _after) = (before.Parts, after.Parts);
         (Before, After) = (RunSize.From(before.Parts, before.Run), RunSize.From(after.Parts, after.Run));
     }

@@ -10,7 +10,7 @@ internal static class TimePasses
     /// <summary>The shortest run.</summary>
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
 
-    /// <summary>Takes the end of the run away, up to the moment at which the promise is broken.</summary>
+    /// <summary>Takes the end of the run away, up to the moment at which the guarantee is broken.</summary>
     public static void EndEarlier(Search search)
     {
         // Until then nothing changes, so whether a run is long enough can be found by halving; in thirds, for two cores.

@@ -9,7 +9,7 @@ public static class FirstViolation
     /// <summary>Gets the time of the first violation.</summary>
     /// <param name="report">The report.</param>
     /// <returns>The time; null if there is none or its time is unknown.</returns>
-    public static TimeSpan? Of(RunReport report) => report.Promises.Select(static promise => promise.Result)
+    public static TimeSpan? Of(RunReport report) => report.Promises.Select(static guarantee => guarantee.Result)
         .Where(static result => result.Verdict is Verdict.Broken or Verdict.Exceeded)
         .Select(static result => result.ShownAt ?? result.Evidence.Where(static entry => entry.HasEnded).Max(CompletionOf))
         .Min();

@@ -13,7 +13,7 @@ namespace Faultline.Workbench.Traces;
 /// The answer may also become right because other messages now arrive in another order. So those faults are wanted that break the guarantee
 /// without all others, too.
 /// </remarks>
-internal sealed class CauseSearch(CompletedRun run, WrongRead wrong, Promise promise, CancellationToken cancellation)
+internal sealed class CauseSearch(CompletedRun run, WrongRead wrong, Promise guarantee, CancellationToken cancellation)
 {
     /// <summary>A key that cannot be decided quickly proves nothing.</summary>
     private static readonly SearchLimits Limits = new() { Steps = 1_000_000, States = 200_000, ShrinkSteps = 0 };
@@ -31,10 +31,10 @@ internal sealed class CauseSearch(CompletedRun run, WrongRead wrong, Promise pro
     public static FaultCause? Find(CompletedRun run, CancellationToken cancellation)
     {
         if (WrongRead.In(run.Report) is not { } wrong) return null;
-        var promise = run.Setup.Promises.FirstOrDefault(promise => promise.Name == wrong.Guarantee);
-        return promise is null || Guarantees.Watch(promise, run.Setup) is not null
+        var guarantee = run.Setup.Promises.FirstOrDefault(guarantee => guarantee.Name == wrong.Guarantee);
+        return guarantee is null || Guarantees.Watch(guarantee, run.Setup) is not null
             ? null
-            : new CauseSearch(run, wrong, promise, cancellation).Find();
+            : new CauseSearch(run, wrong, guarantee, cancellation).Find();
     }
 
     private FaultCause? Find()
@@ -79,7 +79,7 @@ internal sealed class CauseSearch(CompletedRun run, WrongRead wrong, Promise pro
         OneMore(2 * Time) && _trials.Repeat(faults, 2 * Time) is { } history && Check(history) == Verdict.Broken;
 
     private Verdict Check(History history) =>
-        Guarantees.Check(promise, run.Setup, history, new CheckTerms(Limits, cancellation)).Verdict;
+        Guarantees.Check(guarantee, run.Setup, history, new CheckTerms(Limits, cancellation)).Verdict;
 
     private bool OneMore(TimeSpan until)
     {

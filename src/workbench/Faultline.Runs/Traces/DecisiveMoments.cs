@@ -34,8 +34,8 @@ public static class DecisiveMoments
     /// <returns>The period.</returns>
     public static DecisiveWindow Of(RunReport report, int steps = RunTrace.MostSteps)
     {
-        var broken = report.Promises.Where(static promise => promise.Result.Verdict is Verdict.Broken or Verdict.Exceeded)
-            .OrderBy(static promise => promise.Result.Verdict).ToList();
+        var broken = report.Promises.Where(static guarantee => guarantee.Result.Verdict is Verdict.Broken or Verdict.Exceeded)
+            .OrderBy(static guarantee => guarantee.Result.Verdict).ToList();
         var (reason, focus) = broken.Count > 0 ? FocusOf(broken[0]) : FocusOfUnbroken(report);
         var moments = broken.SelectMany(MomentsOf).Append(focus).Distinct().OrderBy(static moment => moment.From).ToList();
         return new DecisiveWindow
@@ -51,16 +51,16 @@ public static class DecisiveMoments
     internal static TimeSpan Distance(DecisiveMoment moment, TimeSpan time) =>
         time < moment.From ? moment.From - time : time > moment.Until ? (time - moment.Until) * AfterShare : TimeSpan.Zero;
 
-    private static (string Reason, DecisiveMoment Focus) FocusOf(PromiseReport promise)
+    private static (string Reason, DecisiveMoment Focus) FocusOf(PromiseReport guarantee)
     {
         // The contradiction is complete when the last operation of the proof is.
-        var moments = MomentsOf(promise).ToList();
+        var moments = MomentsOf(guarantee).ToList();
         var focus = moments.Find(static moment => moment.Operation is null) ?? moments.MaxBy(static moment => moment.Until);
-        if (focus is null) return ($"at the start, because the time at which {promise.Name} failed is unknown", Start);
+        if (focus is null) return ($"at the start, because the time at which {guarantee.Name} failed is unknown", Start);
         return (
             focus.Operation is null
-                ? $"when {promise.Name} failed"
-                : $"around the operations that violate {promise.Name}",
+                ? $"when {guarantee.Name} failed"
+                : $"around the operations that violate {guarantee.Name}",
             focus);
     }
 
@@ -82,18 +82,18 @@ public static class DecisiveMoments
 
     private static DecisiveMoment At(TimeSpan time, string label) => new(time, time, label);
 
-    private static IEnumerable<DecisiveMoment> MomentsOf(PromiseReport promise)
+    private static IEnumerable<DecisiveMoment> MomentsOf(PromiseReport guarantee)
     {
-        if (promise.Result.ShownAt is { } shown)
+        if (guarantee.Result.ShownAt is { } shown)
         {
-            yield return At(shown, promise.Name);
+            yield return At(shown, guarantee.Name);
             yield break;
         }
 
-        var left = Math.Max(0, promise.Result.Evidence.Count - MaxMoments);
-        for (var place = left; place < promise.Result.Evidence.Count; place++)
+        var left = Math.Max(0, guarantee.Result.Evidence.Count - MaxMoments);
+        for (var place = left; place < guarantee.Result.Evidence.Count; place++)
         {
-            var entry = promise.Result.Evidence[place];
+            var entry = guarantee.Result.Evidence[place];
             var label = string.Create(CultureInfo.InvariantCulture, $"{place + 1} {entry.Operation}");
             yield return new DecisiveMoment(entry.Invoked.Time, EndOf(entry), label) { Operation = entry.Invoked.Index };
         }

@@ -11,5 +11,5 @@ internal sealed record TracedRun(RunSetup Setup, History History, IEnumerable<IR
 {
     /// <summary>A completed run with the proofs of its violations.</summary>
     public static TracedRun From(CompletedRun run) => new(
-        run.Setup, run.Report.History, run.Report.Promises.Select(static promise => promise.Result.Evidence), run.Report.VirtualTime);
+        run.Setup, run.Report.History, run.Report.Promises.Select(static guarantee => guarantee.Result.Evidence), run.Report.VirtualTime);
 }

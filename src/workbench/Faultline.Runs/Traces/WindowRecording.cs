@@ -10,9 +10,9 @@ internal sealed class WindowRecording : WorldObserver
 
     /// <summary>A recording that has not begun.</summary>
     /// <param name="stretches">The stretches to keep, in order of time.</param>
-    /// <param name="mostSteps">The most steps kept of each stretch.</param>
-    public WindowRecording(IReadOnlyList<Stretch> stretches, int mostSteps) =>
-        _recordings = [.. stretches.Select(stretch => new Recording(stretch.From, stretch.Until, mostSteps))];
+    /// <param name="maxSteps">The most steps kept of each stretch.</param>
+    public WindowRecording(IReadOnlyList<Stretch> stretches, int maxSteps) =>
+        _recordings = [.. stretches.Select(stretch => new Recording(stretch.From, stretch.Until, maxSteps))];
 
     public override bool WantsTrace => true;
 

@@ -15,8 +15,8 @@ internal sealed record WrongRead(string Guarantee, IReadOnlyList<HistoryEntry> P
     /// <summary>Finds the wrong read of the first guarantee that failed; null if no read proves that.</summary>
     public static WrongRead? In(RunReport report)
     {
-        var failed = report.Promises.FirstOrDefault(static promise =>
-            promise.Result is { Verdict: Verdict.Broken or Verdict.Exceeded, Evidence.Count: > 0 });
+        var failed = report.Promises.FirstOrDefault(static guarantee =>
+            guarantee.Result is { Verdict: Verdict.Broken or Verdict.Exceeded, Evidence.Count: > 0 });
         return failed?.Result.Evidence.Where(IsAnsweredRead).MaxBy(static entry => entry.Completed) is { } read
             ? new WrongRead(failed.Name, failed.Result.Evidence, read)
             : null;

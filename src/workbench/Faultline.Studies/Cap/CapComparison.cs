@@ -66,8 +66,8 @@ public static class CapComparison
     private static CapSystem Measure(CapRequest request, SystemVariant subject, RunSetup setup, CancellationToken cancellation)
     {
         var found = CapMeter.Measure(request, Runner.Serve(setup, cancellation).History);
-        string[] promised = [.. setup.Promises.Select(static promise => promise.Name)];
-        var readsFindWrites = promised.Contains(Promise.Linearizable.Name) || promised.Contains(Promise.ReadYourWrites.Name);
+        string[] guarantees = [.. setup.Promises.Select(static guarantee => guarantee.Name)];
+        var readsFindWrites = guarantees.Contains(Promise.Linearizable.Name) || guarantees.Contains(Promise.ReadYourWrites.Name);
         return new CapSystem(
             subject, found.Before, found.Majority, found.Minority, found.After, found.LostWrites, found.ConflictingKeys, found.Converged,
             CapChoice.Create(found, readsFindWrites))

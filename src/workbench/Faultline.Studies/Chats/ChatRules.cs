@@ -35,7 +35,7 @@ internal static class ChatRules
         var best = kept.MinBy(cost)!;
         var others = all.Where(other => other != best)
             .Select(other => string.Create(
-                CultureInfo.InvariantCulture, $"{other.Name}: {fact(other)}{(kept.Contains(other) ? "" : ", and it broke a promise")}"));
+                CultureInfo.InvariantCulture, $"{other.Name}: {fact(other)}{(kept.Contains(other) ? "" : ", and it broke a guarantee")}"));
         return kept.Length > 1 && kept.All(one => cost(one).Equals(cost(best)))
             ? new Advice(where, rule, null, $"both alike: {fact(best)}")
             : new Advice(where, rule, best.Name, string.Join("; ", others.Prepend($"{best.Name}: {fact(best)}")));

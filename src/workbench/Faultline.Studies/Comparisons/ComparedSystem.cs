@@ -76,7 +76,7 @@ internal sealed class ComparedSystem(string name, SystemDefinition definition, R
         }
 
         // A run must be long enough to show progress within its bound.
-        var least = 3 * setup.Promises.Max(static promise => promise.Bound);
+        var least = 3 * setup.Promises.Max(static guarantee => guarantee.Bound);
         return settings.Duration >= least ? setup : RunSetup.Create(settings with { Duration = least });
     }
 

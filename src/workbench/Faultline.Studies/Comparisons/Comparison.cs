@@ -141,7 +141,8 @@ public static class Comparison
             Verdict = report.Verdict,
             NotHeld =
             [
-                .. report.Promises.Where(static promise => promise.Result.Verdict != Verdict.Held).Select(static promise => promise.Name),
+                .. report.Promises.Where(static guarantee => guarantee.Result.Verdict != Verdict.Held)
+                    .Select(static guarantee => guarantee.Name),
             ],
             NotCovered = report.NotCovered,
             Served = hasFault && usual > 0 ? Math.Min(1, (double)answered / usual) : null,
@@ -166,7 +167,7 @@ public static class Comparison
             Settings = compared.Settings,
             Summary = compared.System.Summary,
             IsOpen = compared.System.IsOpen,
-            IsLinearizable = compared.Setup.Promises.Any(static promise => promise.Name == Promise.Linearizable.Name),
+            IsLinearizable = compared.Setup.Promises.Any(static guarantee => guarantee.Name == Promise.Linearizable.Name),
             Tolerance = compared.Tolerance,
             Confirmations = compared.Confirmations,
             Costs = new CostFigures(

@@ -29,14 +29,14 @@ internal static class OutcomeJson
             ["median"] = Figures.Milliseconds(report.ServiceLevels.Latency.P50),
             ["p99"] = Figures.Milliseconds(report.ServiceLevels.Latency.P99),
             ["command"] = report.Command,
-            ["guarantees"] = new JsonArray([.. report.Promises.Select(static promise => new JsonObject
+            ["guarantees"] = new JsonArray([.. report.Promises.Select(static guarantee => new JsonObject
             {
-                ["name"] = promise.Name,
-                ["statement"] = promise.Statement,
-                ["verdict"] = RunSummary.NameOf(promise.Result.Verdict),
-                ["detail"] = promise.Result.Detail,
-                ["evidence"] = promise.Result.Verdict is Verdict.Broken or Verdict.Exceeded
-                    ? new JsonArray([.. promise.Result.Evidence.Take(20).Select(static one => new JsonArray(
+                ["name"] = guarantee.Name,
+                ["statement"] = guarantee.Statement,
+                ["verdict"] = RunSummary.NameOf(guarantee.Result.Verdict),
+                ["detail"] = guarantee.Result.Detail,
+                ["evidence"] = guarantee.Result.Verdict is Verdict.Broken or Verdict.Exceeded
+                    ? new JsonArray([.. guarantee.Result.Evidence.Take(20).Select(static one => new JsonArray(
                         one.ToString(), one.Invoked.Index, one.Invoked.Time.TotalSeconds,
                         (one.HasEnded ? one.Completed : one.Invoked).Time.TotalSeconds))])
                     : null,

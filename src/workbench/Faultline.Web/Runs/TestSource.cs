@@ -38,7 +38,7 @@ internal static class TestSource
                 {
                     {{scenario}}var run = Runner.Run({{setup}}, new RunOptions());
 
-                    var details = run.Report.Promises.Select(promise => promise.Result.Detail);
+                    var details = run.Report.Promises.Select(guarantee => guarantee.Result.Detail);
                     Assert.True(run.Report.Verdict == Verdict.Held, string.Join("\n", details));
                 }
             }

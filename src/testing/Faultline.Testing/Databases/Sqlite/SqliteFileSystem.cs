@@ -139,7 +139,7 @@ internal static unsafe class SqliteFileSystem
     {
         public int Version;
         public int FileBytes;
-        public int MostNameBytes;
+        public int MaxNameBytes;
         public nint Next;
         public nint Name;
         public Native* Real;
