@@ -84,9 +84,7 @@ public sealed class EscapeAnalyzerTests
     [Fact]
     public void Every_rule_has_its_section_on_the_page()
     {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(root.FullName, "Faultline.slnx"))) root = root.Parent!;
-        var page = File.ReadAllText(Path.Combine(root.FullName, "docs", "analyzer-rules.md"));
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "analyzer-rules.md"));
 
         Assert.All(Rules.All, rule => Assert.Contains($"## {rule.Id}\n\n**{rule.Title}.**", page, StringComparison.Ordinal));
     }

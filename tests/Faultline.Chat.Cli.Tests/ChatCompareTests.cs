@@ -102,7 +102,7 @@ public sealed class ChatCompareTests : IDisposable
         "src/core/Faultline.Service")]
     public void The_lines_of_code_are_those_of_the_sources(string what, params string[] places)
     {
-        var checkout = Checkout();
+        var checkout = Checkout.Root;
         var files = places.Select(place => Path.Combine(checkout, place)).SelectMany(static place =>
             Directory.Exists(place) ? Directory.EnumerateFiles(place, "*.cs", SearchOption.AllDirectories) : [place]);
 
@@ -111,12 +111,5 @@ public sealed class ChatCompareTests : IDisposable
         var tool = Assembly.LoadFrom(Path.Combine(AppContext.BaseDirectory, "faultline-chat.dll"));
         Assert.Equal($"{counted}", tool.GetCustomAttributes<AssemblyMetadataAttribute>().Single(one => one.Key == "ChatLines." + what).Value);
         Assert.True(counted > 100);
-    }
-
-    private static string Checkout()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "Faultline.slnx"))) folder = folder.Parent!;
-        return folder.FullName;
     }
 }

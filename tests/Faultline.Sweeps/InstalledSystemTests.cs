@@ -4,7 +4,6 @@ using Faultline.Workbench;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Sweeps;
 

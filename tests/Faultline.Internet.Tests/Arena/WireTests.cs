@@ -13,9 +13,7 @@ public sealed class WireTests
     [Fact]
     public void The_committed_examples_are_what_the_code_writes()
     {
-        var folder = AppContext.BaseDirectory;
-        while (!File.Exists(Path.Combine(folder, "Faultline.slnx"))) folder = Path.GetDirectoryName(folder)!;
-        var file = Path.Combine(folder, "tests", "Faultline.Internet.Tests", "Arena", "vectors.json");
+        var file = Path.Combine(Checkout.Root, "tests", "Faultline.Internet.Tests", "Arena", "vectors.json");
         var text = Vectors.Text();
         if (Environment.GetEnvironmentVariable("FAULTLINE_REWRITE") == "1") File.WriteAllText(file, text);
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Sweeps.Docs;
 

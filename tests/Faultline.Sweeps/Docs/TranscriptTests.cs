@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Sweeps.Docs;
 

@@ -1,7 +1,6 @@
 using Faultline.Model.Operations;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Sweeps.Internet;
 

@@ -1,5 +1,3 @@
-using Faultline.Testing.Tests.Docs;
-
 namespace Faultline.Testing.Databases.Tests.Docs;
 
 /// <summary>The first example of the documentation.</summary>

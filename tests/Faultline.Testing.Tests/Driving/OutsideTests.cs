@@ -78,9 +78,7 @@ public sealed class OutsideTests
     [Fact]
     public void The_documentation_has_the_words_of_each_escape()
     {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(root.FullName, "Faultline.slnx"))) root = root.Parent!;
-        var lines = File.ReadAllLines(Path.Combine(root.FullName, "docs", "nondeterminism.md"));
+        var lines = File.ReadAllLines(Path.Combine(Checkout.Root, "docs", "nondeterminism.md"));
 
         Assert.All(Escape.All, escape => Assert.Contains(
             lines, line => line.StartsWith($"| {escape.Found} | {escape.Remedy} | ", StringComparison.Ordinal)));

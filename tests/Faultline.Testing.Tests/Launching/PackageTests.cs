@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Faultline.Testing.Tests.Docs;
 
 namespace Faultline.Testing.Tests.Launching;
 

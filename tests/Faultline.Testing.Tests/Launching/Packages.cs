@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
-using Faultline.Testing.Tests.Docs;
 using Faultline.Testing.Tests.Launching;
 
 [assembly: AssemblyFixture(typeof(Packages))]

@@ -1,5 +1,3 @@
-using Faultline.Testing.Tests.Docs;
-
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>Programs that were written for released packages. Slow, because it builds packages, and each program twice.</summary>

@@ -4,7 +4,6 @@ using System.Text;
 using Faultline.Checking.Transactions;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Checks;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Checks;
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Checks;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Checks;
 

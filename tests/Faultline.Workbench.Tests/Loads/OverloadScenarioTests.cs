@@ -2,7 +2,6 @@ using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Loads;
 

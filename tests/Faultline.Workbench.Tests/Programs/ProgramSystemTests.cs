@@ -5,7 +5,6 @@ using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;
 using Faultline.Workbench.Shrinking;
-using Faultline.Workbench.Tests.Repository;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Tests.Programs;

@@ -1,7 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Released;
 

@@ -5,7 +5,6 @@ using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Scenarios;
 

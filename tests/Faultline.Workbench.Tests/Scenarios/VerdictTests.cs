@@ -1,6 +1,5 @@
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Tests.Repository;
 
 namespace Faultline.Workbench.Tests.Scenarios;
 

@@ -1,4 +1,4 @@
-namespace Faultline.Workbench.Tests.Repository;
+namespace Faultline.Tests;
 
 /// <summary>The repository's own files.</summary>
 internal static class Checkout
@@ -12,6 +12,17 @@ internal static class Checkout
             .Where(static path => !Path.GetRelativePath(Root, path).Split(Path.DirectorySeparatorChar)
                 .Any(static part => part is "artifacts" or "bin" or "obj" or ".git" or "node_modules"))
             .Order(StringComparer.Ordinal);
+
+    public static string Page(string name) => File.ReadAllText(Path.Combine(Root, "docs", name));
+
+    /// <summary>A folder beside the repository, or beside one of its parent folders; null if there is none.</summary>
+    public static string? FindBeside(string folder)
+    {
+        for (var parent = Path.GetDirectoryName(Root); parent is not null; parent = Path.GetDirectoryName(parent))
+            if (Directory.Exists(Path.Combine(parent, folder)))
+                return Path.Combine(parent, folder);
+        return null;
+    }
 
     private static string Find()
     {
