@@ -44,17 +44,17 @@ public static class CausalConsistencyChecker
         if (clocks > MaxClocks)
         {
             return new CausalResult(new CheckResult(Verdict.Undecided,
-                $"{Words.Count(reads.Count, "operation")} of {Words.Count(reads.Order.Processes.Length, "process", "processes")} need "
-                + $"{Words.Number(clocks)} clock values, more than the maximum of {Words.Number(MaxClocks)}; "
+                $"{Figures.Count(reads.Count, "operation")} of {Figures.Count(reads.Order.Processes.Length, "process", "processes")} need "
+                + $"{Figures.Count(clocks)} clock values, more than the maximum of {Figures.Count(MaxClocks)}; "
                 + "check a shorter history"), null);
         }
 
         var isOutOfSteps = false;
         if (Proof.TryFind(reads, Find, cancellation) is { } proof) return new CausalResult(proof.Result, proof.Pattern);
-        var what = $"{Words.Count(reads.Count, "operation")} of {Words.Count(reads.Order.Processes.Length, "process", "processes")}";
+        var what = $"{Figures.Count(reads.Count, "operation")} of {Figures.Count(reads.Order.Processes.Length, "process", "processes")}";
         return new CausalResult(isOutOfSteps
             ? new CheckResult(Verdict.Undecided, $"no violation found in {what}, but the check is incomplete "
-                + $"after {Words.Number(limits.Steps)} steps; raise the limits, or check a shorter history")
+                + $"after {Figures.Count(limits.Steps)} steps; raise the limits, or check a shorter history")
             : new CheckResult(Verdict.Held, $"no violation of {Name(meaning)} in {what}{LeftOut(reads)}"), null);
 
         Contradiction? Find(ReadsFrom part, CancellationToken stop, out Precedence precedence)
@@ -75,5 +75,5 @@ public static class CausalConsistencyChecker
     };
 
     private static string LeftOut(ReadsFrom history) => history.LeftOut == 0 ? "" :
-        $"; ignored: {Words.Count(history.LeftOut, "failed compare-and-set")}";
+        $"; ignored: {Figures.Count(history.LeftOut, "failed compare-and-set")}";
 }

@@ -44,7 +44,7 @@ public static class ChatLossChecker
             if (page.Last < last)
             {
                 return Broken(
-                    $"{Named(entry)} found only {Words.Count(page.Last, "message")}, although {Named(lastEntry)} had got number {last}",
+                    $"{Named(entry)} found only {Figures.Count(page.Last, "message")}, although {Named(lastEntry)} had got number {last}",
                     lastEntry, entry);
             }
 
@@ -56,8 +56,8 @@ public static class ChatLossChecker
             }
         }
 
-        var counts = $"{Words.Count(total, "message")} acknowledged, {Words.Number(total - shown.Count)} of them never read later; "
-            + $"{Words.Count(pages, "page")} read";
+        var counts = $"{Figures.Count(total, "message")} acknowledged, {Figures.Count(total - shown.Count)} of them never read later; "
+            + $"{Figures.Count(pages, "page")} read";
         return total > 0 && shown.Count == 0 ? new CheckResult(Verdict.Undecided, counts) : new CheckResult(Verdict.Held, counts);
     }
 

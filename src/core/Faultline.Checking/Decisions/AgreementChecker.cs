@@ -30,7 +30,7 @@ public sealed class AgreementChecker(int window = 1 << 20) : INodeEventChecker
     /// <inheritdoc />
     public CheckResult Conclude(History history) => _finding.Conclude(
         _decisions.TooOld == 0 ? null :
-            $"{Words.Count(_decisions.TooOld, "decision")} of {Words.Number(_decided)} came after "
-            + $"{Words.Number(window)} later indexes and could not be compared; use a larger window",
-        $"{Words.Count(_decided, "decision")} agree");
+            $"{Figures.Count(_decisions.TooOld, "decision")} of {Figures.Count(_decided)} came after "
+            + $"{Figures.Count(window)} later indexes and could not be compared; use a larger window",
+        $"{Figures.Count(_decided, "decision")} agree");
 }

@@ -74,8 +74,8 @@ public sealed class ClockErrorChecker(DateTimeOffset epoch, int driftPerMillion)
 
         return finding.Conclude(
             _readings.Count == without ? "no node claimed an error bound while most references were right" : null,
-            $"{Words.Count(_readings.Count - without, "reading")}"
-                + (without > 0 ? $"; {Words.Number(without)} more ignored because most references were wrong" : "")
+            $"{Figures.Count(_readings.Count - without, "reading")}"
+                + (without > 0 ? $"; {Figures.Count(without)} more ignored because most references were wrong" : "")
                 + (largest is var (off, at) ? $", at most {Milliseconds(off)} off ({at.Node} at {Words.Seconds(at.Time)})" : ""));
 
         void Look(in Reading reading, TimeSpan off, TimeSpan bound, string what)

@@ -24,7 +24,7 @@ internal sealed class Finding
     {
         if (_first is not null)
         {
-            var detail = _count == 1 ? _first : $"{_first}; {Words.Count(_count - 1, "more violation")} followed";
+            var detail = _count == 1 ? _first : $"{_first}; {Figures.Count(_count - 1, "more violation")} followed";
             return new CheckResult(Verdict.Broken, detail, _evidence) { ShownAt = _firstAt };
         }
 

@@ -37,7 +37,7 @@ public sealed class IdOrderChecker(TimeSpan within) : INodeEventChecker
     }
 
     /// <inheritdoc />
-    public CheckResult Conclude(History history) => _finding.Conclude(null, $"{Words.Count(_ids, "id")}, all in order");
+    public CheckResult Conclude(History history) => _finding.Conclude(null, $"{Figures.Count(_ids, "id")}, all in order");
 
     private void Report(in Issue before, in Issue after) => _finding.Add(after.Time, !_finding.IsFirst ? null
         : $"{after.Node} issued {after.Id} at {Words.Seconds(after.Time)}, which sorts before {before.Id}, issued by {before.Node} at "

@@ -33,9 +33,9 @@ public sealed class IntegrityChecker(int window = 1 << 18) : INodeEventChecker
         var tooOld = _decisionsOfNode.Values.Sum(static decisions => decisions.TooOld);
         return _finding.Conclude(
             tooOld == 0 ? null :
-                $"{Words.Count(tooOld, "decision")} of {Words.Number(_decided)} came after "
-                    + $"{Words.Number(window)} later "
+                $"{Figures.Count(tooOld, "decision")} of {Figures.Count(_decided)} came after "
+                    + $"{Figures.Count(window)} later "
                 + "indexes of the same node and could not be compared; use a larger window",
-            $"{Words.Count(_decided, "decision")} of {Words.Count(_decisionsOfNode.Count, "node")}, none changed");
+            $"{Figures.Count(_decided, "decision")} of {Figures.Count(_decisionsOfNode.Count, "node")}, none changed");
     }
 }

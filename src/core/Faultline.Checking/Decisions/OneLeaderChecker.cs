@@ -25,7 +25,7 @@ public sealed class OneLeaderChecker(int window = 1 << 16) : INodeEventChecker
     /// <inheritdoc />
     public CheckResult Conclude(History history) => _finding.Conclude(
         _leaders.TooOld == 0 ? null :
-            $"{Words.Count(_leaders.TooOld, "election")} of {Words.Number(_elections)} came after "
-            + $"{Words.Number(window)} later terms and could not be compared; use a larger window",
-        $"{Words.Count(_elections, "election")}, one leader in each term");
+            $"{Figures.Count(_leaders.TooOld, "election")} of {Figures.Count(_elections)} came after "
+            + $"{Figures.Count(window)} later terms and could not be compared; use a larger window",
+        $"{Figures.Count(_elections, "election")}, one leader in each term");
 }

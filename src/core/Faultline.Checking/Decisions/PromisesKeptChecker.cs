@@ -27,8 +27,8 @@ public sealed class PromisesKeptChecker(int most = 1 << 20) : INodeEventChecker
     /// <inheritdoc />
     public CheckResult Conclude(History history) => _finding.Conclude(
         _forgotten == 0 ? null :
-            $"{Words.Count(_forgotten, "promise")} exceeded the maximum of {Words.Number(most)} to remember and could not be checked",
-        $"{Words.Count(_acceptances, "acceptance")}, none below a promise");
+            $"{Figures.Count(_forgotten, "promise")} exceeded the maximum of {Figures.Count(most)} to remember and could not be checked",
+        $"{Figures.Count(_acceptances, "acceptance")}, none below a promise");
 
     private void OnPromised(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
     {

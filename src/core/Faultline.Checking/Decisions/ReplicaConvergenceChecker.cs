@@ -53,7 +53,7 @@ public sealed class ReplicaConvergenceChecker(TimeSpan healed, TimeSpan bound, T
         if (_first is { } first) return new CheckResult(Verdict.Broken, first.Words) { ShownAt = first.Time };
         return _versions == 0
             ? new CheckResult(Verdict.Undecided, "no replica stored a value")
-            : new CheckResult(Verdict.Held, $"{Words.Count(_versions, "version")} of {Words.Count(_keys.Count, "key")}, each "
+            : new CheckResult(Verdict.Held, $"{Figures.Count(_versions, "version")} of {Figures.Count(_keys.Count, "key")}, each "
                 + $"on all replicas within {Words.Seconds(_longest)}");
     }
 

@@ -24,5 +24,5 @@ public sealed class SupplyChecker : INodeEventChecker
 
     /// <inheritdoc />
     public CheckResult Conclude(History history) =>
-        _finding.Conclude(null, $"{Words.Count(_looks, "count")} of all coins, none above the scheduled supply");
+        _finding.Conclude(null, $"{Figures.Count(_looks, "count")} of all coins, none above the scheduled supply");
 }

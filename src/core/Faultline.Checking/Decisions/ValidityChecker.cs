@@ -69,8 +69,8 @@ public sealed class ValidityChecker(int most = 1 << 20) : INodeEventChecker
 
         return finding.Conclude(
             _unchecked == 0 ? null :
-                $"{Words.Count(_unchecked, "decision")} could not be checked: the value was not reported as text, or more than "
-                + $"{Words.Number(most)} different values were decided",
-            $"{Words.Count(_decisions.Count, "different decision")}, all of proposed values");
+                $"{Figures.Count(_unchecked, "decision")} could not be checked: the value was not reported as text, or more than "
+                + $"{Figures.Count(most)} different values were decided",
+            $"{Figures.Count(_decisions.Count, "different decision")}, all of proposed values");
     }
 }

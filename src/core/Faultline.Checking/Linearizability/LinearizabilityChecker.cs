@@ -50,8 +50,8 @@ public static class LinearizabilityChecker
     private static string HowItHeld(List<PartFinding> findings, long states)
     {
         var operations = findings.Sum(static finding => (long)finding.Part.Entries.Count);
-        return $"{Words.Count(operations, "operation")} in {Words.Count(findings.Count, "part")} "
+        return $"{Figures.Count(operations, "operation")} in {Figures.Count(findings.Count, "part")} "
             + $"{(operations == 1 ? "is" : "are")} linearizable "
-            + (states == 0 ? "(no search needed)" : $"({Words.Count(states, "state")} explored)");
+            + (states == 0 ? "(no search needed)" : $"({Figures.Count(states, "state")} explored)");
     }
 }

@@ -66,7 +66,7 @@ public static class ProgressChecker
         if (undecided is not null) return new CheckResult(Verdict.Undecided, undecided);
         return answered == 0
             ? new CheckResult(Verdict.Undecided, $"no client sent a request after {Words.Seconds(healed)}")
-            : new CheckResult(Verdict.Held, $"{answered} of {Words.Count(clients, "client")} sent requests after "
+            : new CheckResult(Verdict.Held, $"{answered} of {Figures.Count(clients, "client")} sent requests after "
                 + $"{Words.Seconds(healed)} "
                 + $"and none waited longer than {Words.Seconds(slowest)} for an answer; the bound is {Words.Seconds(bound)}");
     }
@@ -78,8 +78,8 @@ public static class ProgressChecker
         return new CheckResult(
             Verdict.Undecided,
             "a fault was active until the end of the run: end it earlier to see whether clients recover"
-            + (waits.Count == 0 ? "" : $"; {waits.Count} of {Words.Count(entriesOf.Length, "client")} were still waiting, the longest for "
-                + Words.Seconds(waits.Max())));
+            + (waits.Count == 0 ? "" : $"; {waits.Count} of {Figures.Count(entriesOf.Length, "client")} were still waiting, "
+                + $"the longest for {Words.Seconds(waits.Max())}"));
     }
 
     /// <summary>The time for which a client has been waiting at the end of the run, from its first unanswered request on.</summary>
@@ -148,7 +148,7 @@ public static class ProgressChecker
         answer ??= entries.Find(entry => entry.Outcome == OperationOutcome.Ok && entry.Completed.Time > asked);
         var inWindow = entries.FindAll(entry => entry.Completed.Time >= asked && entry.Invoked.Time <= asked + bound);
         var detail = $"c{client + 1} got no answer for more than {Words.Seconds(bound)} from {Words.Seconds(asked)} on: "
-            + $"{Words.Count(inWindow.Count, "unanswered operation")}, the first "
+            + $"{Figures.Count(inWindow.Count, "unanswered operation")}, the first "
             + $"`{inWindow[0]}`; "
             + (answer is null ? "no answer until the end of the run" : $"the next answer came at {Words.Seconds(answer.Completed.Time)}")
             + (last is null

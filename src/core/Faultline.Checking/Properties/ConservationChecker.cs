@@ -41,10 +41,10 @@ public static class ConservationChecker
         }
 
         if (first is var (broken, what)) return Broken(
-            broken, wrong == 1 ? what : $"{what}; {Words.Number(wrong)} of {Words.Count(reads, "read")} are wrong");
+            broken, wrong == 1 ? what : $"{what}; {Figures.Count(wrong)} of {Figures.Count(reads, "read")} are wrong");
 
         return new CheckResult(Verdict.Held,
-            $"{Words.Count(reads, "read")} of {Words.Count(known.Count, "account")}, each with a total of {total}");
+            $"{Figures.Count(reads, "read")} of {Figures.Count(known.Count, "account")}, each with a total of {total}");
 
         string? Validate(IReadOnlyList<Account> found)
         {

@@ -54,7 +54,7 @@ public static class ConvergenceChecker
         return reads == 0
             ? new CheckResult(Verdict.Undecided, $"no key was read twice, {Words.Seconds(rest)} or more after its last change; "
                 + "read each key at each replica at the end of the run")
-            : new CheckResult(Verdict.Held, $"{Words.Count(reads, "final read")} agree");
+            : new CheckResult(Verdict.Held, $"{Figures.Count(reads, "final read")} agree");
     }
 
     private static string Saw((HistoryEntry Entry, ValueAccess Access) read) =>

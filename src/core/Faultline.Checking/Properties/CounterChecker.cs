@@ -28,7 +28,7 @@ public static class CounterChecker
                 return Broken(history, read, value, isTooSmall: value < least, SumRange.Words(least, greatest));
         }
 
-        return new CheckResult(Verdict.Held, $"{Words.Count(reads, "read")}, each within the possible bounds");
+        return new CheckResult(Verdict.Held, $"{Figures.Count(reads, "read")}, each within the possible bounds");
     }
 
     /// <remarks>

@@ -30,8 +30,10 @@ public static class LogChecker
             ?? records.FindLost() ?? LogCircles.Find(history, records);
         if (broken is not null) return broken;
         if (records.Polls == 0) return new CheckResult(Verdict.Undecided, "no records were polled, so the logs could not be checked");
-        var unseen = records.NeverPolled == 0 ? "" : $"; {Words.Count(records.NeverPolled, "acknowledged record")} at the end never polled";
+        var unseen = records.NeverPolled == 0
+            ? ""
+            : $"; {Figures.Count(records.NeverPolled, "acknowledged record")} at the end never polled";
         return new CheckResult(Verdict.Held,
-            $"{Words.Count(records.Count, "record")}, each at one offset; {Words.Count(records.Polls, "poll")}{unseen}");
+            $"{Figures.Count(records.Count, "record")}, each at one offset; {Figures.Count(records.Polls, "poll")}{unseen}");
     }
 }

@@ -56,7 +56,7 @@ public static class LostWritesChecker
         return reads == 0
             ? new CheckResult(Verdict.Undecided, $"no client read anything after {Words.Seconds(healed + bound)}")
             : new CheckResult(
-                Verdict.Held, $"{Words.Count(writes, "acknowledged write")}, none lost in {Words.Count(reads, "read")}");
+                Verdict.Held, $"{Figures.Count(writes, "acknowledged write")}, none lost in {Figures.Count(reads, "read")}");
     }
 
     private sealed class Key(int clients, TimeSpan from, TimeSpan bound, bool isAllUnknown)

@@ -41,7 +41,7 @@ public static class NoDuplicatesChecker
             found ??= (first[id], entry, id);
         }
 
-        var counts = $"{Words.Count(first.Count + twice, "id")}, {(twice == 0 ? "no duplicates" : Words.Count(twice, "duplicate"))}";
+        var counts = $"{Figures.Count(first.Count + twice, "id")}, {(twice == 0 ? "no duplicates" : Figures.Count(twice, "duplicate"))}";
         return found is not var (one, other, given)
             ? new CheckResult(Verdict.Held, counts)
             : new CheckResult(
@@ -73,6 +73,6 @@ public static class NoDuplicatesChecker
             }
         }
 
-        return new CheckResult(Verdict.Held, $"{Words.Number(count)} {(isEachByItself ? "deliveries" : "ids")}, no duplicates");
+        return new CheckResult(Verdict.Held, $"{Figures.Count(count)} {(isEachByItself ? "deliveries" : "ids")}, no duplicates");
     }
 }

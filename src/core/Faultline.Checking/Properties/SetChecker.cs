@@ -96,9 +96,9 @@ public static class SetChecker
         }
 
         List<Missing> bad = which == SetReads.Every ? [.. lost, .. stale] : lost;
-        var counts = $"{Words.Count(known, "element")} {(known == added ? "acknowledged" : "acknowledged or read")}: "
-            + $"{Words.Number(lost.Count)} lost{Names(lost)}, {Words.Number(stale.Count)} stale{Names(stale)}{Delay(stale)}, "
-            + $"{Words.Number(neverRead)} never read";
+        var counts = $"{Figures.Count(known, "element")} {(known == added ? "acknowledged" : "acknowledged or read")}: "
+            + $"{Figures.Count(lost.Count)} lost{Names(lost)}, {Figures.Count(stale.Count)} stale{Names(stale)}{Delay(stale)}, "
+            + $"{Figures.Count(neverRead)} never read";
         if (bad.Count > 0)
         {
             var (value, proof, read, _) = bad[0];
@@ -108,7 +108,7 @@ public static class SetChecker
 
         return neverRead == known
             ? new CheckResult(Verdict.Undecided, $"{counts}; {WhyUnread(history)}")
-            : new CheckResult(Verdict.Held, $"{counts}; {Words.Count(reads.Count, "read")}");
+            : new CheckResult(Verdict.Held, $"{counts}; {Figures.Count(reads.Count, "read")}");
 
         Element Of(string value)
         {
@@ -128,7 +128,7 @@ public static class SetChecker
     {
         if (missing.Count == 0) return "";
         var names = string.Join(", ", missing.Take(MaxNamed).Select(static one => one.Value));
-        return missing.Count > MaxNamed ? $" ({names} and {Words.Number(missing.Count - MaxNamed)} more)" : $" ({names})";
+        return missing.Count > MaxNamed ? $" ({names} and {Figures.Count(missing.Count - MaxNamed)} more)" : $" ({names})";
     }
 
     /// <summary>The longest time between the moment at which an element was known and the last read that missed it.</summary>

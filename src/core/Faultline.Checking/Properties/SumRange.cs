@@ -39,7 +39,7 @@ internal sealed class SumRange
         if (evidence.Count > MaxListed)
         {
             var summed = evidence.RemoveAll(entry => entry.Outcome == OperationOutcome.Ok && entry.Completed < read.Invoked);
-            words += $" (the sum includes {Verdicts.Words.Count(summed, "earlier operation")})";
+            words += $" (the sum includes {Figures.Count(summed, "earlier operation")})";
         }
 
         return new CheckResult(Verdict.Broken, words, evidence) { ShownAt = read.Completed.Time };

@@ -30,8 +30,8 @@ public static class TotalOrderChecker
         ArgumentNullException.ThrowIfNull(logs);
         var broken = gaps == Gaps.OnlyAtTheEnd ? FindFork(logs) : FindCycle(logs);
         var count = logs.Sum(static log => (long)log.Deliveries.Count);
-        return broken ?? new CheckResult(Verdict.Held, $"{Words.Count(count, "delivery", "deliveries")} "
-            + $"to {Words.Count(logs.Count, "receiver")} are in the same order");
+        return broken ?? new CheckResult(Verdict.Held, $"{Figures.Count(count, "delivery", "deliveries")} "
+            + $"to {Figures.Count(logs.Count, "receiver")} are in the same order");
     }
 
     private static CheckResult? FindFork(IReadOnlyList<DeliveryLog> logs)
@@ -43,7 +43,7 @@ public static class TotalOrderChecker
             {
                 var (one, other) = (log.Deliveries[i], longest.Deliveries[i]);
                 if (one.Message == other.Message) continue;
-                return new CheckResult(Verdict.Broken, $"as number {Words.Number(i + 1)}, {log.Receiver} delivered {one.Message} at "
+                return new CheckResult(Verdict.Broken, $"as number {Figures.Count(i + 1)}, {log.Receiver} delivered {one.Message} at "
                     + $"{Words.Seconds(one.Time)}, but {longest.Receiver} delivered {other.Message} at {Words.Seconds(other.Time)}")
                 {
                     ShownAt = one.Time > other.Time ? one.Time : other.Time,

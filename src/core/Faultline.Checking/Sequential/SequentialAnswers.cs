@@ -7,9 +7,9 @@ namespace Faultline.Checking.Sequential;
 internal static class SequentialAnswers
 {
     public static SequentialConsistencyResult Held(ProcessOrder order, List<int> found, long steps, long states) => new(
-        new CheckResult(Verdict.Held, $"{Words.Count(found.Count, "operation")} of "
-            + $"{Words.Count(order.Processes.Length, "process", "processes")} are sequentially consistent "
-            + $"({Words.Count(states, "state")} explored)"),
+        new CheckResult(Verdict.Held, $"{Figures.Count(found.Count, "operation")} of "
+            + $"{Figures.Count(order.Processes.Length, "process", "processes")} are sequentially consistent "
+            + $"({Figures.Count(states, "state")} explored)"),
         steps,
         states,
         [.. found.Select(i => order.Entries[i])]);
@@ -17,8 +17,8 @@ internal static class SequentialAnswers
     public static SequentialConsistencyResult Undecided<TMachine>(SequentialSearch<TMachine> search, long steps)
         where TMachine : struct, ISequentialMachine => new(
         new CheckResult(Verdict.Undecided,
-            $"no result after {Words.Count(search.States, "state")} and {Words.Count(search.Steps, "step")}; "
-            + $"longest legal order {Words.Number(search.Longest)} of {Words.Count(search.Needed, "operation")}; "
+            $"no result after {Figures.Count(search.States, "state")} and {Figures.Count(search.Steps, "step")}; "
+            + $"longest legal order {Figures.Count(search.Longest)} of {Figures.Count(search.Needed, "operation")}; "
             + "raise the limits, or check a shorter history"),
         steps,
         search.States,

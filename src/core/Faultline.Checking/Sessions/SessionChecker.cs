@@ -57,9 +57,9 @@ public static class SessionChecker
         var reads = ReadsFrom.Create(history, model);
         if (SessionContradiction.Find(reads, guarantee) is not { } contradiction)
         {
-            return new CheckResult(Verdict.Held, $"{Words.Count(reads.Count, "operation")} of "
-                + $"{Words.Count(reads.Order.Processes.Length, "process", "processes")}: no violation of {Name(guarantee)}"
-                + (reads.LeftOut == 0 ? "" : $"; ignored: {Words.Count(reads.LeftOut, "failed compare-and-set")}"));
+            return new CheckResult(Verdict.Held, $"{Figures.Count(reads.Count, "operation")} of "
+                + $"{Figures.Count(reads.Order.Processes.Length, "process", "processes")}: no violation of {Name(guarantee)}"
+                + (reads.LeftOut == 0 ? "" : $"; ignored: {Figures.Count(reads.LeftOut, "failed compare-and-set")}"));
         }
 
         var proof = reads.Shrink(contradiction.Operations(), some =>

@@ -32,7 +32,7 @@ public sealed class StreamIntegrityChecker(int most = 1 << 20) : INodeEventCheck
         if (_forgotten > 0)
         {
             return new CheckResult(Verdict.Undecided,
-                $"{Words.Count(_forgotten, "transfer")} exceeded the maximum of {Words.Number(most)} to remember "
+                $"{Figures.Count(_forgotten, "transfer")} exceeded the maximum of {Figures.Count(most)} to remember "
                 + "and could not be checked");
         }
 
@@ -55,7 +55,7 @@ public sealed class StreamIntegrityChecker(int most = 1 << 20) : INodeEventCheck
                 finding.Add(null, $"{sent.Entry}, but {complaint}", sent.Entry);
         var received = transfers.Count(static sent => sent.ReceivedAt is not null);
         return finding.Conclude(
-            null, $"{Words.Number(received)} of {Words.Count(transfers.Count, "transfer")} received, each once, intact and in order");
+            null, $"{Figures.Count(received)} of {Figures.Count(transfers.Count, "transfer")} received, each once, intact and in order");
     }
 
     /// <summary>Finds an error in the result that the client received; null if there is none.</summary>

@@ -93,7 +93,7 @@ internal sealed class LevelVerdicts(Findings findings, LevelCheck? cycles, SideO
             : string.Join(" and ", strongest.Select(IsolationLevels.NameOf));
         if (allowed.Contains(asked))
         {
-            var sentence = $"{Words.Count(transactions, "transaction")} {(transactions == 1 ? "is" : "are")} {name}";
+            var sentence = $"{Figures.Count(transactions, "transaction")} {(transactions == 1 ? "is" : "are")} {name}";
             return new CheckResult(Verdict.Held, strongest.Contains(asked) ? sentence : $"{sentence}, and as strong as {names}");
         }
 

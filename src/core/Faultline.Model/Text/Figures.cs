@@ -11,7 +11,10 @@ public static class Figures
     public static string Count(long count) => count.ToString("N0", Invariant);
 
     /// <summary>A count with its noun: <c>1 fault</c>, <c>2,048 faults</c>.</summary>
-    public static string Count(long count, string noun) => $"{Count(count)} {noun}{(count == 1 ? "" : "s")}";
+    public static string Count(long count, string noun) => Count(count, noun, noun + "s");
+
+    /// <summary>A count with an irregular noun: <c>1 process</c>, <c>2 processes</c>.</summary>
+    public static string Count(long count, string singular, string plural) => $"{Count(count)} {(count == 1 ? singular : plural)}";
 
     /// <summary>Zero or more, with about three digits: <c>0.004</c>, <c>8.02</c>, <c>1,240</c>, <c>2.1e12</c>.</summary>
     public static string Number(double number) => number switch

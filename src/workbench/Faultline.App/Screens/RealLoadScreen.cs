@@ -30,7 +30,7 @@ internal static class RealLoadScreen
     {
         if (latency.Count == 0) return;
         table.AddRow(
-            new Text(what), Words.Cell(latency.Count.ToString("N0", CultureInfo.InvariantCulture)), Time(latency.P50), Time(latency.P99),
+            new Text(what), Words.Cell(Figures.Count(latency.Count)), Time(latency.P50), Time(latency.P99),
             Time(latency.P999), Time(latency.Max));
     }
 

@@ -14,7 +14,7 @@ internal static class HexDump
         var lines = new List<string>();
         var total = (bytes.Length + Width - 1) / Width;
         var first = Math.Max(0, total - MaxLines);
-        if (first > 0) lines.Add($"... {(first * Width).ToString("N0", CultureInfo.InvariantCulture)} bytes before");
+        if (first > 0) lines.Add($"... {Figures.Count(first * Width)} bytes before");
         for (var line = first; line < total; line++)
         {
             var row = bytes[(line * Width)..Math.Min(bytes.Length, (line + 1) * Width)];

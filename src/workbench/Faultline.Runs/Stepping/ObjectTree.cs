@@ -133,7 +133,7 @@ public static class ObjectTree
         Write($"[{place}]", entry, depth - 1, indent, lines, above);
     }
 
-    private static string Count(int count) => count == 1 ? "1 entry" : $"{Figures.Count(count)} entries";
+    private static string Count(int count) => Figures.Count(count, "entry", "entries");
 
     private static bool IsSimple(Type type) =>
         type.IsPrimitive || type.IsEnum || type == typeof(string) || type == typeof(decimal) || typeof(Delegate).IsAssignableFrom(type)

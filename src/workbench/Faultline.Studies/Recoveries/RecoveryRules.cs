@@ -36,7 +36,7 @@ internal static class RecoveryRules
         bestFirst.FirstOrDefault() is { } best
             ? new Advice(
                 where, rule, best.Strategy.Argument,
-                $"{ComparisonWords.Time(best.Costs.Median)} a write, {best.Machines} machine{(best.Machines == 1 ? "" : "s")}; "
+                $"{ComparisonWords.Time(best.Costs.Median)} a write, {Figures.Count(best.Machines, "machine")}; "
                 + $"crash: {After(best.Crash)}; lost machine: {After(best.Loss)}")
             : new Advice(where, rule, null, "none of the compared strategies");
 }

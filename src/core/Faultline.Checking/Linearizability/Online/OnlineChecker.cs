@@ -72,7 +72,7 @@ public sealed class OnlineChecker<TState>(SequentialModel<TState> model, SearchL
             ? new CheckResult(Verdict.Undecided, lost.Trouble!)
             : new CheckResult(
                 Verdict.Held,
-                $"{Words.Count(_operations, "operation")} in {Words.Count(_parts.Count, "part")} are linearizable");
+                $"{Figures.Count(_operations, "operation")} in {Figures.Count(_parts.Count, "part")} are linearizable");
     }
 
     private OnlinePart<TState> PartOf(Operation operation)

@@ -22,13 +22,13 @@ internal sealed record PartFinding(
     public string HowFar(SearchLimits limits)
     {
         var unknown = Part.Entries.Count - Outcome.Known;
-        return $"no result for {Name} after {Words.Count(Outcome.States, "state")} and {Words.Count(Outcome.Steps, "step")}; "
-            + $"longest legal prefix {Words.Number(Outcome.Longest)} of {Words.Count(Outcome.Known, "operation")}, with "
-            + $"{Words.Count(unknown, "more operation")} of unknown outcome; {Outcome.End switch
+        return $"no result for {Name} after {Figures.Count(Outcome.States, "state")} and {Figures.Count(Outcome.Steps, "step")}; "
+            + $"longest legal prefix {Figures.Count(Outcome.Longest)} of {Figures.Count(Outcome.Known, "operation")}, with "
+            + $"{Figures.Count(unknown, "more operation")} of unknown outcome; {Outcome.End switch
             {
                 SearchEnd.OutOfTime => "the time limit was reached: raise it",
-                SearchEnd.OutOfStates => $"the limit of {Words.Count(limits.States, "state")} was reached: raise it",
-                _ => $"the limit of {Words.Count(limits.Steps, "step")} was reached: raise it",
+                SearchEnd.OutOfStates => $"the limit of {Figures.Count(limits.States, "state")} was reached: raise it",
+                _ => $"the limit of {Figures.Count(limits.Steps, "step")} was reached: raise it",
             }}, or check a shorter history";
     }
 }
