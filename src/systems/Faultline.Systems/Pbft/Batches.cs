@@ -38,13 +38,4 @@ internal static class Batches
 
         return bytes <= MaxBytes;
     }
-
-    /// <summary>Whether the client of every request has signed it.</summary>
-    public static bool AreAuthentic(Membership members, Request[] batch)
-    {
-        foreach (var request in batch)
-            if (!request.IsAuthentic(members))
-                return false;
-        return true;
-    }
 }

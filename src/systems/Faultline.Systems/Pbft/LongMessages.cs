@@ -27,7 +27,7 @@ internal sealed class LongMessages(ReplicaState state)
     private byte[] _bytes = [];
 
     /// <summary>The memory used by parts from other replicas, in bytes.</summary>
-    public long Bytes { get; private set; }
+    public long Bytes => _incoming.Sum(static incoming => (long)(incoming?.Bytes ?? 0));
 
     /// <summary>Sends a message to all other replicas.</summary>
     public void Broadcast(NodeContext context, PbftMessage message)
@@ -74,17 +74,9 @@ internal sealed class LongMessages(ReplicaState state)
         message = null;
         if (part.Length > LongestOf(state.Members, state.Settings.Window)) return false;
         ref var incoming = ref _incoming[state.Members.PlaceOf(part.Author)];
-        if (incoming?.Whole != part.Whole || incoming.Length != part.Length)
-        {
-            Bytes -= incoming?.Bytes ?? 0;
-            incoming = new Incoming(part.Whole, part.Length);
-        }
-
-        if (!incoming.Take(part)) return false;
-        Bytes += part.Bytes.Length;
-        if (incoming.Bytes < incoming.Length) return false;
+        if (incoming?.Whole != part.Whole || incoming.Length != part.Length) incoming = new Incoming(part.Whole, part.Length);
+        if (!incoming.Take(part) || incoming.Bytes < incoming.Length) return false;
         var bytes = BytesInParts.Of(incoming.Parts).ToArray();
-        Bytes -= incoming.Bytes;
         incoming = null;
         return Hash256.Sha256(bytes) == part.Whole && StrangeBytes.TryRead(bytes, out message);
     }

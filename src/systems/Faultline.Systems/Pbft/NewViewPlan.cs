@@ -42,30 +42,20 @@ internal sealed record NewViewPlan(CheckpointCertificate Stable, IReadOnlyList<(
     public static string? Validate(Membership members, NewView message, int quorum, bool trustsProposals)
     {
         if (message.Author != members.Primary(message.View)) return "it is not by the view's primary";
-        var seen = new bool[members.Count];
-        var count = 0;
         foreach (var change in message.ViewChanges)
         {
             if (change.View != message.View) return "a view change in it is for another view";
             if (!change.IsAuthentic(members) || !AreProved(members, change)) return "a view change in it is not proved";
-            ref var isKnown = ref seen[members.PlaceOf(change.Author)];
-            if (!isKnown) count++;
-            isKnown = true;
         }
 
-        if (count < quorum) return "its view changes are by too few replicas";
+        if (message.ViewChanges.DistinctBy(static change => change.Author).Count() < quorum)
+            return "its view changes are by too few replicas";
         return trustsProposals || IsFollowed(members, message) ? null : "its proposals do not follow from its view changes";
     }
 
     /// <summary>Whether a view change has valid proof for all its claims.</summary>
-    public static bool AreProved(Membership members, ViewChange change)
-    {
-        if (!change.Stable.IsValid(members)) return false;
-        foreach (var certificate in change.Prepared)
-            if (!certificate.IsValid(members))
-                return false;
-        return true;
-    }
+    public static bool AreProved(Membership members, ViewChange change) =>
+        change.Stable.IsValid(members) && Array.TrueForAll(change.Prepared, certificate => certificate.IsValid(members));
 
     private static bool IsFollowed(Membership members, NewView message)
     {

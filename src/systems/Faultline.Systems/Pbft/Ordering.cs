@@ -118,23 +118,8 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
         if (message.View < state.View || !state.Log.IsInWindow(message.Sequence)) return;
         var slot = state.Log.At(message.Sequence);
         ref var kept = ref slot.Prepares[state.Members.PlaceOf(message.Author)];
-        if (kept?.View > message.View) return;
-        if (kept?.View == message.View)
-        {
-            slot.RepeatedPrepares++;
-            if (kept.Digest != message.Digest)
-            {
-                evidence.Add(context, StatementKind.Prepare, message.Author, message.View, message.Sequence,
-                    (kept.Digest, kept.Signature), (message.Digest, message.Signature));
-                return;
-            }
-        }
-        else
-        {
-            kept = message;
-        }
-
-        TryPrepare(context, slot);
+        if (kept?.View == message.View) slot.RepeatedPrepares++;
+        if (TryRecord(context, StatementKind.Prepare, ref kept, message)) TryPrepare(context, slot);
     }
 
     public void OnCommit(NodeContext context, Commit message)
@@ -142,23 +127,19 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
         if (message.View < state.View || !state.Log.IsInWindow(message.Sequence)) return;
         var slot = state.Log.At(message.Sequence);
         ref var kept = ref slot.Commits[state.Members.PlaceOf(message.Author)];
-        if (kept?.View > message.View) return;
-        if (kept?.View == message.View)
-        {
-            slot.RepeatedCommits++;
-            if (kept.Digest != message.Digest)
-            {
-                evidence.Add(context, StatementKind.Commit, message.Author, message.View, message.Sequence,
-                    (kept.Digest, kept.Signature), (message.Digest, message.Signature));
-                return;
-            }
-        }
-        else
-        {
-            kept = message;
-        }
+        if (kept?.View == message.View) slot.RepeatedCommits++;
+        if (TryRecord(context, StatementKind.Commit, ref kept, message)) TryCommit(slot);
+    }
 
-        TryCommit(slot);
+    /// <summary>Keeps the first vote of a replica's newest view; false for a vote that is older or contradicts it.</summary>
+    private bool TryRecord<TVote>(NodeContext context, StatementKind kind, ref TVote? kept, TVote vote)
+        where TVote : PbftMessage, IVote
+    {
+        if (kept is null || kept.View < vote.View) kept = vote;
+        if (kept.View > vote.View) return false;
+        if (kept.Digest == vote.Digest) return true;
+        evidence.Add(context, kind, vote.Author, vote.View, vote.Sequence, (kept.Digest, kept.Signature), (vote.Digest, vote.Signature));
+        return false;
     }
 
     private void Fill(NodeContext context, Slot slot, in Hash256 digest, Request[] batch)
@@ -216,8 +197,7 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
     private bool AreFit(Request[] batch)
     {
         foreach (var request in batch)
-            if (request.IsReadOnly)
-                return false;
-        return Batches.AreAuthentic(state.Members, batch);
+            if (request.IsReadOnly || !request.IsAuthentic(state.Members)) return false;
+        return true;
     }
 }

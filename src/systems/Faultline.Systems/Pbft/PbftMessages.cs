@@ -112,7 +112,7 @@ public sealed partial record PrePrepare(NodeId Author, long View, long Sequence,
 /// <param name="Signature">The backup's signature.</param>
 [MemoryPackable]
 public sealed partial record Prepare(NodeId Author, long View, long Sequence, Hash256 Digest, byte[] Signature)
-    : PbftMessage(Author, Signature)
+    : PbftMessage(Author, Signature), IVote
 {
     internal override bool IsWellFormed(Membership members) => IsByReplica(members) && IsNumber(View) && IsNumber(Sequence, 1);
 
@@ -128,7 +128,7 @@ public sealed partial record Prepare(NodeId Author, long View, long Sequence, Ha
 /// <param name="Signature">The replica's signature.</param>
 [MemoryPackable]
 public sealed partial record Commit(NodeId Author, long View, long Sequence, Hash256 Digest, byte[] Signature)
-    : PbftMessage(Author, Signature)
+    : PbftMessage(Author, Signature), IVote
 {
     internal override bool IsWellFormed(Membership members) => IsByReplica(members) && IsNumber(View) && IsNumber(Sequence, 1);
 
@@ -208,13 +208,8 @@ public sealed partial record NewView(NodeId Author, long View, ViewChange[] View
     {
         if (!IsByReplica(members) || !IsNumber(View, 1) || ViewChanges is null || Proposals is null) return false;
         if (ViewChanges.Length > members.Count || Proposals.Length > 2 * PbftSettings.MaxWindow) return false;
-        foreach (var change in ViewChanges)
-            if (change?.IsWellFormed(members) != true)
-                return false;
-        foreach (var proposal in Proposals)
-            if (proposal is not { Signature: not null } || !IsNumber(proposal.Sequence, 1))
-                return false;
-        return true;
+        return Array.TrueForAll(ViewChanges, change => change?.IsWellFormed(members) == true)
+            && Array.TrueForAll(Proposals, static proposal => proposal is { Signature: not null } && IsNumber(proposal.Sequence, 1));
     }
 
     private protected override Hash256 ComputeDigest(Membership members)
@@ -435,4 +430,14 @@ public sealed partial record MessagePart(NodeId Author, Hash256 Whole, int Lengt
         writer.Bytes(Bytes);
         return writer.Digest();
     }
+}
+
+/// <summary>A prepare or a commit.</summary>
+internal interface IVote
+{
+    long View { get; }
+
+    long Sequence { get; }
+
+    Hash256 Digest { get; }
 }

@@ -55,21 +55,12 @@ internal sealed class Rejoining(ReplicaState state, Rejections rejections)
         }
 
         _replies[state.Members.PlaceOf(message.Author)] = message;
-        var (count, latest) = (0, 0L);
-        var views = new List<long>();
-        foreach (var reply in _replies)
-        {
-            if (reply is null) continue;
-            count++;
-            latest = Math.Max(latest, reply.Stable.Sequence);
-            views.Add(reply.View);
-        }
+        RejoinReply[] replies = [.. _replies.OfType<RejoinReply>().OrderBy(static reply => reply.View)];
 
         // This replica is one of the f faulty ones, so n - f others reply.
-        if (count < state.Members.Count - state.Members.Faulty) return;
-        views.Sort();
-        _leastView = views[^state.Members.Weak];
-        state.ReadsFrom = latest + (2L * state.Settings.Window);
+        if (replies.Length < state.Members.Count - state.Members.Faulty) return;
+        _leastView = replies[^state.Members.Weak].View;
+        state.ReadsFrom = replies.Max(static reply => reply.Stable.Sequence) + (2L * state.Settings.Window);
         state.Journal.Append(context, new RejoiningRecord(state.ReadsFrom));
         context.Emit(new NodeEvent(NodeEventKind.Note, state.ReadsFrom, Text: string.Create(
             CultureInfo.InvariantCulture, $"stays out until a checkpoint at {state.ReadsFrom} or later is stable")));

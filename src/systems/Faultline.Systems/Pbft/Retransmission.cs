@@ -40,14 +40,7 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     private bool IsCatchingUp => !state.IsRejoining && state.Executed < Math.Max(state.ReadsFrom, state.Beginning?.Last ?? 0);
 
     /// <summary>Whether a quorum takes part in this replica's view, according to recent messages.</summary>
-    public bool HearsQuorum(NodeContext context)
-    {
-        var count = state.MayVote ? 1 : 0;
-        foreach (var (at, status) in _heard)
-            if (status is { IsChanging: false } && status.View == state.View && context.Clock.GetElapsedTime(at) < Recently)
-                count++;
-        return count >= state.Settings.Quorum;
-    }
+    public bool HearsQuorum(NodeContext context) => (state.MayVote ? 1 : 0) + RecentInView(context).Count() >= state.Settings.Quorum;
 
     /// <summary>Sends the replica's progress when it is due.</summary>
     /// <param name="context">The node's context.</param>
@@ -135,14 +128,12 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
         if (--_awaited == 0) AskForBatches(context);
     }
 
-    /// <summary>The progress of the replica of this view that lags behind most, according to recent messages.</summary>
-    private long LowestExecuted(NodeContext context)
+    /// <summary>The recent reports of the other replicas that take part in this view.</summary>
+    private IEnumerable<Status> RecentInView(NodeContext context)
     {
-        var least = state.Executed;
         foreach (var (at, status) in _heard)
             if (status is { IsChanging: false } && status.View == state.View && context.Clock.GetElapsedTime(at) < Recently)
-                least = Math.Min(least, status.Executed);
-        return least;
+                yield return status;
     }
 
     private void SendVotes(NodeContext context, Status status)
@@ -150,7 +141,8 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
         // If a new view has proposed batches again, replicas that executed them in an earlier view need each other's votes as well: without
         // these, they would send no commits to a replica that lags behind.
         var needed = Math.Min(status.Executed, state.Executed);
-        if (LowestExecuted(context) is var least && least < state.Beginning?.Last) needed = Math.Min(needed, least);
+        foreach (var other in RecentInView(context))
+            if (other.Executed < state.Beginning?.Last) needed = Math.Min(needed, other.Executed);
         var known = Math.Max(needed, state.Log.Low);
         var last = Math.Min(known + MaxSlots, state.Log.High);
         var bytes = 0L;

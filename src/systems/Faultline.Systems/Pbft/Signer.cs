@@ -8,8 +8,6 @@ internal sealed class Signer(Membership members, NodeId self)
 {
     private readonly KeyPair _pair = members.KeyOf(self);
 
-    public NodeId Self { get; } = self;
-
     public byte[] Sign(in Hash256 digest)
     {
         Span<byte> bytes = stackalloc byte[Hash256.Size];
@@ -19,7 +17,7 @@ internal sealed class Signer(Membership members, NodeId self)
 
     /// <summary>Signs a statement about a sequence number in a view.</summary>
     public byte[] Sign(StatementKind kind, long view, long sequence, in Hash256 digest) =>
-        Sign(Statement.About(members.ClusterId, kind, Self, view, sequence, digest));
+        Sign(Statement.About(members.ClusterId, kind, self, view, sequence, digest));
 
     public T Sign<T>(T message) where T : PbftMessage => (T)message.Signed(members, this);
 }

@@ -121,12 +121,15 @@ internal sealed class ViewChanges(
         }
 
         latest = message;
-        if (message.Stable.Sequence > state.Stable.Sequence) checkpoints.OnCertificate(context, message.Stable);
+        checkpoints.OnCertificate(context, message.Stable);
         Join(context);
         if (!state.IsChanging) return;
-        var (forThisView, forLaterOnes) = Count();
-        if (_waitsSince < 0 && forThisView + forLaterOnes >= state.Settings.Quorum) _waitsSince = context.Clock.GetTimestamp();
-        if (state.Primary == state.Self && forThisView >= state.Settings.Quorum) Begin(context);
+
+        // The paper starts the timer when a quorum has left for this very view. Later views count too: a replica that has moved on does not
+        // repeat its earlier messages, and after a restart no other replica remembers them.
+        var quorum = state.Settings.Quorum;
+        if (_waitsSince < 0 && _latest.Count(change => change?.View >= state.View) >= quorum) _waitsSince = context.Clock.GetTimestamp();
+        if (state.Primary == state.Self && _latest.Count(change => change?.View == state.View) >= quorum) Begin(context);
     }
 
     /// <summary>Handles the new-view message of a later view's primary.</summary>
@@ -177,15 +180,8 @@ internal sealed class ViewChanges(
     /// </summary>
     private void Join(NodeContext context)
     {
-        var (count, smallest) = (0, long.MaxValue);
-        foreach (var change in _latest)
-        {
-            if (change is null || change.Author == state.Self || change.View <= state.View) continue;
-            count++;
-            smallest = Math.Min(smallest, change.View);
-        }
-
-        if (count >= state.Members.Weak) Leave(context, smallest, $"{count} others have left");
+        ViewChange[] later = [.. _latest.OfType<ViewChange>().Where(change => change.Author != state.Self && change.View > state.View)];
+        if (later.Length >= state.Members.Weak) Leave(context, later.Min(static change => change.View), $"{later.Length} others have left");
     }
 
     private void Count(NodeContext context, Complaint message, string reason)
@@ -200,23 +196,6 @@ internal sealed class ViewChanges(
         }
 
         if (count >= state.Members.Weak) Leave(context, state.View + 1, reason);
-    }
-
-    /// <summary>
-    /// Counts the replicas that have left for this view, and those that have left for later ones. The paper starts the timer when a quorum
-    /// has left for this very view; but a replica that has moved on does not repeat its earlier messages, and after a restart no other
-    /// replica remembers them.
-    /// </summary>
-    private (int ForThisView, int ForLaterOnes) Count()
-    {
-        var (same, later) = (0, 0);
-        foreach (var change in _latest)
-        {
-            if (change?.View == state.View) same++;
-            else if (change?.View > state.View) later++;
-        }
-
-        return (same, later);
     }
 
     private void Begin(NodeContext context)
@@ -249,8 +228,7 @@ internal sealed class ViewChanges(
         if (message.Author == state.Self) outbox.Send(context, new NewViewRecord(message), message);
         else state.Journal.Append(context, new NewViewRecord(message));
         SayWhoLeads(context);
-        var stable = NewViewPlan.Create(state.Members, message.ViewChanges).Stable;
-        if (stable.Sequence > state.Stable.Sequence) checkpoints.OnCertificate(context, stable);
+        checkpoints.OnCertificate(context, NewViewPlan.Create(state.Members, message.ViewChanges).Stable);
         requests.BeginView(context);
     }
 
