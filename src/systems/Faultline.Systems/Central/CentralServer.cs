@@ -51,14 +51,7 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
 
     private static void Refuse(NodeContext context, NodeId client, ClientMessage message)
     {
-        switch (message)
-        {
-            case OpenSession open:
-                context.Send(client, new Busy(open.Nonce, Shortage.Queue));
-                break;
-            case SessionRequest request:
-                context.Send(client, new Busy(request.Sequence, Shortage.Queue));
-                break;
-        }
+        if (message is OpenSession open) context.Send(client, new Busy(open.Nonce, Shortage.Queue));
+        else if (message is SessionRequest request) context.Send(client, new Busy(request.Sequence, Shortage.Queue));
     }
 }

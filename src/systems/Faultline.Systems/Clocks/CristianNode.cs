@@ -5,11 +5,9 @@ namespace Faultline.Systems.Clocks;
 /// <summary>Asks one server, and adds half of the round-trip time to its answer: Cristian (1989).</summary>
 internal sealed class CristianNode(ClockSettings settings, NodeId self) : ClockNode(settings, self)
 {
-    private IntervalClock? _clock;
+    private IntervalClock Clock => field ??= new IntervalClock(Oscillator, Settings.MaxDrift);
 
-    protected override void Begin() => _clock = new IntervalClock(Oscillator, Settings.MaxDrift);
-
-    protected override ShownTime Now() => MiddleOf(_clock!);
+    protected override ShownTime Now() => MiddleOf(Clock);
 
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {
@@ -17,7 +15,7 @@ internal sealed class CristianNode(ClockSettings settings, NodeId self) : ClockN
         var sample = SampleOf(reply, Oscillator);
 
         // A slow reply is less accurate than the current time.
-        if (!_clock!.IsSynchronized || sample.Error < _clock.Now().Error)
-            _clock.Synchronize(Oscillator.GetUtcNow() + sample.Offset, sample.Error);
+        if (!Clock.IsSynchronized || sample.Error < Clock.Now().Error)
+            Clock.Synchronize(Oscillator.GetUtcNow() + sample.Offset, sample.Error);
     }
 }

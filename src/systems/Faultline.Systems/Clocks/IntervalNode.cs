@@ -9,11 +9,9 @@ internal sealed class IntervalNode(ClockSettings settings, NodeId self) : ClockN
     private readonly MinimumDelayFilter[] _filters =
         [.. Enumerable.Range(0, settings.References).Select(_ => new MinimumDelayFilter(driftPerMillion: settings.MaxDrift))];
 
-    private IntervalClock? _clock;
+    private IntervalClock Clock => field ??= new IntervalClock(Oscillator, Settings.MaxDrift);
 
-    protected override void Begin() => _clock = new IntervalClock(Oscillator, Settings.MaxDrift);
-
-    protected override ShownTime Now() => MiddleOf(_clock!);
+    protected override ShownTime Now() => MiddleOf(Clock);
 
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {
@@ -21,9 +19,9 @@ internal sealed class IntervalNode(ClockSettings settings, NodeId self) : ClockN
         var age = new TimeSpan(Oscillator.GetTimestamp());
         _filters[from.Number - 1].Add(SampleOf(reply, Oscillator), age);
         TimeSample[] best = [.. _filters.Select(filter => filter.Best(age)).OfType<TimeSample>()];
-        if (Settings.TrustsAll) _clock!.Synchronize(Oscillator.GetUtcNow() + Average(best), best.Max(static sample => sample.Error));
+        if (Settings.TrustsAll) Clock.Synchronize(Oscillator.GetUtcNow() + Average(best), best.Max(static sample => sample.Error));
         else if (TimeSelection.From(best, _filters.Length) is { } selection)
-            _clock!.Synchronize(Oscillator.GetUtcNow() + selection.Offset, selection.Error);
+            Clock.Synchronize(Oscillator.GetUtcNow() + selection.Offset, selection.Error);
     }
 
     private static TimeSpan Average(TimeSample[] samples) => new(samples.Sum(static sample => sample.Offset.Ticks) / samples.Length);

@@ -83,19 +83,17 @@ internal sealed class IdNode : Node
         while (_waiting.Count > 0)
         {
             var shortage = source.TryNext(out var id, out var wait);
-            if (shortage == IdShortage.None)
-            {
-                var (client, number) = _waiting.First();
-                _waiting.Remove(client);
-                var (high, low) = ((ulong)(id.Order >> 64), (ulong)(id.Order & ulong.MaxValue));
-                context.Emit(new NodeEvent(NodeEventKind.Issued, unchecked((long)high), low, id.Text));
-                context.Send(client, new IdReply(number, id.Text));
-            }
-            else
+            if (shortage != IdShortage.None)
             {
                 OnShortage(context, shortage, wait);
                 return;
             }
+
+            var (client, number) = _waiting.First();
+            _waiting.Remove(client);
+            var (high, low) = ((ulong)(id.Order >> 64), (ulong)(id.Order & ulong.MaxValue));
+            context.Emit(new NodeEvent(NodeEventKind.Issued, unchecked((long)high), low, id.Text));
+            context.Send(client, new IdReply(number, id.Text));
         }
     }
 

@@ -51,7 +51,7 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
             switch (record)
             {
                 case Promised promise:
-                    Promised = Max(Promised, promise.Ballot);
+                    Promised = Ballot.Max(Promised, promise.Ballot);
                     break;
                 case AcceptedRecord { Entry: var entry } when settings.Mistake != Mistake.ForgottenAccepted:
                     Recover(entry);
@@ -231,15 +231,11 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
 
     private void Recover(AcceptedEntry entry)
     {
-        Promised = Max(Promised, entry.Ballot);
+        Promised = Ballot.Max(Promised, entry.Ballot);
         TakeOver(entry);
     }
 
-    private void BeginLife(NodeId node, Ballot ballot)
-    {
-        ref var life = ref _lives[node];
-        life = Max(life, ballot);
-    }
+    private void BeginLife(NodeId node, Ballot ballot) => _lives[node] = Ballot.Max(_lives[node], ballot);
 
     private void TakeOver(AcceptedEntry entry)
     {
@@ -259,6 +255,4 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
 
     /// <summary>All slots share one promise, so for observers they are one instance.</summary>
     private static NodeEvent Event(NodeEventKind kind, Ballot ballot) => new(kind, Index: 0, (ulong)ballot.Number);
-
-    private static Ballot Max(Ballot left, Ballot right) => left > right ? left : right;
 }

@@ -20,8 +20,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     private Ballot _transferredFrom;
     private Ballot _highest;
     private long _votersSince;
-    private long _lastContact;
-    private bool _hadContact;
+    private long? _lastContact;
 
     private enum Stage
     {
@@ -51,7 +50,6 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     {
         LeaderBallot = ballot;
         _lastContact = context.Clock.GetTimestamp();
-        _hadContact = true;
         if (_stage != Stage.Idle && _ballot <= ballot) _stage = Stage.Idle;
     }
 
@@ -151,13 +149,9 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     }
 
     /// <summary>A ballot is in use somewhere: the next one of ours is above it.</summary>
-    public void Observe(Ballot ballot)
-    {
-        if (ballot > _highest) _highest = ballot;
-    }
+    public void Observe(Ballot ballot) => _highest = Ballot.Max(_highest, ballot);
 
-    private bool HasLeader(NodeContext context) =>
-        _hadContact && context.Clock.GetElapsedTime(_lastContact) < settings.ElectionTimeout;
+    private bool HasLeader(NodeContext context) => _lastContact is { } at && context.Clock.GetElapsedTime(at) < settings.ElectionTimeout;
 
     /// <summary>Whether an answer counts: it belongs to the current stage and ballot, and comes from a voter.</summary>
     private bool Counts(Stage stage, Ballot ballot, NodeId from) =>

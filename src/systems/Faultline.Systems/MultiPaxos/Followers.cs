@@ -11,11 +11,7 @@ internal sealed class Followers(ReplicaSettings settings, Members members, long 
     private readonly PerNode<Follower> _followers = new(members.HighestNumber);
 
     /// <summary>Records the commit index that a member reports.</summary>
-    public void Observe(NodeId node, long known)
-    {
-        ref var follower = ref _followers[node];
-        follower.CommitIndex = Math.Max(follower.CommitIndex, known);
-    }
+    public void Observe(NodeId node, long known) => _followers[node].CommitIndex = Math.Max(_followers[node].CommitIndex, known);
 
     /// <summary>A member has acknowledged a heartbeat.</summary>
     public void OnAck(NodeContext context, NodeId node, HeartbeatAck ack)

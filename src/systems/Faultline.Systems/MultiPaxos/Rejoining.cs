@@ -69,10 +69,7 @@ internal sealed class Rejoining(
     }
 
     /// <summary>A ballot is in use somewhere.</summary>
-    public void Observe(Ballot ballot)
-    {
-        if (ballot > _highest) _highest = ballot;
-    }
+    public void Observe(Ballot ballot) => _highest = Ballot.Max(_highest, ballot);
 
     /// <summary>Handles a node's promise and progress.</summary>
     public void OnPreVoteReply(NodeContext context, NodeId from, PreVoteReply reply)
@@ -100,7 +97,7 @@ internal sealed class Rejoining(
         if (others.Count < members.Quorums.Rejoin) return;
         if (_ballot == Ballot.None)
         {
-            if (IsBehind(context, Furthest(others.Select(static other => (other.Key, other.Value.CommitIndex))), Near)) return;
+            if (IsBehind(context, others.Select(static other => (other.Key, other.Value.CommitIndex)), Near)) return;
             Observe(_ballot = _highest.Next(context.Self));
             _attempt = context.Random.Below(long.MaxValue) + 1;
             context.Broadcast(members.Voters, new Rejoin(_ballot, _attempt));
@@ -109,7 +106,7 @@ internal sealed class Rejoining(
 
         var replies = Lives.Counting(OfVoters(_replies), static reply => reply.Lives);
         if (replies.Count < members.Quorums.Rejoin) return;
-        if (IsBehind(context, Furthest(replies.Select(static reply => (reply.Key, reply.Value.CommitIndex))), 0)) return;
+        if (IsBehind(context, replies.Select(static reply => (reply.Key, reply.Value.CommitIndex)), 0)) return;
 
         // If the members may have changed, the required answers are not known yet: a leader decides that, and the rejoining starts again.
         if (log.CommitIndex < members.ChangedAt) return;
@@ -133,13 +130,11 @@ internal sealed class Rejoining(
     private List<KeyValuePair<NodeId, TAnswer>> OfVoters<TAnswer>(SortedDictionary<NodeId, TAnswer> answers) =>
         [.. answers.Where(answer => members.IsVoter(answer.Key))];
 
-    private bool IsBehind(NodeContext context, (NodeId Node, long CommitIndex) other, long most)
+    private bool IsBehind(NodeContext context, IEnumerable<(NodeId Node, long CommitIndex)> others, long most)
     {
-        if (log.CommitIndex + most >= other.CommitIndex) return false;
-        learner.AskFor(context, other.Node);
+        var furthest = others.MaxBy(static other => other.CommitIndex);
+        if (log.CommitIndex + most >= furthest.CommitIndex) return false;
+        learner.AskFor(context, furthest.Node);
         return true;
     }
-
-    private static (NodeId Node, long CommitIndex) Furthest(IEnumerable<(NodeId Node, long CommitIndex)> others) =>
-        others.MaxBy(static other => other.CommitIndex);
 }

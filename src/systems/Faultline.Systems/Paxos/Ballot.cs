@@ -41,6 +41,9 @@ public readonly record struct Ballot(long Number) : IComparable<Ballot>
     /// <summary>Orders ballots.</summary>
     public static bool operator >=(Ballot left, Ballot right) => left.Number >= right.Number;
 
+    /// <summary>Gets the higher of two ballots.</summary>
+    internal static Ballot Max(Ballot left, Ballot right) => left > right ? left : right;
+
     public override string ToString() =>
         Number == 0 ? "none" : string.Create(CultureInfo.InvariantCulture, $"{Round}.{Node}");
 }

@@ -7,14 +7,12 @@ namespace Faultline.Systems.Quorum;
 internal sealed class Copies(QuorumSettings settings, ReplicaStore store)
 {
     private readonly Dictionary<(long Receipt, NodeId Replica), StoreItem[]> _sent = [];
-    private readonly Queue<(long Receipt, NodeId Replica)> _inOrder = new();
-    private readonly Due _end = new(new TimerKind("end of copies"), Reads.Timeout);
+    private readonly Due<(long Receipt, NodeId Replica)> _end = new(new TimerKind("end of copies"), Reads.Timeout);
 
     public void Add(NodeContext context, NodeId replica, Store message)
     {
         _sent.Add((message.Receipt, replica), message.Items);
-        _inOrder.Enqueue((message.Receipt, replica));
-        _end.Add(context, message.Receipt);
+        _end.Add(context, (message.Receipt, replica));
     }
 
     public bool OnStored(NodeId from, long receipt) => _sent.Remove((receipt, from));
@@ -22,9 +20,8 @@ internal sealed class Copies(QuorumSettings settings, ReplicaStore store)
     public bool OnTimer(NodeContext context, TimerKey timer)
     {
         if (!_end.Owns(timer)) return false;
-        for (var count = _end.Take(context).Count; count > 0; count--)
+        foreach (var copies in _end.Take(context))
         {
-            var copies = _inOrder.Dequeue();
             if (!_sent.Remove(copies, out var items) || !settings.Hints) continue;
             foreach (var item in items)
                 if (item.Request == StoreItem.OfCopy && store.Find(item.Key) is not null)

@@ -19,13 +19,7 @@ internal sealed class Hints
     /// <summary>The hints for a replica, each with the time since when it waits.</summary>
     public IEnumerable<(string Key, long Since)> Of(NodeId replica) => _keys[replica].Select(static hint => (hint.Key, hint.Value));
 
-    public bool IsOwed(string key)
-    {
-        foreach (var (_, keys) in _keys)
-            if (keys.ContainsKey(key))
-                return true;
-        return false;
-    }
+    public bool IsOwed(string key) => _keys.Values.Any(keys => keys.ContainsKey(key));
 
     public bool Add(NodeId replica, string key, long now)
     {

@@ -11,8 +11,8 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<long, Read> _open = [];
-    private readonly Due _patience = new(new TimerKind("missing answers"), settings.Patience);
-    private readonly Due _end = new(new TimerKind("end of read"), Timeout);
+    private readonly Due<long> _patience = new(new TimerKind("missing answers"), settings.Patience);
+    private readonly Due<long> _end = new(new TimerKind("end of read"), Timeout);
 
     public void Start(NodeContext context, NodeId client, ReadKey asked, long request)
     {

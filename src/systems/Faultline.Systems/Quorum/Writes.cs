@@ -32,8 +32,8 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
     /// <summary>Clients rely on a refused write having no effect, so that a copy that arrives later is refused as well.</summary>
     private readonly HashSet<Stamp> _refused = [];
     private readonly Queue<Stamp> _refusedInOrder = new();
-    private readonly Due _patience = new(new TimerKind("missing replicas"), settings.Patience);
-    private readonly Due _end = new(new TimerKind("end of write"), Reads.Timeout);
+    private readonly Due<long> _patience = new(new TimerKind("missing replicas"), settings.Patience);
+    private readonly Due<long> _end = new(new TimerKind("end of write"), Reads.Timeout);
 
     /// <summary>Completes the causal context of a write whose client has not seen the key.</summary>
     /// <returns>The write; null if the client has to read the key first.</returns>

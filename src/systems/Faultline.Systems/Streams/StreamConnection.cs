@@ -174,8 +174,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
         {
             _receiver.Synchronize(segment.SequenceNumber);
             Hear(context, segment);
-            State = ConnectionState.Established;
-            if (_sender.Closed) State = ConnectionState.FinWait1;
+            State = _sender.Closed ? ConnectionState.FinWait1 : ConnectionState.Established;
             _owesAcknowledgment = true;
         }
     }
