@@ -28,7 +28,6 @@ internal sealed class BitcoinNode : Node, IHasFacts
     private readonly BitcoinNetwork _network;
     private readonly BitcoinSettings _settings;
     private readonly NodeId _self;
-    private readonly MiningStrategy _strategy;
     private readonly Journal<StoredRecord> _journal = new(ChainFile);
     private readonly BanList _bans = new(BanFor);
     private AddressBook _book = null!;
@@ -47,7 +46,7 @@ internal sealed class BitcoinNode : Node, IHasFacts
         _network = BitcoinNetwork.From(cluster);
         _settings = _network.Settings;
         _self = self;
-        _strategy = strategy ?? AttackPlan.StrategyOf(_network, self);
+        Strategy = strategy ?? AttackPlan.StrategyOf(_network, self);
     }
 
     public static StorageFile ChainFile { get; } = new("chain");
@@ -58,7 +57,7 @@ internal sealed class BitcoinNode : Node, IHasFacts
     /// <summary>The node's components, for tests.</summary>
     internal Parts? Inside => _parts;
 
-    internal MiningStrategy Strategy => _strategy;
+    internal MiningStrategy Strategy { get; }
 
     public override long MemoryInUse => _parts is { } parts
         ? parts.Pool.Bytes + parts.Final.Bytes + parts.Chain.Tree.Bytes + _journal.BytesWaiting
@@ -222,7 +221,7 @@ internal sealed class BitcoinNode : Node, IHasFacts
         foreach (var known in _stored?.Known ?? [])
             if (known.Address.Number >= 1 && known.Address.Number <= _settings.Nodes && known.Address != _self)
                 _book.Load(known);
-        var parts = _parts = new Parts(_network, _self, _book, _bans, _journal, _strategy);
+        var parts = _parts = new Parts(_network, _self, _book, _bans, _journal, Strategy);
         parts.Connections.Remember(_stored?.Anchors ?? []);
         parts.Connections.Opened = (at, peer) => OnOpened(at, parts, peer);
         parts.Connections.Closed = (at, peer) => OnClosed(at, parts, peer);

@@ -22,7 +22,6 @@ namespace Faultline.Systems.Bitcoin;
 internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings, Journal<StoredRecord> journal, MiningStrategy strategy)
 {
     private readonly List<HeaderEntry> _withheld = [];
-    private HeaderEntry _public = parts.Chain.Tip;
     private readonly HashSet<NodeId> _heardFrom = [];
     private (Hash256 Name, long At) _announced;
     private long _movedAt;
@@ -30,7 +29,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     private string? _outcome;
 
     /// <summary>The end of the best chain without the blocks that the node's own miner withholds.</summary>
-    public HeaderEntry PublicTip => _public;
+    public HeaderEntry PublicTip { get; private set; } = parts.Chain.Tip;
 
     /// <summary>The withheld blocks of the node's own miner, lowest first.</summary>
     public IReadOnlyList<HeaderEntry> Withheld => _withheld;
@@ -46,7 +45,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
 
     private BlockTree Tree => parts.Chain.Tree;
 
-    private MiningView View => new(parts.Chain.Tip, _public, _withheld);
+    private MiningView View => new(parts.Chain.Tip, PublicTip, _withheld);
 
     /// <summary>Recovers the stored blocks. Peers send again what the disk has lost.</summary>
     /// <param name="context">The node's context.</param>
@@ -58,8 +57,8 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         if (image is not null && parts.Chain.TryResume(image))
         {
             parts.Coins.Begin(parts.Chain.Coins);
-            _public = parts.Chain.Tip;
-            ResumedAt = _public.Height;
+            PublicTip = parts.Chain.Tip;
+            ResumedAt = PublicTip.Height;
         }
 
         if (recovered.Damage is { } damage)
@@ -338,7 +337,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         var wasAsked = parts.Download.IsInFlight(entry);
         if (wasAsked) parts.Download.OnDelivered(peer, entry);
         if (Tree.Is(entry, BlockStatus.HasData)) return;
-        if (!wasAsked && wasWhole && entry.ChainWork <= _public.ChainWork) return;
+        if (!wasAsked && wasWhole && entry.ChainWork <= PublicTip.ChainWork) return;
         if (!wasAsked && entry.Height > parts.Chain.Tip.Height + SyncSettings.Window) return;
         if (parts.Chain.Add(entry, block) is { } broken)
         {
@@ -364,7 +363,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     {
         if (settings.LongestReorganization is { } longest && parts.Chain.Tip.Height - parts.Chain.Tip.Fork(Tree.BestBlock).Height > longest)
             return;
-        var before = _public;
+        var before = PublicTip;
         var update = parts.Chain.Activate();
         foreach (var (failed, why) in update.Failed)
         {
@@ -375,9 +374,9 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         if (update.HasMoved) OnMoved(context, update);
 
         // While the node's own secret branch is ahead, its chain does not show the progress of the others.
-        var isBetter = _withheld.Count > 0 && received is not null && received.ChainWork > _public.ChainWork;
-        if (isBetter && Tree.Is(received!, BlockStatus.IsComplete)) _public = received!;
-        if (_public == before) return;
+        var isBetter = _withheld.Count > 0 && received is not null && received.ChainWork > PublicTip.ChainWork;
+        if (isBetter && Tree.Is(received!, BlockStatus.IsComplete)) PublicTip = received!;
+        if (PublicTip == before) return;
         if (_withheld.Count == 0) Announce(context);
         else Publish(context, strategy.OnOthers(View));
         parts.Miner.BuildOn(context, strategy.Parent(View));
@@ -408,7 +407,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         _withheld.RemoveAll(entry => !entry.IsAncestorOf(end) && !strategy.Keeps(entry));
         var isSecret = _withheld.Count > 0 && _withheld[0].IsAncestorOf(end);
         var known = isSecret ? _withheld[0].Parent! : end;
-        if (_withheld.Count == 0 || known.ChainWork > _public.ChainWork) _public = known;
+        if (_withheld.Count == 0 || known.ChainWork > PublicTip.ChainWork) PublicTip = known;
         if (IsCaughtUp) parts.Miner.BuildOn(context, strategy.Parent(View));
         else NoteCaughtUp(context);
     }
@@ -429,7 +428,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
             context.Emit(new NodeEvent(NodeEventKind.Note, last.Height, Text: string.Create(CultureInfo.InvariantCulture,
                 $"publishes {count} withheld blocks")));
         _withheld.RemoveRange(0, count);
-        if (last.ChainWork >= _public.ChainWork) _public = last;
+        if (last.ChainWork >= PublicTip.ChainWork) PublicTip = last;
         Announce(context);
     }
 
@@ -473,7 +472,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     /// <summary>Announces the end of the chain to each peer in its preferred form.</summary>
     private void Announce(NodeContext context)
     {
-        var tip = _public;
+        var tip = PublicTip;
         if (parts.Chain.Find(tip) is not { } block || parts.Headers.IsFarBehind(context)) return;
         foreach (var peer in parts.Connections.Open)
         {
@@ -503,7 +502,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     {
         if (peer.IsInbound || !peer.RelaysBlocks) return;
         var (chain, now) = (peer.Chain, context.Clock.GetTimestamp());
-        if (chain.Best is { } best && best.ChainWork >= _public.ChainWork)
+        if (chain.Best is { } best && best.ChainWork >= PublicTip.ChainWork)
         {
             (chain.BehindSince, chain.IsReminded) = (0, false);
         }

@@ -48,8 +48,7 @@ internal sealed class BlockAssembler
     {
         var assembler = new BlockAssembler(pool.Graph, chain.Rules);
         assembler.Choose();
-        var fees = 0L;
-        foreach (var entry in assembler._chosen) fees += entry.Fee;
+        var fees = assembler._chosen.Sum(static entry => entry.Fee);
         var height = chain.Next.Height;
         var coinbase = Coinbase.Create(height, chain.Rules.Subsidy(height) + fees, keyHash, extraNonce);
         return Of(height, [coinbase, .. assembler._chosen.Select(static entry => entry.Transaction)], fees);

@@ -28,8 +28,7 @@ internal static class Replacement
 
         var parents = graph.ParentsOf(candidate);
         replaced = graph.WithDescendants(conflicts);
-        foreach (var ancestor in graph.WithAncestors(parents))
-            if (replaced.Contains(ancestor))
+        if (graph.WithAncestors(parents).Exists(replaced.Contains))
                 return MempoolRules.SpendsConflicting;
 
         // Rule 2: a replacement must not add unconfirmed ancestors, because its fee would then not show when it will be mined.
@@ -54,13 +53,9 @@ internal static class Replacement
     {
         // The next block must not be worth less to a miner either, so the fee rate must also be higher.
         var rate = new FeeRate(fee, candidate.Size);
-        foreach (var conflict in conflicts)
-            if (rate <= conflict.Rate)
-                return false;
+        if (conflicts.Exists(conflict => rate <= conflict.Rate)) return false;
 
         // Rules 3 and 4: it pays for everything that it replaces, and for its own relay.
-        var before = 0L;
-        foreach (var entry in replaced) before += entry.Fee;
-        return fee - before >= FeeRate.FeeFor(policy.IncrementalRate, candidate.Size);
+        return fee - replaced.Sum(static entry => entry.Fee) >= FeeRate.FeeFor(policy.IncrementalRate, candidate.Size);
     }
 }

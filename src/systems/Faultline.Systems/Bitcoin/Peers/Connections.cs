@@ -254,10 +254,7 @@ internal sealed class Connections(
     private bool IsGroupTaken(NodeId address)
     {
         var group = settings.GroupOf(address);
-        foreach (var peer in _peers.Values)
-            if (!peer.IsInbound && settings.GroupOf(peer.Id) == group)
-                return true;
-        return false;
+        return _peers.Values.Any(peer => !peer.IsInbound && settings.GroupOf(peer.Id) == group);
     }
 
     private bool IsPossible(NodeContext context, NodeId address, long now) =>
@@ -276,23 +273,9 @@ internal sealed class Connections(
 
     private IEnumerable<Peer> Inbound() => _peers.Values.Where(static peer => peer.IsInbound);
 
-    private int Outbound(ConnectionKind kind)
-    {
-        var count = 0;
-        foreach (var peer in _peers.Values)
-            if (!peer.IsInbound && peer.Kind == kind)
-                count++;
-        return count;
-    }
+    private int Outbound(ConnectionKind kind) => _peers.Values.Count(peer => !peer.IsInbound && peer.Kind == kind);
 
-    private int Openings()
-    {
-        var count = 0;
-        foreach (var peer in _peers.Values)
-            if (!peer.IsInbound && !peer.IsOpen)
-                count++;
-        return count;
-    }
+    private int Openings() => _peers.Values.Count(static peer => !peer.IsInbound && !peer.IsOpen);
 
     private static long Seconds(NodeContext context) => context.Clock.GetUtcNow().ToUnixTimeSeconds();
 }

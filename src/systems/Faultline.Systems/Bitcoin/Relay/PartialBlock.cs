@@ -13,14 +13,9 @@ internal sealed class PartialBlock
     /// <summary>The message is not a compact block that an honest node would send.</summary>
     public static readonly Rejection Malformed = new("bad-compact-block", RejectionKind.Malformed);
 
-    private readonly BlockHeader _header;
     private readonly Transaction?[] _transactions;
 
-    private PartialBlock(HeaderEntry entry, in BlockHeader header, int count)
-    {
-        (Entry, _header) = (entry, header);
-        _transactions = new Transaction?[count];
-    }
+    private PartialBlock(HeaderEntry entry, int count) => (Entry, _transactions) = (entry, new Transaction?[count]);
 
     /// <summary>The header of the block.</summary>
     public HeaderEntry Entry { get; }
@@ -58,7 +53,7 @@ internal sealed class PartialBlock
         var named = message.ShortIds.Length / ShortId.Size;
         var count = named + message.Prefilled.Length;
         if (count == 0 || count > maxTransactions || message.Places.Length != message.Prefilled.Length) return null;
-        var partial = new PartialBlock(entry, BlockHeader.From(message.Header), count);
+        var partial = new PartialBlock(entry, count);
         for (var i = 0; i < message.Places.Length; i++)
         {
             var place = message.Places[i];
@@ -74,7 +69,7 @@ internal sealed class PartialBlock
             if (!places.TryAdd(ShortId.Read(message.ShortIds.AsSpan(ShortId.Size * i)), next++)) hasCollision = true;
         }
 
-        if (!hasCollision) partial.FillFrom(pool, places, new ShortId(partial._header, message.Nonce));
+        if (!hasCollision) partial.FillFrom(pool, places, new ShortId(entry.Header, message.Nonce));
         return partial;
     }
 
@@ -102,14 +97,14 @@ internal sealed class PartialBlock
             ids[i] = transaction.Id;
         }
 
-        return MerkleTree.Root(ids) == _header.MerkleRoot ? Shared(ids) : null;
+        return MerkleTree.Root(ids) == Entry.Header.MerkleRoot ? Shared(ids) : null;
     }
 
     /// <summary>Shares one object between the nodes of a process that reconstruct the same block.</summary>
     private Block Shared(Hash256[] ids)
     {
         if (Known.TryGetValue(Entry, out var known) && SameAs(known, ids)) return known;
-        var block = new Block(_header, _transactions!);
+        var block = new Block(Entry.Header, _transactions!);
         Known.AddOrUpdate(Entry, block);
         return block;
     }

@@ -119,7 +119,7 @@ internal sealed class TransactionRelay(Connections connections, TransactionPool 
     public Rejection? OnTransaction(NodeContext context, Peer peer, Transaction transaction)
     {
         peer.Transactions.Known.Add(transaction.Id);
-        if (_requests.Remove(transaction.Id, out var request) && connections.Find(request.From) is { } asked) asked.Transactions.Requests--;
+        EndRequest(transaction.Id);
         if (!peer.RelaysTransactions || _refused.Has(transaction.Id) || pool.Find(transaction.Id) is not null) return null;
         var refused = TryAdd(context, transaction);
         if (refused is null)
@@ -148,8 +148,8 @@ internal sealed class TransactionRelay(Connections connections, TransactionPool 
     public void OnConfirmed(NodeContext context, Transaction transaction)
     {
         _orphans.Remove(transaction.Id);
-        if (_requests.Remove(transaction.Id, out var request) && connections.Find(request.From) is { } peer) peer.Transactions.Requests--;
-        if (_orphans.Count > 0) AdoptChildrenOf(context, transaction);
+        EndRequest(transaction.Id);
+        AdoptChildrenOf(context, transaction);
     }
 
     /// <summary>Reassigns the requests to a closed connection.</summary>
@@ -190,10 +190,15 @@ internal sealed class TransactionRelay(Connections connections, TransactionPool 
         return true;
     }
 
+    private void EndRequest(Hash256 name)
+    {
+        if (!_requests.Remove(name, out var request) || connections.Find(request.From) is not { } peer) return;
+        peer.Transactions.Requests--;
+    }
+
     private void AskNext(NodeContext context, Hash256 name, Request request)
     {
-        _requests.Remove(name);
-        if (connections.Find(request.From) is { } before) before.Transactions.Requests--;
+        EndRequest(name);
         while (request.Others.Count > 0)
         {
             var other = request.Others[0];

@@ -29,7 +29,6 @@ internal sealed class HeaderPresync
     private readonly List<byte> _bits = [];
     private readonly Queue<BlockHeader> _buffer = new();
     private UInt256 _work;
-    private Hash256 _last;
     private uint _lastBits;
     private int _height;
 
@@ -54,7 +53,7 @@ internal sealed class HeaderPresync
     public long Bytes => _bits.Count + ((long)BlockHeader.Size * _buffer.Count);
 
     /// <summary>The last header received. Request the headers after it next.</summary>
-    public Hash256 Last => _last;
+    public Hash256 Last { get; private set; }
 
     /// <summary>Processes the next headers.</summary>
     /// <param name="headers">Consecutive headers after <see cref="Last"/> with valid proof of work.</param>
@@ -65,8 +64,8 @@ internal sealed class HeaderPresync
     {
         foreach (var header in headers)
         {
-            if (header.Previous != _last || !IsPossible(header.Bits)) return false;
-            _last = header.Hash();
+            if (header.Previous != Last || !IsPossible(header.Bits)) return false;
+            Last = header.Hash();
             _lastBits = header.Bits;
             _height++;
             _work += Target.Work(header.Bits);
@@ -90,7 +89,7 @@ internal sealed class HeaderPresync
 
     private void Rewind()
     {
-        (_work, _last, _lastBits, _height) = (_start.ChainWork, _start.Hash, _start.Header.Bits, _start.Height);
+        (_work, Last, _lastBits, _height) = (_start.ChainWork, _start.Hash, _start.Header.Bits, _start.Height);
     }
 
     private bool Note()
@@ -108,7 +107,7 @@ internal sealed class HeaderPresync
         return place >= _bits.Count || _bits[place] == Bit();
     }
 
-    private byte Bit() => (byte)(StableHash.Mix(StableHash.Mix(_salt, _last.Word0), _last.Word1) & 1);
+    private byte Bit() => (byte)(StableHash.Mix(StableHash.Mix(_salt, Last.Word0), Last.Word1) & 1);
 
     /// <summary>The exact target cannot be verified without the earlier headers, but the size of its changes can.</summary>
     private bool IsPossible(uint bits)

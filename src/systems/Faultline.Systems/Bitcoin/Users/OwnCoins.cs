@@ -12,7 +12,6 @@ internal sealed class OwnCoins
 {
     private readonly ChainState _chain;
     private readonly TransactionPool _pool;
-    private readonly Hash256 _lock;
     private readonly SortedDictionary<OutPoint, TransactionOutput> _coins = new(Comparer<OutPoint>.Create(static (one, other) =>
         one.CompareTo(other)));
 
@@ -20,21 +19,21 @@ internal sealed class OwnCoins
     public OwnCoins(ChainState chain, TransactionPool pool, KeyPair key, Transaction endowment)
     {
         (_chain, _pool, Key) = (chain, pool, key);
-        _lock = KeyHash.Of(key.PublicKey);
+        Lock = KeyHash.Of(key.PublicKey);
         Add(endowment);
     }
 
     public KeyPair Key { get; }
 
     /// <summary>The lock of the coins.</summary>
-    public Hash256 Lock => _lock;
+    public Hash256 Lock { get; }
 
     /// <summary>Starts with the key's coins from a complete set.</summary>
     public void Begin(CoinSet all)
     {
         _coins.Clear();
         foreach (var coin in all)
-            if (coin.Output.Lock == _lock)
+            if (coin.Output.Lock == Lock)
                 _coins[coin.At] = coin.Output;
     }
 
@@ -47,7 +46,7 @@ internal sealed class OwnCoins
                 for (var i = 0; i < transaction.Outputs.Length; i++)
                     _coins.Remove(transaction.Coin(i));
             foreach (var coin in left.Undo)
-                if (coin.Output.Lock == _lock)
+                if (coin.Output.Lock == Lock)
                     _coins[coin.At] = coin.Output;
         }
 
@@ -82,7 +81,7 @@ internal sealed class OwnCoins
             for (var i = 0; i < outputs.Length; i++)
             {
                 var at = entry.Transaction.Coin(i);
-                if (outputs[i].IsSpendable && outputs[i].Lock == _lock && outputs[i].Amount >= least && _pool.SpenderOf(at) is null)
+                if (outputs[i].IsSpendable && outputs[i].Lock == Lock && outputs[i].Amount >= least && _pool.SpenderOf(at) is null)
                     return new Spending(at, outputs[i], Key);
             }
         }
@@ -93,7 +92,7 @@ internal sealed class OwnCoins
     private void Add(Transaction transaction)
     {
         for (var i = 0; i < transaction.Outputs.Length; i++)
-            if (transaction.Outputs[i].IsSpendable && transaction.Outputs[i].Lock == _lock)
+            if (transaction.Outputs[i].IsSpendable && transaction.Outputs[i].Lock == Lock)
                 _coins[transaction.Coin(i)] = transaction.Outputs[i];
     }
 }
