@@ -86,7 +86,7 @@ internal sealed class CausalNode(Cluster cluster) : Node
         {
             _waiting.Dequeue();
             if (next.Reply is not null) context.Send(next.To, next.Reply);
-            else if (next.Update is { } update) Tell(context, update, next.IsOwn);
+            else if (next.Update is { } update) Publish(context, update, next.IsOwn);
             else foreach (var (replica, number) in _delivery.Delivered) Report(context, replica, number);
         }
     }
@@ -233,7 +233,7 @@ internal sealed class CausalNode(Cluster cluster) : Node
     }
 
     /// <summary>Sends an update to the others, because it is durable here.</summary>
-    private void Tell(NodeContext context, CausalMessage<MapPart> update, bool isOwn)
+    private void Publish(NodeContext context, CausalMessage<MapPart> update, bool isOwn)
     {
         Report(context, update.Sender, update.Number);
         if (isOwn) context.Broadcast(cluster.Nodes, new Updates([Update.From(update)]));

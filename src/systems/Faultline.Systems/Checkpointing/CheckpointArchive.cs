@@ -161,7 +161,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
 
         if (_written == (_life, _applied))
         {
-            Say(context, answer);
+            SendAnswer(context, answer);
             return;
         }
 
@@ -178,7 +178,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
         if (isDurable)
         {
             _written = _writing;
-            Say(context, answer);
+            SendAnswer(context, answer);
             context.Emit(new NodeEvent(NodeEventKind.SnapshotTaken, _written.Applied));
         }
 
@@ -187,7 +187,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
     }
 
     /// <summary>Tells the server what is durable.</summary>
-    private void Say(NodeContext context, Answer answer)
+    private void SendAnswer(NodeContext context, Answer answer)
     {
         var server = cluster.Nodes[0];
         if (answer == Answer.Stored) context.Send(server, new CheckpointStored(_written.Life, _written.Applied, _life));

@@ -52,7 +52,7 @@ internal abstract class ClockNode(ClockSettings settings, NodeId self) : Node
         }
 
         context.SetTimer(Show, ShowEvery);
-        Tell(context);
+        ReportTime(context);
     }
 
     public override void OnMessage(NodeContext context, NodeId from, Message message)
@@ -65,7 +65,7 @@ internal abstract class ClockNode(ClockSettings settings, NodeId self) : Node
     public override void OnRequest(NodeContext context, in ClientRequest request)
     {
         Oscillator.Host = context.Clock;
-        var shown = Look();
+        var shown = ReadTime();
         context.Complete(request.Id, new ClockReading(shown.Time, shown.Error));
     }
 
@@ -89,14 +89,14 @@ internal abstract class ClockNode(ClockSettings settings, NodeId self) : Node
     }
 
     /// <summary>Reports the shown time to observers.</summary>
-    protected void Tell(NodeContext context)
+    protected void ReportTime(NodeContext context)
     {
-        var shown = Look();
+        var shown = ReadTime();
         var bound = shown.Error is { } error ? (ulong)error.Ticks : ulong.MaxValue;
         context.Emit(new NodeEvent(NodeEventKind.ClockShown, shown.Time.UtcTicks, bound, shown.Group));
     }
 
-    private ShownTime Look()
+    private ShownTime ReadTime()
     {
         var shown = Now();
         Invariant.Holds(!(shown.Error < TimeSpan.Zero), $"a clock is wrong by zero or more: it claims {shown.Error}");

@@ -10,7 +10,7 @@ internal sealed class ReferenceNode(ClockSettings settings, NodeId self) : Clock
         base.OnMessage(context, from, message);
 
         // Observers must see every time that was sent to others, even if a clock fault was short.
-        Tell(context);
+        ReportTime(context);
     }
 
     protected override ShownTime Now() => new(Oscillator.Host.GetUtcNow(), null, NodeEvent.ReferenceClock);

@@ -39,7 +39,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     public void Start(NodeContext context)
     {
         _highest = acceptor.Promised;
-        GiveTime(context);
+        ResetTimeout(context);
     }
 
     /// <summary>Whether a timer is the elector's own.</summary>
@@ -56,7 +56,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     /// <summary>Handles the election timeout: stands for election unless a leader was heard from in the meantime.</summary>
     public void OnTimeout(NodeContext context, bool leads)
     {
-        GiveTime(context);
+        ResetTimeout(context);
         if (leads || HasLeader(context)) return;
         switch (members.List.RoleOf(context.Self))
         {
@@ -116,12 +116,12 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
         }
 
         _parts[from] = part;
-        GiveTime(context);
+        ResetTimeout(context);
         context.Send(from, new Prepare(_ballot, last.Slot + 1, _transferredFrom));
     }
 
     /// <summary>Restarts the election timeout, for example because phase 1 is making progress, here or at another candidate.</summary>
-    public void GiveTime(NodeContext context) => context.SetTimer(
+    public void ResetTimeout(NodeContext context) => context.SetTimer(
         Timeout, context.Random.Between(settings.ElectionTimeout, settings.ElectionTimeout + settings.ElectionTimeout));
 
     /// <summary>A promise has come.</summary>
@@ -167,7 +167,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
         if (stage == Stage.Phase1) _highest = _ballot;
         _votes.Clear();
         _parts.Clear();
-        GiveTime(context);
+        ResetTimeout(context);
     }
 
     private static bool IsOfOneLife(NodeId node, Ballot[] lives, Ballot[] others) => Lives.Of(lives, node) == Lives.Of(others, node);

@@ -177,7 +177,7 @@ internal sealed class Leader
         context.SetTimer(HeartbeatTimer, _settings.Heartbeat);
         Confirmation.SendRound(context, _log.CommitIndex);
         SendAgain(context);
-        LookAtItself(context);
+        TransferIfDegraded(context);
         foreach (var operation in _deadlines.Due(context))
             OnCommand(context, new SessionCommand(context.Self, 0, 0, operation), ShortageOfQuorum(takesRoom: false));
         return true;
@@ -405,7 +405,7 @@ internal sealed class Leader
     /// and enough others are able to elect another leader and to choose values under it. If they are not, a leader that can only read is
     /// better than none.
     /// </summary>
-    private void LookAtItself(NodeContext context)
+    private void TransferIfDegraded(NodeContext context)
     {
         if (_followers.ShortageOf(context.Self) == Shortage.None)
         {

@@ -127,7 +127,7 @@ internal sealed class Learner(
         }
 
         // A duplicate brings nothing new. If it were followed by a request as well, each would be answered, duplicated and followed again.
-        if (log.CommitIndex > known) GoOn(context, from, message.CommitIndex);
+        if (log.CommitIndex > known) ContinueCatchUp(context, from, message.CommitIndex);
     }
 
     /// <summary>
@@ -155,7 +155,7 @@ internal sealed class Learner(
             incoming.Digest == chunk.Digest,
             $"a snapshot arrives as it was sent: that of slot {chunk.Index} from {from} has another digest");
         Install(context, new Snapshot(incoming.Index, incoming.Parts));
-        GoOn(context, from, long.MaxValue);
+        ContinueCatchUp(context, from, long.MaxValue);
     }
 
     /// <summary>Writes everything that the replica must remember into a new journal.</summary>
@@ -204,7 +204,7 @@ internal sealed class Learner(
     private IEnumerable<ReadOnlyMemory<byte>> SaveState() =>
         machine.SaveInParts(withSessions: settings.Mistake != Mistake.LostSessions);
 
-    private void GoOn(NodeContext context, NodeId from, long known)
+    private void ContinueCatchUp(NodeContext context, NodeId from, long known)
     {
         _askedAt = long.MinValue;
         if (log.CommitIndex < known) AskFor(context, from);

@@ -52,13 +52,13 @@ internal sealed class Rejoining(
     public void Start(NodeContext context)
     {
         _highest = acceptor.Promised;
-        Look(context);
+        ProbeVoters(context);
     }
 
     /// <summary>No end was reached in time: messages were lost, or there were not enough others.</summary>
     public void OnTimer(NodeContext context)
     {
-        if (_regainedAt == 0 && !members.IsRemoved(context.Self)) Look(context);
+        if (_regainedAt == 0 && !members.IsRemoved(context.Self)) ProbeVoters(context);
     }
 
     /// <summary>Handles a refusal: another node has promised a higher ballot than the requested one.</summary>
@@ -117,7 +117,7 @@ internal sealed class Rejoining(
     }
 
     /// <summary>Asks the others from the beginning: a ballot that did not get enough promises is given up.</summary>
-    private void Look(NodeContext context)
+    private void ProbeVoters(NodeContext context)
     {
         _others.Clear();
         _replies.Clear();

@@ -272,7 +272,7 @@ internal sealed class Replica : Node, IHasFacts
                 context.Send(from, new PreVoteReply(prepare.Ballot, Granted: false, _acceptor.Promised, _log.CommitIndex));
                 break;
             case Prepare prepare:
-                if (_acceptor.OnPrepare(context, from, prepare)) _elector.GiveTime(context);
+                if (_acceptor.OnPrepare(context, from, prepare)) _elector.ResetTimeout(context);
                 if (_leader?.Ballot < _acceptor.Promised) StepDown(context);
                 break;
             case Rejoin rejoin:

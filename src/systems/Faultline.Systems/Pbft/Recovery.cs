@@ -27,7 +27,7 @@ internal static class Recovery
                     state.Enter(view, beginning.Message);
                     break;
                 case ProposalRecord proposal when state.Log.IsInWindow(proposal.Proposal.Sequence):
-                    TakeBack(state, proposal);
+                    RestoreProposal(state, proposal);
                     break;
                 case PreparedRecord { Certificate: var prepared } when state.Log.IsInWindow(prepared.Sequence):
                     var slot = state.Log.At(prepared.Sequence);
@@ -115,7 +115,7 @@ internal static class Recovery
         return true;
     }
 
-    private static void TakeBack(ReplicaState state, ProposalRecord record)
+    private static void RestoreProposal(ReplicaState state, ProposalRecord record)
     {
         var slot = state.Log.At(record.Proposal.Sequence);
         if (record.View == state.View && !state.IsChanging) slot.Propose(record.Proposal, record.Batch);

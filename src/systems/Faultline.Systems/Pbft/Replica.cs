@@ -242,7 +242,7 @@ internal sealed class Replica : Node, IHasFacts
         context.SetTimer(Tick, context.Random.Between(TimeSpan.Zero, _tick));
         if (_state.IsRejoining) _rejoining.Ask(context);
         else context.Emit(new NodeEvent(NodeEventKind.Recovered, _state.Executed));
-        _retransmission.Say(context);
+        _retransmission.SendStatus(context);
     }
 
     /// <summary>Takes all steps that have become possible: executes, proposes, and sends the messages that have become durable.</summary>
@@ -254,7 +254,7 @@ internal sealed class Replica : Node, IHasFacts
             if (_viewChanges.Adopt(context)) _retransmission.AskForBatches(context);
             _ordering.Propose(context);
         }
-        while (Tell(context));
+        while (SendDurableVotes(context));
         _retransmission.OnProgress(context);
         if (_rejoining.IsOver) EndRejoining(context);
         if (_rejoinedAt > 0 && _state.Journal.Durable >= _rejoinedAt) TakePartAgain(context);
@@ -262,7 +262,7 @@ internal sealed class Replica : Node, IHasFacts
 
     /// <summary>Sends the votes that have become durable, and counts them for the replica itself.</summary>
     /// <returns>Whether there were any.</returns>
-    private bool Tell(NodeContext context)
+    private bool SendDurableVotes(NodeContext context)
     {
         var any = false;
         while (_outbox.TryTake(context, out var message))
@@ -288,6 +288,6 @@ internal sealed class Replica : Node, IHasFacts
     {
         _rejoinedAt = 0;
         context.Emit(new NodeEvent(NodeEventKind.Rejoined, _state.Executed));
-        _retransmission.Say(context);
+        _retransmission.SendStatus(context);
     }
 }

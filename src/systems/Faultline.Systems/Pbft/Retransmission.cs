@@ -51,7 +51,7 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
         var pause = !IsStuck ? IsCatchingUp ? MinPause : Later : isWaiting || state.IsChanging ? Soon : Later;
         if (_said != long.MinValue && now - _said < pause.Ticks) return;
         _seen = (state.Executed, state.View);
-        Say(context);
+        SendStatus(context);
     }
 
     /// <summary>After a restart: executes the batches that the others have sent again, and asks for more.</summary>
@@ -61,7 +61,7 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     }
 
     /// <summary>Sends the replica's progress.</summary>
-    public void Say(NodeContext context)
+    public void SendStatus(NodeContext context)
     {
         _said = context.Clock.GetTimestamp();
         context.Broadcast(state.Members.Nodes, state.Sign(

@@ -59,7 +59,7 @@ internal sealed class ViewChanges(
         BeganAt = context.Clock.GetTimestamp();
         if (state.Leaving is { } leaving) _latest[state.Place] = leaving;
         ordering.BeginView(behind: 0);
-        SayWhoLeads(context);
+        ReportLeader(context);
     }
 
     /// <summary>
@@ -227,7 +227,7 @@ internal sealed class ViewChanges(
         _waitsSince = -1;
         if (message.Author == state.Self) outbox.Send(context, new NewViewRecord(message), message);
         else state.Journal.Append(context, new NewViewRecord(message));
-        SayWhoLeads(context);
+        ReportLeader(context);
         checkpoints.OnCertificate(context, NewViewPlan.Create(state.Members, message.ViewChanges).Stable);
         requests.BeginView(context);
     }
@@ -235,7 +235,7 @@ internal sealed class ViewChanges(
     private Request[]? BatchOf(Slot slot, Proposal proposal) =>
         proposal.Digest == Batches.DigestOf(state.Members, Batches.Null) ? Batches.Null : slot.BatchOf(proposal.Digest);
 
-    private void SayWhoLeads(NodeContext context)
+    private void ReportLeader(NodeContext context)
     {
         if (state.IsPrimary && state.MayVote)
             context.Emit(new NodeEvent(NodeEventKind.BecameLeader, state.View, Text: $"view {state.View}"));

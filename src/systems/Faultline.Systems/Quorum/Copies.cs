@@ -25,7 +25,7 @@ internal sealed class Copies(QuorumSettings settings, ReplicaStore store)
             if (!_sent.Remove(copies, out var items) || !settings.Hints) continue;
             foreach (var item in items)
                 if (item.Request == StoreItem.OfCopy && store.Find(item.Key) is not null)
-                    store.Note(context, item.For.IsNone ? copies.Replica : item.For, item.Key, isOwed: true);
+                    store.SetHint(context, item.For.IsNone ? copies.Replica : item.For, item.Key, isOwed: true);
         }
 
         return true;

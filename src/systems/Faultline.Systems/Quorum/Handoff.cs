@@ -52,7 +52,7 @@ internal sealed class Handoff(NodeId self, QuorumSettings settings, ReplicaStore
     /// <summary>Removes a hint that was delivered, and the key if it was kept only for others.</summary>
     private void Settle(NodeContext context, NodeId replica, string key)
     {
-        store.Note(context, replica, key, isOwed: false);
+        store.SetHint(context, replica, key, isOwed: false);
         if (store.Find(key) is { } held && !held.Place.IsHome(self) && !store.Hints.IsOwed(key)) store.Forget(context, held);
     }
 }

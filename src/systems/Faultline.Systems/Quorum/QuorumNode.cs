@@ -191,7 +191,7 @@ internal sealed class QuorumNode : Node
             if (item is not { Key: not null, Versions: not null }) continue;
             var position = _store.Merge(context, _store.Hold(item.Key), item.Versions).Position;
             if (!item.For.IsNone && item.For != context.Self)
-                position = Math.Max(position, _store.Note(context, item.For, item.Key, isOwed: true));
+                position = Math.Max(position, _store.SetHint(context, item.For, item.Key, isOwed: true));
             last = Math.Max(last, position);
             if (item.Request > 0) _outbox.SendWhenDurable(context, _store, position, from, new Stored([item.Request]), store.IsAwaited);
         }

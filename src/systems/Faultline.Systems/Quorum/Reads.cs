@@ -37,7 +37,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
         if (!_open.TryGetValue(fetched.Request, out var read) || read.Answers.Exists(answer => answer.From == from)) return;
         read.Answers.Add((from, fetched.Versions));
         if (read.Answers.Count == read.Request.Replicas) Complete(context, read, fetched.Request);
-        else if (!read.IsAnswered && read.Found is not null) CountBack(context, read, from, fetched.Versions.Newest?.Stamp);
+        else if (!read.IsAnswered && read.Found is not null) CountWriteBack(context, read, from, fetched.Versions.Newest?.Stamp);
         if (read.IsAnswered && read.Answers.Count == read.Asked.Count) End(context, read, fetched.Request);
     }
 
@@ -45,7 +45,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     public bool OnStored(NodeContext context, NodeId from, long request)
     {
         if (!_open.TryGetValue(request, out var read)) return false;
-        if (read.Found?.Newest is { } newest) CountBack(context, read, from, newest.Stamp);
+        if (read.Found?.Newest is { } newest) CountWriteBack(context, read, from, newest.Stamp);
         return true;
     }
 
@@ -87,14 +87,14 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
 
     private void Complete(NodeContext context, Read read, long request)
     {
-        var found = read.Found = Together(read);
+        var found = read.Found = MergeAnswers(read);
         if (!read.Request.WritesBack || found.Newest is not { } newest || settings.Mistake == QuorumMistake.NoWriteBack)
         {
             Answer(context, read);
             return;
         }
 
-        foreach (var (from, versions) in read.Answers) CountBack(context, read, from, versions.Newest?.Stamp);
+        foreach (var (from, versions) in read.Answers) CountWriteBack(context, read, from, versions.Newest?.Stamp);
         if (read.IsAnswered) return;
         foreach (var replica in read.Place.Home)
             if (!read.Has.Contains(replica))
@@ -102,7 +102,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
     }
 
     /// <summary>Counts the replicas that have the result, until there are enough.</summary>
-    private void CountBack(NodeContext context, Read read, NodeId node, Stamp? stamp)
+    private void CountWriteBack(NodeContext context, Read read, NodeId node, Stamp? stamp)
     {
         if (read.IsAnswered || stamp != read.Found!.Newest?.Stamp || read.Has.Contains(node)) return;
         read.Has.Add(node);
@@ -122,13 +122,13 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
         if (!settings.ReadRepair || settings.Mistake == QuorumMistake.NoRepair || read.Answers.Count < 2) return;
         var first = read.Answers[0].Versions.Digest;
         if (read.Answers.TrueForAll(answer => answer.Versions.Digest == first)) return;
-        var all = Together(read);
+        var all = MergeAnswers(read);
         foreach (var (from, versions) in read.Answers)
             if (versions.Digest != all.Digest && read.Place.IsHome(from))
                 outbox.Store(from, new StoreItem(0, read.Request.Key, all, default));
     }
 
-    private KeyVersions Together(Read read)
+    private KeyVersions MergeAnswers(Read read)
     {
         var all = KeyVersions.None;
         foreach (var (_, versions) in read.Answers) all = settings.KeepsSiblings ? all.Merge(versions) : all.MergeLatest(versions);

@@ -183,7 +183,7 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
             if (!before.IsHome(self) || held.Place.IsHome(self)) continue;
             foreach (var owner in held.Place.Home)
                 if (!before.IsHome(owner))
-                    Note(context, owner, held.Key, isOwed: true);
+                    SetHint(context, owner, held.Key, isOwed: true);
         }
 
         return position;
@@ -199,7 +199,7 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
 
     /// <summary>Remembers a hint, or that it was delivered.</summary>
     /// <returns>The position at which that is durable.</returns>
-    public long Note(NodeContext context, NodeId replica, string key, bool isOwed)
+    public long SetHint(NodeContext context, NodeId replica, string key, bool isOwed)
     {
         var isNew = isOwed ? Hints.Add(replica, key, context.Clock.GetTimestamp()) : Hints.Remove(replica, key);
         return isNew ? Append(context, new HintRecord(replica, key, isOwed)) : 0;

@@ -86,7 +86,7 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
             write.Asked.Add(self);
             if (!isHome)
             {
-                position = Math.Max(position, store.Note(context, missing[0], asked.Key, isOwed: true));
+                position = Math.Max(position, store.SetHint(context, missing[0], asked.Key, isOwed: true));
                 write.Replaced.Add(missing[0]);
             }
 
@@ -195,7 +195,7 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
             }
             else if (settings.Hints)
             {
-                store.Note(context, replica, asked.Key, isOwed: true);
+                store.SetHint(context, replica, asked.Key, isOwed: true);
             }
         }
     }
@@ -235,7 +235,7 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
     {
         if (!write.IsAnswered) context.Send(write.Client, new Refused(write.Request.Sequence, Refusal.TooFewReplicas, IsCertain: false));
         if (!settings.Hints || store.Find(write.Request.Key) is null) return;
-        foreach (var replica in Missing(write)) store.Note(context, replica, write.Request.Key, isOwed: true);
+        foreach (var replica in Missing(write)) store.SetHint(context, replica, write.Request.Key, isOwed: true);
     }
 
     private sealed class Write(NodeId client, WriteKey asked, KeyVersions versions, Placement place)

@@ -104,7 +104,7 @@ public sealed class SessionClient(IReadOnlyList<NodeId> nodes, bool readAnywhere
     public override void OnMessage(NodeContext context, NodeId from, Message message)
     {
         if (message is MembersReply { Result: MemberList list }) OnMembers(context, list);
-        if (from == _doubted) Judge(message);
+        if (from == _doubted) OnVersionProbeReply(message);
         if (_open is not { } open) return;
         switch (message)
         {
@@ -153,7 +153,7 @@ public sealed class SessionClient(IReadOnlyList<NodeId> nodes, bool readAnywhere
             return;
         }
 
-        if (_isSilent && open.Operation is KeySpaceOperation operation) Doubt(context, operation);
+        if (_isSilent && open.Operation is KeySpaceOperation operation) ProbeVersion(context, operation);
         AskAnother(context);
     }
 
@@ -161,7 +161,7 @@ public sealed class SessionClient(IReadOnlyList<NodeId> nodes, bool readAnywhere
     /// Nodes of older releases drop requests that they do not know. The one that leads answers the second of these, and a newer one the
     /// first as well.
     /// </summary>
-    private void Doubt(NodeContext context, KeySpaceOperation operation)
+    private void ProbeVersion(NodeContext context, KeySpaceOperation operation)
     {
         _doubted = _leader;
         var (newer, older) = operation switch
@@ -174,7 +174,7 @@ public sealed class SessionClient(IReadOnlyList<NodeId> nodes, bool readAnywhere
         context.Send(_leader, new SessionRequest(0, 0, older));
     }
 
-    private void Judge(Message message)
+    private void OnVersionProbeReply(Message message)
     {
         if (message is MembersReply or KeySpaceReply { Sequence: 0 } or Busy { Sequence: 0 }) _doubted = default;
         else if (message is Reply { Sequence: 0 } or SessionExpired { Sequence: 0 }) _isOlder = true;

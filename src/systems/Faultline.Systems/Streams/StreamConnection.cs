@@ -123,7 +123,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
             }
 
             Send(context, _sender.Next, SegmentControl.Reset, []);
-            Lose("the other end was silent");
+            Abort("the other end was silent");
         }
     }
 
@@ -168,12 +168,12 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
         }
         else if (segment.Has(SegmentControl.Reset))
         {
-            Lose("the connection was refused");
+            Abort("the connection was refused");
         }
         else if (segment.Has(SegmentControl.Synchronize))
         {
             _receiver.Synchronize(segment.SequenceNumber);
-            Hear(context, segment);
+            OnAcknowledgment(context, segment);
             State = _sender.Closed ? ConnectionState.FinWait1 : ConnectionState.Established;
             _owesAcknowledgment = true;
         }
@@ -185,7 +185,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
     {
         if (segment.Has(SegmentControl.Reset))
         {
-            if (segment.SequenceNumber == _receiver.Next) Lose("the connection was reset");
+            if (segment.SequenceNumber == _receiver.Next) Abort("the connection was reset");
             return false;
         }
 
@@ -215,7 +215,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
         else if (segment.Has(SegmentControl.Reset))
         {
             // Only a reset with the expected sequence number is valid. Others may be forged or old, and get a challenge ACK.
-            if (segment.SequenceNumber == _receiver.Next) Lose("the connection was reset");
+            if (segment.SequenceNumber == _receiver.Next) Abort("the connection was reset");
             else _owesAcknowledgment = true;
         }
         else if (segment.Has(SegmentControl.Synchronize))
@@ -233,7 +233,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
 
     private void OnAcceptable(NodeContext context, Segment segment)
     {
-        Hear(context, segment);
+        OnAcknowledgment(context, segment);
         if (_sender.FinishAcknowledged)
         {
             State = State switch
@@ -258,7 +258,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
         };
     }
 
-    private void Hear(NodeContext context, Segment segment)
+    private void OnAcknowledgment(NodeContext context, Segment segment)
     {
         var now = context.Clock.GetTimestamp();
         _lastHeard = now;
@@ -274,7 +274,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
         return ConnectionState.TimeWait;
     }
 
-    private void Lose(string reason)
+    private void Abort(string reason)
     {
         State = ConnectionState.Closed;
         Failure = reason;

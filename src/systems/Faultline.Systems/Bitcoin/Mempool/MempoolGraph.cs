@@ -108,18 +108,18 @@ internal sealed class MempoolGraph
     private List<MempoolEntry> Walk(IEnumerable<MempoolEntry> from, Func<MempoolEntry, List<MempoolEntry>> next)
     {
         var walk = ++_walks;
-        var met = new List<MempoolEntry>();
-        foreach (var entry in from) Meet(entry);
-        for (var i = 0; i < met.Count; i++)
-            foreach (var entry in next(met[i]))
-                Meet(entry);
-        return met;
+        var visited = new List<MempoolEntry>();
+        foreach (var entry in from) Visit(entry);
+        for (var i = 0; i < visited.Count; i++)
+            foreach (var entry in next(visited[i]))
+                Visit(entry);
+        return visited;
 
-        void Meet(MempoolEntry entry)
+        void Visit(MempoolEntry entry)
         {
             if (entry.Mark == walk) return;
             entry.Mark = walk;
-            met.Add(entry);
+            visited.Add(entry);
         }
     }
 }

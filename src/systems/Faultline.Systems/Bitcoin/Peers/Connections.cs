@@ -72,7 +72,7 @@ internal sealed class Connections(
     public void Maintain(NodeContext context)
     {
         var now = context.Clock.GetTimestamp();
-        foreach (var peer in _peers.Values.ToArray()) LookAfter(context, peer, now);
+        foreach (var peer in _peers.Values.ToArray()) CheckLiveness(context, peer, now);
         if (!strategy.Victim.IsNone && IsPossible(context, strategy.Victim, now)) Dial(context, strategy.Victim, ConnectionKind.Full);
         if (book.Count < settings.OutboundOf(self) && now - _fedAt >= Math.Max(settings.MaintainEvery.Ticks, TimeSpan.TicksPerSecond))
             AskSeed(context, now);
@@ -85,7 +85,7 @@ internal sealed class Connections(
 
         while (Openings() < MaxOpenings && Missing() is { } kind && PickFor(context, now) is { IsNone: false } address)
             Dial(context, address, kind);
-        Feel(context, now);
+        DialFeeler(context, now);
     }
 
     /// <summary>Handles a request to open a connection, or the response to one.</summary>
@@ -97,7 +97,7 @@ internal sealed class Connections(
         {
             if (known is not { IsInbound: false, IsOpen: false } || known.Nonce != message.Nonce) return;
             context.Send(from, new VersionAcknowledged(message.Nonce));
-            StandsNow(context, known, now);
+            Establish(context, known, now);
             return;
         }
 
@@ -124,7 +124,7 @@ internal sealed class Connections(
     public void OnAcknowledged(NodeContext context, NodeId from, VersionAcknowledged message)
     {
         if (!_peers.TryGetValue(from, out var peer) || !peer.IsInbound || peer.IsOpen || peer.Nonce != message.Nonce) return;
-        StandsNow(context, peer, context.Clock.GetTimestamp());
+        Establish(context, peer, context.Clock.GetTimestamp());
     }
 
     /// <summary>Handles a connection that the other side has closed or refused.</summary>
@@ -154,7 +154,7 @@ internal sealed class Connections(
         context.Send(peer.Id, new Ping(now, tip().Hash));
     }
 
-    private void LookAfter(NodeContext context, Peer peer, long now)
+    private void CheckLiveness(NodeContext context, Peer peer, long now)
     {
         if (strategy.Shuns(peer.Id, context.Clock.GetUtcNow()))
         {
@@ -178,7 +178,7 @@ internal sealed class Connections(
         }
     }
 
-    private void StandsNow(NodeContext context, Peer peer, long now)
+    private void Establish(NodeContext context, Peer peer, long now)
     {
         peer.IsOpen = true;
         peer.HeardAt = now;
@@ -219,7 +219,7 @@ internal sealed class Connections(
         Dial(context, seed, ConnectionKind.AddressFetch);
     }
 
-    private void Feel(NodeContext context, long now)
+    private void DialFeeler(NodeContext context, long now)
     {
         if (!settings.IsGuarded || now - _feltAt < settings.FeelerEvery.Ticks || Missing() is not null) return;
         _feltAt = now;

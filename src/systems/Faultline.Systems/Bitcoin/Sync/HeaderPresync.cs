@@ -69,7 +69,7 @@ internal sealed class HeaderPresync
             _lastBits = header.Bits;
             _height++;
             _work += Target.Work(header.Bits);
-            if (!(IsSecondRound ? Compare() : Note())) return false;
+            if (!(IsSecondRound ? VerifyCommitment() : StoreCommitment())) return false;
             if (IsSecondRound) _buffer.Enqueue(header);
         }
 
@@ -92,7 +92,7 @@ internal sealed class HeaderPresync
         (_work, Last, _lastBits, _height) = (_start.ChainWork, _start.Hash, _start.Header.Bits, _start.Height);
     }
 
-    private bool Note()
+    private bool StoreCommitment()
     {
         if (_height % CommitmentEvery != 0) return true;
         if (_bits.Count >= MaxCommitments) return false;
@@ -100,7 +100,7 @@ internal sealed class HeaderPresync
         return true;
     }
 
-    private bool Compare()
+    private bool VerifyCommitment()
     {
         if (_height % CommitmentEvery != 0) return true;
         var place = (_height / CommitmentEvery) - (_start.Height / CommitmentEvery) - 1;

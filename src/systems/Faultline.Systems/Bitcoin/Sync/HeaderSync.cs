@@ -72,7 +72,7 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
         // Usually this is only the newest block, which another peer has already announced.
         if (headers.Length == 1 && tree.Find(headers[0].Hash()) is { } known && !tree.Is(known, BlockStatus.AnyFailure))
         {
-            Note(peer, known);
+            RecordBestHeader(peer, known);
             return null;
         }
 
@@ -87,7 +87,7 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
         var isFull = headers.Length == Locator.MostHeaders;
         if (peer.Chain.Presync is { } presync)
         {
-            if (headers[0].Previous == presync.Last) return GoOn(context, peer, presync, headers, isFull);
+            if (headers[0].Previous == presync.Last) return ContinuePresync(context, peer, presync, headers, isFull);
 
             // Otherwise it would be kept as long as the connection is open.
             peer.Chain.Presync = null;
@@ -162,12 +162,12 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
             return rejection.Kind == RejectionKind.TooEarly ? null : rejection;
         }
 
-        Note(peer, last!);
+        RecordBestHeader(peer, last!);
         if (isFull) Ask(context, peer, last!);
         return null;
     }
 
-    private static void Note(Peer peer, HeaderEntry last)
+    private static void RecordBestHeader(Peer peer, HeaderEntry last)
     {
         peer.Chain.Unconnected = 0;
         peer.Chain.Has(last);
@@ -188,10 +188,10 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
         if (!isFull) return null;
         var presync = new HeaderPresync(tree.Parameters, parent, tree.LeastWorthwhileWork, context.Random.NextUInt64());
         peer.Chain.Presync = presync;
-        return GoOn(context, peer, presync, headers, isFull);
+        return ContinuePresync(context, peer, presync, headers, isFull);
     }
 
-    private Rejection? GoOn(NodeContext context, Peer peer, HeaderPresync presync, BlockHeader[] headers, bool isFull)
+    private Rejection? ContinuePresync(NodeContext context, Peer peer, HeaderPresync presync, BlockHeader[] headers, bool isFull)
     {
         var kept = new List<BlockHeader>();
         var goesOn = presync.Take(headers, isFull, kept);
