@@ -286,6 +286,7 @@ public sealed class FrameFile(StorageFile file, StorageFile? second = null)
 
     private void WriteOut(NodeContext context, in Write write)
     {
+        Invariant.Holds(_replacement is null, $"nothing is written to a file that is being replaced: {write.Position} to {_file}");
         context.Write(_file, write.Offset, write.Bytes);
         _written = write.Position;
     }

@@ -102,7 +102,7 @@ public sealed class Journal<[DynamicallyAccessedMembers(DynamicallyAccessedMembe
     {
         Invariant.Holds(
             position <= Appended, $"a message waits only for what will be durable: {position}, but the last record is {Appended}");
-        if (position <= Durable) Send(context, to, message, said);
+        if (position <= Durable) Send(context, position, to, message, said);
         else _outbox.Enqueue((position, to, message, said));
     }
 
@@ -113,7 +113,7 @@ public sealed class Journal<[DynamicallyAccessedMembers(DynamicallyAccessedMembe
         while (_outbox.TryPeek(out var waiting) && waiting.Position <= Durable)
         {
             _outbox.Dequeue();
-            Send(context, waiting.To, waiting.Message, waiting.Said);
+            Send(context, waiting.Position, waiting.To, waiting.Message, waiting.Said);
         }
     }
 
@@ -137,8 +137,9 @@ public sealed class Journal<[DynamicallyAccessedMembers(DynamicallyAccessedMembe
         }
     }
 
-    private static void Send(NodeContext context, NodeId to, Message message, NodeEvent? said)
+    private void Send(NodeContext context, long position, NodeId to, Message message, NodeEvent? said)
     {
+        Invariant.Holds(position <= Durable, $"a vote is durable before it is sent: it needs record {position}, and {Durable} are");
         context.Send(to, message);
         if (said is { } nodeEvent) context.Emit(nodeEvent);
     }

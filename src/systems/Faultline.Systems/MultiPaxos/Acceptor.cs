@@ -114,6 +114,7 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
     /// </summary>
     public void OnRejoin(NodeContext context, NodeId from, Rejoin rejoin)
     {
+        Invariant.Holds(!IsRejoining, $"a node that has forgotten its votes helps no other to recover: {from} asks");
         ref var attempt = ref _attempts[from];
         var isAskedAgain = rejoin.Ballot == Promised && rejoin.Attempt == attempt;
         if (rejoin.Ballot <= Promised && !isAskedAgain)
@@ -146,6 +147,7 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
     /// <summary>Restores the promises and values that the node may have forgotten, from the answers to its <see cref="Rejoin"/>.</summary>
     public void Regain(NodeId self, Ballot ballot, IEnumerable<RejoinReply> replies)
     {
+        Invariant.Holds(IsRejoining, $"only a node that has forgotten its votes adopts those of others: ballot {ballot}");
         Invariant.Holds(ballot > Promised, $"a new life begins above all earlier promises: ballot {ballot} after {Promised}");
         Promised = ballot;
         foreach (var reply in replies)
@@ -201,6 +203,7 @@ internal sealed class Acceptor(ReplicaSettings settings, Members members, Journa
     {
         if (settings.Reads != ReadMode.Lease) return;
         Invariant.Holds(ballot >= Promised, $"only the leader of the highest ballot gets a lease: {ballot}, after {Promised} was promised");
+        Invariant.Holds(!IsRejoining, $"a node that has forgotten its promises grants no lease: ballot {ballot}");
         if (ballot.Node != _leaseBallot.Node) _earlierLeasesEnd = Math.Max(_earlierLeasesEnd, _leaseEnds);
         _leaseBallot = ballot;
         _leaseEnds = context.Clock.GetTimestamp() + settings.Lease.Ticks;

@@ -144,6 +144,9 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
         if (_votes.Count < members.Quorums.Phase1 || !_votes.ContainsKey(context.Self)) return null;
         var counting = Lives.Counting(_votes, static vote => vote!.Lives);
         if (counting.Count < members.Quorums.Phase1) return null;
+        Invariant.Holds(
+            counting.Count + members.Quorums.Phase2 > members.Voters.Count,
+            $"a new leader has heard from each quorum that may have chosen: {counting.Count} of {members.Voters.Count} voters");
         _stage = Stage.Idle;
         return [.. counting.Select(static vote => vote.Value!)];
     }
@@ -160,6 +163,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
 
     private void Begin(Stage stage, NodeContext context)
     {
+        Invariant.Holds(!acceptor.IsRejoining, $"a node that has forgotten its ballots is no candidate: it begins {stage}");
         Observe(acceptor.Promised);
         (_stage, _votersSince) = (stage, members.ChangedAt);
         _ballot = _highest.Next(context.Self);

@@ -156,6 +156,9 @@ internal sealed class Leader
         if (ack.Ballot != Ballot) return;
         _followers.OnAck(context, from, ack);
         Confirmation.OnAck(from, ack.Round);
+        Invariant.Holds(
+            !_handedOver || !Confirmation.HoldsLease(context) || _settings.Mistake == Mistake.KeptLease,
+            $"a lease has one holder: ballot {Ballot} has handed over and still holds it");
         Reads.Answer(context);
         HandOver(context);
     }
@@ -276,6 +279,7 @@ internal sealed class Leader
     /// <summary>Takes the commands from the queue that go together in the next slot.</summary>
     private SessionCommand[] NextBatch()
     {
+        Invariant.Holds(_nextSlot > _openingSlot, $"new commands follow all inherited values: slot {_nextSlot} of {_openingSlot}");
         var (count, bytes) = (0, 0L);
         foreach (var command in _queue)
         {
@@ -312,6 +316,8 @@ internal sealed class Leader
             return;
         }
 
+        Invariant.Holds(_nextSlot > _log.CommitIndex, $"a chosen slot gets no proposal: slot {_nextSlot} of {_log.CommitIndex}");
+        Invariant.Holds(!IsHeldUp, $"nothing is proposed behind a change of the members: slot {_nextSlot} after {_changeSlot}");
         var proposal = new Proposal(_nextSlot++, batch, context.Clock.GetTimestamp());
         _inFlight.Add(proposal.Slot, proposal);
         _bytesInFlight += proposal.Bytes;
@@ -366,6 +372,7 @@ internal sealed class Leader
             if (_log.Find(proposal.Slot)?.Accepted.Ballot != Ballot) break;
             _inFlight.Remove(proposal.Slot);
             _bytesInFlight -= proposal.Bytes;
+            Invariant.Holds(_bytesInFlight >= 0, $"bytes in flight are the sum of the proposals: {_bytesInFlight}");
             _learner.Commit(context);
             if (proposal.Batch.Length > 0) Gather(context, Return);
             if (proposal.Slot == _changeSlot) OnMembersChanged(context);
@@ -378,6 +385,9 @@ internal sealed class Leader
     /// change.</summary>
     private void OnMembersChanged(NodeContext context)
     {
+        Invariant.Holds(
+            _inFlight.Count == 0 || _settings.Mistake == Mistake.ManyChanges,
+            $"former members choose nothing behind their change: {_inFlight.Count} slots follow {_changeSlot}");
         if (_change is { } change) context.Send(change.Client, new Redirect(change.Sequence, default));
         _change = null;
         IsOver = _settings.Mistake is not (Mistake.EarlyMembers or Mistake.ManyChanges);

@@ -35,6 +35,9 @@ internal sealed class LeaderReads(
         while (_waiting.TryPeek(out var read)
             && log.CommitIndex >= read.Index && (leased || confirmation.ConfirmedRound >= read.Round))
         {
+            Invariant.Holds(
+                log.CommitIndex >= openingSlot || settings.Mistake == Mistake.EarlyReads,
+                $"a read sees all that earlier leaders have chosen: slot {log.CommitIndex} of {openingSlot}");
             _waiting.Dequeue();
             if (read.Operation is { } operation) context.Send(read.From, machine.Read(read.Number, operation));
             else context.Send(read.From, new ReadIndexReply(read.Number, read.Index));

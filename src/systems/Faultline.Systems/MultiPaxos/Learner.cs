@@ -81,6 +81,7 @@ internal sealed class Learner(
     /// </summary>
     public void LearnUpTo(NodeContext context, NodeId leader, Ballot ballot, long commitIndex)
     {
+        Invariant.Holds(!AnswersClients, $"a leader learns from votes alone: not from the commit index of {leader}");
         var takesAny = settings.Mistake == Mistake.OtherBallots;
         while (log.CommitIndex < commitIndex && log.Find(log.CommitIndex + 1) is { } entry && (entry.Accepted.Ballot == ballot || takesAny))
             Commit(context);
@@ -116,6 +117,7 @@ internal sealed class Learner(
     /// <summary>Chosen slots have come.</summary>
     public void OnCatchUpEntries(NodeContext context, NodeId from, CatchUpEntries message)
     {
+        Invariant.Holds(!AnswersClients, $"a leader learns from votes alone: not from the log of {from}");
         var known = log.CommitIndex;
         foreach (var entry in message.Chosen)
         {
@@ -170,6 +172,7 @@ internal sealed class Learner(
     public void WriteSnapshot(NodeContext context)
     {
         if (_writer.Continue(context) is not { } written) return;
+        Invariant.Holds(written.Index >= _need.Saved.Index, $"a snapshot replaces no newer one: {written.Index} after {_need.Saved.Index}");
         _need.End(written);
         Compact(settings.FlowWindow);
         context.Emit(new NodeEvent(NodeEventKind.SnapshotTaken, written.Index));
@@ -250,6 +253,7 @@ internal sealed class Learner(
 
     private void Install(NodeContext context, Snapshot snapshot)
     {
+        Invariant.Holds(!AnswersClients, $"a leader learns from votes alone: not from a snapshot of slot {snapshot.Index}");
         if (!TryLoad(context, snapshot)) return;
         log.Install(snapshot.Index);
         _offer.GiveUp();

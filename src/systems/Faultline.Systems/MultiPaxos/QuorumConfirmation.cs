@@ -29,6 +29,9 @@ internal sealed class QuorumConfirmation(ReplicaSettings settings, Members membe
     /// <summary>Sends the next round.</summary>
     public void SendRound(NodeContext context, long commitIndex)
     {
+        Invariant.Holds(
+            _sent.Count >= SentRound - ConfirmedRound,
+            $"each unconfirmed round has the time at which its lease begins: {_sent.Count} of {SentRound - ConfirmedRound}");
         SentRound++;
         _sent.Enqueue((SentRound, context.Clock.GetTimestamp()));
         var heartbeat = new Heartbeat(ballot, SentRound, commitIndex);

@@ -111,6 +111,9 @@ internal sealed class Rejoining(
         // If the members may have changed, the required answers are not known yet: a leader decides that, and the rejoining starts again.
         if (log.CommitIndex < members.ChangedAt) return;
         if (replies.Any(reply => reply.Value.Accepted.Any(entry => entry.Slot > log.CommitIndex && entry.ChangesMembers))) return;
+        Invariant.Holds(
+            replies.Count + Math.Min(members.Quorums.Phase1, members.Quorums.Phase2) > members.Voters.Count,
+            $"a node recovers from a member of each quorum that it voted in: {replies.Count} of {members.Voters.Count} voters");
         acceptor.Regain(context.Self, _ballot, replies.Select(static reply => reply.Value));
         _regainedAt = learner.RewriteJournal(context);
         context.CancelTimer(AskAgain);

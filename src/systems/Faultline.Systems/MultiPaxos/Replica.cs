@@ -112,6 +112,7 @@ internal sealed class Replica : Node, IHasFacts
         _journal.OnStorage(context, completion);
         _learner.WriteSnapshot(context);
         if (_rejoining?.IsDone != true) return;
+        Invariant.Holds(!_acceptor.IsRejoining, $"a node votes again only after it has recovered its votes: at slot {_log.CommitIndex}");
         _rejoining = null;
         _elector.Start(context);
         context.Emit(new NodeEvent(NodeEventKind.Rejoined, _log.CommitIndex, (ulong)_acceptor.Promised.Number));
@@ -471,9 +472,10 @@ internal sealed class Replica : Node, IHasFacts
     private void Lead(NodeContext context, Ballot ballot, IReadOnlyCollection<PromiseReply> promises)
     {
         if (_acceptor.Promised > ballot) return;
+        Invariant.Holds(_leader is null, $"a node leads in one ballot at a time: {ballot} during {_leader?.Ballot}");
         _elector.OnLeader(context, ballot);
-        _learner.AnswersClients = true;
         _leader = new Leader(context, _settings, _members, _releases, ballot, promises, _log, _learner, _machine);
+        _learner.AnswersClients = true;
         context.Emit(new NodeEvent(NodeEventKind.BecameLeader, ballot.Number, Text: $"ballot {ballot}"));
     }
 

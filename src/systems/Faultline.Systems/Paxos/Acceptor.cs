@@ -31,6 +31,7 @@ internal sealed class Acceptor
     public bool Accept(Ballot ballot, string value)
     {
         if (ballot < Promised) return false;
+        Invariant.Holds(ballot >= AcceptedBallot, $"a vote never replaces one of a higher ballot: {ballot} after {AcceptedBallot}");
         (Promised, AcceptedBallot, AcceptedValue) = (ballot, ballot, value);
         return true;
     }

@@ -17,6 +17,7 @@ internal sealed class Learner(int quorum)
         if (!_acceptedBy.TryGetValue(accepted.Ballot, out var nodes)) _acceptedBy.Add(accepted.Ballot, nodes = []);
         nodes.Add(from);
         if (nodes.Count < quorum) return false;
+        Invariant.Holds(nodes.Count == quorum, $"a value is learned with the vote that completes its quorum: {nodes.Count} of {quorum}");
         Chosen = accepted.Value;
         _acceptedBy.Clear();
         return true;

@@ -59,6 +59,7 @@ internal sealed class PaxosNode(Cluster cluster) : Node, IHasFacts
             return;
         }
 
+        Invariant.Holds(_instances.Count == 0, $"a node takes part only after it has read its votes: {_instances.Count} instances began");
         foreach (var record in recovered.Records)
         {
             var acceptor = Find(record.Instance).Acceptor;
@@ -88,6 +89,7 @@ internal sealed class PaxosNode(Cluster cluster) : Node, IHasFacts
 
         instance.Waiting.Add(request.Id);
         if (instance.Proposer is not null) return;
+        Invariant.Holds(instance.Waiting.Count == 1, $"no request waits without a proposer: some did in instance {propose.Instance}");
         instance.Proposer = new Proposer(context.Self, _quorum, propose.Value, _ignoresAccepted);
         Attempt(context, propose.Instance, instance.Proposer);
     }
@@ -101,7 +103,8 @@ internal sealed class PaxosNode(Cluster cluster) : Node, IHasFacts
         }
 
         var instance = Find(timer.Id);
-        if (instance.Learner.Chosen is null && instance.Proposer is { } proposer) Attempt(context, timer.Id, proposer);
+        Invariant.Holds(instance.Proposer is not null, $"only a proposer retries: instance {timer.Id} has none");
+        if (instance.Learner.Chosen is null) Attempt(context, timer.Id, instance.Proposer);
     }
 
     public override void OnMessage(NodeContext context, NodeId from, Message message)
@@ -141,6 +144,7 @@ internal sealed class PaxosNode(Cluster cluster) : Node, IHasFacts
         // The promise must be durable before it is sent, because it must hold after a restart.
         var position = _journal.Append(context, new AcceptorRecord(prepare.Instance, prepare.Ballot, null));
         var promise = new Promise(prepare.Instance, prepare.Ballot, acceptor.AcceptedBallot, acceptor.AcceptedValue);
+        Invariant.Holds(promise.AcceptedBallot <= promise.Ballot, $"a promise reports no vote above its ballot: {promise}");
         var said = new NodeEvent(NodeEventKind.Promised, prepare.Instance, (ulong)prepare.Ballot.Number);
         _journal.SendWhenDurable(context, position, from, promise, said);
     }
