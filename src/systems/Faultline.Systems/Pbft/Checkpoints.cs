@@ -125,6 +125,8 @@ internal sealed class Checkpoints(ReplicaState state, StateWriter writer, Eviden
 
     private void Sign(NodeContext context, StateImage image)
     {
+        Invariant.Holds(
+            image.Sequence <= state.Executed, $"a replica signs only states it has reached: {image.Sequence} of {state.Executed}");
         _images.Add(image);
 
         // After its state was replaced by an earlier one, it repeats checkpoints that it has signed already, perhaps with another result.

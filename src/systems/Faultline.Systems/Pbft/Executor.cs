@@ -14,6 +14,7 @@ internal sealed class Executor(ReplicaState state, Requests requests, Checkpoint
     private void Execute(NodeContext context, Slot slot, Request[] batch)
     {
         Invariant.Holds(slot.HasPrepared, $"a replica executes only what it has prepared itself: not {slot.Sequence} in view {state.View}");
+        Invariant.Holds(slot.Sequence == state.Executed + 1, $"batches are executed without a gap: {slot.Sequence} after {state.Executed}");
         state.Executed = slot.Sequence;
         state.Need.Add(slot.Bytes);
 

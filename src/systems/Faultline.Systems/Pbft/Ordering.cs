@@ -23,6 +23,10 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
             var slot = state.Log.At(message.Sequence);
             Invariant.Holds(
                 slot.Proposal is null, $"a primary proposes one batch for a number: {message.Sequence} in view {state.View} has one");
+            Invariant.Holds(
+                state.Beginning is not { Proposals: [.., var last] } || slot.Sequence > last.Sequence
+                    || state.Settings.Mistake == Mistake.ForgetsNewView,
+                $"new requests follow all that a view has inherited: not {slot.Sequence} in view {state.View}");
             slot.Propose(proposal, batch);
             outbox.Send(context, new ProposalRecord(state.View, proposal, batch), message);
             TryPrepare(context, slot);
@@ -86,6 +90,9 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
     /// <summary>Accepts a proposal of the current view as a backup, which accepts no other for this sequence number.</summary>
     public void Accept(NodeContext context, Slot slot, Proposal proposal, Request[]? batch)
     {
+        Invariant.Holds(state.MayVote, $"a replica that has left its view or lost its votes accepts nothing: {slot.Sequence}");
+        Invariant.Holds(slot.Proposal is null, $"a replica accepts one batch for a number: {slot.Sequence} in view {state.View} has one");
+
         // A batch that was proposed in an earlier view is already in the journal.
         var isNew = slot.BatchOf(proposal.Digest) is null;
         slot.Propose(proposal, batch);
@@ -161,6 +168,9 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
         if (count < state.Settings.Quorum) return;
 
         var certificate = new PreparedCertificate(state.View, slot.Sequence, proposal.Digest, proposal.Signature, Endorse(slot, proposal));
+        Invariant.Holds(
+            1 + certificate.Prepares.Length >= state.Settings.Quorum || state.Settings.Mistake == Mistake.CountsVotes,
+            $"a replica commits only what it can prove as prepared: {slot.Sequence} has {certificate.Prepares.Length} prepares");
         slot.Prepare(certificate, inThisView: true);
         var commit = state.Sign(new Commit(state.Self, state.View, slot.Sequence, proposal.Digest, []));
         outbox.Send(context, new PreparedRecord(certificate), commit);
@@ -171,6 +181,7 @@ internal sealed class Ordering(ReplicaState state, Outbox outbox, Requests reque
     {
         // The quorum must include the replica's own commit, so that all batches that it executes are in its journal as prepared.
         if (!slot.HasPrepared || slot.HasCommitted || slot.Proposal is not { } proposal) return;
+        Invariant.Holds(slot.Prepared?.View == state.View, $"a batch commits in the view in which it prepared: not {slot.Sequence}");
         if (slot.Commits[state.Place] is not { } own || own.View != state.View || own.Digest != proposal.Digest) return;
         var count = 0;
         foreach (var commit in slot.Commits)

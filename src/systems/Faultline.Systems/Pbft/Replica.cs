@@ -280,6 +280,8 @@ internal sealed class Replica : Node, IHasFacts
     /// <summary>Ends the rejoining once the lost votes no longer count anywhere; when that is durable, the replica votes again.</summary>
     private void EndRejoining(NodeContext context)
     {
+        Invariant.Holds(
+            _state.Log.Low >= _state.ReadsFrom, $"a replica votes again only above its lost votes: {_state.Log.Low} of {_state.ReadsFrom}");
         _state.IsRejoining = false;
         _rejoinedAt = _state.Journal.Append(context, new RejoinedRecord());
     }

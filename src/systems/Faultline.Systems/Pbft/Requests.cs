@@ -136,6 +136,7 @@ internal sealed class Requests(ReplicaState state)
 
     private void Add(NodeContext context, Request request)
     {
+        Invariant.Holds(!_ofClient.ContainsKey(request.Author), $"each client has one waiting request: {request.Author} gets a second");
         var pending = new PendingRequest(request, context.Clock.GetTimestamp(), Executed);
         _ofClient[request.Author] = _pending.AddLast(pending);
 

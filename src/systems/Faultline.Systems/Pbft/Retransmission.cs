@@ -138,6 +138,8 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
 
     private void SendVotes(NodeContext context, Status status)
     {
+        Invariant.Holds(state.MayVote, $"a replica that has left its view or lost its votes repeats none: view {state.View}");
+
         // If a new view has proposed batches again, replicas that executed them in an earlier view need each other's votes as well: without
         // these, they would send no commits to a replica that lags behind.
         var needed = Math.Min(status.Executed, state.Executed);

@@ -90,6 +90,7 @@ internal sealed class StateTransfer(ReplicaState state, Requests requests, Check
 
     private void Install(NodeContext context, CheckpointCertificate target)
     {
+        Invariant.Holds(Array.IndexOf(_parts, null) < 0, $"a state is installed with all of its parts: not that of {target.Sequence}");
         var sections = _summary!.Join(_parts);
         (_target, _summary, _parts, Bytes) = (null, null, [], 0);
         if (target.Sequence <= state.Executed && !checkpoints.HasDiverged) return;

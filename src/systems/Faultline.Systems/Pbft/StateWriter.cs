@@ -32,6 +32,7 @@ internal sealed class StateWriter(ReplicaState state)
     {
         if (state.Stable.Sequence == _turnedAt)
         {
+            Invariant.Holds(!_writer.IsUnderWay, $"one state is saved at a time: that of {_turnedAt} begins during another");
             var stable = state.Stable;
             state.Need.Begin(state.Store.Bytes);
             _writer.Begin(stable.Sequence, state.StableImage.Save(), length => new StateEndRecord(stable, length));

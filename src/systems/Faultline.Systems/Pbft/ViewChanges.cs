@@ -73,6 +73,7 @@ internal sealed class ViewChanges(
     /// </remarks>
     public void Complain(NodeContext context, string reason)
     {
+        Invariant.Holds(state.MayVote && !state.IsPrimary, $"only a voting backup suspects the primary: view {state.View}, {reason}");
         var (view, at) = _complaints[state.Place];
         var isRepeated = view > state.View && context.Clock.GetElapsedTime(at) < Timeout;
         if (isRepeated && context.Clock.GetElapsedTime(at) < ComplainAgain) return;
@@ -161,6 +162,7 @@ internal sealed class ViewChanges(
     {
         if (state.Beginning is not { } beginning || !state.MayVote || _adopted == (state.View, state.Log.High)) return false;
         if (state.Settings.Mistake == Mistake.AdoptsOnce && _adopted.View == state.View) return false;
+        Invariant.Holds(beginning.View == state.View, $"a view adopts only its own proposals: those of {beginning.View} in {state.View}");
         _adopted = (state.View, state.Log.High);
         var forgets = state.Settings.Mistake == Mistake.ForgetsNewView && state.IsPrimary;
         foreach (var proposal in forgets ? [] : beginning.Proposals)
@@ -206,6 +208,7 @@ internal sealed class ViewChanges(
         foreach (var change in _latest)
             if (change?.View == state.View && (changes.Count < state.Members.Quorum || change.Author == state.Self))
                 changes.Add(change);
+        Invariant.Holds(changes.Count >= state.Settings.Quorum, $"a view begins with a quorum of view changes: {changes.Count}");
         var plan = NewViewPlan.Create(state.Members, changes);
         var proposals = new Proposal[plan.Proposals.Count];
         for (var i = 0; i < proposals.Length; i++)
@@ -222,6 +225,7 @@ internal sealed class ViewChanges(
     {
         // The replica may have restarted as the primary of a view that the others have left meanwhile.
         if (state.IsPrimary) context.Emit(new NodeEvent(NodeEventKind.SteppedDown, state.View, Text: $"view {state.View}"));
+        Invariant.Holds(message.View > state.View || state.IsChanging, $"a view begins once: {message.View} during {state.View}");
         state.Enter(message.View, message);
         BeganAt = context.Clock.GetTimestamp();
         _waitsSince = -1;
