@@ -177,6 +177,7 @@ internal sealed class BackupServer(Cluster cluster, NodeId self) : Node, IHasFac
     private void Install(NodeContext context, NodeId from, long applied, IReadOnlyList<ReadOnlyMemory<byte>> state)
     {
         if (!_store.TryInstall(context, applied, state)) return;
+        Invariant.Holds(_store.Appended == applied, $"the primary's state replaces all of a backup's: {_store.Appended} after {applied}");
         _received = applied;
 
         // To load a large state takes longer than a primary may be silent, which has not been silent for that.

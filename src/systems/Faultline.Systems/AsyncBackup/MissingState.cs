@@ -37,6 +37,7 @@ internal sealed class MissingState
     /// <summary>Keeps a command until the state is there.</summary>
     public void Keep(ShippedCommand shipped)
     {
+        Invariant.Holds(IsNeeded, $"commands wait only for a missing state: {shipped.Number} would never be applied");
         if (!_waiting.TryAdd(shipped.Number, shipped)) return;
         _bytesWaiting += shipped.Command.Bytes;
         if (_bytesWaiting > MaxBytesWaiting) Need(shipped.Number);

@@ -65,6 +65,7 @@ internal sealed class CausalNode(Cluster cluster) : Node
         if (completion.Request == StorageRequest.Read)
         {
             if (_journal.Recover(context, completion) is not { } recovered) return;
+            Invariant.Holds(_records == 0, $"a node applies nothing before it has read its disk: it has {_records} updates");
             foreach (var record in recovered.Records) Restore(record);
             if (recovered.Damage is { } damage)
             {
@@ -235,6 +236,9 @@ internal sealed class CausalNode(Cluster cluster) : Node
     /// <summary>Sends an update to the others, because it is durable here.</summary>
     private void Publish(NodeContext context, CausalMessage<MapPart> update, bool isOwn)
     {
+        Invariant.Holds(
+            update.Number <= _delivery.Delivered.GetValueOrDefault(update.Sender),
+            $"a node's version vector covers all that it has stored: not {update.Number} of {update.Sender}");
         Report(context, update.Sender, update.Number);
         if (isOwn) context.Broadcast(cluster.Nodes, new Updates([Update.From(update)]));
     }
@@ -268,6 +272,7 @@ internal sealed class CausalNode(Cluster cluster) : Node
         Merge(whole.Map);
         var ready = _delivery.Resume(whole.Seen.Select(static dot => KeyValuePair.Create(dot.Replica, dot.Number)));
         foreach (var next in ready) Merge(next.Content);
+        Invariant.Holds(HasSeen(whole.Seen), $"a node's version vector covers each state that it has merged: not that of {from}");
 
         // The log has a gap now: nodes that lack its updates get the whole state.
         _log.Clear();

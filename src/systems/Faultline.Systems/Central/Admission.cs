@@ -87,6 +87,7 @@ internal abstract class Admission
 
         public override WaitingRequest? Next(LocalClock clock)
         {
+            Invariant.Holds(_turns.Count == _lines.Count, $"each waiting client has one turn: {_turns.Count} for {_lines.Count} clients");
             if (!_turns.TryDequeue(out var client)) return null;
             var line = _lines[client];
             var next = line.Dequeue();

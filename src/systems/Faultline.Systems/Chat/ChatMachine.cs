@@ -106,6 +106,7 @@ internal sealed class ChatMachine(int sessionCapacity, ChatLimits limits) : Sess
         if (!ChatLimits.IsSecret(logIn.Token)) return Refuse(ChatRefusal.BadName);
         if (_users.OfToken(logIn.Token) is { } other && other != user) return Refuse(ChatRefusal.BadName);
         _users.Give(user, logIn.Token);
+        Invariant.Holds(_users.OfToken(logIn.Token) == user, $"a token stands for the user who logged in with it: not for {user.Name}");
         return See(user, logIn.At);
     }
 
@@ -128,6 +129,7 @@ internal sealed class ChatMachine(int sessionCapacity, ChatLimits limits) : Sess
         if (_memberships >= 10L * ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
         room.Members.Add(user.Name, 0);
         _memberships++;
+        Invariant.Holds(_memberships >= room.Members.Count, $"memberships are those of rooms: {_memberships}, {room.Members.Count} in one");
         return ChatDone.Instance;
     }
 
@@ -135,6 +137,7 @@ internal sealed class ChatMachine(int sessionCapacity, ChatLimits limits) : Sess
     {
         room.Members.Remove(user.Name);
         _memberships--;
+        Invariant.Holds(_memberships >= room.Members.Count, $"memberships are those of rooms: {_memberships}, {room.Members.Count} in one");
         return ChatDone.Instance;
     }
 

@@ -165,6 +165,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
             return;
         }
 
+        Invariant.Holds(_unread == 0, $"no checkpoint is replaced before the newest is known: {_unread} are unread");
         (_answer, _writing) = (answer, (_life, _applied));
         _newest = (_newest + 1) % _files.Length;
         context.Replace(_files[_newest], Content(new CheckpointRecord(_life, _applied, _copy.Save())), _newest);
@@ -177,6 +178,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
         (_answer, _next) = (null, null);
         if (isDurable)
         {
+            Invariant.Holds(_writing.CompareTo(_written) > 0, $"each checkpoint is newer than the last: {_writing} after {_written}");
             _written = _writing;
             SendAnswer(context, answer);
             context.Emit(new NodeEvent(NodeEventKind.SnapshotTaken, _written.Applied));
@@ -199,6 +201,7 @@ internal sealed class CheckpointArchive(Cluster cluster) : Node
 
     private void OnRead(NodeContext context, in StorageCompletion completion)
     {
+        Invariant.Holds(_unread > 0, $"checkpoints are read only at the start: {completion.File} is read later");
         _unread--;
         if (completion.Status == StorageStatus.Ok && Read(completion.Bytes) is { } record
             && (record.Life, record.Applied).CompareTo((_life, _applied)) > 0 && _copy.TryLoad(record.State))

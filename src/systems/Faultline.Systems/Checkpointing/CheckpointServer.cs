@@ -107,6 +107,7 @@ internal sealed class CheckpointServer(Cluster cluster) : Node
 
     private void Begin(NodeContext context, long life, long applied)
     {
+        Invariant.Holds(_applied == 0, $"a server applies nothing before it is restored: it has {_applied} commands");
         (_life, _applied, _stored, _isReady) = (life, applied, applied, true);
         context.CancelTimer(AskAgain);
         context.Emit(new NodeEvent(NodeEventKind.Recovered, _applied));
@@ -150,6 +151,7 @@ internal sealed class CheckpointServer(Cluster cluster) : Node
 
     private void Store(NodeContext context)
     {
+        Invariant.Holds(_isReady, $"only a restored state becomes a checkpoint: the server still waits for {_archive}");
         if (_whole.IsUnderWay) _whole.Remind(context);
         else if (_needsWhole && _machine.Bytes > _longest) StoreInParts(context);
         else StoreAtOnce(context);
@@ -172,6 +174,7 @@ internal sealed class CheckpointServer(Cluster cluster) : Node
     private void StoreInParts(NodeContext context)
     {
         _sentAt = context.Clock.GetTimestamp();
+        Invariant.Holds(_commands.Count == 0, $"no command of a whole state is sent again: {_commands.Count} would be");
         (_needsWhole, _hasMore, _stored) = (false, true, _applied);
         _whole.Begin(context, 0, _life, _applied, _machine.SaveInParts());
     }
@@ -184,6 +187,7 @@ internal sealed class CheckpointServer(Cluster cluster) : Node
         _cost = context.Clock.GetElapsedTime(_sentAt);
         if (applied < _stored) NeedWhole();
         for (; _stored < applied && _commands.Count > 0; _stored++) _bytesOfCommands -= _commands.Dequeue().Bytes;
+        Invariant.Holds(_stored <= _applied, $"only applied commands count as stored: {_stored} of {_applied}");
         if (_hasMore) Store(context);
     }
 

@@ -40,6 +40,7 @@ internal sealed class Membership(IReadOnlyList<NodeId> members, int replicas)
                 : known;
         }
 
+        Invariant.Holds(merged.Count >= List.Members.Count, $"even removed members stay listed: {merged.Count} of {List.Members.Count}");
         if (merged.Values.SequenceEqual(List.Members)) return false;
         var isTheirs = merged.Values.SequenceEqual(other.Members);
         List = new MemberList(isTheirs ? other.Version : Math.Max(List.Version, other.Version) + 1, [.. merged.Values]);

@@ -68,6 +68,7 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
 
     private void Ask(NodeContext context, Read read, long request, NodeId node)
     {
+        Invariant.Holds(settings.IsSloppy || read.Place.IsHome(node), $"a strict read asks only its key's replicas: not {node}");
         read.Asked.Add(node);
         outbox.Send(context, node, new Fetch(request, read.Request.Key));
     }
@@ -111,6 +112,9 @@ internal sealed class Reads(QuorumSettings settings, ReplicaStore store, Ring ri
 
     private void Answer(NodeContext context, Read read)
     {
+        Invariant.Holds(!read.IsAnswered, $"a read has one result: that of {read.Client} gets a second");
+        Invariant.Holds(
+            read.Answers.Count >= read.Request.Replicas, $"a read waits for R replicas: {read.Answers.Count} of {read.Request.Replicas}");
         read.IsAnswered = true;
         context.Send(read.Client, new KeyRead(read.Request.Sequence, read.Found!, store.Mark));
     }

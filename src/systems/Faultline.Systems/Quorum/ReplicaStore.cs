@@ -115,6 +115,7 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
         }
 
         if (_journal.Recover(context, completion) is not { } recovered) return;
+        Invariant.Holds(_keys.Count == 0, $"a node stores nothing before it has read its disk: it has {_keys.Count} keys");
         foreach (var record in recovered.Records) Restore(context, record);
         if (recovered.Damage is { } damage)
         {
@@ -134,7 +135,9 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
         if (_writing.IsOver(timer))
         {
             if (_gathered.Count == 0 || _journal.Durable < _journal.Appended) return true;
-            _journal.Append(context, _gathered is [var single] ? single : new RecordGroup([.. _gathered]));
+            var awaited = Recorded;
+            var position = _journal.Append(context, _gathered is [var single] ? single : new RecordGroup([.. _gathered]));
+            Invariant.Holds(position == awaited, $"acknowledgements wait for the record with their writes: {awaited}, not {position}");
             _gathered.Clear();
             _isAwaited = false;
             return true;
@@ -207,6 +210,7 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
 
     public void Forget(NodeContext context, HeldKey held)
     {
+        Invariant.Holds(Find(held.Key) == held, $"a node forgets only the versions that it has examined: {held.Key} has others");
         Trees.Remove(held);
         _keys.Remove(held.Key);
         Append(context, new ForgottenRecord(held.Key));
@@ -267,6 +271,7 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
     {
         _gathered.Add(record);
         if (++_records > (2 * (_keys.Count + Hints.Count)) + settings.RewriteEvery) Rewrite(context);
+        Invariant.Holds(Recorded > Durable, $"a change counts as stored only after a sync: it is at {Recorded}, and {Durable} is durable");
         return Recorded;
     }
 

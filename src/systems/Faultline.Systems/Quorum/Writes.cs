@@ -224,6 +224,7 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
 
     private void Ask(Write write, long request, NodeId node, NodeId instead, bool isAwaited)
     {
+        Invariant.Holds(settings.IsSloppy || write.Place.IsHome(node), $"a strict write goes only to its key's replicas: not to {node}");
         write.Asked.Add(node);
         var item = write.Item is { } same && instead.IsNone ? same : new StoreItem(request, write.Request.Key, write.Versions, instead);
         if (instead.IsNone) write.Item = item;
@@ -233,6 +234,9 @@ internal sealed class Writes(NodeId self, QuorumSettings settings, ReplicaStore 
     /// <summary>Ends a write. Replicas that have not answered get it later from this node, unless another one keeps it for them.</summary>
     private void End(NodeContext context, Write write)
     {
+        Invariant.Holds(
+            write.IsAnswered || write.Has.Count < Math.Max(1, write.Request.Replicas),
+            $"a write that W replicas have is acknowledged: {write.Has.Count} have that of {write.Client}");
         if (!write.IsAnswered) context.Send(write.Client, new Refused(write.Request.Sequence, Refusal.TooFewReplicas, IsCertain: false));
         if (!settings.Hints || store.Find(write.Request.Key) is null) return;
         foreach (var replica in Missing(write)) store.SetHint(context, replica, write.Request.Key, isOwed: true);

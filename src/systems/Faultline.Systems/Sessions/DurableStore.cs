@@ -70,6 +70,7 @@ internal sealed class DurableStore
     /// <summary>Serves a client: answers a read at once, and appends any other request unless something is short.</summary>
     public void Serve(NodeContext context, NodeId client, Message message)
     {
+        Invariant.Holds(IsReady, $"a store serves only its whole state: {client} asks before it is read");
         switch (message)
         {
             case OpenSession open:
@@ -87,6 +88,7 @@ internal sealed class DurableStore
     /// <summary>Appends a command; it is applied when it is durable.</summary>
     public void Append(NodeContext context, SessionCommand command)
     {
+        Invariant.Holds(IsReady, $"new commands follow all stored ones: that of {command.Client} comes before they are read");
         var number = Appended + 1;
         _pending.Enqueue((_journal.Append(context, new NumberedRecord(number, command)), command));
     }
@@ -132,6 +134,7 @@ internal sealed class DurableStore
                 return;
             }
 
+            Invariant.Holds(Appended == 0, $"recovery begins with an empty state: it has {Appended} commands");
             Restore(recovered.Records);
             IsReady = true;
             context.Emit(new NodeEvent(NodeEventKind.Recovered, Applied));
@@ -226,6 +229,8 @@ internal sealed class DurableStore
             _writer.Begin(context, index, Machine.SaveInParts(), [], length => new StateEndRecord(index, length));
         }
 
-        if (_writer.Continue(context) is { } written) _need.End(written);
+        if (_writer.Continue(context) is not { } written) return;
+        Invariant.Holds(written.Index >= _need.Saved.Index, $"a snapshot replaces no newer one: {written.Index} after {_need.Saved.Index}");
+        _need.End(written);
     }
 }
