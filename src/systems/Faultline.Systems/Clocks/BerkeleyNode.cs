@@ -45,6 +45,7 @@ internal sealed class BerkeleyNode(ClockSettings settings, NodeId self) : ClockN
         var median = offsets.Order().ElementAt(offsets.Length / 2);
         long[] near = [.. offsets.Where(offset => Math.Abs(offset - median) <= Outlier.Ticks)];
         var average = near.Sum() / near.Length;
+        Invariant.Holds(Math.Abs(average - median) <= Outlier.Ticks, $"no outlier moves the average: {average}, with a median of {median}");
 
         // Round numbers must increase even across restarts, as the monotonic clock does.
         var round = Oscillator.GetTimestamp();

@@ -156,12 +156,14 @@ internal sealed class LeasedWorker(Cluster cluster, NodeId self, bool ignoresFen
 
         var (holder, limit) = Read(record);
         Invariant.Holds(holder == context.Self.ToString(), $"a worker number has one holder: {_number} belongs to {holder}");
+        Invariant.Holds(Lease.Value.Number == _number, $"a lease is extended only under its own number: {Lease.Value.Number} as {_number}");
         _record = record;
         Lease.Value.Bound.Limit = DateTimeOffset.FromUnixTimeMilliseconds(limit);
     }
 
     private void Ask(NodeContext context, Operation operation)
     {
+        Invariant.Holds(_open is null, $"a node makes one claim or read at a time: {operation} during {_open}");
         _open = operation;
         Step(context, (client, inner) => client.OnRequest(inner, new ClientRequest(0, operation)));
     }

@@ -61,6 +61,8 @@ internal sealed class Reservation(bool forgets)
 
         if (completion.Request == StorageRequest.Replace)
         {
+            Invariant.Holds(_isBusy, $"one reservation is written at a time: {completion.Token} ends, and none was begun");
+            Invariant.Holds(completion.Token > _saved, $"a reservation only grows: {completion.Token} after {_saved}");
             _isBusy = false;
             _saved = completion.Token;
             Bound!.Limit = DateTimeOffset.FromUnixTimeMilliseconds(completion.Token);
@@ -73,6 +75,7 @@ internal sealed class Reservation(bool forgets)
             return false;
         }
 
+        Invariant.Holds(Bound is null, $"no id is given out before the disk is read: those up to {Bound?.Limit} may be");
         _saved = saved;
         Bound = new TimeBound(forgets ? null : DateTimeOffset.FromUnixTimeMilliseconds(saved));
         return true;

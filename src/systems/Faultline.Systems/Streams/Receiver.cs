@@ -62,6 +62,7 @@ internal sealed class Receiver(StreamSettings settings)
     /// <summary>Stores the new bytes of an acceptable segment, and its FIN.</summary>
     public void Take(Segment segment)
     {
+        Invariant.Holds(!Finished, $"nothing follows the end of a stream: {segment.SequenceNumber} after {_finish}");
         if (segment.Has(SegmentControl.Finish)) _finish ??= segment.SequenceNumber + segment.Payload.Length;
         if (settings.Mistake == StreamSettings.AnyOrder)
         {

@@ -145,6 +145,7 @@ internal sealed class Sender
     /// <param name="probe">Whether to send one byte although the receiver's window is closed (RFC 9293, 3.8.6.1).</param>
     public void TimedOut(long now, out bool probe)
     {
+        Invariant.Holds(Waits, $"a sender times out only while it waits: all up to {Highest} is acknowledged");
         _roundTrip.BackOff();
         _timed = null;
         probe = SynchronizeAcknowledged && Window == 0 && Unacknowledged < End;
@@ -251,6 +252,8 @@ internal sealed class Sender
 
     private void Sent(long now, long sequence, long next)
     {
+        Invariant.Holds(sequence >= Unacknowledged, $"acknowledged bytes are not sent again: {sequence} after {Unacknowledged}");
+
         // Karn's algorithm: retransmitted data is not timed, nor is data that was in flight at the same time.
         if (sequence < Highest) _timed = null;
         else _timed ??= (next, now);

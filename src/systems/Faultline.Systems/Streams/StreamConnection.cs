@@ -105,6 +105,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
     {
         if (kind == TimeWaited)
         {
+            Invariant.Holds(State == ConnectionState.TimeWait, $"only a finished connection expires: {key} is in {State}");
             State = ConnectionState.Closed;
         }
         else if (kind == Retransmission)
@@ -234,6 +235,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
     private void OnAcceptable(NodeContext context, Segment segment)
     {
         OnAcknowledgment(context, segment);
+        Invariant.Holds(_sender.SynchronizeAcknowledged, $"data is accepted only after the handshake: {key} is in {State}");
         if (_sender.FinishAcknowledged)
         {
             State = State switch
@@ -269,6 +271,7 @@ internal sealed class StreamConnection(StreamSettings settings, ConnectionKey ke
 
     private ConnectionState WaitForOldSegments(NodeContext context)
     {
+        Invariant.Holds(_sender.FinishAcknowledged && _receiver.Finished, $"a connection ends when both streams have arrived: not {key}");
         context.CancelTimer(User, number);
         context.SetTimer(TimeWaited, 2 * MaximumSegmentLifetime, number);
         return ConnectionState.TimeWait;

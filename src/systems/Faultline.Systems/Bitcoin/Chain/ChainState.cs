@@ -136,6 +136,9 @@ internal sealed class ChainState(BlockTree tree, CoinPool pool)
         Invariant.Holds(
             coins.Total <= pool.Genesis.Total + Rules.Supply(target.Height),
             $"new money comes from subsidies alone: {coins.Total} satoshi at height {target.Height}");
+        Invariant.Holds(
+            target.ChainWork >= Tip.ChainWork || tree.Is(Tip, BlockStatus.AnyFailure),
+            $"a node never leaves a valid chain for less work: height {target.Height} after {Tip.Height}");
         (Tip, Coins) = (target, coins);
         return new ChainUpdate(disconnected, connected, failed);
     }

@@ -63,9 +63,12 @@ internal static class BlockConnector
                 ?? BlockRules.CheckPlace(block, place.Height, place.MedianTimePast)
                 ?? ConnectTransactions()
                 ?? CheckCoinbase();
-            return rejection is null
-                ? new Connection(null, _coins.ToSet(), [.. _spent], _burnt)
-                : new Connection(rejection, before, [], 0);
+            if (rejection is not null) return new Connection(rejection, before, [], 0);
+            var after = _coins.ToSet();
+            Invariant.Holds(
+                after.Total + _burnt == before.Total + place.Rules.Subsidy(place.Height),
+                $"a block adds just its subsidy: {after.Total} satoshi after {before.Total}, with {_burnt} burnt");
+            return new Connection(null, after, [.. _spent], _burnt);
         }
 
         private Rejection? ConnectTransactions()

@@ -193,6 +193,7 @@ public sealed class BlockTree
         {
             _seen[entry] = new Seen(StatusOf(entry) | BlockStatus.IsComplete, ++_completed);
             if (!Is(entry, BlockStatus.AnyFailure) && HasMoreWork(entry, BestBlock)) BestBlock = entry;
+            Invariant.Holds(!HasMoreWork(BestBlock, BestHeader), $"no block has more work than the best header: {BestBlock.Height} has");
             if (!_waiting.Remove(entry, out var waiting)) continue;
             foreach (var child in waiting) ready.Enqueue(child);
         }

@@ -92,6 +92,7 @@ internal sealed class BlockAssembler
 
     private void Take(MempoolEntry entry)
     {
+        Invariant.Holds(LeftOf(entry).Count == 1, $"a transaction follows all its ancestors in a block: not {entry.Transaction.Id}");
         _isChosen.Add(entry);
         _chosen.Add(entry);
         if (entry.Children.Count == 0) return;

@@ -103,6 +103,8 @@ internal sealed class MempoolGraph
         _entries.RemoveAt(_entries.Count - 1);
         if (last != entry) _entries.SetAt(place, id, last);
         Bytes -= entry.Size;
+        Invariant.Holds(
+            Count > 0 || _spenders.Count == 0, $"only transactions in the mempool reserve coins: {_spenders.Count} without any");
     }
 
     private List<MempoolEntry> Walk(IEnumerable<MempoolEntry> from, Func<MempoolEntry, List<MempoolEntry>> next)

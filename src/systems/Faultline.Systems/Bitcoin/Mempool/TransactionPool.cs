@@ -127,6 +127,7 @@ internal sealed class TransactionPool(ChainState chain, MempoolPolicy policy)
         // Check the signatures last, because this is the most expensive check.
         if (CoinChecks.CheckSignatures(transaction, spent, next.Rules.Signatures) is { } unsigned) return unsigned;
         Replaced += Remove(replaced);
+        Invariant.Holds(fee >= 0, $"no transaction pays out more than it spends: {transaction.Id} has a fee of {fee}");
         _graph.Add(entry);
         _oldest = Math.Min(_oldest, time);
         return null;

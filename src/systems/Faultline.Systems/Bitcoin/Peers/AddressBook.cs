@@ -81,6 +81,8 @@ internal sealed class AddressBook(ulong key, Func<NodeId, int> groupOf, int plac
 
         _entries.Add(address, new Entry { Seen = seen, Bucket = bucket });
         _new.Put(bucket, address);
+        Invariant.Holds(
+            Count == _new.Count + _tried.Count, $"each address is either new or tried: {_new.Count} and {_tried.Count} of {Count}");
         return true;
     }
 
@@ -202,6 +204,8 @@ internal sealed class AddressBook(ulong key, Func<NodeId, int> groupOf, int plac
         entry.IsTried = true;
         _tried.Put(bucket, address);
         if (!holder.IsNone) MoveToNew(holder, _entries[holder]);
+        Invariant.Holds(
+            Count == _new.Count + _tried.Count, $"each address is either new or tried: {_new.Count} and {_tried.Count} of {Count}");
     }
 
     private void MoveToNew(NodeId address, Entry entry)

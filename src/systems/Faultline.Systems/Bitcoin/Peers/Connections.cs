@@ -116,6 +116,7 @@ internal sealed class Connections(
             return;
         }
 
+        Invariant.Holds(!_peers.ContainsKey(from), $"two nodes have one connection: {from} gets a second");
         _peers[from] = new Peer(from, message.Kind, isInbound: true, message.Nonce, now);
         context.Send(from, new VersionMessage(message.Nonce, tip().Height, message.Kind, IsAnswer: true));
     }
@@ -180,6 +181,7 @@ internal sealed class Connections(
 
     private void Establish(NodeContext context, Peer peer, long now)
     {
+        Invariant.Holds(!peer.IsOpen, $"a handshake completes once: that with {peer} does again");
         peer.IsOpen = true;
         peer.HeardAt = now;
         if (peer.IsInbound && !settings.IsGuarded) book.Add(peer.Id, peer.Id, Seconds(context));

@@ -193,6 +193,7 @@ internal sealed class TransactionRelay(Connections connections, TransactionPool 
     private void EndRequest(Hash256 name)
     {
         if (!_requests.Remove(name, out var request) || connections.Find(request.From) is not { } peer) return;
+        Invariant.Holds(peer.Transactions.Requests > 0, $"each open request counts against its peer's limit: not {name} at {peer}");
         peer.Transactions.Requests--;
     }
 
