@@ -58,6 +58,21 @@ public sealed class GarbageTests
         Assert.Equal(Tip.Hash, _node.Chain!.Tip.Hash);
     }
 
+    [Fact]
+    public void A_block_is_fetched_from_another_peer_after_its_first_sender_was_banned()
+    {
+        var next = Tip.Ancestor(Tip.Height - 2);
+        Connect(N3);
+        _node.Inside!.Connections.Find(N3)!.Misbehavior = Misbehavior.Limit - 1;
+        _bench.Hear(N3, new CompactBlock(HeaderBytes.Write([next]), 7, ShortIds: [1], [], []));
+        Assert.Null(_node.Inside.Connections.Find(N3));
+        _bench.Sent.Clear();
+
+        _bench.Hear(N2, new HeadersMessage(HeaderBytes.Write([next])));
+
+        Assert.Equal([next.Hash], Assert.Single(_bench.Take<GetData>()).Blocks);
+    }
+
     /// <summary>An honest peer sends the chain up to a height.</summary>
     private void Follow(int height)
     {

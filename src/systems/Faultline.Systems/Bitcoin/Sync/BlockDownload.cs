@@ -31,6 +31,8 @@ internal sealed class BlockDownload(BlockTree tree, Func<HeaderEntry> tip, Conne
     /// <summary>Requests missing blocks from a peer.</summary>
     public void Fetch(NodeContext context, Peer peer)
     {
+        // The peer may have been banned for its last message. Requests to it would never time out.
+        if (connections.Find(peer.Id) != peer) return;
         var chain = peer.Chain;
         if (!peer.RelaysBlocks || chain.InFlight.Count >= SyncSettings.MaxInFlight || chain.Best is not { } best) return;
         var end = tip();
@@ -56,6 +58,7 @@ internal sealed class BlockDownload(BlockTree tree, Func<HeaderEntry> tip, Conne
     /// <summary>Records that a peer is sending a block in parts.</summary>
     public void Add(NodeContext context, Peer peer, HeaderEntry entry)
     {
+        Invariant.Holds(connections.Find(peer.Id) == peer, $"blocks are awaited only from connected peers: not {entry.Height} from {peer}");
         if (!_inFlight.TryAdd(entry, (peer.Id, context.Clock.GetTimestamp()))) return;
         peer.Chain.InFlight.Add(entry);
     }
