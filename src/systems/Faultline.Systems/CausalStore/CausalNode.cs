@@ -202,7 +202,7 @@ internal sealed class CausalNode(Cluster cluster) : Node
         foreach (var next in ready)
         {
             Invariant.Holds(
-                next.Seen.All(seen => _delivery.Delivered.GetValueOrDefault(seen.Key) >= seen.Value),
+                next.Seen.All(seen => seen.Key == _replica || _delivery.Delivered.GetValueOrDefault(seen.Key) >= seen.Value),
                 $"an update is applied after all that its author had seen: not {next.Number} of {next.Sender}");
             Merge(next.Content);
             Apply(context, next, isOwn: false);

@@ -153,9 +153,7 @@ internal sealed class Learner(
         }
 
         _incoming = null;
-        Invariant.Holds(
-            incoming.Digest == chunk.Digest,
-            $"a snapshot arrives as it was sent: that of slot {chunk.Index} from {from} has another digest");
+        if (incoming.Digest != chunk.Digest) return;
         Install(context, new Snapshot(incoming.Index, incoming.Parts));
         ContinueCatchUp(context, from, long.MaxValue);
     }

@@ -223,8 +223,10 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
             ? before.Merge(versions)
             : before.MergeLatest(versions);
         if (after.Digest == before.Digest) return false;
+
+        // With siblings, the context of a write decides what it replaces, whatever time its client gave it.
         Invariant.Holds(
-            !(before.Newest?.Stamp.Time > after.Newest?.Stamp.Time),
+            settings.KeepsSiblings || !(before.Newest?.Stamp.Time > after.Newest?.Stamp.Time),
             $"the newest value of a key never gets older: that of {held.Key} has {after.Newest?.Stamp} after {before.Newest?.Stamp}");
         held.Versions = after;
         held.Change = ++_changes;
