@@ -35,7 +35,8 @@ internal sealed class BerkeleyNode(ClockSettings settings, NodeId self) : ClockN
     protected override void OnAnswer(NodeContext context, NodeId from, Message message)
     {
         if (message is TimeReply reply) _samples[from] = (SampleOf(reply, Oscillator), Oscillator.GetUtcNow().UtcTicks);
-        else if (message is TimeCorrection { Error: >= 0 } correction && correction.Round > (_correction?.Round ?? 0)) _correction = correction;
+        else if (message is TimeCorrection { Error: >= 0 } correction && correction.Round > (_correction?.Round ?? 0))
+            _correction = correction;
     }
 
     private void Correct(NodeContext context)
