@@ -9,9 +9,6 @@ namespace Faultline.Serving;
 /// <summary>Accepts TCP connections, and serves them concurrently.</summary>
 internal sealed class ConnectionListener : IDisposable
 {
-    /// <summary>The time until the next try if the system has no room for a connection.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-
     private readonly Socket _socket;
     private readonly int _mostConnections;
     private readonly ConcurrentDictionary<Socket, bool> _open = new();
@@ -53,7 +50,7 @@ internal sealed class ConnectionListener : IDisposable
 
     /// <summary>Begins to take connections.</summary>
     /// <param name="serve">Serves one. It may end with an exception of the socket.</param>
-    public void Start(Func<Socket, Task> serve) => _ = AcceptAsync(serve);
+    public void Start(Func<Socket, Task> serve) => _ = ListeningSocket.AcceptAllAsync(_socket, socket => ServeAsync(socket, serve));
 
     public void Dispose()
     {
@@ -62,35 +59,13 @@ internal sealed class ConnectionListener : IDisposable
         foreach (var socket in _open.Keys) socket.Dispose();
     }
 
-    private async Task AcceptAsync(Func<Socket, Task> serve)
-    {
-        while (!_isClosed)
-        {
-            try
-            {
-                var socket = await _socket.AcceptAsync().ConfigureAwait(false);
-                if (_open.Count >= _mostConnections || !Descriptors.Suffice(socket)) socket.Dispose();
-                else _ = ServeAsync(socket, serve);
-            }
-            catch (SocketException error) when (error.SocketErrorCode is SocketError.ConnectionAborted or SocketError.ConnectionReset)
-            {
-                // The one who called has hung up.
-            }
-            catch (Exception error) when (error is SocketException or ObjectDisposedException)
-            {
-                // The caller waits in the queue, so the next try would fail at once. If this server ends, the loop does as well.
-                if (!_isClosed) await Task.Delay(Pause).ConfigureAwait(false);
-            }
-        }
-    }
-
     private async Task ServeAsync(Socket socket, Func<Socket, Task> serve)
     {
         _open.TryAdd(socket, true);
         try
         {
             socket.NoDelay = true;
-            if (!_isClosed) await serve(socket).ConfigureAwait(false);
+            if (!_isClosed && _open.Count <= _mostConnections) await serve(socket).ConfigureAwait(false);
         }
         catch (Exception error) when (error is SocketException or IOException or OperationCanceledException or ObjectDisposedException)
         {

@@ -35,31 +35,8 @@ internal sealed class Listener(NetworkOptions options, Traffic traffic, ILogger 
     private async Task AcceptAsync(Socket listening, Func<SecureConnection, CancellationToken, Task> read, CancellationToken cancellation)
     {
         log.Listening(listening.LocalEndPoint);
-        while (!cancellation.IsCancellationRequested)
-        {
-            try
-            {
-                var socket = await listening.AcceptAsync(cancellation).ConfigureAwait(false);
-                if (Descriptors.Suffice(socket))
-                {
-                    _ = ServeAsync(socket, read, cancellation);
-                    continue;
-                }
-
-                Refuse(socket.RemoteEndPoint, "too few file descriptors are left (`ulimit -n`)");
-                socket.Dispose();
-            }
-            catch (SocketException error)
-            {
-                // Such as no more file descriptors: others will close theirs.
-                _refusals.Add(null, error.Message);
-                await Task.Delay(TimeSpan.FromMilliseconds(10), cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-            catch (Exception error) when (error is OperationCanceledException or ObjectDisposedException)
-            {
-                return;
-            }
-        }
+        await ListeningSocket.AcceptAllAsync(listening, socket => ServeAsync(socket, read, cancellation), Refuse, cancellation)
+            .ConfigureAwait(false);
     }
 
     private async Task ServeAsync(Socket socket, Func<SecureConnection, CancellationToken, Task> read, CancellationToken cancellation)
@@ -150,7 +127,7 @@ internal sealed class Listener(NetworkOptions options, Traffic traffic, ILogger 
 
     private void Refuse(EndPoint? address, string why)
     {
-        traffic.Refuse();
+        if (address is not null) traffic.Refuse();
         _refusals.Add(address, why);
     }
 }

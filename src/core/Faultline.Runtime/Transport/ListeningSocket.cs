@@ -8,6 +8,9 @@ public static class ListeningSocket
 {
     private const int MaxWaiting = 512;
 
+    /// <summary>The time until the next try if the system has no room for a connection.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Opens a listening socket.</summary>
     /// <param name="address">The address. For a host name, its first address is used.</param>
     /// <returns>The socket; dispose it after use.</returns>
@@ -25,6 +28,45 @@ public static class ListeningSocket
     public static void MustBeFree(EndPoint address)
     {
         foreach (var socket in OpenAll(address)) socket.Dispose();
+    }
+
+    /// <summary>Accepts connections until the socket is closed. Refuses those that would leave too few file descriptors.</summary>
+    /// <param name="listening">The listening socket.</param>
+    /// <param name="serve">Serves a connection, and disposes it. It is not awaited, so it must handle its own errors.</param>
+    /// <param name="refused">Gets the address and reason of each refusal. The address is null if the system failed to accept.</param>
+    /// <param name="cancellation">Stops accepting, without an exception.</param>
+    public static async Task AcceptAllAsync(
+        Socket listening, Func<Socket, Task> serve, Action<EndPoint?, string>? refused = null, CancellationToken cancellation = default)
+    {
+        while (!cancellation.IsCancellationRequested)
+        {
+            try
+            {
+                var socket = await listening.AcceptAsync(cancellation).ConfigureAwait(false);
+                if (Descriptors.Suffice(socket))
+                {
+                    _ = serve(socket);
+                    continue;
+                }
+
+                refused?.Invoke(socket.RemoteEndPoint, "too few file descriptors are left (`ulimit -n`)");
+                socket.Dispose();
+            }
+            catch (SocketException error) when (error.SocketErrorCode is SocketError.ConnectionAborted or SocketError.ConnectionReset)
+            {
+                // The caller has hung up.
+            }
+            catch (SocketException error)
+            {
+                // Such as no more file descriptors. The caller stays in the queue, so the next try would fail at once.
+                refused?.Invoke(null, error.Message);
+                await Task.Delay(Pause, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+            catch (Exception error) when (error is OperationCanceledException or ObjectDisposedException)
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>Opens a socket for each address of a host name on this machine, or the one for an IP address.</summary>
