@@ -27,7 +27,7 @@ internal sealed class GossipTarget(string protocol) : WorldTarget(new GossipSyst
         get
         {
             var world = Begin();
-            var other = _names.Meet("serf"u8, [127, 0, 0, 1], 1, default);
+            var other = _names.Register("serf"u8, [127, 0, 0, 1], 1, default);
             foreach (var command in Commands) world.Begin(NodeId.Node(1), Command(command));
             world.Pass(TimeSpan.FromSeconds(3));
             Claim[] claims = [.. Enum.GetValues<MemberState>().Select(state => new Claim(other, state, 1, NodeId.Node(2), "note"))];

@@ -43,18 +43,18 @@ public sealed class ServerTests
     {
         var (congestion, good, bad) = (new Congestion(), Channel(3), Channel(40));
         var tick = 0;
-        Look(good, 5);
+        Adapt(good, 5);
         Assert.Equal(1, congestion.Factor);
 
-        Look(bad, 5);
+        Adapt(bad, 5);
         Assert.Equal(2, congestion.Factor);
 
-        Look(good, 60);
+        Adapt(good, 60);
         Assert.Equal(1, congestion.Factor);
 
-        void Look(Channel channel, int seconds)
+        void Adapt(Channel channel, int seconds)
         {
-            for (var end = tick + (seconds * ArenaRules.Rate); tick < end; tick++) congestion.Look(channel, tick);
+            for (var end = tick + (seconds * ArenaRules.Rate); tick < end; tick++) congestion.Adapt(channel, tick);
         }
     }
 

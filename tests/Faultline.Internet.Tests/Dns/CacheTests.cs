@@ -128,7 +128,7 @@ public sealed class CacheTests
 
         // A silent server is avoided, and so is one that does not know the zone.
         for (var i = 0; i < 3; i++) table.TimedOut(nodes[0], 0);
-        table.IsLame(nodes[1], Name, 0);
+        table.MarkLame(nodes[1], Name, 0);
         Assert.All(Enumerable.Range(0, 50), _ => Assert.Equal(nodes[2], table.Choose(nodes, Name, default, 1, random)));
     }
 

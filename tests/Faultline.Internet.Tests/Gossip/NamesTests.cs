@@ -17,10 +17,10 @@ public sealed class NamesTests
     [Fact]
     public void Callers_take_no_places_of_members()
     {
-        var first = Meet("first", 7946);
+        var first = Register("first", 7946);
         for (var port = 10_000; port < 10_000 + Many; port++) Assert.False(At(port).IsNone);
 
-        var last = Meet("last", 7947);
+        var last = Register("last", 7947);
 
         Assert.Equal((first, last), (_names.Find("first"u8), _names.Find("last"u8)));
         Assert.Equal((first, last), (At(7946), At(7947)));
@@ -31,10 +31,10 @@ public sealed class NamesTests
     [Fact]
     public void A_new_member_takes_the_place_of_the_one_that_was_used_longest_ago()
     {
-        var (old, used) = (Meet("old", 1), Meet("used", 2));
+        var (old, used) = (Register("old", 1), Register("used", 2));
         for (var port = 3; port < Many; port++)
         {
-            Meet($"member {port}", port);
+            Register($"member {port}", port);
             _names.AddressOf(used);
         }
 
@@ -45,9 +45,9 @@ public sealed class NamesTests
     [Fact]
     public void A_member_can_change_its_name()
     {
-        var member = Meet("before", 1);
+        var member = Register("before", 1);
 
-        Assert.Equal(member, Meet("after", 1));
+        Assert.Equal(member, Register("after", 1));
 
         Assert.Equal((default(NodeId), member), (_names.Find("before"u8), _names.Find("after"u8)));
     }
@@ -57,7 +57,7 @@ public sealed class NamesTests
     public void News_of_a_member_has_its_own_versions_and_name()
     {
         byte[] name = [.. Enumerable.Repeat((byte)0xFF, MemberNames.MaxName)], versions = [1, 5, 4, 2, 5, 5];
-        var member = _names.Meet(name, IPAddress.Parse(Address).GetAddressBytes(), 7946, versions);
+        var member = _names.Register(name, IPAddress.Parse(Address).GetAddressBytes(), 7946, versions);
         var news = new Sync(SyncStep.Answer, 0) { Claims = [new Claim(member, MemberState.Alive, 1, member, "note")] };
         var buffer = new byte[1000];
 
@@ -69,8 +69,8 @@ public sealed class NamesTests
         Assert.Equal(MemberNames.OwnVersions, _names.VersionsOf(NodeId.Node(1)));
     }
 
-    private NodeId Meet(string name, int port) =>
-        _names.Meet(System.Text.Encoding.ASCII.GetBytes(name), IPAddress.Parse(Address).GetAddressBytes(), (uint)port, default);
+    private NodeId Register(string name, int port) =>
+        _names.Register(System.Text.Encoding.ASCII.GetBytes(name), IPAddress.Parse(Address).GetAddressBytes(), (uint)port, default);
 
     private NodeId At(int port) => _names.At(new IPEndPoint(IPAddress.Parse(Address), port));
 }

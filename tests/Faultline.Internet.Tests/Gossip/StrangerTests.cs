@@ -89,6 +89,6 @@ public sealed class StrangerTests
     {
         if (random.Below(2) == 0) return Node(random);
         var name = Encoding.Latin1.GetBytes(new string('\u00FF', random.Pick([1, 5, MemberNames.MaxName])));
-        return _names.Meet(name, [127, 0, 0, 1], (uint)(1 + random.Below(20)), default);
+        return _names.Register(name, [127, 0, 0, 1], (uint)(1 + random.Below(20)), default);
     }
 }

@@ -50,7 +50,7 @@ public abstract record OutageFault : HostFault
     {
         if (host.IsUp)
         {
-            world.Steps.SayGoodbye(host);
+            world.Steps.RequestShutdown(host);
             effect.Add(EffectUnit.Leaves, 1);
         }
 

@@ -32,7 +32,7 @@ internal sealed class FeatureCounts
         return place = _used;
     }
 
-    public void Meet(int place)
+    public void Increment(int place)
     {
         if (_counts[place]++ == 0) _met.Add(place);
     }

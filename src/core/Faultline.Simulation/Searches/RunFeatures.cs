@@ -106,7 +106,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
     {
         var words = line.Split(' ', MaxWords + 1).Take(MaxWords).Where(static word => !word.AsSpan().ContainsAnyInRange('0', '9'));
         var said = words.Aggregate(0UL, static (hash, word) => StableHash.Mix(hash, StableHash.Of(word)));
-        Meet(said, 600, _heard.GetValueOrDefault(host));
+        Increment(said, 600, _heard.GetValueOrDefault(host));
         _heard[host] = said;
     }
 
@@ -132,7 +132,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
                 break;
             case TraceKind.Stopped:
                 var stopped = MemoryOf(entry.Host).Situation;
-                Meet(1, (ulong)stopped.Role, stopped.Previous);
+                Increment(1, (ulong)stopped.Role, stopped.Previous);
                 break;
             case TraceKind.Requested:
                 Ask(entry);
@@ -142,7 +142,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
                 break;
             case TraceKind.FaultBegan when entry.What is HostFault fault:
                 var struck = MemoryOf(fault.Nodes[0]).Situation;
-                Meet(StableHash.Of(fault.Kind), (ulong)struck.Role, struck.Previous);
+                Increment(StableHash.Of(fault.Kind), (ulong)struck.Role, struck.Previous);
                 break;
         }
     }
@@ -154,7 +154,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         var kind = nodeEvent.Kind;
         if (kind == NodeEventKind.Hint)
         {
-            Meet(StableHash.Of(nodeEvent.Text ?? ""), (ulong)host.Situation.Role, Magnitude(nodeEvent.Index));
+            Increment(StableHash.Of(nodeEvent.Text ?? ""), (ulong)host.Situation.Role, Magnitude(nodeEvent.Index));
             return;
         }
 
@@ -166,7 +166,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         var relation = Relation(ref _highestOfAll[(int)kind], number);
         ref var place = ref _placesOfSaid[((((int)kind * Roles) + host.Situation.Role) * Relations) + (int)relation];
         if (place == 0) place = _counts.PlaceOf(200 + (ulong)kind, (ulong)host.Situation.Role, relation);
-        _counts.Meet(place);
+        _counts.Increment(place);
         if (kind is NodeEventKind.BecameLeader or NodeEventKind.SteppedDown or NodeEventKind.Damaged or NodeEventKind.Rejoined
             or NodeEventKind.Recovered)
             host.Situation = SituationOf(Said + (int)kind, host.Situation.Previous);
@@ -219,7 +219,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
 
             ref var place = ref places[(i * Seen.Codes) + (int)code];
             if (place == 0) place = _counts.PlaceOf(seen.Digest ^ field.Digest, (ulong)host.Situation.Role, 10 + code);
-            _counts.Meet(place);
+            _counts.Increment(place);
         }
 
         Handle(host, seen);
@@ -253,7 +253,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
             step = (_counts.PlaceOf(what.Digest, (ulong)role, previous), SituationOf(role, what.Digest));
         }
 
-        _counts.Meet(step.Place);
+        _counts.Increment(step.Place);
         host.Situation = step.Next;
     }
 
@@ -262,7 +262,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         var seen = SeenOf(entry.What!, isOperation: true);
         var name = seen.Shape!.Key?.Invoke(entry.What!) ?? "";
         if (!_keys.TryGetValue(name, out var key)) _keys[name] = key = new KeyMemory();
-        Meet(seen.Digest, 300 + (ulong)Math.Min(key.Open, 4), key.Last);
+        Increment(seen.Digest, 300 + (ulong)Math.Min(key.Open, 4), key.Last);
         key.Open++;
         _open[entry.Number] = (seen, entry.Time.Ticks, key);
     }
@@ -278,10 +278,10 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         var milliseconds = (entry.Time.Ticks - open.Since) / TimeSpan.TicksPerMillisecond;
         var octave = BitOperations.Log2((ulong)milliseconds + 1);
         var quarter = (((milliseconds + 1) << 2) >> octave) & 3;
-        Meet(open.Operation.Digest, isOk ? 400UL : 500, ((ulong)octave << 2) + (ulong)quarter);
+        Increment(open.Operation.Digest, isOk ? 400UL : 500, ((ulong)octave << 2) + (ulong)quarter);
     }
 
-    private void Meet(ulong what, ulong role, ulong context) => _counts.Meet(_counts.PlaceOf(what, role, context));
+    private void Increment(ulong what, ulong role, ulong context) => _counts.Increment(_counts.PlaceOf(what, role, context));
 
     private Memory MemoryOf(NodeId host)
     {

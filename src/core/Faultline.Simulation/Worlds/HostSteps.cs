@@ -27,7 +27,7 @@ internal sealed class HostSteps
     }
 
     /// <summary>Asks a process to shut down gracefully. A process that is paused or busy does not notice it.</summary>
-    public void SayGoodbye(Host host)
+    public void RequestShutdown(Host host)
     {
         if (host.PausedUntil > _events.Now || host.Processor is { IsBusy: true }) return;
         Take(host, new WorldEvent { Kind = WorldEventKind.Leave, Target = host.Index });
@@ -143,11 +143,11 @@ internal sealed class HostSteps
         }
         catch (InvariantViolationException violation)
         {
-            _world.Find(host.Id, item, violation.Message);
+            _world.Fail(host.Id, item, violation.Message);
         }
         catch (Exception error)
         {
-            _world.Find(host.Id, item, Describe(error));
+            _world.Fail(host.Id, item, Describe(error));
         }
 #pragma warning restore CA1031
 

@@ -309,7 +309,7 @@ public sealed class World
         {
             Invariant.Holds(time >= Events.Now, $"virtual time never goes back: {time} after {Events.Now}");
             Events.Now = time;
-            if (item.Kind is WorldEventKind.Action or WorldEventKind.Hop) Happen(item);
+            if (item.Kind is WorldEventKind.Action or WorldEventKind.Hop) HandleWithoutHost(item);
             else if (!Steps.Handle(Hosts[item.Target], item)) return;
 
             // A sum that is wrong stays wrong, so it is enough to look now and then.
@@ -317,19 +317,19 @@ public sealed class World
         }
         catch (InvariantViolationException violation)
         {
-            Find(default, item, "the simulator breaks a rule of its own: " + violation.Message);
+            Fail(default, item, "the simulator breaks a rule of its own: " + violation.Message);
         }
 
-        if (_eventsAtOnce > _mostAtOnce) FindLivelock(item);
+        if (_eventsAtOnce > _mostAtOnce) FailWithLivelock(item);
         EndEvent(item);
     }
 
     /// <remarks>A method of its own: the space for formatting a text would be cleared in every step.</remarks>
-    private void FindLivelock(in WorldEvent item) =>
-        Find(default, item, $"{_mostAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
+    private void FailWithLivelock(in WorldEvent item) =>
+        Fail(default, item, $"{_mostAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
 
     /// <summary>Handles an event that no host handles.</summary>
-    private void Happen(in WorldEvent item)
+    private void HandleWithoutHost(in WorldEvent item)
     {
         var action = item.Payload as WorldAction;
         Trace.BeginEvent(Events.Now, item, action?.Digest ?? item.Digest);
@@ -345,7 +345,7 @@ public sealed class World
     }
 
     /// <summary>Ends the run at a node that has failed.</summary>
-    internal void Find(NodeId node, in WorldEvent item, string message) => Finding = new Finding(Now, node, Describe(item), message);
+    internal void Fail(NodeId node, in WorldEvent item, string message) => Finding = new Finding(Now, node, Describe(item), message);
 
     private string Describe(in WorldEvent item) => item.Kind switch
     {

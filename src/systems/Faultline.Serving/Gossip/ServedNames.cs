@@ -51,7 +51,7 @@ internal sealed class ServedNames(int nodes, int port) : MemberNames
         lock (_lock) return _byName.GetValueOrDefault(Encoding.Latin1.GetString(name));
     }
 
-    public override NodeId Meet(ReadOnlySpan<byte> name, ReadOnlySpan<byte> address, uint port, ReadOnlySpan<byte> versions)
+    public override NodeId Register(ReadOnlySpan<byte> name, ReadOnlySpan<byte> address, uint port, ReadOnlySpan<byte> versions)
     {
         if (Find(name) is { IsNone: false } node && IsOurs(node)) return node;
         if (name.IsEmpty || name.Length > MaxName || port is 0 or > ushort.MaxValue || NumberOf(address) is not (> 0 and var number))

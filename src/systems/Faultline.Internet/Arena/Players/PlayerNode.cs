@@ -93,7 +93,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         {
             game.Others.Advance();
             for (var step = cheat == ArenaSettings.Speed ? CheatedSteps : 1; step > 0; step--) Act(context, game);
-            Look(context, game, now);
+            MeasureSmoothness(context, game, now);
         }
 
         context.Send(server, new ArenaPacket(game.Write(now)));
@@ -157,7 +157,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
     }
 
     /// <summary>Measures how smoothly players move on the screen: this player, and the next one as an example of the others.</summary>
-    private void Look(NodeContext context, Playing game, long now)
+    private void MeasureSmoothness(NodeContext context, Playing game, long now)
     {
         var next = (game.Place + 1) % game.Players;
         var (self, other, scores) = (game.Own.Self, game.Others.At(next, game.Others.Time), game.Others.Newest?.Scores);

@@ -26,7 +26,7 @@ internal sealed class Congestion
     public int Factor { get; private set; } = 1;
 
     /// <summary>Adapts the factor to the state of the link.</summary>
-    public void Look(Channel channel, int now)
+    public void Adapt(Channel channel, int now)
     {
         if (channel.RoundTrip == 0) return;
 

@@ -133,7 +133,7 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         }
 
         witness?.OnTick(time, States);
-        if (_now % settings.SnapshotEvery == 0) TellEverybody(context, time);
+        if (_now % settings.SnapshotEvery == 0) SendSnapshots(context, time);
         if (_now % ArenaRules.Rate != 0) return;
         ArenaEvents.Count(context, ArenaEvents.Sent, _bytes / Math.Max(1, _seats.Count(static seat => seat.Channel is not null)));
         _bytes = 0;
@@ -234,7 +234,7 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         foreach (var seat in _seats) seat.Channel?.Send(bytes);
     }
 
-    private void TellEverybody(NodeContext context, long time)
+    private void SendSnapshots(NodeContext context, long time)
     {
         var states = States;
         for (var place = 0; place < states.Length; place++)
@@ -252,7 +252,7 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         {
             var seat = _seats[place];
             if (seat.Channel is not { } channel) continue;
-            seat.Congestion.Look(channel, _now);
+            seat.Congestion.Adapt(channel, _now);
             if (_now / settings.SnapshotEvery % seat.Congestion.Factor != 0) continue;
             Array.Clear(_buffer);
             var output = new BitWriter(_buffer);

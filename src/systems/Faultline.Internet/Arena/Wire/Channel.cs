@@ -107,7 +107,7 @@ internal sealed class Channel(uint session)
         for (var back = 1; before != 0; back++, before >>= 1)
             if ((before & 1) == 1)
                 Confirm(confirmed - back);
-        Judge();
+        CountLosses();
         while (input.ReadBit())
         {
             var part = new Part(
@@ -156,7 +156,7 @@ internal sealed class Channel(uint session)
     }
 
     /// <summary>Counts the packets that were lost, among those that can no longer be acknowledged.</summary>
-    private void Judge()
+    private void CountLosses()
     {
         const int all = 1_000_000, smoothing = 64;
         _judged = Math.Max(_judged, _number - Remembered);

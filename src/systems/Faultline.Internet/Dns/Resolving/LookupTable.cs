@@ -48,7 +48,7 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
     }
 
     /// <summary>Looks something up for a user.</summary>
-    public void Find(NodeContext context, DnsKey key, NodeId user, DnsMessage query)
+    public void Resolve(NodeContext context, DnsKey key, NodeId user, DnsMessage query)
     {
         if (Settings.JoinsLookups && _same.TryGetValue(key, out var same))
         {
@@ -88,7 +88,7 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
         }
 
         if (!Reader.Read(context, answer, new DnsKey(lookup.Name!, lookup.Key.Type), lookup.At!.Zone))
-            _servers.IsLame(attempt.Server, lookup.At.Zone, now);
+            _servers.MarkLame(attempt.Server, lookup.At.Zone, now);
         Advance(context, lookup);
     }
 

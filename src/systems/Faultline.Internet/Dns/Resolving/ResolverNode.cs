@@ -68,7 +68,7 @@ internal sealed class ResolverNode : Node
         }
         else
         {
-            _lookups.Find(context, new DnsKey(name, type), from, dns);
+            _lookups.Resolve(context, new DnsKey(name, type), from, dns);
         }
     }
 

@@ -76,7 +76,7 @@ internal sealed class ServerTable(bool avoids)
     }
 
     /// <summary>A server cannot answer for a zone.</summary>
-    public void IsLame(NodeId node, DnsName zone, long now) => _lame.Set((node, zone), now + Lame.Ticks);
+    public void MarkLame(NodeId node, DnsName zone, long now) => _lame.Set((node, zone), now + Lame.Ticks);
 
     private long ReadyAt(NodeId node, DnsName zone) =>
         Math.Max(Of(node).ReadyAt, _lame.TryGet((node, zone), out var until) ? until : 0);

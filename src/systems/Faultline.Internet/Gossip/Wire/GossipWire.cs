@@ -319,7 +319,7 @@ internal static class GossipWire
                 own ??= new Ping(fields.Number, names.Find(fields.Name));
                 return true;
             case Kind.IndirectPing:
-                own ??= new IndirectPing(fields.Number, names.Meet(fields.Name, fields.Address, fields.Port, fields.Versions));
+                own ??= new IndirectPing(fields.Number, names.Register(fields.Name, fields.Address, fields.Port, fields.Versions));
                 return true;
             case Kind.Ack:
                 own ??= new Ack(fields.Number);
@@ -344,7 +344,7 @@ internal static class GossipWire
     private static bool TryReadAlive(in Fields fields, MemberState state, MemberNames names, List<Claim> claims)
     {
         if (fields.Note.Length > Claim.MaxNote) return false;
-        var member = names.Meet(fields.Name, fields.Address, fields.Port, fields.Versions);
+        var member = names.Register(fields.Name, fields.Address, fields.Port, fields.Versions);
         if (member.IsNone) return true;
         var note = fields.Note.IsEmpty ? "" : Encoding.Latin1.GetString(fields.Note);
         claims.Add(new Claim(member, state, fields.Incarnation, state == MemberState.Alive ? member : default, note));

@@ -58,7 +58,8 @@ internal class MemberNames
     /// <param name="address">Its IPv4 address.</param>
     /// <param name="port">Its port.</param>
     /// <param name="versions">Its protocol versions; empty if they are not told.</param>
-    public virtual NodeId Meet(ReadOnlySpan<byte> name, ReadOnlySpan<byte> address, uint port, ReadOnlySpan<byte> versions) => Find(name);
+    public virtual NodeId Register(ReadOnlySpan<byte> name, ReadOnlySpan<byte> address, uint port, ReadOnlySpan<byte> versions) =>
+        Find(name);
 
     /// <summary>An IPv4 address as a number; 0 if it is none.</summary>
     protected static uint NumberOf(ReadOnlySpan<byte> address) =>

@@ -257,14 +257,14 @@ internal sealed class DeliveryAgent
     /// <summary>Tries again later, unless the mail is too old for that.</summary>
     private void Defer(NodeContext context, Job job, SmtpReply reply)
     {
-        var age = job.Mail.Grow(context.Clock.GetTimestamp());
+        var age = job.Mail.UpdateAge(context.Clock.GetTimestamp());
         if (age >= Settings.Lifetime)
         {
             Finish(context, job, new SmtpReply(554, $"4.4.7 It could not be delivered in time. The last answer was: {reply}"));
             return;
         }
 
-        _store.Keep(context, job.Mail);
+        _store.SaveAge(context, job.Mail);
         var pause = Settings.BacksOff ? Settings.Retries.AtAge(age) : Settings.Retries.First;
         if (Settings.HasJitter) pause += new TimeSpan(context.Random.Below((pause.Ticks / 4) + 1));
         _later.Add(++_last, job);

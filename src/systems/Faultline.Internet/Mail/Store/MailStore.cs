@@ -106,7 +106,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
             mail.States[place] = RecipientState.Gone;
         }
 
-        mail.Grow(context.Clock.GetTimestamp());
+        mail.UpdateAge(context.Clock.GetTimestamp());
         if (!mail.IsQueued) Waiting--;
         if (mail.States.All(static state => state == RecipientState.Gone)) _items.Remove(mail.Number);
         else _items.Update(mail.Number);
@@ -133,7 +133,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
     }
 
     /// <summary>Saves the time for which a mail has waited.</summary>
-    public void Keep(NodeContext context, StoredMail mail)
+    public void SaveAge(NodeContext context, StoredMail mail)
     {
         _items.Update(mail.Number);
         _items.Commit(context);

@@ -94,7 +94,7 @@ internal sealed class StoredMail : IDurableItem
     public void Begin(long now) => Since = now - Age.Ticks;
 
     /// <summary>Counts its age up to now. The disk remembers it with the next change.</summary>
-    public TimeSpan Grow(long now) => Age = new TimeSpan(Math.Max(0, now - Since));
+    public TimeSpan UpdateAge(long now) => Age = new TimeSpan(Math.Max(0, now - Since));
 
     public byte[] SaveState()
     {

@@ -47,7 +47,7 @@ internal sealed class ChargeBook
     }
 
     /// <summary>Begins to charge for a call.</summary>
-    public void Begin(NodeContext context, Charge charge) => Do(context, context =>
+    public void Begin(NodeContext context, Charge charge) => WhenLoaded(context, context =>
     {
         if (IsDamaged) return;
         charge.Number = ++_last;
@@ -59,7 +59,7 @@ internal sealed class ChargeBook
     /// <param name="context">The node's context.</param>
     /// <param name="charge">The charge.</param>
     /// <param name="lasted">The duration of the call.</param>
-    public void End(NodeContext context, Charge charge, TimeSpan lasted) => Do(context, context =>
+    public void End(NodeContext context, Charge charge, TimeSpan lasted) => WhenLoaded(context, context =>
     {
         if (IsDamaged || charge.Lasted is not null) return;
         charge.Lasted = lasted;
@@ -70,20 +70,20 @@ internal sealed class ChargeBook
     });
 
     /// <summary>The switch has lost all its calls: they end now.</summary>
-    public void EndAll(NodeContext context) => Do(context, context =>
+    public void EndAll(NodeContext context) => WhenLoaded(context, context =>
     {
         var open = _items.Items.Values.Where(static charge => charge.Lasted is null).ToArray();
         foreach (var charge in open) End(context, charge, TimeSpan.Zero);
     });
 
     /// <summary>Runs an action once everything before it is durable.</summary>
-    public void WhenDurable(NodeContext context, Action<NodeContext> then) => Do(context, context =>
+    public void WhenDurable(NodeContext context, Action<NodeContext> then) => WhenLoaded(context, context =>
     {
         if (IsDamaged) then(context);
         else _items.WhenDurable(context, then);
     });
 
-    private void Do(NodeContext context, Action<NodeContext> action)
+    private void WhenLoaded(NodeContext context, Action<NodeContext> action)
     {
         if (_early is { } early) early.Enqueue(action);
         else action(context);

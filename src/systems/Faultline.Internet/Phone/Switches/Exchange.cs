@@ -146,7 +146,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
 
         // Back to this switch, which knows another way. A circuit that the other side took was no try.
         if (cause == Cause.CircuitTaken) call.Tries--;
-        GoOn(context, call);
+        Route(context, call);
     }
 
     private static TimeSpan Now(NodeContext context) => new(context.Clock.GetTimestamp());
@@ -189,14 +189,14 @@ internal sealed class Exchange : ISipUser, ITrunkUser
         }
         else
         {
-            GoOn(context, call);
+            Route(context, call);
         }
     }
 
     /// <summary>
     /// Sends a call on its next way: first the direct one, then one through a third switch, which must reach the number directly.
     /// </summary>
-    private void GoOn(NodeContext context, SwitchedCall call)
+    private void Route(NodeContext context, SwitchedCall call)
     {
         var home = _world.SwitchOf(call.Called);
         var isFromOther = call.Caller is Circuit;
