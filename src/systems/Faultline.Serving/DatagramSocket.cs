@@ -72,21 +72,16 @@ internal sealed class DatagramSocket : IDisposable
     {
         var buffer = new byte[ushort.MaxValue];
         var from = new SocketAddress(Address.AddressFamily);
-        while (true)
+        while (!_isClosed)
         {
             try
             {
                 var length = _socket.ReceiveFrom(buffer, SocketFlags.None, from);
                 take(buffer.AsSpan(0, length), from);
             }
-            catch (ObjectDisposedException)
-            {
-                return;
-            }
-            catch (SocketException)
+            catch (Exception error) when (error is SocketException or ObjectDisposedException)
             {
                 // This end closes, or the other one has gone.
-                if (_isClosed) return;
             }
             catch (Exception error) when (Guard.Survives(error))
             {

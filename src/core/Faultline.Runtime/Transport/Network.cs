@@ -210,7 +210,7 @@ internal sealed class Network : INodeNetwork, IAsyncDisposable
             _last = message;
         }
 
-        bool isSent;
+        var isSent = false;
         if (_links.TryGetValue(to, out var link) && (link.IsOpen || !_clients.ContainsKey(to)))
         {
             isSent = link.TrySend(from, _encoded.WrittenSpan);
@@ -219,10 +219,6 @@ internal sealed class Network : INodeNetwork, IAsyncDisposable
         {
             isSent = connection.Outbox.TryAdd(from, to, _encoded.WrittenSpan);
             _unflushed.Add(connection);
-        }
-        else
-        {
-            isSent = false;
         }
 
         if (isSent) return;

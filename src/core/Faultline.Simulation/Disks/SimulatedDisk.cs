@@ -82,7 +82,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Whether an open file can grow to a length; if not, the program is told at once.</summary>
     public bool CanGrow(DiskFile file, long length)
     {
-        if (Shortage(file, length) is not { } by) return true;
+        if (ShortageOf(length - file.Length) is not { } by) return true;
         by.Add(EffectUnit.WritesRefused, 1);
         return false;
     }
@@ -248,14 +248,12 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Whether a file can have a length; if not, the change is refused.</summary>
     private bool HasRoom(DiskFile file, long length)
     {
-        if ((file.RefusedBy ?? Shortage(file, length)) is not { } by) return true;
+        if ((file.RefusedBy ?? ShortageOf(length - file.Length)) is not { } by) return true;
         file.Refuse(by);
         return false;
     }
 
-    /// <summary>The fault that leaves too little space for a file of the given length; null if there is enough.</summary>
-    private FaultEffect? Shortage(DiskFile file, long length) => ShortageOf(length - file.Length);
-
+    /// <summary>The fault that leaves too little space for a number of further bytes; null if there is enough.</summary>
     private FaultEffect? ShortageOf(long growth)
     {
         if (growth <= 0) return null;

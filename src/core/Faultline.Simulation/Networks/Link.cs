@@ -21,7 +21,7 @@ internal sealed class Link(LatencyDistribution latency, Prng random)
     public List<Action>? Held { get; set; }
 
     /// <summary>Whether a fault blocks the link.</summary>
-    public bool IsCut => Impairments.Exists(static impairment => impairment.Cut);
+    public bool IsCut => CutBy() is not null;
 
     /// <summary>Decides a message's fate on this link.</summary>
     /// <param name="now">The time at which the link gets it, in ticks.</param>

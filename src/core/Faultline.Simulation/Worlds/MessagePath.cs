@@ -206,16 +206,8 @@ internal sealed class MessagePath(
         }
 
         if (passage.CopyDelay >= 0) Counters.Duplicated++;
-        if (passage.Corrupted)
-        {
-            var frame = Damage(payload, link);
-            Deliver(from, to, passage.Delay, number, frame.Digest, frame);
-        }
-        else
-        {
-            Deliver(from, to, passage.Delay, number, digest, payload);
-        }
-
+        var damaged = passage.Corrupted ? Damage(payload, link) : null;
+        Deliver(from, to, passage.Delay, number, damaged?.Digest ?? digest, damaged ?? payload);
         if (passage.CopyDelay >= 0) Deliver(from, to, passage.CopyDelay, number, digest, payload);
     }
 

@@ -25,11 +25,10 @@ internal sealed class SmtpCaller(long id, Socket socket, IPAddress address, Mail
     {
         try
         {
-            var isReceiving = false;
             for (var answer = await AskAsync(new SmtpRequest(id, 0) { Client = address }).ConfigureAwait(false); ;)
             {
                 if (await SayAsync(answer).ConfigureAwait(false)) return;
-                isReceiving = answer is SmtpAnswer { Replies: [.., { Code: 354 }] };
+                var isReceiving = answer is SmtpAnswer { Replies: [.., { Code: 354 }] };
                 var next = isReceiving ? await ReadMailAsync().ConfigureAwait(false) : await ReadCommandsAsync().ConfigureAwait(false);
                 if (next is null) return;
                 answer = await AskAsync(next).ConfigureAwait(false);
