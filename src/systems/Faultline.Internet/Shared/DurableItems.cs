@@ -155,8 +155,7 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
         }
         else
         {
-            if (item is not null) Bytes -= item.Bytes.Length;
-            _items.Remove(number);
+            if (_items.Remove(number)) Bytes -= item!.Bytes.Length;
             if ((Change)changes[0] == Change.Put)
             {
                 _items.Add(number, item = read(body.ToArray()));

@@ -26,7 +26,6 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
 
     private readonly List<Notice> _notices = [];
     private Bot _bot = new(cheat, attacks: false);
-    private Playing? _game;
     private uint _salt;
     private (long Request, int Command)? _shot;
     private int _ticks;
@@ -40,7 +39,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
     private (bool IsAlive, Spot Own, Body Other, int Deaths) _drawn;
 
     /// <summary>The player's side of the session; null while it is not in the game.</summary>
-    public Playing? Game => _game;
+    public Playing? Game { get; private set; }
 
     public override void OnStart(NodeContext context) => Join(context);
 
@@ -53,20 +52,20 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         var now = context.Clock.GetTimestamp();
         switch (Packets.ReadKind(ref input))
         {
-            case PacketKind.Welcome when _game is null && Packets.ReadWelcome(ref input) is { } welcome && welcome.Salt == _salt:
-                _game = new Playing(settings, welcome, now);
+            case PacketKind.Welcome when Game is null && Packets.ReadWelcome(ref input) is { } welcome && welcome.Salt == _salt:
+                Game = new Playing(settings, welcome, now);
                 (_drawn, _newsAt, _newsTick, _late, _steadyFrom) = (default, now, 0, 0, now + Recovery);
 
                 // The numbers of commands start again, and the bot plans by these numbers.
                 _bot = new Bot(cheat, attacks: settings.Cheat != "none");
-                _game.Channel.Send(Notices.Write(new NameNotice(0, $"Bot {welcome.Place + 1}")));
+                Game.Channel.Send(Notices.Write(new NameNotice(0, $"Bot {welcome.Place + 1}")));
                 context.CancelTimer(Greet);
-                context.SetTimer(Tick, _game.UntilNext(now));
+                context.SetTimer(Tick, Game.UntilNext(now));
                 break;
-            case PacketKind.Closed when _game is { } game && Packets.ReadSession(ref input) == game.Channel.Session:
+            case PacketKind.Closed when Game is { } game && Packets.ReadSession(ref input) == game.Channel.Session:
                 Join(context);
                 break;
-            case PacketKind.Data when _game is { } game && Packets.ReadSession(ref input) == game.Channel.Session:
+            case PacketKind.Data when Game is { } game && Packets.ReadSession(ref input) == game.Channel.Session:
                 Read(context, game, ref input, now);
                 break;
         }
@@ -82,7 +81,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         }
 
         var now = context.Clock.GetTimestamp();
-        if (_game is not { } game) return;
+        if (Game is not { } game) return;
         if (game.IsLost(now))
         {
             Join(context);
@@ -103,7 +102,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
     /// <summary>Asks to join the game, and discards the previous session.</summary>
     private void Join(NodeContext context)
     {
-        (_game, _salt) = (null, (uint)context.Random.Below(1L + uint.MaxValue));
+        (Game, _salt) = (null, (uint)context.Random.Below(1L + uint.MaxValue));
         if (_shot is { } shot) _shot = (shot.Request, 0);
         context.CancelTimer(Tick);
         context.SetTimer(Greet, TimeSpan.Zero);

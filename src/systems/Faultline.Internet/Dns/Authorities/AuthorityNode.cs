@@ -91,23 +91,16 @@ internal class AuthorityNode(DnsWorld world, params IEnumerable<Zone> zones) : N
     private static DnsMessage TransferOf(Zone zone, DnsMessage query)
     {
         if (!query.Question!.Name.Equals(zone.Origin)) return query.Reply(DnsCode.Refused);
-        DnsRecord[] records;
-        if (query.Question.Type == DnsType.Ixfr && query.Authorities is [{ Data: SoaData known }, ..])
-        {
-            // A secondary with this version or a newer one gets only the SOA record, and one that is too far behind gets the whole zone.
-            records = SerialNumber.IsAfter(zone.Soa.Serial, known.Serial)
-                ? zone.TransferSince(known.Serial) ?? zone.Transfer()
-                : [zone.Start];
-        }
-        else
-        {
-            records = zone.Transfer();
-        }
-
-        var reply = query.Reply(DnsCode.NoError, DnsFlags.Authoritative);
+        var reply = query.Reply(DnsCode.NoError, DnsFlags.Authoritative) with { Answers = [zone.Start] };
 
         // A transfer needs TCP; over UDP the start says whether it is worth it.
-        return reply with { Answers = query.IsStream ? records : [zone.Start] };
+        if (!query.IsStream) return reply;
+        if (query.Question.Type != DnsType.Ixfr || query.Authorities is not [{ Data: SoaData known }, ..])
+            return reply with { Answers = zone.Transfer() };
+
+        // A secondary with this version or a newer one gets only the SOA record, and one that is too far behind gets the whole zone.
+        if (!SerialNumber.IsAfter(zone.Soa.Serial, known.Serial)) return reply;
+        return reply with { Answers = zone.TransferSince(known.Serial) ?? zone.Transfer() };
     }
 
     /// <summary>The planted attack: the owner of the last zone also says where the most popular name of the first one is.</summary>

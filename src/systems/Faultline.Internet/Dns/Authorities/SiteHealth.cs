@@ -53,7 +53,7 @@ internal sealed class SiteHealth(DnsWorld world, NodeId self)
 
     /// <summary>Answers another site's health check; null for other queries.</summary>
     public DnsMessage? Answer(DnsMessage query) =>
-        query.Question == Question ? query.Reply(DnsCode.NoError, Healthy) : null;
+        query.Question == Question ? query.Reply(DnsCode.NoError, _hasDataCentre ? DnsFlags.Authoritative : DnsFlags.None) : null;
 
     /// <summary>Takes the answer of another site; false if it is none.</summary>
     public bool OnResponse(NodeContext context, NodeId from, DnsMessage response)
@@ -62,8 +62,6 @@ internal sealed class SiteHealth(DnsWorld world, NodeId self)
         if (from == world.Primary || response.Flags.HasFlag(DnsFlags.Authoritative)) _healthy[from] = context.Clock.GetTimestamp();
         return true;
     }
-
-    private DnsFlags Healthy => _hasDataCentre ? DnsFlags.Authoritative : DnsFlags.None;
 
     private bool IsRecent(NodeContext context, NodeId node) => context.Clock.GetElapsedTime(_healthy[node]) < LostAfter;
 }

@@ -26,14 +26,7 @@ internal sealed class Membership(GossipSettings settings, NodeId self, int known
     public int Packets { get; private set; }
 
     /// <summary>The node's claim about itself.</summary>
-    public Claim Own
-    {
-        get
-        {
-            var own = Table[self];
-            return new Claim(self, own.State, own.Incarnation, self, own.Note);
-        }
-    }
+    public Claim Own => new(self, Table[self].State, Table[self].Incarnation, self, Table[self].Note);
 
     /// <summary>Whether a timer belongs to this.</summary>
     public static bool Has(TimerKey timer) => timer.Kind == Expiry;

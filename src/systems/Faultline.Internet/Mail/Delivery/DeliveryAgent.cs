@@ -32,7 +32,6 @@ internal sealed class DeliveryAgent
     private readonly Dictionary<long, Job> _later = [];
     private readonly Dictionary<MailTransfer, Attempt> _attempts = [];
     private long _last;
-    private int _open;
 
     public DeliveryAgent(MailWorld world, MailStore store, NodeId self)
     {
@@ -43,10 +42,11 @@ internal sealed class DeliveryAgent
 
     private MailSettings Settings => _world.Settings;
 
+    private bool IsFull => _attempts.Count >= MaxConnections;
+
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>
-    public void CheckInvariants() => Invariant.Holds(
-        _open == _attempts.Count && _open <= MaxConnections,
-        $"each connection has one mail: {_open} connections, {_attempts.Count} mails");
+    public void CheckInvariants() =>
+        Invariant.Holds(_attempts.Count <= MaxConnections, $"a server opens at most {MaxConnections} connections: {_attempts.Count}");
 
     /// <summary>Starts to send a mail to its remaining recipients.</summary>
     public void Add(NodeContext context, StoredMail mail)
@@ -64,16 +64,16 @@ internal sealed class DeliveryAgent
         if (_routes.OnAnswer(context, answer) is { } domain) Pump(context, _destinations[domain]);
     }
 
-    public bool OnTimer(NodeContext context, TimerKey timer)
+    public void OnTimer(NodeContext context, TimerKey timer)
     {
-        if (_client.OnTimer(context, timer)) return true;
+        if (_client.OnTimer(context, timer)) return;
         if (_routes.OnTimer(context, timer, out var domain))
         {
             if (domain is not null) Pump(context, _destinations[domain]);
         }
         else if (timer.Kind == Retry)
         {
-            if (!_later.Remove(timer.Id, out var job)) return true;
+            if (!_later.Remove(timer.Id, out var job)) return;
             if (Settings.Mistake == MailSettings.ForgottenRecipients) SendAgain(context, job.Mail);
             Enqueue(context, job);
         }
@@ -81,12 +81,6 @@ internal sealed class DeliveryAgent
         {
             Pump(context, _byNumber[timer.Id]);
         }
-        else
-        {
-            return false;
-        }
-
-        return true;
     }
 
     private void Enqueue(NodeContext context, Job job)
@@ -121,10 +115,10 @@ internal sealed class DeliveryAgent
         while (destination.Due.Count > 0)
         {
             var now = context.Clock.GetTimestamp();
-            if (_open >= MaxConnections || (Settings.HasLimits && destination.Open >= MaxForDomain))
+            if (IsFull || (Settings.HasLimits && destination.Open >= MaxForDomain))
             {
-                if (!destination.IsWaiting && _open >= MaxConnections) _waiting.Enqueue(destination);
-                destination.IsWaiting = _open >= MaxConnections;
+                if (!destination.IsWaiting && IsFull) _waiting.Enqueue(destination);
+                destination.IsWaiting = IsFull;
                 return null;
             }
 
@@ -151,7 +145,6 @@ internal sealed class DeliveryAgent
 
             if (Settings.Rate > 0) destination.NextAt = Math.Max(now, destination.NextAt) + (TimeSpan.TicksPerSecond / Settings.Rate);
             destination.Open++;
-            _open++;
             return new Attempt(job, Order(context, route));
         }
 
@@ -192,7 +185,6 @@ internal sealed class DeliveryAgent
         }
 
         destination.Open--;
-        _open--;
         job.Mail.MayHaveArrived |= transfer.MayHaveArrived;
         if (attempt.Sessions > 0) destination.DeadUntil = 0;
         else destination.DeadUntil = context.Clock.GetTimestamp() + Settings.Retries.First.Ticks;
@@ -206,7 +198,7 @@ internal sealed class DeliveryAgent
         }
 
         Pump(context, destination);
-        while (_open < MaxConnections && _waiting.TryDequeue(out var waiting))
+        while (!IsFull && _waiting.TryDequeue(out var waiting))
         {
             waiting.IsWaiting = false;
             Pump(context, waiting);

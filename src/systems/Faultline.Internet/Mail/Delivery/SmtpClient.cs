@@ -70,7 +70,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
 
     private void Say(NodeContext context, Link link, SmtpMessage message, TimeSpan patience)
     {
-        (link.Number, link.Last, link.Pause) = (message.Number, message, settings.Resend);
+        (link.Last, link.Pause) = (message, settings.Resend);
         link.Said = message is SmtpRequest { Number: > 0 } request ? request.Commands : [SmtpCommand.Data];
         context.Send(link.Transfer.Host, message);
         context.SetTimer(Patience, patience, link.Id);
@@ -215,7 +215,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
         public MailTransfer Transfer { get; set; } = transfer;
 
         /// <summary>The number of the client's turn.</summary>
-        public int Number { get; set; }
+        public int Number => Last!.Number;
 
         /// <summary>The last message sent.</summary>
         public SmtpMessage? Last { get; set; }

@@ -103,8 +103,7 @@ internal sealed class PopSession(MailStore store)
     /// <summary>The headers, and the requested number of lines of the text.</summary>
     private static ReadOnlyMemory<byte> Top(ReadOnlyMemory<byte> content, string[] words)
     {
-        var isTold = int.TryParse(words.ElementAtOrDefault(2), NumberStyles.None, CultureInfo.InvariantCulture, out var lines);
-        if (!isTold) lines = 0;
+        _ = int.TryParse(words.ElementAtOrDefault(2), NumberStyles.None, CultureInfo.InvariantCulture, out var lines);
         var length = Math.Min(MailHeaders.Read(content.Span).Length + 2, content.Length);
         for (; lines > 0 && length < content.Length; lines--) length += content.Span[length..].IndexOf((byte)'\n') + 1;
         return content[..length];

@@ -10,15 +10,7 @@ internal sealed class AnswerTimes
     private readonly Queue<TimeSpan> _times = new();
 
     /// <summary>The time within which 95% of the last 100 came; null while there are too few.</summary>
-    public TimeSpan? Usual
-    {
-        get
-        {
-            if (_times.Count < Min) return null;
-            TimeSpan[] sorted = [.. _times.Order()];
-            return sorted[sorted.Length * Percent / 100];
-        }
-    }
+    public TimeSpan? Usual => _times.Count < Min ? null : _times.Order().ElementAt(_times.Count * Percent / 100);
 
     public void Add(TimeSpan time)
     {

@@ -10,8 +10,6 @@ internal sealed class Charge(byte[] bytes) : IDurableItem
 {
     private const long Open = -1;
 
-    private long _ticks = Open;
-
     /// <summary>Its number on this switch.</summary>
     public long Number { get; set; }
 
@@ -19,11 +17,7 @@ internal sealed class Charge(byte[] bytes) : IDurableItem
     public string CallId { get; } = Encoding.UTF8.GetString(bytes).Split('\n')[^1];
 
     /// <summary>The duration of the call; null while it lasts. Zero if it is unknown because the switch failed.</summary>
-    public TimeSpan? Lasted
-    {
-        get => _ticks == Open ? null : new TimeSpan(_ticks);
-        set => _ticks = value?.Ticks ?? Open;
-    }
+    public TimeSpan? Lasted { get; set; }
 
     public ReadOnlyMemory<byte> Bytes => bytes;
 
@@ -38,9 +32,10 @@ internal sealed class Charge(byte[] bytes) : IDurableItem
     public byte[] SaveState()
     {
         var state = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64LittleEndian(state, _ticks);
+        BinaryPrimitives.WriteInt64LittleEndian(state, Lasted?.Ticks ?? Open);
         return state;
     }
 
-    public void LoadState(ReadOnlySpan<byte> state) => _ticks = BinaryPrimitives.ReadInt64LittleEndian(state);
+    public void LoadState(ReadOnlySpan<byte> state) =>
+        Lasted = BinaryPrimitives.ReadInt64LittleEndian(state) is var ticks and not Open ? new TimeSpan(ticks) : null;
 }

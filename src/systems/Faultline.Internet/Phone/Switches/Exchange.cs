@@ -63,18 +63,14 @@ internal sealed class Exchange : ISipUser, ITrunkUser
 
     public void OnMessage(NodeContext context, NodeId from, TrunkMessage message)
     {
-        if (!_groups.TryGetValue(from, out var group)) return;
-        _current = group;
-        group.OnMessage(context, message);
+        if (_groups.TryGetValue(from, out _current)) _current.OnMessage(context, message);
     }
 
     public void OnTimer(NodeContext context, TimerKey timer)
     {
         if (_agent.OnTimer(context, timer) || _queue.OnTimer(context, timer) || !TrunkGroup.Owns(timer)) return;
         var neighbour = new NodeId((int)((timer.Id & uint.MaxValue) / PhoneSettings.MaxCircuits));
-        if (!_groups.TryGetValue(neighbour, out var group)) return;
-        _current = group;
-        group.OnTimer(context, timer);
+        if (_groups.TryGetValue(neighbour, out _current)) _current.OnTimer(context, timer);
     }
 
     void ISipUser.OnInvite(NodeContext context, SipCall leg)
@@ -94,8 +90,6 @@ internal sealed class Exchange : ISipUser, ITrunkUser
     SipResponse ISipUser.OnRegister(NodeContext context, NodeId from, SipRequest request) => _phones.Register(from, request, Now(context));
 
     string ISipUser.LoadFor(NodeContext context) => _queue.Load;
-
-    void ISipUser.WhenSafe(NodeContext context, Action<NodeContext> then) => WhenSafe(context, then);
 
     void ITrunkUser.OnSilence(NodeContext context, NodeId neighbour) => _neighbours.OnSilence(neighbour, Now(context));
 
@@ -251,7 +245,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
         _charges.Begin(context, call.Charge);
     }
 
-    private void WhenSafe(NodeContext context, Action<NodeContext> then) => _charges.WhenDurable(context, context =>
+    public void WhenSafe(NodeContext context, Action<NodeContext> then) => _charges.WhenDurable(context, context =>
     {
         if (!_hasEnded) then(context);
     });
