@@ -233,6 +233,19 @@ public sealed class DeliveryTests
         else Assert.Single(Arrivals(world));
     }
 
+    [Fact]
+    public void Mails_that_are_returned_during_recovery_each_get_a_report()
+    {
+        var world = Create(("check-recipients", "off"));
+        Submit(world, "1@d1.test", to: "nobody@d1.test");
+        Submit(world, "2@d1.test", to: "nobody@d1.test");
+
+        world.Kill(First);
+        world.Pass(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(["1@d1.test", "2@d1.test"], Reports(world).Select(static report => report.MessageId));
+    }
+
     private static StillWorld Create(params (string Name, string Value)[] options)
     {
         var system = new MailSystem();
@@ -240,13 +253,13 @@ public sealed class DeliveryTests
         return new StillWorld(system, Cluster.Create(3, 1, system.RealOptions(values)));
     }
 
-    /// <summary>Submits a mail for u1@d2.test to the first server.</summary>
-    private void Submit(StillWorld world, string id, string text = "Hello.")
+    /// <summary>Submits a mail to the first server.</summary>
+    private void Submit(StillWorld world, string id, string text = "Hello.", string to = "u1@d2.test")
     {
         var connection = -++_connections;
         world.Deliver(User, First, new SmtpRequest(connection, 0));
         world.Deliver(User, First, new SmtpRequest(
-            connection, 1, SmtpCommand.Hello("me"), SmtpCommand.From(MailAddress.Parse("u1@d1.test")), SmtpCommand.To(MailAddress.Parse("u1@d2.test")), SmtpCommand.Data));
+            connection, 1, SmtpCommand.Hello("me"), SmtpCommand.From(MailAddress.Parse("u1@d1.test")), SmtpCommand.To(MailAddress.Parse(to)), SmtpCommand.Data));
         world.Deliver(User, First, new SmtpContent(connection, 2, System.Text.Encoding.Latin1.GetBytes($"Message-ID: <{id}>\r\n\r\n{text}\r\n")));
         world.Deliver(User, First, new SmtpRequest(connection, 3, SmtpCommand.Quit));
     }

@@ -201,9 +201,12 @@ internal sealed class MailStore(MailWorld world, NodeId self)
     private void Recover(NodeContext context)
     {
         context.Emit(new NodeEvent(NodeEventKind.Recovered, _items.Items.Count));
+
+        // A mail may be returned at once, and its report needs a number that no later mail has.
+        _last = Mails.Keys.LastOrDefault();
         foreach (var (number, mail) in _items.Items.ToArray())
         {
-            (mail.Number, _last) = (number, number);
+            mail.Number = number;
             mail.Begin(context.Clock.GetTimestamp());
             for (var i = 0; i < mail.Recipients.Length; i++)
                 if (mail.States[i] == RecipientState.InMailbox)
