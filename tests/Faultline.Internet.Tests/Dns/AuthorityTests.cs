@@ -140,6 +140,20 @@ public sealed class AuthorityTests
         Assert.Equal(DnsCode.NoError, Ask(world, Secondary, DnsType.Soa).Code);
     }
 
+    [Fact]
+    public void A_secondary_rejects_changes_that_lead_to_another_version_than_announced()
+    {
+        var world = Create(("change-every", "1000"), ("zones", "1"));
+        world.Rewrite = static message =>
+            message is DnsMessage { Question.Type: DnsType.Ixfr, Answers: [var newest, { Data: SoaData soa } known, _, ..] } changes
+                ? changes with { Answers = [newest, known, known with { Data = soa with { Serial = soa.Serial - 1 } }, newest] }
+                : message;
+
+        world.Pass(TimeSpan.FromSeconds(5.5));
+
+        Assert.Equal(Ask(world, Primary, DnsType.Soa).Answers, Ask(world, Secondary, DnsType.Soa).Answers);
+    }
+
     private static DnsName Origin { get; } = DnsName.Parse("example.test.");
 
     private static StillWorld Create(params (string Name, string Value)[] options) => new(new DnsSystem(), ClusterWith(options));

@@ -101,7 +101,7 @@ internal sealed class SecondaryNode(DnsWorld world, NodeId self) : AuthorityNode
         {
             Ask(context, copy, current is null ? DnsType.Axfr : DnsType.Ixfr);
         }
-        else if (Copy.Apply(current, copy.Origin, response.Answers) is not { } next)
+        else if (Copy.Apply(current, copy.Origin, response.Answers) is not { } next || next.Soa.Serial != newest.Serial)
         {
             Ask(context, copy, DnsType.Axfr);
         }
