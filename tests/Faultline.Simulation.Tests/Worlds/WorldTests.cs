@@ -53,6 +53,19 @@ public sealed class WorldTests
     }
 
     [Fact]
+    public void A_process_starts_once_after_two_outages_at_the_same_time()
+    {
+        var starts = 0;
+        var world = Of(1, _ => new ScriptedNode { Start = _ => starts++ });
+        world.RunUntil(Ms(1));
+
+        for (var i = 0; i < 2; i++) world.Begin(new CrashFault { Start = Ms(1), End = Ms(2), Nodes = [N1] })();
+        world.RunUntil(Ms(3));
+
+        Assert.Equal(2, starts);
+    }
+
+    [Fact]
     public void A_run_in_many_steps_is_the_run_in_one()
     {
         var inOne = Gossip(1);

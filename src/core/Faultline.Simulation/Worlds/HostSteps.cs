@@ -120,7 +120,7 @@ internal sealed class HostSteps
     public bool Take(Host host, in WorldEvent item)
     {
         _trace.BeginEvent(_events.Now, item, item.Digest);
-        if (item.Kind == WorldEventKind.Start) Start(host);
+        if (item.Kind == WorldEventKind.Start && !TryStart(host)) return true;
         if (host.Context is not { } context || host.Node is not { } node)
         {
             _world.Outages.Miss(host, item);
@@ -156,15 +156,17 @@ internal sealed class HostSteps
 
     private static string Describe(Exception error) => $"{error.GetType().Name}: {error.Message}{Environment.NewLine}{error.StackTrace}";
 
-    private void Start(Host host)
+    /// <summary>Creates a process, unless the host is down again, or two outages have ended at once and it has one already.</summary>
+    private bool TryStart(Host host)
     {
-        if (host.OutageEffects.Count > 0 || host.IsUp) return;
+        if (host.OutageEffects.Count > 0 || host.IsUp) return false;
         host.Incarnation++;
         host.Node = host.IsOfCrowd ? new CrowdMember() : _options.CreateNode(host.Id);
         var stream = ((long)host.Index << 32) | (uint)host.Incarnation;
         host.Context = new NodeContext(host.Id, Prng.Stream(_options.Seed, "node", stream)) { HasFirstDisk = !host.Disk.WasLost };
         host.ShowMemoryBudget();
         _observers.TellOfStep(TraceKind.Started, host, number: host.Incarnation);
+        return true;
     }
 
     private void Call(Node node, NodeContext context, Host host, in WorldEvent item)
