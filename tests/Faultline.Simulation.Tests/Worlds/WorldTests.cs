@@ -1,4 +1,5 @@
 using Faultline.Model.Invariants;
+using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
 using Faultline.Model.Operations;
 using Faultline.Model.Randomness;
@@ -63,6 +64,28 @@ public sealed class WorldTests
         world.RunUntil(Ms(3));
 
         Assert.Equal(2, starts);
+    }
+
+    [Fact]
+    public void A_damaged_message_for_a_dead_process_is_lost_once()
+    {
+        var world = new World(GossipOptions(1) with
+        {
+            CreateNode = static _ => new ScriptedNode
+            {
+                Start = static context => context.SetTimer(Tick, Ms(1)),
+                Ring = static (context, _) => context.Send(N2, new Say(1)),
+            },
+            Kernel = new SilentKernel(),
+            Plan = FaultPlan.Empty,
+        });
+        world.Begin(new CrashFault { Start = Ms(0), End = Ms(100), Nodes = [N2] });
+        world.Begin(new CorruptionFault { Start = Ms(0), End = Ms(100), Chance = Chance.Always });
+
+        world.RunUntil(Ms(100));
+
+        Assert.NotEqual(0, world.NetworkCounters.Sent);
+        Assert.Equal(world.NetworkCounters.Sent, world.NetworkCounters.Dropped);
     }
 
     [Fact]
@@ -431,5 +454,12 @@ public sealed class WorldTests
 
         public override void OnCompleted(long request, OperationOutcome outcome, OperationResult? result, string? reason) =>
             Completions.Add((request, outcome, reason));
+    }
+
+    private sealed class SilentKernel : HostKernel
+    {
+        public override IEnumerable<(NodeId To, Message Message)> OnDied(Node node) => [];
+
+        public override Message? OnMissed(Message message) => null;
     }
 }

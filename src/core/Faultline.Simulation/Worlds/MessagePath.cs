@@ -104,18 +104,19 @@ internal sealed class MessagePath(
     public Message? Read(in WorldEvent item)
     {
         if (item.Payload is Message message) return message;
-        if (item.Payload is Frame frame)
-        {
-            if (frame.HasWrongChecksum) Lose(item.Source, item.Target, item.Number, LossReason.Corrupted, item.Target);
-            else if (options.Codec.TryDecode(frame.Message, out var altered)) return altered;
-            else Lose(item.Source, item.Target, item.Number, LossReason.Undecodable, item.Target);
-            return null;
-        }
-
-        return options.Codec.TryDecode((byte[])item.Payload!, out var decoded)
-            ? decoded
-            : throw new InvalidOperationException("a message that the codec wrote could not be read back");
+        if (Decode(item.Payload!) is { } decoded) return decoded;
+        if (item.Payload is not Frame frame) throw new InvalidOperationException("a message that the codec wrote could not be read back");
+        Lose(item.Source, item.Target, item.Number, frame.HasWrongChecksum ? LossReason.Corrupted : LossReason.Undecodable, item.Target);
+        return null;
     }
+
+    /// <summary>The message in a payload; null if it is too damaged. Counts no loss.</summary>
+    public Message? Decode(object payload) => payload switch
+    {
+        Frame frame => !frame.HasWrongChecksum && options.Codec.TryDecode(frame.Message, out var altered) ? altered : null,
+        byte[] bytes => options.Codec.TryDecode(bytes, out var decoded) ? decoded : null,
+        _ => (Message)payload,
+    };
 
     public void Lose(int from, int to, long number, LossReason reason, int at)
     {

@@ -120,7 +120,7 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
     private void AnswerForNobody(Host host, in WorldEvent item)
     {
         if (kernel is null || host.BlackOuts > 0 || host.OutageEffects.Count == 0) return;
-        if (messages.Read(item) is { } message && kernel.OnMissed(message) is { } answer)
+        if (messages.Decode(item.Payload!) is { } message && kernel.OnMissed(message) is { } answer)
             messages.Send(host, new Sending(host.Id, hosts[item.Source].Id, answer));
     }
 }
