@@ -142,6 +142,7 @@ public sealed class UserDriver
     {
         while (queue.Waiting.Count > 0 && queue.Idle.TryDequeue(out var client))
         {
+            Invariant.Holds(!IsBusy(client), $"a client has one operation at a time: client {client} gets a second");
             var entry = _history.Invoke(client, _demand.NextOperation(client), queue.Waiting.Dequeue(), _system.Now);
             _open[client] = entry;
             Invoked?.Invoke(entry);

@@ -161,6 +161,7 @@ public sealed class DiskFile
         var copy = new DiskFile { _durable = new byte[end], _durableLength = _durableLength };
         _durable.AsSpan(0, _durableLength).CopyTo(copy._durable);
         foreach (var change in _pending) copy.Apply(change);
+        Invariant.Holds(copy._durableLength == Length, $"a reader sees every change: {copy._durableLength} of {Length} bytes");
         return !copy._isShared && copy._durable.Length == copy._durableLength
             ? copy._durable
             : copy._durable.AsSpan(0, copy._durableLength).ToArray();
@@ -189,6 +190,7 @@ public sealed class DiskFile
     public long LosePower(Prng random, bool keepsNothing)
     {
         var lost = keepsNothing ? DropFrom(0) : Survive(_pending.Count, random);
+        Invariant.Holds(!HasUnsyncedWrites, $"after a power loss each change is durable or gone: {_pending.Count} are neither");
         ForgetRefusals();
         RefreshContent();
         return lost;

@@ -64,6 +64,7 @@ internal sealed class HostSteps
     {
         if (host.PausedUntil > _events.Now)
         {
+            Invariant.Holds(host.IsUp, $"a pause ends with its process: {host.Id} is down and paused");
             host.PauseEffect!.Add(EffectUnit.StepsDelayed, 1);
             var waitsForOthers = host.TimersComeLast && item.Kind == WorldEventKind.Timer;
             _events.Push(host.PausedUntil + (waitsForOthers ? 1 : 0)) = item;
@@ -101,6 +102,7 @@ internal sealed class HostSteps
             return true;
         }
 
+        Invariant.Holds(processor.Waiting == 0, $"no event overtakes the inbox: {processor.Waiting} wait at {host.Id}");
         var time = processor.TimeFor(host, item);
         if (time == 0) return Take(host, item);
         Work(host, processor, item, time);
@@ -119,6 +121,7 @@ internal sealed class HostSteps
     /// <summary>Makes a host take a step, or handles the event if the host is down.</summary>
     public bool Take(Host host, in WorldEvent item)
     {
+        Invariant.Holds(host.PausedUntil <= _events.Now, $"a paused process takes no step: {host.Id} does");
         _trace.BeginEvent(_events.Now, item, item.Digest);
         if (item.Kind == WorldEventKind.Start && !TryStart(host)) return true;
         if (host.Context is not { } context || host.Node is not { } node)
@@ -160,6 +163,8 @@ internal sealed class HostSteps
     private bool TryStart(Host host)
     {
         if (host.OutageEffects.Count > 0 || host.IsUp) return false;
+        Invariant.Holds(host.BlackOuts == 0, $"a process needs power: {host.Id} starts during {host.BlackOuts} power failures");
+        Invariant.Holds(host.Timers.Count == 0, $"timers end with their process: {host.Id} starts with {host.Timers.Count}");
         host.Incarnation++;
         host.Node = host.IsOfCrowd ? new CrowdMember() : _options.CreateNode(host.Id);
         var stream = ((long)host.Index << 32) | (uint)host.Incarnation;
@@ -189,12 +194,17 @@ internal sealed class HostSteps
                 break;
             case WorldEventKind.Timer:
                 if (!host.HasSet(item)) break;
-                host.Timers.Remove(item.Timer);
+                host.Timers.Remove(item.Timer, out var setting);
+                Invariant.Holds(
+                    context.Clock.GetTimestamp() >= setting.Due || _world.Punctuality is not null,
+                    $"no timer fires early by its host's clock: at {context.Clock.GetTimestamp()}, before {setting.Due}");
                 if (_observers.Want(TraceKind.Timer)) _observers.TellOfStep(TraceKind.Timer, host, what: item.Timer);
                 node.OnTimer(context, item.Timer);
                 break;
             case WorldEventKind.Storage:
-                var completion = host.Disk.Finish((DiskRequest)item.Payload!);
+                var request = (DiskRequest)item.Payload!;
+                Invariant.Holds(_events.Now >= request.DoneAt || _world.Punctuality is not null, $"no disk request ends early: {request}");
+                var completion = host.Disk.Finish(request);
                 if (_observers.Want(TraceKind.DiskDone)) _observers.TellOfStep(TraceKind.DiskDone, host, completion.Token, completion);
                 if (host.Incarnation == item.Incarnation) node.OnStorage(context, completion);
                 break;

@@ -253,6 +253,7 @@ internal sealed class MessagePath(
 
     private void Forward(Packet packet, int at)
     {
+        Invariant.Holds(at != packet.To, $"a message travels no further than its receiver: number {packet.Number} does");
         var next = network.Routing!.Next(at, packet.To, isOwn: at == packet.From, out var lost);
         trace.Mix(next);
         if (next < 0)

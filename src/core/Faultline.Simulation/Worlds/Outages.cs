@@ -23,6 +23,7 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
             var wasOut = host.OutageEffects.Remove(effect);
             if (losesPower) host.BlackOuts--;
             Invariant.Holds(wasOut && !host.IsUp, $"a host is down as long as a fault lasts: {host.Id} is up");
+            Invariant.Holds(host.BlackOuts <= host.OutageEffects.Count, $"each power failure is an outage: {host.Id} has {host.BlackOuts}");
             if (host.OutageEffects.Count > 0) return;
             effect.Add(host.Incarnation == 0 ? EffectUnit.Joins : EffectUnit.Restarts, 1);
             events.Start(host);
@@ -110,6 +111,7 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
         if (host.Processor is { } processor)
             foreach (var item in processor.Empty())
                 Miss(host, item);
+        Invariant.Holds(host.Processor is not { IsBusy: true }, $"work ends with its process: {host.Id} is down and busy");
         observers.Down(host.Id);
         if (kernel is not null && host.BlackOuts == 0)
             foreach (var (to, message) in kernel.OnDied(node)) messages.Send(host, new Sending(host.Id, to, message));

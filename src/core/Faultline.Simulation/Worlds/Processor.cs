@@ -22,6 +22,9 @@ internal sealed class Processor(LatencyDistribution? service, int inbox, Prng ra
     /// <summary>Whether it works on something.</summary>
     public bool IsBusy { get; private set; }
 
+    /// <summary>The number of events in the inbox.</summary>
+    public int Waiting => _waiting.Count;
+
     /// <summary>Makes every step slower from now on; the returned action ends that.</summary>
     public Action SlowDown(long step, FaultEffect effect)
     {
@@ -51,6 +54,7 @@ internal sealed class Processor(LatencyDistribution? service, int inbox, Prng ra
     /// <summary>Begins to work; returns the number of this work.</summary>
     public long Begin(in WorldEvent item)
     {
+        Invariant.Holds(!IsBusy, $"a processor works on one event at a time: {item.Kind} during {_inWork.Kind}");
         _inWork = item;
         IsBusy = true;
         return ++_works;
