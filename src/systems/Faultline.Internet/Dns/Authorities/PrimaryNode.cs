@@ -42,6 +42,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
         }
         else if (timer.Kind == Change)
         {
+            Invariant.Holds(Zones.Count > 0, $"zones change only after recovery: change {_changes + 1} comes before");
             var number = new byte[sizeof(long)];
             var next = _changes + 1;
             BinaryPrimitives.WriteInt64LittleEndian(number, next);
@@ -62,6 +63,9 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
             return;
         }
 
+        Invariant.Holds(
+            completion.Token > _changes || World.Settings.Mistake == DnsSettings.EarlySerial,
+            $"a change is durable before it is published: {_changes} is published while {completion.Token} is written");
         context.SetTimer(Change, World.Settings.ChangeEvery);
         if (completion.Status == StorageStatus.Ok && completion.Token > _changes) Publish(context, completion.Token);
     }
@@ -88,6 +92,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
 
     private void OnLoaded(NodeContext context, in StorageCompletion completion)
     {
+        Invariant.Holds(Zones.Count == 0, $"a primary serves nothing before recovery: it has {Zones.Count} zones");
         if (completion.Status == StorageStatus.Failed)
         {
             context.SetTimer(Load, LoadAfter);
@@ -126,6 +131,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
     /// <returns>The zone that has changed.</returns>
     private int Apply(long change)
     {
+        Invariant.Holds(change == _changes + 1, $"changes apply in order, without gaps: {change} after {_changes}");
         _changes = change;
         var zone = (int)((change - 1) % Origins.Count);
         World.Generated?.Change(zone, Zones[Origins[zone]], (int)((change - 1) / Origins.Count) + 1);

@@ -44,6 +44,7 @@ internal sealed class SecondaryNode(DnsWorld world, NodeId self) : AuthorityNode
                 return;
             }
 
+            Invariant.Holds(!copy.IsRead, $"a zone is recovered once: {copy.Origin} again");
             copy.IsRead = true;
 
             // Without a copy, or with a damaged one, the primary has another.
@@ -52,7 +53,8 @@ internal sealed class SecondaryNode(DnsWorld world, NodeId self) : AuthorityNode
             return;
         }
 
-        if (completion.Status == StorageStatus.Ok && copy.Next is { } next) Serve(context, copy, next);
+        Invariant.Holds(copy.Next is not null, $"one version of a zone is written at a time: a second write of {copy.Origin} ends");
+        if (completion.Status == StorageStatus.Ok) Serve(context, copy, copy.Next);
         copy.Next = null;
     }
 

@@ -101,6 +101,7 @@ internal sealed class DnsCache(int capacity)
         if (records.Length == 0) return records;
         var left = set.ExpiresAt - freshness.Now;
         var ttl = left > 0 ? (int)(left / TimeSpan.TicksPerSecond) : set.StoredAt >= freshness.Since ? 0 : StaleTtl;
+        Invariant.Holds(left <= 0 || ttl <= set.Ttl, $"a cache never extends a time to live: {ttl} s of {set.Ttl} s are left");
         var aged = new DnsRecord[records.Length];
         for (var i = 0; i < aged.Length; i++) aged[i] = records[i] with { Ttl = ttl };
         return aged;

@@ -52,6 +52,7 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
     {
         if (Settings.JoinsLookups && _same.TryGetValue(key, out var same))
         {
+            Invariant.Holds(!same.First.HasEnded, $"users wait only for open lookups: that of {key.Name} has ended");
             same.First.Users.Add((user, query));
         }
         else if (_lookups.Count >= MaxLookups)
@@ -79,6 +80,7 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
     {
         var now = context.Clock.GetTimestamp();
         if (!_open.TryGetValue((answer.Port, answer.Id), out var lookup) || !lookup.Open!.Accepts(from, answer, now)) return;
+        Invariant.Holds(!lookup.HasEnded, $"a query ends with its lookup: not that for {lookup.Key.Name}");
         var attempt = Close(context, lookup)!;
         _servers.Answered(attempt.Server, new TimeSpan(now - attempt.SentAt));
         if (answer.Flags.HasFlag(DnsFlags.Truncated) && !attempt.IsStream)
@@ -102,7 +104,8 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
         }
         else if (timer.Kind == Retry)
         {
-            if (Close(context, lookup) is { } attempt) _servers.TimedOut(attempt.Server, now);
+            Invariant.Holds(lookup.Open is not null, $"only an open query times out: there is none for {lookup.Key.Name}");
+            _servers.TimedOut(Close(context, lookup)!.Server, now);
             Advance(context, lookup);
         }
         else if (cache.FindStale(lookup.Key.Name, lookup.Key.Type, now, Settings.StaleLimit) is { Code: not DnsCode.ServFail } stale)
@@ -116,6 +119,7 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
     {
         _lookups.Add(lookup.Number, lookup);
         var (first, count) = _same.GetValueOrDefault(lookup.Key, (lookup, 0));
+        Invariant.Holds(count == 0 || !Settings.JoinsLookups, $"equal questions share one lookup: {count + 1} for {lookup.Key.Name}");
         _same[lookup.Key] = (first, count + 1);
         if (count > 0) context.Emit(new NodeEvent(NodeEventKind.Counted, count + 1, Text: $"lookups of {lookup.Key.Name} at once"));
         context.SetTimer(Deadline, Longest, lookup.Number);
@@ -157,6 +161,8 @@ internal sealed class LookupTable(DnsWorld world, DnsCache cache)
 
     private void Ask(NodeContext context, Lookup lookup, NodeId server, bool isStream)
     {
+        Invariant.Holds(lookup.Open is null, $"a lookup has one query at a time: a second for {lookup.Key.Name}");
+        Invariant.Holds(lookup.Name!.IsWithin(lookup.At!.Zone), $"servers are asked only about their zone: not {lookup.Name}");
         lookup.Budget.Used++;
         var random = context.Random;
         (int Port, int Id) key;

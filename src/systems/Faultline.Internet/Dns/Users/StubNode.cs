@@ -48,7 +48,8 @@ internal sealed class StubNode(DnsWorld world, NodeId self) : Node
 
     private void AskNext(NodeContext context, string reason)
     {
-        if (_request is not { } request) return;
+        Invariant.Holds(_request is not null, $"resolvers are asked only for a user who waits: nobody wants {_question}");
+        var request = _request.Value;
         if (++_tries < Rounds * world.Resolvers.Length)
         {
             Ask(context, isStream: false);
