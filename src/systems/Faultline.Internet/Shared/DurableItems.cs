@@ -71,7 +71,8 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
     /// <summary>Adds an item with the next commit.</summary>
     public void Put(long number, TItem item)
     {
-        _items.Add(number, item);
+        var isNew = _items.TryAdd(number, item);
+        Invariant.Holds(isNew, $"each item has its own number: {number} is taken");
         Bytes += item.Bytes.Length;
         WriteWhole(number, item);
     }
@@ -95,6 +96,7 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
     public long Commit(NodeContext context)
     {
         if (_batch.WrittenCount == 0) return _frames.Appended;
+        Invariant.Holds(IsReady, $"a journal is recovered before it is written: {_batch.WrittenCount} bytes come before");
         _written += _batch.WrittenCount;
         var position = _frames.Append(context, _batch.WrittenSpan);
         _batch.ResetWrittenCount();
@@ -132,6 +134,7 @@ internal sealed class DurableItems<TItem>(StorageFile first, StorageFile second,
 
     private void Load(FrameContent content)
     {
+        Invariant.Holds(!IsReady && _items.Count == 0, $"recovery happens once, before any change: there are {_items.Count} items");
         Damage = content.Damage;
         if (Damage is not null) return;
         IsReady = true;

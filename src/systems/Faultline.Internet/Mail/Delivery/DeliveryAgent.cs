@@ -51,6 +51,7 @@ internal sealed class DeliveryAgent
     /// <summary>Starts to send a mail to its remaining recipients.</summary>
     public void Add(NodeContext context, StoredMail mail)
     {
+        Invariant.Holds(_store.Mails.ContainsKey(mail.Number), $"a mail is stored before it is sent on: {mail.Number} is not");
         var places = Enumerable.Range(0, mail.Recipients.Length).Where(place => mail.States[place] == RecipientState.Queued);
         foreach (var domain in places.GroupBy(place => mail.Recipients[place].Domain).ToArray())
             foreach (var part in domain.Chunk(MaxRecipients))
@@ -164,6 +165,7 @@ internal sealed class DeliveryAgent
     private MailTransfer CreateTransfer(Attempt attempt)
     {
         var mail = attempt.Job.Mail;
+        Invariant.Holds(mail.States[attempt.Job.Places[0]] == RecipientState.Queued, $"only queued mail is sent: {mail.Number} is not");
         var server = attempt.Servers[attempt.Place];
         var transfer = new MailTransfer(server, mail.Envelope.MessageId, mail.Sender, attempt.Job.Recipients, mail.Content);
         _attempts.Add(transfer, attempt);
@@ -184,6 +186,7 @@ internal sealed class DeliveryAgent
             return null;
         }
 
+        Invariant.Holds(destination.Open > 0, $"each connection counts for its domain: {destination.Name} has {destination.Open}");
         destination.Open--;
         job.Mail.MayHaveArrived |= transfer.MayHaveArrived;
         if (attempt.Sessions > 0) destination.DeadUntil = 0;

@@ -68,6 +68,7 @@ internal sealed class MailRoutes(MailWorld world, NodeId self)
         domain = null;
         if (timer.Kind != Retry) return false;
         var entry = _byNumber[(int)timer.Id];
+        Invariant.Holds(entry.IsOpen, $"only an open query times out: there is none for {entry.Domain}");
         if (entry.Tries < MaxTries) Ask(context, entry);
         else domain = Close(context, entry, new MailRoute([], new SmtpReply(451, "4.4.3 The name server does not answer")), FailureFor);
         return true;
@@ -86,6 +87,7 @@ internal sealed class MailRoutes(MailWorld world, NodeId self)
 
     private string Close(NodeContext context, Entry entry, MailRoute route, TimeSpan ttl)
     {
+        Invariant.Holds(entry.IsOpen, $"a lookup ends once: not that of {entry.Domain}");
         context.CancelTimer(Retry, entry.Number);
         _open.Remove(entry.Id);
         entry.IsOpen = false;

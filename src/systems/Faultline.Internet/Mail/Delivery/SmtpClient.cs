@@ -70,6 +70,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
 
     private void Say(NodeContext context, Link link, SmtpMessage message, TimeSpan patience)
     {
+        Invariant.Holds(message.Number == (link.Last is null ? 0 : link.Number + 1), $"turns have no gaps: {message.Number} is not next");
         (link.Last, link.Pause) = (message, settings.Resend);
         link.Said = message is SmtpRequest { Number: > 0 } request ? request.Commands : [SmtpCommand.Data];
         context.Send(link.Transfer.Host, message);
@@ -135,6 +136,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
 
         if (mayGoOn && transfer.HasRecipient)
         {
+            Invariant.Holds(link.Asked == transfer.Recipients.Count, $"content follows the replies to all recipients: {link.Asked} came");
             transfer.MayHaveArrived = true;
             Say(context, link, new SmtpContent(link.Id, link.Number + 1, transfer.Content), 2 * settings.Timeout);
         }
@@ -171,6 +173,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
 
     private void Break(NodeContext context, Link link, string reason)
     {
+        Invariant.Holds(link.Transfer.Ending is null, $"a transfer ends once: it breaks after {link.Transfer.Ending}");
         _links.Remove(link.Id);
         link.Transfer.Ending = new SmtpReply(421, reason);
         if (link.Transfer.MayHaveArrived) MailEvents.TellDoubt(context, link.Transfer.MessageId);
@@ -185,6 +188,7 @@ internal sealed class SmtpClient(MailSettings settings, string name, Func<NodeCo
     private void End(NodeContext context, Link link, SmtpReply? ending, bool isWaitedFor = false)
     {
         var transfer = link.Transfer;
+        Invariant.Holds(transfer.Ending is null, $"a transfer ends once: with {ending} after {transfer.Ending}");
         var isUsable = transfer.MayHaveArrived && link.Mails < MaxMails && ending?.Code != 421;
         (transfer.Ending, transfer.MayHaveArrived) = (ending, false);
         _links.Remove(link.Id);

@@ -98,6 +98,8 @@ internal sealed class Reception(MailWorld world, MailStore store, NodeId self)
             return;
         }
 
+        Invariant.Holds(
+            session is { Name: not null, Recipients.Count: > 0 }, $"content follows a greeting and a recipient: {session.Peer}");
         var (sender, client, protocol, recipients) = (session.Sender, session.Introduction, session.Protocol, session.Recipients.ToArray());
         session.Reset();
         var bytes = content.Bytes;

@@ -98,6 +98,7 @@ internal sealed class ServerSession(Admission admission, NodeId peer, byte addre
         if (_hasSender) return new SmtpReply(503, "5.5.1 There is a sender already");
         if (command.Size > MaxBytes) return new SmtpReply(552, $"5.3.4 A mail has at most {MaxBytes} bytes");
         if (admission.Refusal is { } refusal) return refusal;
+        Invariant.Holds(Recipients.Count == 0 && !IsReceiving, $"a mail inherits nothing from the last: {Recipients.Count} recipients");
         (Sender, _hasSender) = (command.Address, true);
         return new SmtpReply(250, "2.1.0 Ok");
     }

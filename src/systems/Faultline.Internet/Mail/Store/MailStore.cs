@@ -126,6 +126,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
     /// <summary>Deletes a mail that a recipient has read.</summary>
     public void Delete(NodeContext context, StoredMail mail, int place)
     {
+        Invariant.Holds(mail.States[place] != RecipientState.Queued, $"readers delete only delivered mail: {mail.Number} is queued");
         mail.States[place] = RecipientState.Gone;
         if (mail.States.All(static state => state == RecipientState.Gone)) _items.Remove(mail.Number);
         else _items.Update(mail.Number);
@@ -135,6 +136,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
     /// <summary>Saves the time for which a mail has waited.</summary>
     public void SaveAge(NodeContext context, StoredMail mail)
     {
+        Invariant.Holds(mail.IsQueued, $"only a mail with recipients left is deferred: {mail.Number} has none");
         _items.Update(mail.Number);
         _items.Commit(context);
     }
@@ -200,6 +202,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
 
     private void Recover(NodeContext context)
     {
+        Invariant.Holds(_last == 0, $"no mail is accepted before recovery: {_last} were");
         context.Emit(new NodeEvent(NodeEventKind.Recovered, _items.Items.Count));
 
         // A mail may be returned at once, and its report needs a number that no later mail has.
