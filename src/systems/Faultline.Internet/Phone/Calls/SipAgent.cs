@@ -101,6 +101,7 @@ internal sealed class SipAgent : ISipCore
 
     public void Ring(NodeContext context, SipCall call)
     {
+        Invariant.Holds(!call.IsOutgoing, $"only the called end rings: not in {call.Id}");
         if (call.Stage != SipCallStage.Calling) return;
         call.Stage = SipCallStage.Ringing;
         Respond(context, call.Invite!, SipCodes.Ringing, call.Local.Tag, Contact(call.Local));
@@ -108,6 +109,7 @@ internal sealed class SipAgent : ISipCore
 
     public void Answer(NodeContext context, SipCall call)
     {
+        Invariant.Holds(!call.IsOutgoing, $"only the called end answers: not in {call.Id}");
         if (call.Stage >= SipCallStage.Answered) return;
         Respond(context, call.Invite!, SipCodes.Ok, call.Local.Tag, Contact(call.Local));
         AwaitAck(context, call);
@@ -367,6 +369,7 @@ internal sealed class SipAgent : ISipCore
 
     private void Cancel(NodeContext context, SipCall call)
     {
+        Invariant.Holds(call is { IsOutgoing: true, IsHeard: true }, $"only a caller cancels, after a first response: not in {call.Id}");
         if (call.IsCancelled) return;
         call.IsCancelled = true;
         var invite = call.Invite!;
@@ -425,6 +428,8 @@ internal sealed class SipAgent : ISipCore
 
     private void SendBye(NodeContext context, SipCall call, Cause cause)
     {
+        Invariant.Holds(call.Stage == SipCallStage.Ended, $"a call is over for the end that sends BYE: {call.Id} is {call.Stage}");
+        Invariant.Holds(call.IsOutgoing || call.IsAcknowledged, $"the called end waits for the ACK before its BYE: not in {call.Id}");
         var reason = new SipHeader("reason", string.Create(CultureInfo.InvariantCulture, $"Q.850;cause={(int)cause}"));
         _transactions.Send(context, call.Peer, Create(call, "BYE", [reason]), call);
 
@@ -434,6 +439,7 @@ internal sealed class SipAgent : ISipCore
 
     private void Begin(NodeContext context, SipCall call)
     {
+        Invariant.Holds(call.Stage != SipCallStage.Ended, $"a call that has ended is never connected: {call.Id} is");
         call.Stage = SipCallStage.Answered;
         RefreshLater(context, call);
     }
@@ -454,6 +460,7 @@ internal sealed class SipAgent : ISipCore
 
     private void SendAnswerAgain(NodeContext context, SipCall call)
     {
+        Invariant.Holds(call.Stage >= SipCallStage.Answered, $"only an answer waits for an ACK: {call.Id} is {call.Stage}");
         var (waited, pause) = call.Acknowledgement;
         if (waited >= SipTimes.Patience)
         {

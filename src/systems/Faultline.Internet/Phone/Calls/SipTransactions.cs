@@ -64,6 +64,7 @@ internal sealed class SipTransactions(PhoneWorld world, string host, long firstN
     /// <summary>Answers a request.</summary>
     public static void Respond(NodeContext context, SipTransaction transaction, SipResponse response)
     {
+        Invariant.Holds(transaction.Stage <= SipStage.Proceeding, $"a request gets one final response: {response.Code} follows it");
         transaction.Last = response;
         context.Send(transaction.Peer, response);
         if (response.Code < SipCodes.Ok)
@@ -103,6 +104,10 @@ internal sealed class SipTransactions(PhoneWorld world, string host, long firstN
         if (!_byNumber.TryGetValue(timer.Id, out var transaction)) return true;
         if (timer.Kind == Repeat)
         {
+            Invariant.Holds(!transaction.IsStream, $"nothing is retransmitted over a connection: {transaction.Request.Method} is");
+            Invariant.Holds(
+                transaction.IsServer ? transaction.Stage == SipStage.Completed : transaction.Stage <= SipStage.Proceeding,
+                $"only open requests and unacknowledged refusals are retransmitted: this one is {transaction.Stage}");
             context.Send(transaction.Peer, transaction.Last!);
             var isSlow = transaction.Stage == SipStage.Proceeding;
             transaction.Pause = isSlow ? SipTimes.T2 : 2 * transaction.Pause;

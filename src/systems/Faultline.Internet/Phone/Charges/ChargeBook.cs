@@ -62,6 +62,8 @@ internal sealed class ChargeBook
     public void End(NodeContext context, Charge charge, TimeSpan lasted) => WhenLoaded(context, context =>
     {
         if (IsDamaged || charge.Lasted is not null) return;
+        Invariant.Holds(charge.Number > 0, $"a charge is recorded before it ends: not that of {charge.CallId}");
+        Invariant.Holds(lasted >= TimeSpan.Zero, $"a call ends after it is answered: {charge.CallId} lasted {lasted}");
         charge.Lasted = lasted;
         _items.Update(charge.Number);
         if (_items.Items.Count > MaxKept && _items.Items.First() is { Value.Lasted: not null } oldest) _items.Remove(oldest.Key);

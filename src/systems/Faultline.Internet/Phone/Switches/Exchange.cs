@@ -96,6 +96,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
     void ILegUser.OnRinging(NodeContext context, ILeg leg)
     {
         if (!_calls.TryGetValue(leg, out var call) || call.IsRinging) return;
+        Invariant.Holds(leg == call.Callee, $"only the current route of a call rings: not in {call.Id}");
         call.IsRinging = true;
         call.Caller.Ring(context);
     }
@@ -103,6 +104,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
     void ILegUser.OnAnswered(NodeContext context, ILeg leg)
     {
         if (!_calls.TryGetValue(leg, out var call)) return;
+        Invariant.Holds(leg == call.Callee && !call.IsOver, $"only the current route of an open call answers: not in {call.Id}");
         (call.IsAnswered, call.AnsweredAt) = (true, context.Clock.GetTimestamp());
         if (call.Caller is not SipCall || call.IsEmergency)
         {
@@ -218,6 +220,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
 
     private void Join(SwitchedCall call, ILeg callee)
     {
+        Invariant.Holds(call is { Callee: null, IsOver: false }, $"a call has one route at a time until it ends: not {call.Id}");
         call.Callee = callee;
         _calls[callee] = call;
     }
@@ -230,6 +233,7 @@ internal sealed class Exchange : ISipUser, ITrunkUser
 
     private void End(NodeContext context, SwitchedCall call)
     {
+        Invariant.Holds(!call.IsOver, $"a call ends and is charged once: not {call.Id}");
         call.IsOver = true;
         _calls.Remove(call.Caller);
         if (call.Callee is not null) _calls.Remove(call.Callee);

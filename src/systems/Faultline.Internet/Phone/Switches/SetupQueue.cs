@@ -52,6 +52,7 @@ internal sealed class SetupQueue(PhoneSettings settings, long timer, Action<Node
     {
         if (fired.Kind != Next) return false;
         if (fired.Id != timer) return true;
+        Invariant.Holds(_isWorking && Wait > TimeSpan.Zero, $"a switch works only on a call that waits: {_waiting.Count} do");
         _isWorking = false;
         if (_emergencies.TryDequeue(out var call) || _waiting.TryDequeue(out call)) setUp(context, call);
         Work(context);

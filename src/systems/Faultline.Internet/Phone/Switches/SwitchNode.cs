@@ -66,6 +66,7 @@ internal sealed class SwitchNode : Node
         }
         else if (timer.Kind == Return)
         {
+            Invariant.Holds(_exchange is null, $"a switch has no calls during a reset: it has in reset {_resets}");
             _exchange = new Exchange(_world, _self, _charges, _resets);
             context.Emit(new NodeEvent(NodeEventKind.Counted, Text: PhoneEvents.Start));
             _crowd.Begin(context, _world.Switches);

@@ -80,6 +80,8 @@ internal sealed class TrunkGroup
     /// <summary>Takes a free circuit for a call, and asks the other switch for its number.</summary>
     public Circuit Seize(NodeContext context, string called, string callId, bool isEmergency, bool isFirst)
     {
+        Invariant.Holds(Idle > 0, $"a call is admitted only to a free circuit: there are {Idle} to {Neighbour}");
+
         // Each end starts with the circuits that it keeps if both seize one at the same time.
         var circuit = Array.Find(_circuits, one => one.Stage == CircuitStage.Idle && Keeps(one))
             ?? Array.FindLast(_circuits, static one => one.Stage == CircuitStage.Idle)!;
@@ -98,6 +100,9 @@ internal sealed class TrunkGroup
     /// <summary>Reports the progress of a call to the other switch.</summary>
     public void Advance(NodeContext context, Circuit circuit, CircuitStage stage)
     {
+        Invariant.Holds(
+            circuit is { IsOutgoing: false, Stage: not CircuitStage.Idle } || _settings.Mistake == PhoneSettings.DoubleSeizure,
+            $"progress goes back to the caller: circuit {circuit.Number} has no call from {Neighbour}");
         if (circuit.Stage >= stage) return;
         circuit.Stage = stage;
         TellStage(context, circuit);
@@ -162,7 +167,7 @@ internal sealed class TrunkGroup
         var place = timer.Id - _firstTimer;
         if (place < 0 || place >= _circuits.Length) return;
         var circuit = _circuits[place];
-        if (circuit.Stage == CircuitStage.Idle) return;
+        Invariant.Holds(circuit.Stage != CircuitStage.Idle, $"a free circuit has no timer: {circuit.Number} to {Neighbour} has one");
         circuit.Silence++;
         if (circuit.Stage == CircuitStage.Releasing)
         {
@@ -222,6 +227,9 @@ internal sealed class TrunkGroup
             Clear(context, circuit, Cause.Failed);
         }
 
+        Invariant.Holds(
+            circuit.Stage is CircuitStage.Idle or CircuitStage.Releasing || _settings.Mistake == PhoneSettings.DoubleSeizure,
+            $"a circuit carries one call: {circuit.Number} to {Neighbour} is {circuit.Stage}");
         Take(context, circuit, isOutgoing: false, message);
         TellStage(context, circuit);
         _user.OnAddress(context, circuit);

@@ -153,6 +153,7 @@ internal sealed class PhoneNode : Node, ISipUser
 
     private void OnPickUp(NodeContext context, SipCall call)
     {
+        Invariant.Holds(call.Stage == SipCallStage.Ringing, $"only a ringing phone is picked up: {call.Id} is {call.Stage}");
         if (context.Random.Happens(Declines))
         {
             End(context, call, Cause.Declined, isOwn: true);
@@ -168,6 +169,7 @@ internal sealed class PhoneNode : Node, ISipUser
         if (!_calls.Remove(call.Number)) return;
         foreach (var kind in (TimerKind[])[PickUp, LosePatience, HangUp]) context.CancelTimer(kind, call.Number);
         if (isOwn) call.Release(context, cause);
+        Invariant.Holds(call.Stage == SipCallStage.Ended, $"a line is free only after its call: {call.Id} is {call.Stage}");
         var isAnswer = cause is Cause.Busy or Cause.Declined;
         if (_dialled.TryGetValue(call.Number, out var dialled))
         {
