@@ -109,6 +109,7 @@ internal sealed class KademliaNode(GossipSettings settings, NodeId self, NodeId[
 
     private void Continue(NodeContext context, Search search)
     {
+        Invariant.Holds(search.Open is >= 0 and < Parallel, $"a search asks at most {Parallel} nodes at a time: {search.Open} besides");
         while (search.Open < Parallel && search.Closest.Next() is { IsNone: false } next)
         {
             search.Open++;
@@ -157,6 +158,7 @@ internal sealed class KademliaNode(GossipSettings settings, NodeId self, NodeId[
 
     private void Ask(NodeContext context, NodeId node, Search? search, NodeId waiting)
     {
+        Invariant.Holds(node != self, $"a node is not its own contact: {node} asks itself");
         var number = ++_lastNumber;
         _open[number] = (search, node, waiting);
         Send(context, node, new PeerMessage(PeerKind.Find) { Number = number, Text = search?.Key ?? "" });

@@ -54,6 +54,8 @@ internal sealed class Announcements(GossipSettings settings, NodeId self, Member
     {
         foreach (var open in _open)
         {
+            Invariant.Holds(
+                open.Incarnation <= members.Own.Incarnation, $"a member's claim covers its announcements: not {open.Incarnation}");
             open.Awaited.RemoveWhere(member => !members.Table[member].IsHere);
             if (settings.Sync == TimeSpan.Zero || context.Clock.GetElapsedTime(open.Since) < RepeatAfter) continue;
 

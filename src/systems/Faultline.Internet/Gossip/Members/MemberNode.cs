@@ -187,7 +187,7 @@ internal sealed class MemberNode : Node
     /// <summary>Joins through all seeds: when a whole network starts, one alone may know as little as this node.</summary>
     private void JoinSeeds(NodeContext context)
     {
-        if (_hasJoined) return;
+        Invariant.Holds(!_hasJoined, $"a member stops joining once it is answered: {_self} goes on");
         context.Broadcast(_seeds, new Sync(SyncStep.Join, Table.Digest) { Claims = [.. Table.All()] });
         context.SetTimer(Join, JoinEvery);
     }

@@ -110,7 +110,8 @@ internal sealed class Membership(GossipSettings settings, NodeId self, int known
     public void OnTimer(NodeContext context, TimerKey timer)
     {
         var member = new NodeId((int)timer.Id);
-        if (Table[member] is not { State: MemberState.Suspect } suspect) return;
+        var suspect = Table[member];
+        Invariant.Holds(suspect.State == MemberState.Suspect, $"only a suspect is declared dead: {member} is {suspect.State}");
         if (settings.HasLifeguard && _contacts.LastOf(member) is { } last && context.Clock.GetElapsedTime(last) <= settings.Period)
         {
             // It sends again, and its answer may be on the way.
@@ -149,6 +150,7 @@ internal sealed class Membership(GossipSettings settings, NodeId self, int known
 
     private void Suspect(NodeContext context, in Claim claim, bool waits)
     {
+        Invariant.Holds(claim.Member != self, $"a member never suspects itself: {claim}");
         var id = claim.Member.Number;
         if (Table[claim.Member] is { State: MemberState.Suspect } now && now.Incarnation == claim.Incarnation
             && _suspicions.TryGetValue(id, out var suspicion))
@@ -177,7 +179,10 @@ internal sealed class Membership(GossipSettings settings, NodeId self, int known
             before.State == MemberState.Unknown || now.Version >= before.Version,
             $"what is known of a member never gets older: {member} is {now} after {before}");
         Table.Set(member, now);
-        if (_suspicions.Remove(member.Number)) context.CancelTimer(Expiry, member.Number);
+        var wasTimed = _suspicions.Remove(member.Number);
+        Invariant.Holds(
+            wasTimed == (before.State == MemberState.Suspect), $"suspects have a deadline, and no others: {member} is {before}");
+        if (wasTimed) context.CancelTimer(Expiry, member.Number);
         if (claim.State is MemberState.Dead or MemberState.Left) _gone.Enqueue((member, claim.Version, context.Clock.GetTimestamp()));
         if (claim.State == MemberState.Dead && before.State != MemberState.Dead && _contacts.LastOf(member) is { } last)
         {

@@ -50,6 +50,7 @@ internal sealed class Prober(GossipSettings settings, NodeId self, Membership me
         }
 
         if (_target.IsNone) return;
+        Invariant.Holds(!_isLate, $"helpers are asked once in a probe: again for {_target}");
         _isLate = true;
         health.Remember(isAnswered: false);
         var helpers = members.Table.Draw(context.Random, settings.Helpers, member => member != self && member != _target);
@@ -76,6 +77,7 @@ internal sealed class Prober(GossipSettings settings, NodeId self, Membership me
     {
         if (!_target.IsNone && ack.Number == _number)
         {
+            Invariant.Holds(!_relays.ContainsKey(_number), $"each probe has its own number: {_number} is also relayed");
             if (!_isLate) health.Remember(isAnswered: true);
             _target = default;
             context.CancelTimer(Silence);

@@ -86,6 +86,9 @@ internal sealed class BroadcastTree(NodeId self, PartialView view, Action<NodeCo
 
     private void Accept(NodeContext context, NodeId author, uint number, string text, NodeId from)
     {
+        Invariant.Holds(
+            author == self || number > _last.GetValueOrDefault(author).Number,
+            $"an announcement is forwarded once: {number} of {author} is not new");
         Digest ^= DigestOf(author, _last.GetValueOrDefault(author).Number) ^ DigestOf(author, number);
         _last[author] = (number, text);
         context.Emit(new NodeEvent(

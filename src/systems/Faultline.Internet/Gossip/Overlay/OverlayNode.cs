@@ -74,13 +74,15 @@ internal sealed class OverlayNode : Node
         if (message is not PeerMessage peer) return;
         if (peer.Kind == PeerKind.Heartbeat)
         {
-            if (!_heard.TryGetValue(from, out var heard) || !_view.Active.Contains(from))
+            if (!_view.Active.Contains(from))
             {
                 // It takes this node for a neighbour, and is wrong.
                 Send(context, from, new PeerMessage(PeerKind.Disconnect));
                 return;
             }
 
+            var isWatched = _heard.TryGetValue(from, out var heard);
+            Invariant.Holds(isWatched, $"each neighbour has a failure detector: {from} has none");
             heard.Detector.Add(context.Clock.GetTimestamp());
             _heard[from] = (heard.Detector, context.Clock.GetTimestamp());
             if (peer.Number != _tree.Digest) _tree.Offer(context, from);

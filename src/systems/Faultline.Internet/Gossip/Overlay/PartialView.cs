@@ -47,6 +47,7 @@ internal sealed class PartialView(NodeId self, Action<NodeContext, NodeId, PeerM
     {
         if (_active.Count >= MaxActive || _passive.Count == 0) return;
         var candidate = context.Random.Pick(_passive);
+        Invariant.Holds(candidate != self && !_active.Contains(candidate), $"the reserve has only other peers: {candidate} is in it");
         _passive.Remove(candidate);
         send(context, candidate, new PeerMessage(PeerKind.Neighbour) { Hops = _active.Count == 0 ? Insists : Asks });
     }
