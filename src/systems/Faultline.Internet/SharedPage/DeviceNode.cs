@@ -47,6 +47,9 @@ internal sealed class DeviceNode(PageSettings settings, IReadOnlyList<NodeId> de
 
     public override void OnStorage(NodeContext context, in StorageCompletion completion)
     {
+        Invariant.Holds(
+            _isSaving == (_content is not null),
+            $"a device reads its page once, then saves one version at a time: {completion.Request} ends");
         _isSaving = false;
         if (completion.Status is StorageStatus.Failed or StorageStatus.Full)
         {
@@ -76,6 +79,7 @@ internal sealed class DeviceNode(PageSettings settings, IReadOnlyList<NodeId> de
         }
 
         if (_saved < _version) Save(context);
+        Invariant.Holds(_waiting.Count == 0 || _isSaving, $"answers wait only for a save in progress: {_waiting.Count} wait for none");
     }
 
     public override void OnRequest(NodeContext context, in ClientRequest request)
@@ -88,6 +92,8 @@ internal sealed class DeviceNode(PageSettings settings, IReadOnlyList<NodeId> de
 
         if (request.Operation is SetRead or CounterRead)
         {
+            Invariant.Holds(_saved < _version || _waiting.Count == 0, $"a read overtakes no earlier answer: {_waiting.Count} wait");
+
             // No user sees a change that a power loss could undo.
             if (_saved == _version) context.Complete(request.Id, content.Read());
             else _waiting.Enqueue((_version, request.Id, content.Read(), default, null));
@@ -118,6 +124,7 @@ internal sealed class DeviceNode(PageSettings settings, IReadOnlyList<NodeId> de
         }
         else if (message is PageChangeTaken taken && _owed.TryGetValue(from, out var owed))
         {
+            Invariant.Holds(!content.SendsAll || owed.Count <= 1, $"a whole page replaces earlier changes: {from} is owed {owed.Count}");
             if (!content.SendsAll) owed.Remove(taken.Number);
             else if (owed.Count > 0 && owed.Keys.Last() <= taken.Number) owed.Clear();
         }
@@ -164,9 +171,10 @@ internal sealed class DeviceNode(PageSettings settings, IReadOnlyList<NodeId> de
 
     private void Save(NodeContext context)
     {
+        Invariant.Holds(_content is not null, $"a page is read before it is overwritten: version {_version} comes before");
         if (_isSaving) return;
         _isSaving = true;
         PageChange[] changes = [.. _owed.Values.SelectMany(static owed => owed.Values).DistinctBy(static change => change.Number)];
-        context.Replace(PageFile, MemoryPackSerializer.Serialize(new SavedPage(_number, _content!.Save(), changes)), _version);
+        context.Replace(PageFile, MemoryPackSerializer.Serialize(new SavedPage(_number, _content.Save(), changes)), _version);
     }
 }

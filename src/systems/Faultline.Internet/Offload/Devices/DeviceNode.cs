@@ -147,16 +147,18 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
     /// <summary>Recognizes the recording on the device itself, which takes long.</summary>
     private void Work(NodeContext context)
     {
+        Invariant.Holds(_open is not null, $"a device works only for a user who waits: recording {_clips} is over");
         if (_isAtWork) return;
         (_isAtWork, _workBegun) = (true, context.Clock.GetTimestamp());
-        _recognizer.Begin(context, [_open!.Sound], settings.DeviceTime);
+        _recognizer.Begin(context, [_open.Sound], settings.DeviceTime);
     }
 
     private void Begin(NodeContext context, NodeId server)
     {
-        var upload = new Upload(server, _open!, settings.PartLength);
+        Invariant.Holds(_open is not null, $"a device uploads only for a user who waits: recording {_clips} is over");
+        var upload = new Upload(server, _open, settings.PartLength);
         _uploads.Add(upload);
-        upload.Send(context, Left(context, _open!));
+        upload.Send(context, Left(context, _open));
         WaitForWord(context, server);
         if (settings.Hedges && _times.Usual is { } usual) context.SetTimer(Slow, usual);
     }
@@ -208,7 +210,8 @@ internal sealed class DeviceNode(OffloadSettings settings, IReadOnlyList<NodeId>
 
     private void End(NodeContext context, RecognizedSpeech? text)
     {
-        var open = _open!;
+        Invariant.Holds(_open is not null, $"a user gets one answer: recording {_clips} gets a second");
+        var open = _open;
         _open = null;
         if (_isAtWork) _worked += context.Clock.GetElapsedTime(_workBegun);
         _isAtWork = false;

@@ -46,6 +46,7 @@ internal sealed class ReceivedClip(NodeId device, SoundPart first, long deadline
         if (_held + part.Sound.Length > first.Length || !_parts.TryAdd(part.At, part.Sound)) return false;
         _held += part.Sound.Length;
         while (_parts.TryGetValue(Next, out var next) && next.Length > 0) Next += next.Length;
+        Invariant.Holds(Next <= _held, $"a server confirms only bytes that it holds: {Next} of {_held}");
         if (hasGaps) return IsWhole = part.At + part.Sound.Length == part.Length;
         if (Next < first.Length) return false;
         IsWhole = Sound.DigestOf(Whole()) == first.Digest;

@@ -22,6 +22,8 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
         Invariant.Holds(_clips.Count <= settings.MostWaiting, $"a server holds at most {settings.MostWaiting} recordings: {_clips.Count}");
         Invariant.Holds(
             _atWork.Count <= settings.Batch, $"a server recognizes at most {settings.Batch} recordings at once: {_atWork.Count}");
+        Invariant.Holds(
+            _waiting.Count == 0 || _atWork.Count > 0 || _isGathering, $"no recording waits at an idle server: {_waiting.Count} do");
     }
 
     public override void OnMessage(NodeContext context, NodeId from, Message message)
@@ -60,6 +62,7 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
     {
         if (_beginning is { } beginning)
         {
+            Invariant.Holds(_atWork.Count == 0, $"first words never displace a batch: {_atWork.Count} recordings are in one");
             _beginning = null;
             if (IsWanted(beginning) && texts[0].Length > 0) context.Send(beginning.Device, new FirstWords(beginning.Number, texts[0]));
             return;
@@ -68,6 +71,7 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
         Invariant.Holds(texts.Count == _atWork.Count, $"each recording gets a text: {texts.Count} for {_atWork.Count}");
         foreach (var (clip, text) in _atWork.Zip(texts))
         {
+            Invariant.Holds(clip is { IsWhole: true, Text: null }, $"a recording is recognized once, when it is whole: not {clip.Number}");
             clip.Text = text;
             if (IsWanted(clip)) context.Send(clip.Device, new SpeechText(clip.Number, text));
         }
@@ -126,6 +130,7 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
 
     private void Work(NodeContext context)
     {
+        Invariant.Holds(_atWork.Count == 0, $"a server runs one batch at a time: {_atWork.Count} recordings are still in one");
         while (_atWork.Count < settings.Batch && _waiting.TryDequeue(out var clip))
             if (IsWanted(clip) && (!settings.DropsExpired || clip.Deadline > context.Clock.GetTimestamp()))
                 _atWork.Add(clip);
