@@ -121,6 +121,7 @@ internal sealed class OthersView
     private static Body Between(in Body one, in Body other, int time)
     {
         var (x, y, ticks) = (other.X - one.X, other.Y - one.Y, other.Told - one.Told);
+        Invariant.Holds(ticks > 0, $"states of a player are in the order of their ticks: {other.Told} after {one.Told}");
         if (!one.IsAlive || !other.IsAlive || Math.Abs(x) > ticks * LongestStep || Math.Abs(y) > ticks * LongestStep) return other;
         var passed = time - (one.Told << 4);
         return other with { X = one.X + (x * passed / (16 * ticks)), Y = one.Y + (y * passed / (16 * ticks)) };

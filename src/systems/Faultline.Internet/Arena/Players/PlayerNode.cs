@@ -73,6 +73,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
 
     public override void OnTimer(NodeContext context, TimerKey timer)
     {
+        Invariant.Holds((timer.Kind == Greet) == (Game is null), $"a player greets until it has a session, and then ticks: {timer} fires");
         if (timer.Kind == Greet)
         {
             context.Send(server, new ArenaPacket(Packets.Hello(_salt)));

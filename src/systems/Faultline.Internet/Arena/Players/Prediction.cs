@@ -33,6 +33,8 @@ internal sealed class Prediction(ArenaSettings settings)
     /// <summary>Predicts the effect of a command.</summary>
     public void Act(in Command command)
     {
+        Invariant.Holds(command.Number == Number + 1, $"commands have no gaps: {command.Number} after {Number}");
+        Invariant.Holds(!IsFull, $"all unconfirmed commands fit into one packet: {_open.Count + 1} do not");
         Number = command.Number;
         _open.Add(command);
         if (settings.Predicts) Self = ArenaRules.Act(Self, command);
@@ -50,6 +52,9 @@ internal sealed class Prediction(ArenaSettings settings)
             _open.RemoveAll(command => command.Number <= _executed);
         }
 
+        Invariant.Holds(
+            _open.Count == 0 || _open[0].Number + _open.Count - 1 == Number,
+            $"a replay has every command up to the last: {_open.Count} from {_open[0].Number} to {Number}");
         if (settings.Predicts && settings.Reconciles)
             foreach (var command in _open)
                 own = ArenaRules.Act(own, command);

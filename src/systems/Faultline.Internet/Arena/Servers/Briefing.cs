@@ -41,6 +41,8 @@ internal sealed class Briefing(int place, int players)
     public View Next(int now, View? baseline, PlayerState[] states, Body[] bodies, ReadOnlySpan<bool> isNear)
     {
         var view = _sent[now % _sent.Length];
+        Invariant.Holds(now > Last, $"a tick has one snapshot, in order: {now} after {Last}");
+        Invariant.Holds(view != baseline, $"a snapshot never overwrites its baseline: {now} overwrites {view.Tick}");
         (view.Tick, view.Self, Last) = (now, states[place].Self, now);
         var (count, due) = (0, 0);
         for (var other = 0; other < players; other++)

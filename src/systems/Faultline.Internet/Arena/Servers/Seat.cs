@@ -96,7 +96,9 @@ internal sealed class Seat(NodeId player)
         foreach (var command in report.Commands)
         {
             if (command.Number <= Executed || command.Number > Executed + InputWire.MaxCommands) continue;
-            _waiting[command.Number % _waiting.Length] = command;
+            ref var slot = ref _waiting[command.Number % _waiting.Length];
+            Invariant.Holds(slot.Number <= Executed || slot.Number == command.Number, $"no waiting command is displaced: {slot.Number} is");
+            slot = command;
             _newest = Math.Max(_newest, command.Number);
         }
     }
@@ -109,6 +111,7 @@ internal sealed class Seat(NodeId player)
     public int Allow(bool isBounded, int dropped)
     {
         var waiting = _newest - Executed;
+        Invariant.Holds(waiting <= InputWire.MaxCommands, $"a player is at most one packet ahead: {Player} by {waiting} commands");
         Reserve = Math.Min(Reserve, waiting);
         if (!isBounded) return waiting;
         _missed = Math.Min(_missed + dropped + (waiting == 0 ? 1 : 0), MaxMissed);

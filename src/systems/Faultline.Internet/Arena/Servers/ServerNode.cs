@@ -187,6 +187,8 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         var view = !Compensates ? _now << 4
             : settings.Checks ? Rewind.ViewOf(_now, command.View, seat.Latency, seat.Delay)
             : Math.Clamp(command.View, (_now - _history.Length + 2) << 4, _now << 4);
+        Invariant.Holds(
+            (_now << 4) - view is >= 0 and < (2 * Rewind.Max) << 4, $"a shot is judged within the history: {view >> 4} at {_now}");
         var (target, then, best) = (-1, default(Spot), long.MaxValue);
         for (var other = 0; other < _seats.Length; other++)
         {
@@ -215,6 +217,7 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
     private void Hit(NodeContext context, int shooter, int victim, Spot then)
     {
         var self = States[victim].Self;
+        Invariant.Holds(self.IsAlive && States[shooter].Self.IsAlive, $"the dead neither hit nor are hit: {shooter} hits {victim}");
         if (!ArenaRules.IsInSight(States[shooter].Self.Spot, self.Spot))
             ArenaEvents.Count(context, ArenaEvents.HitBehindCover, Math.Abs(self.Spot.X - then.X) + Math.Abs(self.Spot.Y - then.Y));
         self = self with { Health = Math.Max(0, self.Health - ArenaRules.Damage) };

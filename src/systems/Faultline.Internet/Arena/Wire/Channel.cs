@@ -68,6 +68,7 @@ internal sealed class Channel(uint session)
     /// <param name="now">The time, in ticks of 100 ns.</param>
     public void Write(ref BitWriter output, long now)
     {
+        Invariant.Holds(_confirmed <= _number, $"only sent packets count as acknowledged: {_confirmed} of {_number}");
         Packets.WriteData(ref output, Session);
         _sent[++_number % Remembered] = (_number, now, false);
         output.Write(_number, Wrapped.Bits);
@@ -171,6 +172,7 @@ internal sealed class Channel(uint session)
         _early[part.Number % Window] = part;
         while (_early[_expectedPart % Window] is { } next)
         {
+            Invariant.Holds(next.Number == _expectedPart, $"reliable parts are delivered in order: {next.Number} for {_expectedPart}");
             _early[_expectedPart++ % Window] = null;
             if (_message.Count <= MaxMessageBytes) _message.AddRange(next.Bytes);
             if (!next.IsLast) continue;
