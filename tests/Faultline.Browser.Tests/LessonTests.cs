@@ -56,7 +56,6 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     }
 
     [Theory(Explicit = true, Timeout = Chromium.Limit)]
-    [Trait("size", "release")]
     [MemberData(nameof(Numbers))]
     public Task Every_lesson_can_be_saved(int number) => Saved_as_one_file_it_works_without_the_server(number);
 

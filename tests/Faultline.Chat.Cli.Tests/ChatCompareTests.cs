@@ -10,7 +10,7 @@ public sealed class ChatCompareTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Real_servers_are_killed_paused_and_cut_off_and_both_keep_their_word()
     {
         var outcome = _faultline.Run("chat-compare", "--for", "14s", "--rate", "12", "--users", "6", "--json");
@@ -48,7 +48,7 @@ public sealed class ChatCompareTests : IDisposable
         Assert.Equal("precious", File.ReadAllText(thesis));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void The_simulator_compares_the_same_from_one_seed_and_says_the_same_again()
     {
         var first = Compare();
@@ -63,7 +63,7 @@ public sealed class ChatCompareTests : IDisposable
         Outcome Compare() => _faultline.Run("chat-compare", "--simulated", "--for", "1m", "--seed", "3", "--out", "sim");
     }
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("chat-hosted", "unsynced", "no-loss")]
     [InlineData("chat-hosted", "repeated-retry", "no-duplicates")]
     [InlineData("chat-replicated", "sorted-by-time", "same-order")]

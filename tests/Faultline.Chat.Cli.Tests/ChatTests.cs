@@ -12,7 +12,7 @@ public sealed class ChatTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("hosted", 1)]
     [InlineData("replicated", 3)]
     public async Task Users_at_two_terminals_see_the_same_and_go_on_after_a_restart_or_without_a_node(string architecture, int servers)
@@ -45,7 +45,7 @@ public sealed class ChatTests : IDisposable
         Assert.True(Enumerable.Range(port, servers).All(LocalPorts.IsFree), "a server runs on");
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_demo_on_servers_that_run_is_refused_and_they_run_on()
     {
         var port = FreePorts(1);
@@ -60,7 +60,7 @@ public sealed class ChatTests : IDisposable
         Terminate(demo);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void What_a_server_cannot_be_is_refused_in_one_sentence()
     {
         _faultline.Run("chat-node", "--listen", "8080", "--database", "c").IsBadInput("--listen cannot be \"8080\": write an address and a port");

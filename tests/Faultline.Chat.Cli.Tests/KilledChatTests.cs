@@ -23,7 +23,7 @@ public sealed class KilledChatTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("hosted")]
     [InlineData("replicated")]
     public async Task No_acknowledged_message_is_lost_or_doubled_and_all_see_one_order(string architecture)
@@ -46,7 +46,7 @@ public sealed class KilledChatTests : IDisposable
     /// <summary>
     /// The users of a paused server give up and continue elsewhere. Their earlier requests are still in its sockets when it resumes.
     /// </summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_a_server_that_stood_still_carries_out_late_doubles_nothing() => await UseAsync("replicated", 12, async chat =>
     {
         await Task.Delay(1_000, Cancellation);

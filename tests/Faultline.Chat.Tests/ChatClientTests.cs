@@ -39,7 +39,7 @@ public sealed class ChatClientTests
         Assert.Equal(("b", true), changes[^1]);
     }
 
-    [Fact(Explicit = true, Timeout = 60_000)]
+    [Fact(Timeout = 60_000), Slow]
     public async Task A_server_that_is_followed_and_falls_silent_is_left_and_nothing_comes_twice()
     {
         using var handler = new Scripted((request, _) => Task.FromResult(new HttpResponseMessage(HttpStatusCode.OK)
@@ -105,7 +105,7 @@ public sealed class ChatClientTests
     }
 
     /// <summary>A client that receives nothing for a long time switches servers, so an idle server sends heartbeats.</summary>
-    [Fact(Explicit = true, Timeout = 60_000)]
+    [Fact(Timeout = 60_000), Slow]
     public async Task A_room_in_which_nobody_speaks_is_not_silent()
     {
         await using var chat = await RealChat.StartAsync("hosted");

@@ -193,7 +193,7 @@ public sealed class ChatServiceTests
     }
 
     /// <summary>Two users on two nodes post and read, while first one node and then the other goes down and returns.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task In_a_replicated_chat_users_go_on_when_their_node_goes_and_no_message_is_lost_or_doubled()
     {
         await using var chat = await RealChat.StartAsync("replicated");

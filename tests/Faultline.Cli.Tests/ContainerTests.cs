@@ -65,7 +65,7 @@ public sealed class ContainerTests : IDisposable
     [Fact]
     public void Node_repeats() => AssertRepeats("node", "-e", "setTimeout(() => console.log(Math.random(), process.pid, new Date()), 60000)");
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Java_repeats() => AssertRepeats("java", _faultline.Write(
         "Main.java", "class Main { public static void main(String[] words) { new Thread(() -> System.out.println(new Object())).start(); } }"));
 

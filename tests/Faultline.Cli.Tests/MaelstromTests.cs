@@ -39,7 +39,7 @@ public sealed class MaelstromTests : IDisposable
         Assert.NotEmpty(JsonNode.Parse(File.ReadAllText(_faultline.PathOf("out", "run.json")))!["plan"]!["faults"]!.AsArray());
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_shrunk_run_repeats_in_another_process()
     {
         Test("--time-limit 1 --shrink");

@@ -34,7 +34,7 @@ public sealed class MineTests : IDisposable
         static string Nonce(Outcome outcome) => outcome.Output.Split('\n').Single(static line => line.StartsWith("nonce", StringComparison.Ordinal));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Without_a_block_in_time_the_answer_is_open()
     {
         var outcome = _faultline.Run("mine", "--zeros", "200", "--for", "600ms", "--threads", "2");

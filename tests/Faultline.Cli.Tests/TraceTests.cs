@@ -16,7 +16,7 @@ public sealed class TraceTests(TraceTests.HeldRun run) : IClassFixture<TraceTest
         public void Dispose() => Faultline.Dispose();
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Perfetto_gets_every_arrow_with_both_ends_and_every_span_with_its_end()
     {
         Trace("perfetto", "trace.perfetto.json", "--until", "15s");

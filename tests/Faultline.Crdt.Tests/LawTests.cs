@@ -37,7 +37,6 @@ public sealed class LawTests
     public void States_merge_in_any_order_and_any_number_of_times(string type) => Types[type](Few);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Names))]
     public void States_merge_so_in_100_000_random_histories(string type) => Types[type](Many);
 

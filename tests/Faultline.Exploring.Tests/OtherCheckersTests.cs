@@ -13,7 +13,7 @@ public sealed class OtherCheckersTests
         Assert.Equal(states, Explore(clients).States);
 
     /// <summary>Large enough to compare the speed of the two: see the benchmarks.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Three_clients_of_single_decree_Paxos_are_explored() => Assert.Equal(1_194_428, Explore(clients: 3).States);
 
     /// <summary>

@@ -27,7 +27,6 @@ public sealed class BadInputTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Wrong_options_are_named()
     {
         _lab.Run(Seeds).IsRefused($"no coordinator answers at {_lab.Host}");
@@ -43,7 +42,6 @@ public sealed class BadInputTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_worker_with_a_full_disk_says_so_and_others_go_on()
     {
         _lab.Coordinator();
@@ -57,7 +55,6 @@ public sealed class BadInputTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_full_store_is_named_and_the_campaign_continues_when_there_is_room()
     {
         var store = _lab.Redis("--maxmemory", "8mb");
@@ -72,7 +69,6 @@ public sealed class BadInputTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Linux_programs_are_sent_along_and_need_the_same_installed_programs()
     {
         var (system, installed) = (Directory.CreateDirectory(_lab.PathOf("system")).FullName, Directory.CreateDirectory(_lab.PathOf("bin")).FullName);

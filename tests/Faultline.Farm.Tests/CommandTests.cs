@@ -26,7 +26,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public async Task A_search_finds_and_shrinks_a_bug_once_and_the_page_and_metrics_show_it()
     {
         var metrics = $"127.0.0.1:{Lab.FreePort()}";
@@ -50,7 +49,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_system_of_ones_own_is_sent_along()
     {
         string[] run = ["dotnet", Lab.Built("PingPong", "PingPong.dll"), "run", "--seeds", "1..5", "--for", "10s", "--json"];
@@ -61,7 +59,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_test_of_a_service_is_sent_along()
     {
         _lab.Coordinator();
@@ -77,7 +74,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData("redis")]
     [InlineData("postgres")]
     [InlineData("memory")]
@@ -103,7 +99,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void The_same_command_continues_a_campaign_whose_command_was_killed()
     {
         string[] run = [.. Lab.Tool, "run", "paxos", "--seeds", "1..200", "--for", "10s", "--json"];
@@ -134,7 +129,6 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_nightly_campaign_takes_new_seeds_each_night()
     {
         var nightly = _lab.Start([.. Lab.Tool, "run", "paxos", "--seeds=1..3", "--nightly", "--for", "5s"]).Says("seeds 4..6 run on");

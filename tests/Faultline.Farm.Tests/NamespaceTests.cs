@@ -12,7 +12,6 @@ public sealed class NamespaceTests : IDisposable
     private readonly List<Started> _workers = [];
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(8)]
@@ -27,7 +26,6 @@ public sealed class NamespaceTests : IDisposable
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void A_search_has_the_same_result_and_corpus_as_with_one_undisturbed_worker()
     {
         string[] search = ["search", "paxos", "--runs", "2000", "--for", "10s", "--time-limit", "1h", "--json"];

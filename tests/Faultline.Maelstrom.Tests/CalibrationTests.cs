@@ -9,11 +9,10 @@ namespace Faultline.Maelstrom.Tests;
 /// <summary>Compares broadcasts with the figures that Maelstrom's guide has for the same algorithm: 25 nodes, 100 operations/s.</summary>
 public sealed class CalibrationTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_line_needs_as_many_messages_and_as_long_as_in_the_original() => Compare("line", 10, 12.01, [86, 170, 193, 224]);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData("grid", 27.81, 452, 656, 748, 791)]
     [InlineData("tree4", 11.99, 386, 489, 498, 505)]
     [InlineData("total", 290.56, 77, 95, 96, 97)]

@@ -55,7 +55,6 @@ public sealed class ExerciseTests : IDisposable
 
     /// <summary>The model solutions in two languages pass each exercise. A first idea of a beginner does not.</summary>
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Solutions))]
     public void Only_the_model_solutions_get_all_points(string exercise, string solution)
     {
@@ -68,7 +67,7 @@ public sealed class ExerciseTests : IDisposable
     }
 
     /// <summary>The small size: the first seed of the part with the most points.</summary>
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [MemberData(nameof(Solutions))]
     public void The_model_solutions_pass_a_run_of_the_hardest_part(string exercise, string solution)
     {

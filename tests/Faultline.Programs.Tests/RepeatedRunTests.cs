@@ -42,12 +42,11 @@ public sealed class RepeatedRunTests : IDisposable
     [MemberData(nameof(Quick))]
     public Task A_seed_repeats(string kind) => AssertRepeatsAsync(kind, seeds: 2);
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [MemberData(nameof(Slow))]
     public Task A_seed_of_a_larger_program_repeats(string kind) => AssertRepeatsAsync(kind, seeds: 2);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Quick))]
     [MemberData(nameof(Slow))]
     public Task Twenty_seeds_repeat(string kind) => AssertRepeatsAsync(kind, seeds: 20);

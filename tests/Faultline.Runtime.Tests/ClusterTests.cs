@@ -38,7 +38,7 @@ public sealed class ClusterTests
     }
 
     /// <summary>The state is larger than the maximum message of 8 MiB.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_large_kv_pbft_answers_after_a_restart_and_gives_its_state_to_a_new_replica()
     {
         const int Writes = 150;
@@ -81,7 +81,7 @@ public sealed class ClusterTests
         await caughtUp.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
     }
 
-    [Fact(Explicit = true, Timeout = 120_000)]
+    [Fact(Timeout = 120_000), Slow]
     public async Task A_node_whose_loop_stands_still_is_not_well()
     {
         await using var cluster = new RealCluster(nodes: 1);

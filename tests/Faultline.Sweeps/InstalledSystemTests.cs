@@ -30,12 +30,10 @@ public sealed class InstalledSystemTests
     }
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Names))]
     public void A_system_repeats_its_runs(string name) => Assert.Equal(Run(Short(name)).TraceHash, Run(Short(name)).TraceHash);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Scenarios))]
     public void A_scenario_comes_to_the_verdict_that_it_expects(string path)
     {

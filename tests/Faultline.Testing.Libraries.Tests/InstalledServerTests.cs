@@ -93,7 +93,6 @@ public sealed class InstalledServerTests
     }
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public Task RabbitMq_keeps_a_confirmed_message_over_a_crash()
     {
         SkipWithout("/usr/sbin/rabbitmq-server");

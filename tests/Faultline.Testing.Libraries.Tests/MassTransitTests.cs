@@ -7,7 +7,6 @@ namespace Faultline.Testing.Libraries.Tests;
 public sealed class MassTransitTests
 {
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public Task A_consumer_that_fails_is_tried_again_in_virtual_time() => Simulation.CheckAsync(
         static async simulation =>
         {

@@ -41,7 +41,6 @@ public sealed class PostgresStoreTests
         seeds: 1);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public Task A_cluster_of_Quartz_runs_a_job_once_a_minute() => Simulation.CheckAsync(
         static async simulation =>
         {
@@ -64,7 +63,6 @@ public sealed class PostgresStoreTests
         seeds: 1, twice: true);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public Task Marten_keeps_documents_and_events_over_a_crash() => Simulation.CheckAsync(
         static async simulation =>
         {

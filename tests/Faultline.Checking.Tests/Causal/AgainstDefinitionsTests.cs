@@ -32,7 +32,6 @@ public sealed class AgainstDefinitionsTests
     public void The_verdict_is_that_of_the_definition(string name, int histories) => Compare(name, histories);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Names))]
     public void The_verdict_is_that_of_the_definition_of_very_many_histories(string name) => Compare(name, Many.Histories);
 

@@ -319,7 +319,6 @@ public sealed class HistoryFileTests
     public void Whatever_is_in_a_file_the_answer_is_a_history_or_one_sentence() => ReadDamaged(seed: 3, files: 4_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Whatever_is_in_very_many_files_the_answer_is_a_history_or_one_sentence() => ReadDamaged(seed: 5, files: 200_000);
 
     private static void ReadDamaged(ulong seed, int files)

@@ -16,7 +16,6 @@ public sealed class LinearizabilityCheckerTests
     public void The_search_agrees_with_trying_every_order() => Agree(2_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void The_search_agrees_with_trying_every_order_of_very_many_histories() => Agree(Many.Histories);
 
     private static void Agree(int histories)
@@ -63,7 +62,6 @@ public sealed class LinearizabilityCheckerTests
     public void The_search_agrees_with_trying_every_order_where_many_outcomes_are_unknown() => AgreeOnUnknown(1_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void So_it_does_in_very_many_histories_with_unknown_outcomes() => AgreeOnUnknown(Many.Histories);
 
     private static void AgreeOnUnknown(int histories)
@@ -98,7 +96,6 @@ public sealed class LinearizabilityCheckerTests
     public void The_search_agrees_with_trying_every_order_where_each_write_changes_what_was_there() => AgreeOnTexts(1_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void So_it_does_in_very_many_histories_of_texts() => AgreeOnTexts(Many.Histories);
 
     private static void AgreeOnTexts(int histories)
@@ -430,9 +427,9 @@ public sealed class LinearizabilityCheckerTests
     [Theory]
     [InlineData(36_000, 32, 12, 0, 1_000)]
     [InlineData(36_000, 1, 12, 10, 500)]
-    [InlineData(360_000, 32, 12, 0, 1_000, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(360_000, 32, 16, 10, 2_000, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(36_000, 1, 12, 0, 500, Explicit = true)]
+    [InlineData(360_000, 32, 12, 0, 1_000, Explicit = true)]
+    [InlineData(360_000, 32, 16, 10, 2_000, Explicit = true)]
+    [InlineData(36_000, 1, 12, 0, 500, Traits = ["size", "slow"])]
     public void A_long_history_is_checked_in_few_steps(
         int operations, int keys, int clients, int values, int unknownPerMillion)
     {

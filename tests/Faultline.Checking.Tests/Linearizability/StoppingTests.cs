@@ -14,7 +14,7 @@ public sealed class StoppingTests
 
     private readonly History _history = Contradiction();
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Who_stops_a_check_need_not_wait_and_gets_the_violation_once_it_is_found()
     {
         var (deciding, all) = (Asked(shrinkSteps: 0), Asked(SearchLimits.Default.ShrinkSteps));
@@ -48,7 +48,7 @@ public sealed class StoppingTests
         Assert.Equal([false, false, true, true], found);
     }
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData(true, Verdict.Undecided)]
     [InlineData(false, Verdict.Broken)]
     public void When_its_time_is_over_a_check_says_what_it_knows(bool isDeciding, Verdict verdict)

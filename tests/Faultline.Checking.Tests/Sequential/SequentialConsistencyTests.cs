@@ -18,7 +18,6 @@ public sealed class SequentialConsistencyTests
     public void With_repeated_values_and_compare_and_set_the_verdict_is_that_of_all_orders() => Compare(2_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void With_repeated_values_the_verdict_is_that_of_all_orders_of_very_many_histories() => Compare(Many.Histories);
 
     [Fact]

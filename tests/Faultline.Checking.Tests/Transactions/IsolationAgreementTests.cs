@@ -11,7 +11,6 @@ public sealed class IsolationAgreementTests
     public void The_cycles_agree_with_trying_every_order() => Agree(Few);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void The_cycles_agree_with_trying_every_order_of_very_many_histories() => Agree(Many.Histories);
 
     [Theory]

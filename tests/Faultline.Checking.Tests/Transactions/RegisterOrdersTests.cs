@@ -23,18 +23,16 @@ public sealed class RegisterOrdersTests
         IsolationLevel.Serializable, IsolationLevel.StrongSessionSerializable, IsolationLevel.StrictSerializable,
     ];
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Weak_levels_agree_with_trying_every_order() => Agree(Weak, Few);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Strong_levels_agree_with_trying_every_order() => Agree(Strong, Few);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Weak_levels_agree_with_trying_every_order_of_very_many_histories() => Agree(Weak, Many.Histories);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Strong_levels_agree_with_trying_every_order_of_very_many_histories() => Agree(Strong, Many.Histories);
 
     [Fact]

@@ -8,7 +8,7 @@ namespace Faultline.Cli.Tests.Clusters;
 /// <summary>The health endpoints and metrics of a node's process.</summary>
 public sealed class HealthTests
 {
-    [Fact(Explicit = true, Timeout = 120_000)]
+    [Fact(Timeout = 120_000), Slow]
     public async Task A_node_is_healthy_while_it_knows_a_leader()
     {
         await using var cluster = new ProcessCluster();
@@ -26,7 +26,7 @@ public sealed class HealthTests
         }
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_node_shows_its_metrics_to_Prometheus()
     {
         await using var cluster = new ProcessCluster(nodes: 1);
@@ -44,7 +44,7 @@ public sealed class HealthTests
             Assert.Contains(metric, text, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_full_disk_shows_until_there_is_room()
     {
         await using var cluster = new ProcessCluster(nodes: 1);

@@ -175,7 +175,7 @@ public sealed class KeysApiTests(OneNode one) : IClassFixture<OneNode>
             await answer.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true, Timeout = 300_000)]
+    [Fact(Timeout = 300_000), Slow]
     public async Task A_watch_at_a_node_that_is_removed_ends_with_where_to_go_on()
     {
         await using var cluster = await HttpCluster.StartAsync(nodes: 1);
@@ -197,7 +197,7 @@ public sealed class KeysApiTests(OneNode one) : IClassFixture<OneNode>
         async Task<JsonElement> PutAsync(int node) => (await cluster.AskAsync(node, "PUT", "/v1/keys/a", $"{node}")).Json;
     }
 
-    [Fact(Explicit = true, Timeout = 300_000)]
+    [Fact(Timeout = 300_000), Slow]
     public async Task A_watch_that_goes_on_at_another_node_misses_nothing()
     {
         await using var cluster = await HttpCluster.StartAsync(nodes: 3);

@@ -11,7 +11,7 @@ public sealed class KeysPageTests
 {
     private const string End = "--- end of the output ---";
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task The_commands_of_the_page_print_what_it_shows()
     {
         await using var cluster = new ProcessCluster(nodes: 1);

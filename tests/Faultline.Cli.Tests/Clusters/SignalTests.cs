@@ -12,7 +12,7 @@ public sealed class SignalTests : IDisposable
     public void Dispose() => _faultline.Dispose();
 
     /// <summary>The new machine is not up. A terminal and `timeout` both send the signal twice: to the process and to its group.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_stopped_change_of_the_members_says_what_is_done_and_how_to_finish_it()
     {
         await using var cluster = new ProcessCluster(nodes: 1);
@@ -33,7 +33,7 @@ public sealed class SignalTests : IDisposable
     }
 
     /// <summary>The first line of progress shows that the campaign has begun. `timeout` sends SIGTERM twice.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_stopped_campaign_names_the_seeds_that_did_not_hold()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signals");

@@ -11,7 +11,7 @@ public sealed class UpgradeTests
     private static readonly NodeId[] Nodes = [NodeId.Node(1), NodeId.Node(2), NodeId.Node(3)];
 
     /// <summary>The environment variable FAULTLINE_RELEASED has the path of the first release's command.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_cluster_is_upgraded_node_by_node_while_it_serves()
     {
         var released = Environment.GetEnvironmentVariable("FAULTLINE_RELEASED");

@@ -12,7 +12,7 @@ public sealed class RunTests
     [Fact]
     public void A_player_who_is_alone_shoots_as_well() => Sweep.HoldsInAll(Sweep.Of("arena") with { Clients = 1, Faults = "none" }, 1);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void It_keeps_its_promises_with_200_seeds() => Sweep.Holds(Sweep.Of("arena"), 200);
 
     [Fact]

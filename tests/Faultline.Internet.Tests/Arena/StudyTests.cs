@@ -5,7 +5,7 @@ namespace Faultline.Internet.Tests.Arena;
 /// <summary>The effect of each technique.</summary>
 public sealed class StudyTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Each_technique_is_missed()
     {
         var report = NetcodeStudy.Run(TimeSpan.FromMinutes(1), cancellation: TestContext.Current.CancellationToken);

@@ -18,7 +18,7 @@ public sealed class CacheTests
     [InlineData(3600, .866, 12)]
     public void Longer_times_to_live_save_questions(int ttl, double expected, int hours) => Assert.InRange(HitShare(ttl, hours), expected - .01, expected + .01);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_day_to_live_saves_nearly_all_questions() => Assert.InRange(HitShare(86_400, 72), .984, .994);
 
     /// <summary>

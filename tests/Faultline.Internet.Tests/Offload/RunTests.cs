@@ -12,7 +12,7 @@ public sealed class RunTests
     public void It_keeps_them_where_devices_do_a_part_of_the_work_to_save_energy() =>
         Sweep.Holds(Sweep.Of("offload", ("split", "on"), ("goal", "energy")), 5);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void It_keeps_its_promises_with_200_seeds() => Sweep.Holds(Sweep.Of("offload"), 200);
 
     [Fact]

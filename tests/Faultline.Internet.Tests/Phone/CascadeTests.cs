@@ -24,9 +24,9 @@ public sealed class CascadeTests
         Assert.Equal(seconds, runs.Average(static run => run.End), tolerance);
     }
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData(200, 0.82, 0.42)]
-    [InlineData(300, 0.92, 0.60, Traits = ["size", "release"])]
+    [InlineData(300, 0.92, 0.60, Explicit = true)]
     public void With_more_calls_most_cascades_go_on_for_half_an_hour(int calls, double share, double down)
     {
         var runs = Enumerable.Range(1, 30).Select(seed => Run(calls, 1, (ulong)seed)).ToArray();

@@ -50,11 +50,11 @@ public sealed class LossTests
         Assert.Equal(percent, Lost(100, load, hasDetours, reserved, beginsFull, 40), tolerance);
 
     /// <summary>With 1,000 circuits, the same network stays in the good or bad state in which it began.</summary>
-    [Theory(Explicit = true)]
-    [InlineData(false, 0, false, 0.37, 0.06, Traits = ["size", "release"])]
+    [Theory, Slow]
+    [InlineData(false, 0, false, 0.37, 0.06, Explicit = true)]
     [InlineData(true, 0, false, 0.015, 0.02)]
     [InlineData(true, 0, true, 7.4, 0.5)]
-    [InlineData(true, 15, false, 0.13, 0.04, Traits = ["size", "release"])]
+    [InlineData(true, 15, false, 0.13, 0.04, Explicit = true)]
     public void A_short_overload_of_a_large_network_sticks(bool hasDetours, int reserved, bool beginsFull, double percent, double tolerance) =>
         Assert.Equal(percent, Lost(1000, 0.95, hasDetours, reserved, beginsFull, 40), tolerance);
 

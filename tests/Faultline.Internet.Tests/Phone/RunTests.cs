@@ -12,7 +12,7 @@ public sealed class RunTests
     [Fact]
     public void It_keeps_its_promises_without_faults() => Sweep.Holds(Of(("talk", "20")) with { Faults = "none" }, 5);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void It_keeps_its_promises_with_200_seeds() => Sweep.Holds(Of(), 200);
 
     /// <summary>A run and its repetition with decoded messages have the same trace.</summary>

@@ -11,7 +11,7 @@ public sealed class RunTests
     [InlineData("counter")]
     public void It_keeps_its_promises_under_all_faults(string content) => Sweep.Holds(Sweep.Of("shared-page", ("content", content)), 3);
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("text")]
     [InlineData("list")]
     [InlineData("counter")]

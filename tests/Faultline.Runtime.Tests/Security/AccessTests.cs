@@ -80,7 +80,7 @@ public sealed class AccessTests
         Assert.Null((await RealCluster.AskAsync(clients, new KvGet("app/a"))).Value);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_node_refuses_what_a_client_asks_in_spite_of_its_certificate()
     {
         await using var cluster = new RealCluster(nodes: 1);
@@ -103,7 +103,7 @@ public sealed class AccessTests
         Assert.Equal("1", (await RealCluster.AskAsync(clients, new KvGet("app/a"))).Value);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Only_operators_change_the_members_and_every_user_may_know_them()
     {
         await using var cluster = new RealCluster(nodes: 1);

@@ -146,7 +146,7 @@ public sealed class IdentityTests
         Assert.Contains("the certificate belongs to n1", clients.Trouble, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_nodes_say_among_themselves_no_client_may_say()
     {
         await using var cluster = new RealCluster();

@@ -18,7 +18,7 @@ public sealed class RenewalTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Renewed_certificates_count_without_a_restart()
     {
         await using var cluster = new RealCluster(nodes: 2, clock: _clock);

@@ -19,7 +19,7 @@ public sealed class CrowdTests
 
     [Theory]
     [InlineData(300)]
-    [InlineData(10_000, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(10_000, Explicit = true)]
     public async Task Connections_that_send_garbage_or_nothing_do_not_stop_service(int strangers)
     {
         await using var cluster = new RealCluster();

@@ -5,7 +5,7 @@ namespace Faultline.Runtime.Tests.Transport;
 
 public sealed class RefusalLogTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Strangers_have_a_few_lines_and_a_sum()
     {
         var log = new ListLog();

@@ -13,7 +13,7 @@ public sealed class StrangersTests
 {
     private static readonly NodeId Node1 = NodeId.Node(1);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Who_sends_a_letter_now_and_then_is_cut_off()
     {
         var log = new ListLog();

@@ -12,7 +12,7 @@ public sealed class QueueingTheoryTests
 {
     private const double Tolerance = 0.02;
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData(0.5, 1_000_000)]
     [InlineData(0.8, 2_000_000)]
     [InlineData(0.9, 2_500_000)]

@@ -16,7 +16,6 @@ public sealed class DecoderFuzzTests(ITestOutputHelper output)
 
     /// <summary>Ten million inputs in total. Set `FAULTLINE_FUZZ_SEED=N` for other inputs.</summary>
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Names))]
     public void A_decoder_survives_its_part_of_ten_million_inputs(string name) =>
         Survives(name, ulong.Parse(Environment.GetEnvironmentVariable("FAULTLINE_FUZZ_SEED") ?? "2", CultureInfo.InvariantCulture), Many);

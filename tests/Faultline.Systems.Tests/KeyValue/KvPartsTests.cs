@@ -8,7 +8,7 @@ namespace Faultline.Systems.Tests.KeyValue;
 /// <summary>A store that saves itself in parts while commands continue.</summary>
 public sealed class KvPartsTests
 {
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData(0, false)]
     [InlineData(3, false)]
     [InlineData(20_000, false)]

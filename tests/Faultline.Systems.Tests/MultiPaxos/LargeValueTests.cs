@@ -103,7 +103,7 @@ public sealed class LargeValueTests
         Assert.Empty(leader.Take<Accept>());
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Large_values_bring_a_snapshot_before_they_fill_the_memory()
     {
         var replica = Started(N2, [.. new KvPaxos().RealDefaults.Select(static option => (option.Key, option.Value))]);

@@ -130,7 +130,7 @@ public sealed class PbftScenarios
     }
 
     /// <summary>No checkpoint is stable when all replicas stop, so each needs all commits again, 32 sequence numbers at a time.</summary>
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void After_a_restart_of_all_a_long_log_is_executed_again_within_two_seconds()
     {
         var options = new Dictionary<string, string> { ["checkpoint-every"] = "2048", ["window"] = "4096" };

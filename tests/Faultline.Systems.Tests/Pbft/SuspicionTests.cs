@@ -38,7 +38,7 @@ public sealed class SuspicionTests
         Assert.Null(ComplaintAfter(cast, cast.Start(N2), JustUnderTheTimeout, TimeSpan.FromSeconds(60)));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_primary_that_is_as_fast_as_can_be_is_kept()
     {
         var cast = new Cast();

@@ -6,7 +6,7 @@ namespace Faultline.Systems.Tests.Quorum;
 /// <summary>kv-crdt keeps causal order under all faults, and planted mistakes are found.</summary>
 public sealed class CausalStoreSweeps
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void It_keeps_what_it_promises() => Sweep.Holds(Sweep.Of("kv-crdt"), 5);
 
     /// <summary>The session guarantees follow from causal order. A store that answers from any single replica gives none of them.</summary>

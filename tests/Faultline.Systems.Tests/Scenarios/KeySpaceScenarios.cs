@@ -29,7 +29,7 @@ public sealed class KeySpaceScenarios
         Assert.All(report.Promises, static promise => Assert.True(promise.Result.Verdict == Verdict.Held, $"{promise.Name}: {promise.Result.Detail}"));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_retry_that_is_applied_again_is_found() => Assert.Contains(
         Enumerable.Range(1, 20), seed => Run((ulong)seed, "repeated-retry").Promises.Any(
             static promise => promise is { Name: "linearizable", Result.Verdict: Verdict.Broken }));

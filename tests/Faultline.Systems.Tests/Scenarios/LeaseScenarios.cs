@@ -37,7 +37,7 @@ public sealed class LeaseScenarios
         Assert.Contains(Verdict.Broken, Verdicts("lease", SlowByFourFifths));
     }
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("lease", SlowByHalfAPercent)]
     [InlineData("read-index", SlowByFourFifths)]
     [InlineData("log", SlowByFourFifths)]

@@ -7,8 +7,8 @@ namespace Faultline.Systems.Tests.Snapshots;
 
 public sealed class SnapshotTests
 {
-    [Theory(Explicit = true)]
-    [InlineData("on", "none", Verdict.Held, Traits = ["size", "release"])]
+    [Theory, Slow]
+    [InlineData("on", "none", Verdict.Held, Explicit = true)]
     [InlineData("on", "crash,loss,partition", Verdict.Held)]
     [InlineData("off", "none", Verdict.Broken)]
     public void Commit_wait_keeps_reads_of_several_keys_linearizable(string wait, string faults, Verdict expected)

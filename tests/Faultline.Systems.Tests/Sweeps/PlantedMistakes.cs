@@ -13,7 +13,7 @@ public sealed class PlantedMistakes
     public void Sessions_missing_from_snapshots_are_found() => Sweep.Breaks(
         Sweep.Of("kv-paxos", ("mistake", "lost-sessions"), ("snapshot-every", "100")), 30, "linearizable");
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Reads_that_a_leader_answers_alone_are_found() =>
         Sweep.Breaks(Sweep.Of("kv-paxos", ("reads", "local")), 30, "linearizable");
 

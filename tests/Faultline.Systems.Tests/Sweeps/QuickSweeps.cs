@@ -31,6 +31,5 @@ public sealed class QuickSweeps
         }, 2);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Bitcoin_keeps_its_promises_for_a_day() => Sweep.Holds(RunSetup.DefaultsOf("bitcoin"), 1);
 }

@@ -52,7 +52,6 @@ public sealed class KnownBugTests
     }
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Names))]
     public Task Its_cure_holds_in_500_seeds(string name)
     {

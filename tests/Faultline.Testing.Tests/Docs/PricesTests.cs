@@ -27,7 +27,7 @@ public sealed class PricesTests
         Assert.True(found.Result.Verdict == Verdict.Held, found.Result.Detail);
     });
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_stale_read_behind_a_partition_is_refused()
     {
         var failed = await Assert.ThrowsAsync<SimulationFailedException>(No_price_is_old);

@@ -53,7 +53,7 @@ public sealed class BlockingTests
         },
     ];
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task Waits_of_all_kinds_end_and_two_processes_do_the_same() => Simulation.CheckAsync(
         static async simulation =>
         {
@@ -141,7 +141,7 @@ public sealed class BlockingTests
         },
         seeds: 1);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Seeds_behind_one_that_leaves_a_thread_run_as_well()
     {
         var failed = await Assert.ThrowsAsync<SimulationFailedException>(static () => Simulation.CheckAsync(

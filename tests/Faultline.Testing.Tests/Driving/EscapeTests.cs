@@ -30,7 +30,7 @@ public sealed class EscapeTests
         },
         "blocks the simulation's only thread", nameof(SleepUntil));
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task Work_that_never_ends() => FindsAsync(
         static async simulation =>
         {

@@ -11,7 +11,7 @@ public sealed class FinalizerTests
 {
     private static int _runs;
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Collections_of_garbage_change_nothing()
     {
         var program = TestProgram.From(SimulationBody.From(LeaveThingsAsync));
@@ -23,7 +23,7 @@ public sealed class FinalizerTests
         Assert.Equal(one.Skip(1).Select(static result => result.Hash), other.Select(static result => result.Hash));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_a_crash_has_left_does_nothing_in_later_runs()
     {
         var processes = new Processes(TestProgram.From(SimulationBody.From(LeaveProcessAsync)), echo: false, default);

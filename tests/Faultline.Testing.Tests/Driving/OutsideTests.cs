@@ -39,7 +39,7 @@ public sealed class OutsideTests
         Assert.DoesNotContain("Besides", failed.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Two_processes_that_differ_only_in_their_work_are_a_warning()
     {
         var unlike = await SweepAsync(static async simulation =>

@@ -24,7 +24,7 @@ public sealed class FileTests
         },
         seeds: 4);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_is_not_synced_is_lost_in_some_seed()
     {
         var failed = await Assert.ThrowsAsync<SimulationFailedException>(static () => Simulation.CheckAsync(

@@ -2,7 +2,7 @@ namespace Faultline.Testing.Tests.Hosts;
 
 public sealed class InterleavingTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Seeds_find_a_check_that_is_not_true_any_more_when_it_is_acted_on()
     {
         // Two workers. In the pool's own order, the first is always done before the second.

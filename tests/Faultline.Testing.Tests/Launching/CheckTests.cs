@@ -13,7 +13,7 @@ public sealed class CheckTests
     /// </summary>
     private const int LastWait = 100;
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Of_two_seeds_that_fail_the_first_one_is_named_however_long_it_takes()
     {
         var failure = await FailureAsync(
@@ -139,7 +139,7 @@ public sealed class CheckTests
         Assert.Contains("goodbye", failure, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task The_plan_of_a_run_that_ends_its_process_is_made_smaller_as_well()
     {
         var failure = await FailureAsync(
@@ -176,7 +176,7 @@ public sealed class CheckTests
         Assert.Contains("nobody catches this", failure, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_only_fails_behind_other_seeds_is_said_to_keep_something()
     {
         var failure = await FailureAsync(

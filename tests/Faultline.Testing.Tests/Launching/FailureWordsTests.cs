@@ -72,7 +72,7 @@ public sealed class FailureWordsTests
         Assert.Contains("\nThe test itself injected these faults:\n  1s to 2s: power-loss store\n", failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task Of_two_mistakes_on_one_line_the_plan_keeps_the_one_that_was_found()
     {
         var failure = await FailureAsync(static async simulation =>

@@ -7,7 +7,7 @@ public sealed partial class FirstSystemTests(Packages packages)
 {
     private static readonly string Page = Checkout.Page("your-first-system.md");
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task The_page_leads_from_an_empty_folder_to_a_found_mistake()
     {
         string[] commands = [.. Command().Matches(Page).Select(static line => line.Groups[1].Value)];

@@ -11,7 +11,7 @@ public sealed partial class PackageTests(Packages packages)
     private static readonly string[] Code = [.. CodeBlock().Matches(Page).Select(static block => block.Groups[1].Value)];
     private static readonly string[] Commands = CommandsOf(Page);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task The_page_leads_from_an_empty_folder_to_the_first_bug_and_its_cure()
     {
         var project = await CreateAsync("xunit", Code[1]);
@@ -28,9 +28,9 @@ public sealed partial class PackageTests(Packages packages)
         Assert.Contains("warning FL0002: 'Task.Delay'", output, StringComparison.Ordinal);
     }
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("mstest", "[TestMethod]", "Assert.AreEqual(\"11\", $1);")]
-    [InlineData("nunit", "[Test]", "Assert.That($1, Is.EqualTo(\"11\"));", Traits = ["size", "release"])]
+    [InlineData("nunit", "[Test]", "Assert.That($1, Is.EqualTo(\"11\"));", Explicit = true)]
     public async Task Other_frameworks_find_the_same_in_other_processes_and_in_their_own(string framework, string attribute, string assertion)
     {
         var test = Assertion().Replace(Code[1].Replace("[Fact]", attribute, StringComparison.Ordinal), assertion);

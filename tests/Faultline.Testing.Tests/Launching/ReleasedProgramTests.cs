@@ -18,7 +18,7 @@ public sealed class ReleasedProgramTests(Packages packages)
         </Project>
         """;
 
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("19d495c", "Faultline.Testing", "Program.cs")]
     [InlineData("d1922c2", "Faultline.Workbench", "Workbench.cs")]
     public async Task It_does_the_same_with_the_packages_of_today_compiled_again_or_not(string release, string package, string program)

@@ -17,7 +17,7 @@ public sealed class RepeatTests
         seeds: 20,
         twice: true);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task What_comes_from_outside_is_found_in_the_first_packet_that_has_it()
     {
         var failure = await FailureAsync(static simulation => SayAsync(simulation, static _ => $"process {ProcessIds.Real,10}"));

@@ -5,7 +5,7 @@ public sealed class ToolTests(Packages packages)
 {
     private const long MaxBytes = 12_000_000;
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task It_simulates_checks_and_runs_a_real_cluster()
     {
         var folder = await packages.PackToolAsync();

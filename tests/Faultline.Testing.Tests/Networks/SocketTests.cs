@@ -84,7 +84,7 @@ public sealed class SocketTests
         },
     ];
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task Unmodified_code_talks_over_the_simulated_network_and_two_processes_do_the_same() => Simulation.CheckAsync(
         static async simulation =>
         {

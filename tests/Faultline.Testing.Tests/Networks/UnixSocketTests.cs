@@ -35,7 +35,7 @@ public sealed class UnixSocketTests
         },
         seeds: 4);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task What_is_set_of_a_socket_is_kept() => OneRun.HoldsAsync(static async simulation =>
     {
         simulation.AddClient();

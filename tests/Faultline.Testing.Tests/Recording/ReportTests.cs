@@ -52,7 +52,7 @@ public sealed class ReportTests : IDisposable
             Directory.GetFiles(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_process_that_did_not_live_to_tell_has_a_page_without_a_diagram()
     {
         var (_, html) = await FailAsync(static async simulation =>

@@ -14,7 +14,7 @@ namespace Faultline.Testing.Tests.Web;
 /// <summary>TLS is real, over simulated streams and with the seed's random numbers: two processes exchange the same bytes.</summary>
 public sealed class HttpsTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task An_application_that_redirects_to_https() => Simulation.CheckAsync(
         static async simulation =>
         {

@@ -13,11 +13,11 @@ public sealed class StreamedBodyTests
 {
     private const int Bytes = 3_000_000;
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task The_first_version_carries_long_bodies() => Simulation.CheckAsync(
         static simulation => CarryAsync(simulation, HttpVersion.Version11, HttpProtocols.Http1), seeds: 3);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task The_second_version_carries_long_bodies() => Simulation.CheckAsync(
         static simulation => CarryAsync(simulation, HttpVersion.Version20, HttpProtocols.Http2), seeds: 3);
 

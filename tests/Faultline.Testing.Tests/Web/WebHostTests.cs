@@ -37,7 +37,7 @@ public sealed class WebHostTests
         },
         seeds: 4);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public Task Many_requests_by_the_second_version_share_a_connection() => Simulation.CheckAsync(
         static async simulation =>
         {

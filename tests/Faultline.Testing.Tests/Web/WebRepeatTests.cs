@@ -14,7 +14,7 @@ namespace Faultline.Testing.Tests.Web;
 /// </summary>
 public sealed class WebRepeatTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public async Task A_seed_alone_is_the_same_as_behind_others()
     {
         var processes = new Processes(TestProgram.From(SimulationBody.From(AskAsync)), echo: false, default);

@@ -18,19 +18,19 @@ public sealed class WebSweepTests
 
     [Theory]
     [InlineData(8)]
-    [InlineData(Many, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(Many, Explicit = true)]
     public Task The_first_version_of_http_repeats_itself(int seeds) =>
         RepeatsAsync(static simulation => AskAsync(simulation, HttpVersion.Version11), seeds);
 
     [Theory]
     [InlineData(8)]
-    [InlineData(Many, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(Many, Explicit = true)]
     public Task The_second_version_of_http_repeats_itself(int seeds) =>
         RepeatsAsync(static simulation => AskAsync(simulation, HttpVersion.Version20), seeds);
 
     [Theory]
     [InlineData(8)]
-    [InlineData(Many, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(Many, Explicit = true)]
     public Task Grpc_repeats_itself(int seeds) => RepeatsAsync(TalkAsync, seeds);
 
     private static async Task RepeatsAsync(Func<Simulation, Task> body, int seeds)

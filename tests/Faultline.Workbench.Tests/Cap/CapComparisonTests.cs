@@ -59,7 +59,7 @@ public sealed class CapComparisonTests
         Assert.True(report.Systems[0] is { LostWrites: > 0, ConflictingKeys: 0 });
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void The_summary_has_both_sides()
     {
         var summary = CapSummary.From(Usual.Value);

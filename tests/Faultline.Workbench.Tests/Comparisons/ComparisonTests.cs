@@ -87,7 +87,7 @@ public sealed class ComparisonTests
         }
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_block_chain_is_compared_in_its_own_time_and_to_the_depth_that_the_risk_asks_for()
     {
         var request = new ComparisonRequest(["kv-central", "bitcoin"])

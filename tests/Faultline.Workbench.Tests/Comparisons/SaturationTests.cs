@@ -41,7 +41,7 @@ public sealed class SaturationTests
         Assert.True(most.IsAtLeast);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void The_same_seed_gives_the_same_rate_and_it_stands_in_the_report()
     {
         var request = Request with { Systems = ["kv-central", "kv-async"], Seeds = new CampaignSeeds(1, 1), Duration = TimeSpan.FromSeconds(5) };

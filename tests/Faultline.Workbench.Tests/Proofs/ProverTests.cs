@@ -121,18 +121,16 @@ public sealed class ProverTests
         Assert.Equal((Verdict.Broken, true), (report.Verdict, report.IsRepeated));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_request_of_kv_paxos_that_arrives_twice_is_applied_once() =>
         Assert.Equal(Verdict.Held, Prove(CaseOf("kv-paxos", "none") with { Duplicates = 1 }).Verdict);
 
     /// <summary>What was learned while more messages were absorbed must not keep others from being absorbed.</summary>
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Paxos_with_a_crash_has_few_states() =>
         Assert.InRange(Prove(CaseOf("paxos", "none") with { Crashes = 1 }).Result.States, 1_000_000, 1_400_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void Four_replicas_of_kv_pbft_hold_in_every_order()
     {
         var report = Prove(CaseOf("kv-pbft", "none", nodes: 4, clients: 1) with { Operations = 1 });
@@ -155,7 +153,7 @@ public sealed class ProverTests
         Assert.Equal((report.Result.States, again.Report.TraceHash), (parallel.Result.States, parallel.Run!.Report.TraceHash));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Four_replicas_of_kv_pbft_hold_with_a_lying_primary()
     {
         var report = Prove(LyingPrimary("none"));
@@ -179,7 +177,7 @@ public sealed class ProverTests
     }
 
     /// <summary>Replicas gather what they write and send until a timer fires, so one timer answers no write unless by mistake.</summary>
-    [Theory(Explicit = true)]
+    [Theory, Slow]
     [InlineData("early-answer", Verdict.Broken)]
     [InlineData("none", Verdict.Held)]
     public void A_write_of_abd_is_not_answered_before_a_quorum_has_it(string mistake, Verdict verdict)
@@ -231,7 +229,6 @@ public sealed class ProverTests
     }
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData("kv-paxos", 3, 2, 0, 1)]
     [InlineData("kv-paxos", 3, 3, 0, 0)]
     [InlineData("paxos", 5, 1, 1, 0)]

@@ -5,7 +5,7 @@ namespace Faultline.Workbench.Tests.Recoveries;
 
 public sealed class RecoveryComparisonTests
 {
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Each_strategy_loses_and_costs_what_it_must()
     {
         var request = new RecoveryRequest(RecoveryRequest.Usual) { Seeds = new CampaignSeeds(1, 2), Outage = TimeSpan.FromSeconds(6) };

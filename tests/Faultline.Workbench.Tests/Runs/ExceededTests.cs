@@ -211,7 +211,7 @@ public sealed class ExceededTests
         Assert.Equal("1 of 2 faults had no effect: wrong-computation (n3, 20%) from 1s to 4s", InertFaults.Sentence(report.Faults));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_campaign_goes_on_after_a_seed_that_was_exceeded()
     {
         var campaign = Campaign.Run(

@@ -13,7 +13,7 @@ public sealed class OwnLogTests
 
     private static readonly RunSettings Settings = RunSetup.DefaultsOf(Pages) with { Duration = TimeSpan.FromSeconds(40) };
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void It_is_linearizable_under_faults_and_its_recorded_history_too()
     {
         SystemRegistry.Add(Pages);

@@ -39,7 +39,7 @@ public sealed class OwnSystemTests : IDisposable
         Assert.Equal(run.Report.History.Entries.Select(static entry => entry.Result), HistoryJson.Read(history).Entries.Select(static e => e.Result));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Its_failure_is_made_small_and_still_replays()
     {
         SystemRegistry.Add(Office);

@@ -9,17 +9,12 @@ public sealed class VerdictTests
     /// <summary>These take longest. tests/Faultline.Sweeps tests the same behaviour, so they run only for a release.</summary>
     private static readonly string[] Longest = ["bitcoin-eclipse", "bitcoin-hash-rate", "bitcoin-header-spam"];
 
-    /// <summary>Days of Bitcoin and congested networks take long: they are explicit, and <c>.ci/run</c> runs them.</summary>
     public static IEnumerable<TheoryDataRow<string>> Scenarios => Checkout.Files("scenarios", ".yaml")
         .Where(static path => Path.GetFileName(Path.GetDirectoryName(path)) == "scenarios")
         .Select(static path => Path.GetFileNameWithoutExtension(path))
-        .Select(static name =>
-        {
-            var row = new TheoryDataRow<string>(name) { Explicit = BeginsWith(name, "bitcoin", "congestion") };
-            return BeginsWith(name, Longest) ? row.WithTrait("size", "release") : row;
-        });
+        .Select(static name => new TheoryDataRow<string>(name) { Explicit = BeginsWith(name, Longest) });
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Scenarios))]
     public void Every_scenario_comes_to_the_verdict_that_it_expects(string name)
     {

@@ -26,7 +26,7 @@ public sealed class ShrinkerTests
 
     private static readonly CompletedRun Broken = Runner.Run(RunSetup.Create(Settings, Plan), new RunOptions());
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void The_harmful_fault_is_left_with_the_fewest_operations()
     {
         var shrunk = Shrink();
@@ -40,7 +40,7 @@ public sealed class ShrinkerTests
         Assert.Equal(Verdict.Broken, shrunk.Run.Report.Verdict);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void One_thread_and_three_come_to_the_same()
     {
         var (one, three) = (Shrink(threads: 1), Shrink(threads: 3));

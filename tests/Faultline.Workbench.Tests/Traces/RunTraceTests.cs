@@ -94,7 +94,7 @@ public sealed class RunTraceTests
         }
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Of_too_many_steps_those_nearest_to_the_moment_are_kept()
     {
         var trace = Record(Run(Store with { Rate = 1_500, Clients = 40, Duration = At(10) }, new CrashFault { Start = At(4), End = At(6), Nodes = [NodeId.Node(1)] }));

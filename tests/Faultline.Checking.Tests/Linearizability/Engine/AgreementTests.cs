@@ -30,7 +30,6 @@ public sealed class AgreementTests
     public void Every_engine_agrees_with_trying_every_order(string model) => Agree(model, Few);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [MemberData(nameof(Models))]
     public void Every_engine_agrees_with_trying_every_order_of_very_many_histories(string model) => Agree(model, Many.Histories);
 

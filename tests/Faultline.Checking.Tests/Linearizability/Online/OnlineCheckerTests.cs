@@ -44,7 +44,6 @@ public sealed class OnlineCheckerTests
         Follow(operations, unknownPerMillion);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void What_is_remembered_does_not_grow_with_a_million_operations() => Follow(1_000_000, 0);
 
     [Fact]

@@ -13,7 +13,6 @@ public sealed class CollectionTests
     public void The_order_of_a_collection_agrees_with_trying_every_order(CollectionKind kind) => Agree(kind, 1_000);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData(CollectionKind.Set)]
     [InlineData(CollectionKind.Queue)]
     [InlineData(CollectionKind.Stack)]

@@ -13,7 +13,6 @@ public sealed class RegisterZonesTests
     public void The_zones_of_a_register_agree_with_trying_every_order() => Agree(1_000);
 
     [Fact(Explicit = true)]
-    [Trait("size", "release")]
     public void The_zones_of_a_register_agree_with_trying_every_order_of_very_many_histories() => Agree(Many.Histories);
 
     private static void Agree(int histories) =>

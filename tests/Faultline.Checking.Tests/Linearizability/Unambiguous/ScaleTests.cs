@@ -17,7 +17,7 @@ public sealed class ScaleTests
 
     [Theory]
     [InlineData(100_000)]
-    [InlineData(1_000_000, Explicit = true, Traits = ["size", "release"])]
+    [InlineData(1_000_000, Explicit = true)]
     public void A_long_history_of_a_register_is_decided_at_once(int operations)
     {
         string? value = null;
@@ -51,12 +51,12 @@ public sealed class ScaleTests
     [Theory]
     [InlineData(CollectionKind.Set, true)]
     [InlineData(CollectionKind.Queue, false)]
-    [InlineData(CollectionKind.Set, false, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(CollectionKind.Queue, true, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(CollectionKind.Stack, false, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(CollectionKind.Stack, true, Explicit = true)]
-    [InlineData(CollectionKind.PriorityQueue, false, Explicit = true, Traits = ["size", "release"])]
-    [InlineData(CollectionKind.PriorityQueue, true, Explicit = true)]
+    [InlineData(CollectionKind.Set, false, Explicit = true)]
+    [InlineData(CollectionKind.Queue, true, Explicit = true)]
+    [InlineData(CollectionKind.Stack, false, Explicit = true)]
+    [InlineData(CollectionKind.Stack, true, Traits = ["size", "slow"])]
+    [InlineData(CollectionKind.PriorityQueue, false, Explicit = true)]
+    [InlineData(CollectionKind.PriorityQueue, true, Traits = ["size", "slow"])]
     public void A_long_history_of_a_collection_is_decided_at_once(CollectionKind kind, bool isBroken)
     {
         const int Operations = 100_000;

@@ -34,7 +34,6 @@ public sealed class DoubleSpendRaces(ITestOutputHelper output)
     public void Races_end_as_Rosenfeld_says(int perMille, int confirmations) => Race(perMille, confirmations, 40_000);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData(100, 2)]
     [InlineData(200, 10)]
     [InlineData(300, 6)]

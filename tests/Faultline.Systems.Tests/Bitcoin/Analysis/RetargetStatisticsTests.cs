@@ -22,7 +22,7 @@ public sealed class RetargetStatisticsTests(ITestOutputHelper output)
     [Fact]
     public void Blocks_take_a_little_longer_than_wanted() => Check(periods: 2_000, deviationTolerance: 0.1);
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void Blocks_take_600_point_6_seconds_in_20_000_periods() => Check(periods: 20_000, deviationTolerance: 0.03);
 
     [Fact]

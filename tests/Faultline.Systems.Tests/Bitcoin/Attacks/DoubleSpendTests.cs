@@ -29,7 +29,6 @@ public sealed class DoubleSpendTests
     public void It_succeeds_as_often_as_Rosenfeld_says(int thousandths, int confirmations) => Compare(thousandths, confirmations, races: 20_000);
 
     [Theory(Explicit = true)]
-    [Trait("size", "release")]
     [InlineData(100, 2)]
     [InlineData(100, 4)]
     [InlineData(200, 6)]

@@ -67,7 +67,7 @@ public sealed class LiarTests
         Assert.True(town.Node(1).Inside!.Relay.Requests <= PeerTransactions.MaxRequests);
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_flood_of_headers_with_little_work_is_not_kept()
     {
         // The liar branches off at the first block, where the difficulty is as low as everywhere: 2,000 headers, again and again.

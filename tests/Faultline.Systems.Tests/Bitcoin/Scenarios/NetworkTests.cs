@@ -38,7 +38,7 @@ public sealed class NetworkTests
             static height => Assert.Single(height.Select(static decision => decision.Value).Distinct()));
     }
 
-    [Fact(Explicit = true)]
+    [Fact, Slow]
     public void A_newcomer_fetches_the_whole_chain()
     {
         var town = new Town(10, "block-interval=60", [Crash(0, 20, 10)]).Until(20.1);
