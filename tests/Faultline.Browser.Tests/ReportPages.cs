@@ -45,7 +45,7 @@ public sealed class ReportPages : IAsyncLifetime
         var run = Runner.Run(RunSetup.Create(settings, new FaultPlan([fault])), new RunOptions());
         Assert.Equal(expected, run.Report.Verdict);
         var report = TraceRecorder.Explain(run, new RunOptions()).Report;
-        Assert.InRange(report.Trace!.Items.Count, minItems, RunTrace.MostSteps);
+        Assert.InRange(report.Trace!.Items.Count, minItems, RunTrace.MaxSteps);
         var path = Path.Combine(_folder, name + ".html");
         await using var output = File.CreateText(path);
         await HtmlReport.RenderAsync(report, output, TestContext.Current.CancellationToken);

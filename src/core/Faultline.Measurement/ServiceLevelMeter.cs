@@ -16,7 +16,11 @@ namespace Faultline.Measurement;
 public static class ServiceLevelMeter
 {
     /// <summary>The maximum number of buckets: slightly more than the 300 s of a typical run, so that its last seconds also fit.</summary>
-    public const int MostBuckets = 320;
+    public const int MaxBuckets = 320;
+
+    /// <inheritdoc cref="MaxBuckets"/>
+    [Obsolete("Use MaxBuckets.")]
+    public const int MostBuckets = MaxBuckets;
 
     /// <summary>Round bucket widths, shortest first.</summary>
     private static readonly TimeSpan[] Widths =
@@ -67,16 +71,16 @@ public static class ServiceLevelMeter
     /// <param name="duration">The duration of the run.</param>
     /// <returns>
     /// The shortest of 1, 2, 5, 10, ... 500 ms, 1 to 30 s, 1 to 30 min, 1 to 12 h or a whole number of days that needs at most
-    /// <see cref="MostBuckets"/> buckets.
+    /// <see cref="MaxBuckets"/> buckets.
     /// </returns>
     public static TimeSpan BucketWidth(TimeSpan duration)
     {
         foreach (var width in Widths)
         {
-            if (BucketCount(duration, width) <= MostBuckets) return width;
+            if (BucketCount(duration, width) <= MaxBuckets) return width;
         }
 
-        return TimeSpan.FromDays(Math.Ceiling(duration.TotalDays / MostBuckets));
+        return TimeSpan.FromDays(Math.Ceiling(duration.TotalDays / MaxBuckets));
     }
 
     private static int BucketCount(TimeSpan duration, TimeSpan width)

@@ -2,7 +2,7 @@ namespace Faultline.Measurement;
 
 /// <summary>Availability and latency over time, in buckets of equal width.</summary>
 /// <remarks>
-/// There are at least one and at most <see cref="ServiceLevelMeter.MostBuckets"/> buckets. Bucket k starts at k times the width. Each
+/// There are at least one and at most <see cref="ServiceLevelMeter.MaxBuckets"/> buckets. Bucket k starts at k times the width. Each
 /// operation counts in exactly one bucket.
 /// </remarks>
 /// <param name="Width">The width of a bucket.</param>

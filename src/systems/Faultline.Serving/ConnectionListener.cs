@@ -10,17 +10,17 @@ namespace Faultline.Serving;
 internal sealed class ConnectionListener : IDisposable
 {
     private readonly Socket _socket;
-    private readonly int _mostConnections;
+    private readonly int _maxConnections;
     private readonly ConcurrentDictionary<Socket, bool> _open = new();
     private volatile bool _isClosed;
 
     /// <summary>Opens a port.</summary>
     /// <param name="address">The address; with port 0 any free port of it.</param>
-    /// <param name="mostConnections">The maximum number of simultaneous connections; further ones are closed.</param>
+    /// <param name="maxConnections">The maximum number of simultaneous connections; further ones are closed.</param>
     /// <exception cref="SocketException">The port is in use, or the address is not one of this machine.</exception>
-    public ConnectionListener(IPEndPoint address, int mostConnections)
+    public ConnectionListener(IPEndPoint address, int maxConnections)
     {
-        _mostConnections = mostConnections;
+        _maxConnections = maxConnections;
         _socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
@@ -65,7 +65,7 @@ internal sealed class ConnectionListener : IDisposable
         try
         {
             socket.NoDelay = true;
-            if (!_isClosed && _open.Count <= _mostConnections) await serve(socket).ConfigureAwait(false);
+            if (!_isClosed && _open.Count <= _maxConnections) await serve(socket).ConfigureAwait(false);
         }
         catch (Exception error) when (error is SocketException or IOException or OperationCanceledException or ObjectDisposedException)
         {

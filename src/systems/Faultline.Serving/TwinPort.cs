@@ -12,9 +12,9 @@ internal sealed record TwinPort(DatagramSocket Datagrams, ConnectionListener Con
     /// <summary>Opens the same port on each of some addresses.</summary>
     /// <param name="addresses">The addresses.</param>
     /// <param name="port">The port; 0 for any that is free on all of them.</param>
-    /// <param name="mostConnections">The maximum number of simultaneous connections to each address.</param>
+    /// <param name="maxConnections">The maximum number of simultaneous connections to each address.</param>
     /// <exception cref="SetupException">The port is in use, or an address is not one of this machine.</exception>
-    public static IReadOnlyList<TwinPort> Open(IReadOnlyList<IPAddress> addresses, int port, int mostConnections)
+    public static IReadOnlyList<TwinPort> Open(IReadOnlyList<IPAddress> addresses, int port, int maxConnections)
     {
         for (var tries = 1; ; tries++)
         {
@@ -26,7 +26,7 @@ internal sealed record TwinPort(DatagramSocket Datagrams, ConnectionListener Con
                 {
                     datagrams = new DatagramSocket(new IPEndPoint(address, taken));
                     taken = datagrams.Address.Port;
-                    opened.Add(new TwinPort(datagrams, new ConnectionListener(datagrams.Address, mostConnections)));
+                    opened.Add(new TwinPort(datagrams, new ConnectionListener(datagrams.Address, maxConnections)));
                 }
 
                 return opened;

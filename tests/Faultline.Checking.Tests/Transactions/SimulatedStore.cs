@@ -27,7 +27,7 @@ internal enum StoreKind
 }
 
 /// <summary>Runs concurrent random transactions step by step against a store of known isolation.</summary>
-internal sealed class SimulatedStore(StoreKind kind, ulong seed, int transactions, int processes, int keys, int mostSteps)
+internal sealed class SimulatedStore(StoreKind kind, ulong seed, int transactions, int processes, int keys, int maxSteps)
 {
     private readonly Prng _random = new(seed);
     private readonly List<(string Value, int By)>[] _lists = [.. Enumerable.Range(0, keys).Select(static _ => new List<(string, int)>())];
@@ -65,7 +65,7 @@ internal sealed class SimulatedStore(StoreKind kind, ulong seed, int transaction
 
     private Client Begin(int process, int number)
     {
-        List<TransactionStep> asked = [.. Enumerable.Range(0, 1 + _random.Below(mostSteps)).Select(_ =>
+        List<TransactionStep> asked = [.. Enumerable.Range(0, 1 + _random.Below(maxSteps)).Select(_ =>
         {
             var key = _random.Below(keys).ToString(CultureInfo.InvariantCulture);
             return _random.Below(2) == 0

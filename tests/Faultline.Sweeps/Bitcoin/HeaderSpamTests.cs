@@ -60,7 +60,7 @@ public sealed class HeaderSpamTests
         Assert.NotNull(struck);
         var (with, noted) = (struck.MemoryInUse, struck.Inside!.Connections.Open.Sum(static peer => peer.Chain.Presync?.Bytes ?? 0));
         foreach (var peer in struck.Inside.Connections.Open) peer.Chain.Presync = null;
-        Assert.True(noted >= Locator.MostHeaders / 16);
+        Assert.True(noted >= Locator.MaxHeaders / 16);
         Assert.Equal(noted, with - struck.MemoryInUse);
     }
 
@@ -77,7 +77,7 @@ public sealed class HeaderSpamTests
             {
                 if (message is not GetHeaders ask || spam is null || spam.After(ask.Locator[0]).Count == 0) return;
                 asked++;
-                context.Send(from, new HeadersMessage(HeaderBytes.Write([.. spam.Beginning.Take(Locator.MostHeaders - 1)])));
+                context.Send(from, new HeadersMessage(HeaderBytes.Write([.. spam.Beginning.Take(Locator.MaxHeaders - 1)])));
             },
             context =>
             {
@@ -89,7 +89,7 @@ public sealed class HeaderSpamTests
             }));
         var parts = town.Until(14.1).Node(1).Inside!;
 
-        Assert.Equal((1, (2 * Locator.MostHeaders) - 1), (asked, parts.Headers.LowWorkHeaders));
+        Assert.Equal((1, (2 * Locator.MaxHeaders) - 1), (asked, parts.Headers.LowWorkHeaders));
         Assert.Null(parts.Connections.Find(NodeId.Node(5))!.Chain.Presync);
     }
 
@@ -112,7 +112,7 @@ public sealed class HeaderSpamTests
         var last = Hash256.Zero;
         for (var headers = spam.Beginning; headers.Count > 0; headers = spam.After(last))
         {
-            Assert.Equal(Locator.MostHeaders, headers.Count);
+            Assert.Equal(Locator.MaxHeaders, headers.Count);
             foreach (var header in headers) Assert.Null(tree.Add(header.Header, end.ToUnixTimeSeconds(), out _));
             last = headers[^1].Hash;
         }

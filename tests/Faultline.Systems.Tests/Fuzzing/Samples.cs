@@ -46,7 +46,7 @@ internal sealed class Samples(Prng random)
         [.. Enumerable.Range(0, 1 + random.Below(3)).Select(_ => new TransactionInput(new OutPoint(Hash(), (uint)random.Below(9)), Bytes(65), Bytes(64), uint.MaxValue))],
         [.. Enumerable.Range(0, 1 + random.Below(3)).Select(_ => random.Below(4) == 0
             ? TransactionOutput.Carrying(Bytes(random.Below(40)))
-            : TransactionOutput.To(random.Below(Money.Most), Hash()))],
+            : TransactionOutput.To(random.Below(Money.Max), Hash()))],
         (uint)random.Below(1_000));
 
     /// <summary>A block that can be encoded and decoded; it need not follow any rule.</summary>

@@ -99,7 +99,7 @@ public sealed class RunTraceTests
     {
         var trace = Record(Run(Store with { Rate = 1_500, Clients = 40, Duration = At(10) }, new CrashFault { Start = At(4), End = At(6), Nodes = [NodeId.Node(1)] }));
 
-        Assert.InRange(trace.Items.Count, 5_000, RunTrace.MostSteps);
+        Assert.InRange(trace.Items.Count, 5_000, RunTrace.MaxSteps);
         Assert.InRange(trace.Window.Focus.From, trace.From, trace.Until);
         Assert.True(trace.Until - trace.From < TimeSpan.FromSeconds(15));
         Assert.Equal((5 + 16, 24), (trace.Lines.Count, trace.ClientsLeftOut));

@@ -38,7 +38,7 @@ internal sealed class ChatTransaction(SqliteConnection connection, SqliteTransac
     {
         if (!ChatLimits.IsName(signUp.User) || !ChatLimits.IsSecret(signUp.PasswordHash)) return Refuse(ChatRefusal.BadName);
         if (HashOf(signUp.User) is { } hash) return hash == signUp.PasswordHash ? ChatDone.Instance : Refuse(ChatRefusal.NameTaken);
-        if (Number("SELECT count(*) FROM users") >= ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+        if (Number("SELECT count(*) FROM users") >= ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
         return Done("INSERT INTO users VALUES ($1, $2, 0, 0, 0)", signUp.User, signUp.PasswordHash);
     }
 
@@ -65,12 +65,12 @@ internal sealed class ChatTransaction(SqliteConnection connection, SqliteTransac
         if (!ChatLimits.IsName(room)) return Refuse(ChatRefusal.BadName);
         if (Number("SELECT count(*) FROM rooms WHERE name = $1", room) == 0)
         {
-            if (Number("SELECT count(*) FROM rooms") >= ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+            if (Number("SELECT count(*) FROM rooms") >= ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
             Done("INSERT INTO rooms VALUES ($1, 0)", room);
         }
 
         if (Number("SELECT count(*) FROM members WHERE room = $1 AND user = $2", room, user) == 1) return ChatDone.Instance;
-        if (Number("SELECT count(*) FROM members") >= 10L * ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+        if (Number("SELECT count(*) FROM members") >= 10L * ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
         return Done("INSERT INTO members VALUES ($1, $2, 0)", room, user);
     }
 

@@ -8,12 +8,16 @@ namespace Faultline.Simulation.Clients;
 /// </summary>
 /// <remarks>
 /// This is an open load: operations are wanted independently of responses. A client has one open operation at a time. Others wait, up to
-/// <see cref="MostWaiting"/> per client, and fail unsent beyond that.
+/// <see cref="MaxWaiting"/> per client, and fail unsent beyond that.
 /// </remarks>
 public sealed class ClientLoad : WorldObserver, ILoadedSystem
 {
     /// <summary>The maximum number of waiting operations per client. Further ones fail at once.</summary>
-    public const int MostWaiting = 32;
+    public const int MaxWaiting = 32;
+
+    /// <inheritdoc cref="MaxWaiting"/>
+    [Obsolete("Use MaxWaiting.")]
+    public const int MostWaiting = MaxWaiting;
 
     private readonly World _world;
     private readonly IReadOnlyList<NodeId> _hosts;
@@ -62,7 +66,7 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
     {
         (_world, _hosts) = (world, hosts);
         _requests = new long[hosts.Count];
-        _users = new UserDriver(this, demand, hosts.Count, hosts.Count, MostWaiting);
+        _users = new UserDriver(this, demand, hosts.Count, hosts.Count, MaxWaiting);
         _wishes =
         [
             .. hosts.Select((_, user) => new WorldAction($"user {user + 1} wants something", () => _users.Wake(user))),

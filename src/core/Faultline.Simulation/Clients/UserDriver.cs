@@ -17,7 +17,7 @@ public sealed class UserDriver
 
     private readonly ILoadedSystem _system;
     private readonly Demand _demand;
-    private readonly int _mostWaiting;
+    private readonly int _maxWaiting;
     private readonly ClientHistory _history;
     private readonly HistoryEntry?[] _open;
     private readonly UserQueue[] _queues;
@@ -32,7 +32,7 @@ public sealed class UserDriver
     /// <param name="maxWaiting">The maximum number of operations in a queue.</param>
     public UserDriver(ILoadedSystem system, Demand demand, int clients, int queues, int maxWaiting)
     {
-        (_system, _demand, _mostWaiting) = (system, demand, maxWaiting);
+        (_system, _demand, _maxWaiting) = (system, demand, maxWaiting);
         _history = new ClientHistory(clients);
         _open = new HistoryEntry?[clients];
         _queues = new UserQueue[queues];
@@ -89,7 +89,7 @@ public sealed class UserDriver
     {
         _wanted.Add(time);
         var waiting = _queues[queue].Waiting;
-        if (waiting.Count >= _mostWaiting)
+        if (waiting.Count >= _maxWaiting)
         {
             // The oldest is given up for the new one, so that no user waits forever. A queue's first client has the queue's number.
             _history.GiveUp(

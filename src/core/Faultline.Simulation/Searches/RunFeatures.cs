@@ -53,7 +53,6 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
     private readonly Dictionary<string, ulong> _heard = [];
     private readonly List<Election> _elections = [];
 
-    /// <inheritdoc/>
     public override bool WantsTrace => true;
 
     /// <summary>The elections in this run, in order.</summary>
@@ -113,7 +112,6 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
     internal override bool Wants(TraceKind kind) => kind is TraceKind.Arrived or TraceKind.Timer or TraceKind.DiskDone
         or TraceKind.Started or TraceKind.Stopped or TraceKind.Requested or TraceKind.Answered or TraceKind.FaultBegan;
 
-    /// <inheritdoc/>
     public override void OnTrace(in TraceEntry entry)
     {
         switch (entry.Kind)
@@ -147,7 +145,6 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         }
     }
 
-    /// <inheritdoc/>
     public override void OnNodeEvent(TimeSpan time, NodeId node, in NodeEvent nodeEvent)
     {
         var host = MemoryOf(node);

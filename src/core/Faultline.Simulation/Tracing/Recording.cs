@@ -10,10 +10,14 @@ namespace Faultline.Simulation.Tracing;
 /// <param name="from">The start of the window.</param>
 /// <param name="until">The end of the window, inclusive.</param>
 /// <param name="most">The maximum number of entries; later ones are omitted.</param>
-public sealed class Recording(TimeSpan from, TimeSpan until, int most = Recording.MostEntries) : WorldObserver
+public sealed class Recording(TimeSpan from, TimeSpan until, int most = Recording.MaxEntries) : WorldObserver
 {
     /// <summary>The default maximum number of entries, of about 100 bytes each without messages.</summary>
-    public const int MostEntries = 5_000_000;
+    public const int MaxEntries = 5_000_000;
+
+    /// <inheritdoc cref="MaxEntries"/>
+    [Obsolete("Use MaxEntries.")]
+    public const int MostEntries = MaxEntries;
 
     private readonly List<TraceEntry> _entries = [];
 

@@ -10,10 +10,18 @@ namespace Faultline.Simulation.Tracing;
 public sealed record RunTrace
 {
     /// <summary>The maximum number of steps. If there are more, those closest to the decisive moments are kept.</summary>
-    public const int MostSteps = 20_000;
+    public const int MaxSteps = 20_000;
+
+    /// <inheritdoc cref="MaxSteps"/>
+    [Obsolete("Use MaxSteps.")]
+    public const int MostSteps = MaxSteps;
 
     /// <summary>The maximum number of client operations.</summary>
-    public const int MostOperations = 5_000;
+    public const int MaxOperations = 5_000;
+
+    /// <inheritdoc cref="MaxOperations"/>
+    [Obsolete("Use MaxOperations.")]
+    public const int MostOperations = MaxOperations;
 
     /// <summary>The recorded moments.</summary>
     public required DecisiveWindow Window { get; init; }

@@ -10,7 +10,11 @@ namespace Faultline.Simulation.Tracing;
 public sealed class Trace
 {
     /// <summary>The maximum number of fingerprints (32 MiB). Later events still change the hash.</summary>
-    public const int MostFingerprints = 1 << 24;
+    public const int MaxFingerprints = 1 << 24;
+
+    /// <inheritdoc cref="MaxFingerprints"/>
+    [Obsolete("Use MaxFingerprints.")]
+    public const int MostFingerprints = MaxFingerprints;
 
     private const int ManyFingerprints = 1 << 19;
 
@@ -35,7 +39,7 @@ public sealed class Trace
     public long Events { get; private set; }
 
     /// <summary>The fingerprints so far, one per event.</summary>
-    public ReadOnlySpan<ushort> Fingerprints => _fingerprints.AsSpan(0, Keeps ? (int)Math.Min(Events, MostFingerprints) : 0);
+    public ReadOnlySpan<ushort> Fingerprints => _fingerprints.AsSpan(0, Keeps ? (int)Math.Min(Events, MaxFingerprints) : 0);
 
     /// <summary>The first event at which the run diverges from the run it is compared with, from 0; -1 if there is none.</summary>
     public long DivergedAt { get; private set; } = -1;
@@ -66,13 +70,13 @@ public sealed class Trace
     {
         var fingerprint = unchecked((ushort)_hash);
         var number = Events++;
-        if (Keeps && number < MostFingerprints)
+        if (Keeps && number < MaxFingerprints)
         {
             if (number == _fingerprints.Length) MakeRoom();
             _fingerprints[number] = fingerprint;
         }
 
-        if (_expected is null || DivergedAt >= 0 || number >= MostFingerprints) return false;
+        if (_expected is null || DivergedAt >= 0 || number >= MaxFingerprints) return false;
         if (number < _expected.Length && _expected[number] == fingerprint) return false;
         DivergedAt = number;
         return true;
@@ -81,7 +85,7 @@ public sealed class Trace
     /// <summary>Each large array costs a collection of the whole heap, so there is only one. Its unused part costs no memory.</summary>
     private void MakeRoom()
     {
-        var length = _fingerprints.Length < ManyFingerprints ? 2 * _fingerprints.Length : MostFingerprints;
+        var length = _fingerprints.Length < ManyFingerprints ? 2 * _fingerprints.Length : MaxFingerprints;
         var larger = GC.AllocateUninitializedArray<ushort>(length);
         _fingerprints.CopyTo(larger, 0);
         _fingerprints = larger;

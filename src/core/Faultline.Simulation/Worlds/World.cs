@@ -25,7 +25,7 @@ public sealed class World
     private const long AtOnce = 10 * TimeSpan.TicksPerMillisecond;
 
     private readonly WorldOptions _options;
-    private readonly int _mostAtOnce;
+    private readonly int _maxAtOnce;
     private long _momentEnds;
     private int _eventsAtOnce;
 
@@ -39,7 +39,7 @@ public sealed class World
         Trace = new Trace(keepFingerprints, expected);
         Observers = new ObserverList(Events, Trace);
         Hosts = new HostTable(options);
-        _mostAtOnce = MaxEventsAtOnce + (100 * Hosts.Count);
+        _maxAtOnce = MaxEventsAtOnce + (100 * Hosts.Count);
         Network = new Network(options with { Cluster = Hosts.Ends });
         Punctuality = options.Plan.Timetable is { } timetable ? new Punctuality(timetable) : null;
         Messages = new MessagePath(Punctuality, options, Network, Hosts, Events, Trace, Observers);
@@ -320,13 +320,13 @@ public sealed class World
             Fail(default, item, "the simulator breaks a rule of its own: " + violation.Message);
         }
 
-        if (_eventsAtOnce > _mostAtOnce) FailWithLivelock(item);
+        if (_eventsAtOnce > _maxAtOnce) FailWithLivelock(item);
         EndEvent(item);
     }
 
     /// <remarks>A method of its own: the space for formatting a text would be cleared in every step.</remarks>
     private void FailWithLivelock(in WorldEvent item) =>
-        Fail(default, item, $"{_mostAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
+        Fail(default, item, $"{_maxAtOnce:N0} events within 10 ms of virtual time: a livelock, or messages that cause more and more");
 
     /// <summary>Handles an event that no host handles.</summary>
     private void HandleWithoutHost(in WorldEvent item)

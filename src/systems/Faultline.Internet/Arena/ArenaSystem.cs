@@ -39,19 +39,19 @@ public sealed class ArenaSystem : SystemDefinition
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster)
     {
-        List<Promise> promises =
+        List<Promise> guarantees =
         [
             new CheckedPromise("same-game", "every player has the state that the server has decided", static () => new SameGame()),
             new CheckedPromise("no-jumps", "while snapshots come regularly, nobody jumps on a player's screen", static () => new NoJumps()),
         ];
         if (new ArenaSettings(cluster.Options).Cheat != "none" && cluster.Clients.Count > 1)
         {
-            promises.Add(new CheckedPromise(
+            guarantees.Add(new CheckedPromise(
                 "fair-play", "a player who cheats kills at most twice as many others as an honest one",
                 () => new FairPlay(cluster.Clients.Count)));
         }
 
-        return [.. promises, Promise.Progress(TimeSpan.FromSeconds(20))];
+        return [.. guarantees, Promise.Progress(TimeSpan.FromSeconds(20))];
     }
 
     public override Node CreateNode(Cluster cluster, NodeId self)

@@ -56,7 +56,7 @@ public sealed class GossipSystem : SystemDefinition
                 $"{bound.TotalSeconds} s after an announcement and the last fault, everybody has it, unless its author has restarted",
             bound,
             times => new SameNews(settings, times));
-        if (settings.Protocol == GossipSettings.Plumtree) return [sameNews, FlatLoad.Promise, Promise.Progress(bound)];
+        if (settings.Protocol == GossipSettings.Plumtree) return [sameNews, FlatLoad.Guarantee, Promise.Progress(bound)];
         return
         [
             new CheckedPromise(
@@ -75,7 +75,7 @@ public sealed class GossipSystem : SystemDefinition
             new CheckedPromise(
                 "false-alarms", $"no member that works well suspects another one that works well {FalseAlarms.Limit} times",
                 static () => new FalseAlarms()),
-            FlatLoad.Promise,
+            FlatLoad.Guarantee,
             new CheckedPromise(
                 "enough-sends", "news is sent on as often as the number of members asks for", static () => new EnoughSends()),
             Promise.Progress(bound),

@@ -94,11 +94,11 @@ internal sealed class MailSettings(SystemOptions options)
 
     public TimeSpan Resend { get; } = options.Milliseconds("resend");
 
-    public int MostQueued { get; } = options.Number("queue");
+    public int MaxQueued { get; } = options.Number("queue");
 
     public bool DropsDoubles { get; } = options.IsOn("drop-doubles");
 
-    public int MostHops { get; } = options.Number("hops");
+    public int MaxHops { get; } = options.Number("hops");
 
     public TimeSpan Greylisting { get; } = TimeSpan.FromSeconds(options.Number("greylist"));
 

@@ -59,7 +59,7 @@ public sealed class MailSystem : SystemDefinition
                 "nobody gets mail in the name of a user who did not send it, or a report about a mail that he did not send",
                 () => new GenuineMail(world)),
             new CheckedPromise(
-                "bounded-queue", $"at most {world.Settings.MostQueued} mails and their reports wait in a server",
+                "bounded-queue", $"at most {world.Settings.MaxQueued} mails and their reports wait in a server",
                 () => new BoundedQueue(world)),
             Promise.Progress(TimeSpan.FromSeconds(20)),
         ];

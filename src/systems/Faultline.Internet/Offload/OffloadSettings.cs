@@ -78,7 +78,7 @@ internal sealed class OffloadSettings(SystemOptions options, bool isReal = false
 
     public TimeSpan BatchWait { get; } = options.Milliseconds("batch-wait");
 
-    public int MostWaiting { get; } = options.Number("queue", 1);
+    public int MaxWaiting { get; } = options.Number("queue", 1);
 
     public bool RefusesEarly { get; } = options.IsOn("refuse");
 

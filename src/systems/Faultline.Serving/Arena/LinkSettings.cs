@@ -8,16 +8,16 @@ namespace Faultline.Serving.Arena;
 public sealed record LinkSettings(int Latency, int Jitter, int Loss, int Duplication)
 {
     /// <summary>The highest latency that can be set, in milliseconds.</summary>
-    public const int MostLatency = 500;
+    public const int MaxLatency = 500;
     /// <summary>The highest jitter that can be set, in milliseconds.</summary>
-    public const int MostJitter = 200;
+    public const int MaxJitter = 200;
     /// <summary>The highest loss that can be set, in percent.</summary>
-    public const int MostLoss = 50;
+    public const int MaxLoss = 50;
     /// <summary>The highest duplication that can be set, in percent.</summary>
-    public const int MostDuplication = 50;
+    public const int MaxDuplication = 50;
 
     /// <summary>The settings, limited to the ranges that the page offers.</summary>
     public LinkSettings Limited() => new(
-        Math.Clamp(Latency, 0, MostLatency), Math.Clamp(Jitter, 0, MostJitter), Math.Clamp(Loss, 0, MostLoss),
-        Math.Clamp(Duplication, 0, MostDuplication));
+        Math.Clamp(Latency, 0, MaxLatency), Math.Clamp(Jitter, 0, MaxJitter), Math.Clamp(Loss, 0, MaxLoss),
+        Math.Clamp(Duplication, 0, MaxDuplication));
 }

@@ -8,7 +8,7 @@ namespace Faultline.Serving.Mail;
 internal sealed class NoMemoryException() : IOException("the connections hold too much data");
 
 /// <summary>A connection over which lines and mails go. It ends if the other end is silent for too long.</summary>
-internal sealed class TextConnection(Socket socket, int mostContent) : IDisposable
+internal sealed class TextConnection(Socket socket, int maxContent) : IDisposable
 {
     private const int FirstOutput = 1024;
 
@@ -21,7 +21,7 @@ internal sealed class TextConnection(Socket socket, int mostContent) : IDisposab
     private int _held;
 
     /// <summary>The received input.</summary>
-    public SmtpInput Input { get; } = new(mostContent);
+    public SmtpInput Input { get; } = new(maxContent);
 
     public void Write(string line) => SmtpOutput.WriteLine(_output, line);
 

@@ -302,7 +302,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
             }
         }
 
-        if (headers.Length < Locator.MostHeaders)
+        if (headers.Length < Locator.MaxHeaders)
         {
             _heardFrom.Add(peer.Id);
             if (!parts.Headers.IsFarBehind(context)) parts.Headers.AskTheOthers(context, parts.Connections);
@@ -463,7 +463,7 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
         spam.Grow(context.Random, context.Clock.GetUtcNow());
         foreach (var peer in parts.Connections.Open)
         {
-            if (!peer.RelaysBlocks || spam.Length < peer.Chain.FloodedWith + Locator.MostHeaders) continue;
+            if (!peer.RelaysBlocks || spam.Length < peer.Chain.FloodedWith + Locator.MaxHeaders) continue;
             peer.Chain.FloodedWith = spam.Length;
             context.Send(peer.Id, new Messages.Headers(HeaderBytes.Write(spam.Beginning)));
         }

@@ -13,7 +13,11 @@ public sealed record ChatLimits(int MessageCharacters = 4_000, int PostBurst = 2
     public const int SecretCharacters = 256;
 
     /// <summary>The maximum number of users, and of rooms.</summary>
-    public const int Most = 100_000;
+    public const int Max = 100_000;
+
+    /// <inheritdoc cref="Max"/>
+    [Obsolete("Use Max.")]
+    public const int Most = Max;
 
     /// <summary>The maximum number of messages per page.</summary>
     public const int PageMessages = 200;

@@ -95,7 +95,7 @@ internal sealed class ChatMachine(int sessionCapacity, ChatLimits limits) : Sess
         if (!ChatLimits.IsName(signUp.User) || !ChatLimits.IsSecret(signUp.PasswordHash)) return Refuse(ChatRefusal.BadName);
         if (_users.Find(signUp.User) is { } known)
             return known.PasswordHash == signUp.PasswordHash ? ChatDone.Instance : Refuse(ChatRefusal.NameTaken);
-        if (_users.Count >= ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+        if (_users.Count >= ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
         _users.Add(new ChatUser(signUp.User, signUp.PasswordHash));
         return ChatDone.Instance;
     }
@@ -121,12 +121,12 @@ internal sealed class ChatMachine(int sessionCapacity, ChatLimits limits) : Sess
         if (!ChatLimits.IsName(name)) return Refuse(ChatRefusal.BadName);
         if (!_rooms.TryGetValue(name, out var room))
         {
-            if (_rooms.Count >= ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+            if (_rooms.Count >= ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
             _rooms.Add(name, room = new Room());
         }
 
         if (room.Members.ContainsKey(user.Name)) return ChatDone.Instance;
-        if (_memberships >= 10L * ChatLimits.Most) return Refuse(ChatRefusal.TooMany);
+        if (_memberships >= 10L * ChatLimits.Max) return Refuse(ChatRefusal.TooMany);
         room.Members.Add(user.Name, 0);
         _memberships++;
         Invariant.Holds(_memberships >= room.Members.Count, $"memberships are those of rooms: {_memberships}, {room.Members.Count} in one");

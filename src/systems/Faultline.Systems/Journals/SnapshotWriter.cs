@@ -13,9 +13,9 @@ namespace Faultline.Systems.Journals;
 /// <typeparam name="TRecord">The journal's records.</typeparam>
 /// <param name="journal">The journal, in two files that take turns.</param>
 /// <param name="partOf">Creates the record of a part from the snapshot's index, the offset of the part and its bytes.</param>
-/// <param name="mostPartBytes">The maximum length of a part, in bytes.</param>
+/// <param name="maxPartBytes">The maximum length of a part, in bytes.</param>
 internal sealed class SnapshotWriter<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.All)] TRecord>(
-    Journal<TRecord> journal, Func<long, long, ReadOnlyMemory<byte>, TRecord> partOf, int mostPartBytes = int.MaxValue)
+    Journal<TRecord> journal, Func<long, long, ReadOnlyMemory<byte>, TRecord> partOf, int maxPartBytes = int.MaxValue)
     where TRecord : class
 {
     /// <summary>Clients wait for the sync of a part: a larger one would take too long, unless they write as much themselves.</summary>
@@ -93,7 +93,7 @@ internal sealed class SnapshotWriter<[DynamicallyAccessedMembers(DynamicallyAcce
 
         var behind = (2 * (journal.BytesRecorded - _recordedBefore)) - _length;
         if (behind <= MaxPartBytes && Rests(context)) return null;
-        var most = Math.Min(mostPartBytes, (int)Math.Clamp(behind, MaxPartBytes, MaxHurriedPartBytes));
+        var most = Math.Min(maxPartBytes, (int)Math.Clamp(behind, MaxPartBytes, MaxHurriedPartBytes));
         while (_part.WrittenCount < most)
         {
             if (_rest.IsEmpty && !_state.MoveNext())

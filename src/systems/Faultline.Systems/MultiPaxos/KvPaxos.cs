@@ -31,7 +31,6 @@ public sealed class KvPaxos : SystemDefinition
     /// Few large batches instead of many small ones: each takes a round of messages and a sync of every disk. Few large parts of a
     /// snapshot, of which each takes a round as well. Sessions for twice the clients that one load may have.
     /// </remarks>
-    /// <inheritdoc />
     public override IReadOnlyDictionary<string, string> RealDefaults => new SortedDictionary<string, string>(StringComparer.Ordinal)
     {
         ["batch"] = "1000",

@@ -23,7 +23,6 @@ public sealed class KvPbft : SystemDefinition
     /// Few large batches instead of many small ones, and many groups of keys, because a real state may be large. Real disks and processors
     /// stall now and then, which is no reason to replace a primary.
     /// </remarks>
-    /// <inheritdoc />
     public override IReadOnlyDictionary<string, string> RealDefaults => new SortedDictionary<string, string>(StringComparer.Ordinal)
     {
         ["batch"] = "1000",

@@ -36,29 +36,28 @@ public sealed class KvQuorum : SystemDefinition
     public override MessageCodec Codec { get; } = MessageCodec.For<QuorumMessage>();
 
     /// <summary>Exactly what the options allow: where a read may miss the last write, nobody is promised to see it.</summary>
-    /// <inheritdoc />
     public override IReadOnlyList<Promise> Promises(Cluster cluster)
     {
         var settings = new QuorumSettings(cluster);
-        var promises = new List<Promise>();
+        var guarantees = new List<Promise>();
 
         // A deleted key that is forgotten too early can come back.
         var keepsAll = settings is { KeepsSiblings: true, SendsContext: true, ConfirmsCollection: true };
         if (settings.IsAtomic)
         {
-            promises.Add(Promise.Linearizable);
+            guarantees.Add(Promise.Linearizable);
         }
         else if (settings is { QuorumsMeet: true, IsSloppy: false, HasFixedMembers: true, ConfirmsCollection: true })
         {
-            promises.AddRange([Promise.ReadYourWrites, Promise.MonotonicWrites]);
+            guarantees.AddRange([Promise.ReadYourWrites, Promise.MonotonicWrites]);
 
             // The last writer by clocks that differ may be an earlier one.
-            if (keepsAll) promises.Add(Promise.BoundedStaleness(TimeSpan.Zero));
+            if (keepsAll) guarantees.Add(Promise.BoundedStaleness(TimeSpan.Zero));
         }
 
-        if (keepsAll) promises.Add(Promise.NoLostWrites(Repaired));
-        if (settings is { Hints: true } or { ReadRepair: true } or { AntiEntropy.Ticks: > 0 }) promises.Add(Promise.Convergence(Repaired));
-        return [.. promises, Promise.Progress(TimeSpan.FromSeconds(10))];
+        if (keepsAll) guarantees.Add(Promise.NoLostWrites(Repaired));
+        if (settings is { Hints: true } or { ReadRepair: true } or { AntiEntropy.Ticks: > 0 }) guarantees.Add(Promise.Convergence(Repaired));
+        return [.. guarantees, Promise.Progress(TimeSpan.FromSeconds(10))];
     }
 
     public override FaultTolerance Tolerates(Cluster cluster)

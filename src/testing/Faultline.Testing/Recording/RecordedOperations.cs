@@ -15,7 +15,7 @@ internal sealed class RecordedOperations
         var entries = simulation.Histories
             .SelectMany(static (history, place) => history.Recorder.ToHistory().Entries.Select(entry => (history.Start, place, entry)))
             .Where(one => !one.entry.HasEnded || one.Start + one.entry.Completed.Time >= stretch.From)
-            .TakeLast(RunTrace.MostOperations).ToList();
+            .TakeLast(RunTrace.MaxOperations).ToList();
         var users = entries.OrderByDescending(static one => one.entry.Invoked.Time)
             .Select(static one => (one.place, one.entry.Process)).Distinct().ToList();
         LinesLeftOut = Math.Max(0, users.Count - MaxUsers);

@@ -32,7 +32,7 @@ public sealed class RealLoad : ILoadedSystem
     private RealLoad(ClientPool clients, Workload workload, RealLoadRequest request)
     {
         (_clients, _request) = (clients, request);
-        var (queues, maxWaiting) = request.AsSimulated ? (clients.Count, ClientLoad.MostWaiting) : (1, MaxWaiting);
+        var (queues, maxWaiting) = request.AsSimulated ? (clients.Count, ClientLoad.MaxWaiting) : (1, MaxWaiting);
         _users = new UserDriver(
             this, new DrawnDemand(workload, queues, clients.Count, request.Seed, request.Rate, request.Duration), clients.Count, queues,
             maxWaiting)

@@ -32,7 +32,7 @@ public static class DecisiveMoments
     /// <param name="report">The report of the run.</param>
     /// <param name="steps">The desired number of steps.</param>
     /// <returns>The period.</returns>
-    public static DecisiveWindow Of(RunReport report, int steps = RunTrace.MostSteps)
+    public static DecisiveWindow Of(RunReport report, int steps = RunTrace.MaxSteps)
     {
         var broken = report.Promises.Where(static guarantee => guarantee.Result.Verdict is Verdict.Broken or Verdict.Exceeded)
             .OrderBy(static guarantee => guarantee.Result.Verdict).ToList();

@@ -30,7 +30,7 @@ public static class MomentRecorder
         stepper.GoTo(Math.Clamp(stepper.Position, first, last), cancellation);
         var until = position + EventsAfter;
         var from = stepper.Now;
-        var recording = new WindowRecording([new Stretch(from, TimeSpan.MaxValue)], RunTrace.MostSteps);
+        var recording = new WindowRecording([new Stretch(from, TimeSpan.MaxValue)], RunTrace.MaxSteps);
         foreach (var host in stepper.Setup.Hosts.Nodes.Where(host => stepper.NodeOn(host) is null))
             recording.OnTrace(new TraceEntry(stepper.Position, from, TraceKind.Stopped, host, default, 0, null));
         while (stepper.Position < until && !cancellation.IsCancellationRequested && stepper.Forward())

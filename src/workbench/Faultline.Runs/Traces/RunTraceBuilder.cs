@@ -8,7 +8,7 @@ internal static class RunTraceBuilder
 {
     public static RunTrace Build(TracedRun run, DecisiveWindow window, WindowRecording recording)
     {
-        var steps = new NearestSteps(window, recording, RunTrace.MostSteps);
+        var steps = new NearestSteps(window, recording, RunTrace.MaxSteps);
         var lines = new TraceLines(run, window);
         window = window with { Stretches = steps.Stretches };
         var items = new TraceItems(lines.Of, static entry => (TraceWords.Name(entry), Text(entry)));

@@ -32,7 +32,7 @@ public static class TraceRecorder
     public static RunTrace Record(CompletedRun run, RunOptions options)
     {
         var window = DecisiveMoments.Of(run.Report);
-        var recording = new WindowRecording(window.Stretches, 20 * RunTrace.MostSteps);
+        var recording = new WindowRecording(window.Stretches, 20 * RunTrace.MaxSteps);
         if (run.Steps is { } steps)
         {
             foreach (var step in steps.Entries) recording.OnTrace(step);

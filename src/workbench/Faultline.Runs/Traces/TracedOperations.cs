@@ -34,7 +34,7 @@ internal sealed class TracedOperations
                 .Where(entry => decisive.Contains(entry.Invoked.Index) || IsWithin(entry))
                 .OrderByDescending(entry => decisive.Contains(entry.Invoked.Index))
                 .ThenBy(entry => DecisiveMoments.Distance(window.Focus, entry.Invoked.Time))
-                .Take(RunTrace.MostOperations)
+                .Take(RunTrace.MaxOperations)
                 .OrderBy(static entry => entry.Invoked),
         ];
         _answers = new long[_entries.Count];

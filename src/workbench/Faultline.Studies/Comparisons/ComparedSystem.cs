@@ -85,7 +85,7 @@ internal sealed class ComparedSystem(string name, SystemDefinition definition, R
         var options = new SortedDictionary<string, string>(variant.Options.ToDictionary(), StringComparer.Ordinal);
         if (options.ContainsKey(Depth) || system.Options.All(static option => option.Name != Depth)) return options;
         options[Depth] = (finality.Confirmations ?? throw new BadInputException(
-            $"no {DoubleSpendOdds.MostConfirmations} blocks make an answer of {system.Name} as final as that: "
+            $"no {DoubleSpendOdds.MaxConfirmations} blocks make an answer of {system.Name} as final as that: "
             + "give a higher --final or a lower --attacker")).ToString(global::System.Globalization.CultureInfo.InvariantCulture);
         return options;
     }

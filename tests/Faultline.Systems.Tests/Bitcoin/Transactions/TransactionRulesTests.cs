@@ -20,11 +20,11 @@ public sealed class TransactionRulesTests
 
     [Fact]
     public void An_amount_cannot_be_more_than_there_is() =>
-        Assert.Equal("bad-txns-vout-toolarge", Broken([Input(1)], [TransactionOutput.To(Money.Most + 1, Lock)]));
+        Assert.Equal("bad-txns-vout-toolarge", Broken([Input(1)], [TransactionOutput.To(Money.Max + 1, Lock)]));
 
     [Theory]
-    [InlineData(Money.Most, 1)]
-    [InlineData(Money.Most, Money.Most)]
+    [InlineData(Money.Max, 1)]
+    [InlineData(Money.Max, Money.Max)]
     public void CVE_2010_5139_The_sum_of_the_amounts_cannot_be_more_than_there_is_either(long first, long second) => Assert.Equal(
         "bad-txns-txouttotal-toolarge", Broken([Input(1)], [TransactionOutput.To(first, Lock), TransactionOutput.To(second, Lock)]));
 

@@ -40,7 +40,7 @@ internal sealed class FlatLoad : MemberCheck
 
     private readonly SortedDictionary<NodeId, (TimeSpan First, TimeSpan Last, long Packets)> _sent = [];
 
-    public static CheckedPromise Promise { get; } = new(
+    public static CheckedPromise Guarantee { get; } = new(
         "flat-load", $"a member sends at most {Limit} packets a second on average, however many members there are",
         static () => new FlatLoad());
 

@@ -161,8 +161,8 @@ internal sealed class BoundedQueue(MailWorld world) : RunCheck
         _looked++;
 
         // For each mail, one report may wait as well.
-        if (count > 2L * world.Settings.MostQueued)
-            Violations.Add(time, () => $"{count} mails wait in {node}; {world.Settings.MostQueued} may");
+        if (count > 2L * world.Settings.MaxQueued)
+            Violations.Add(time, () => $"{count} mails wait in {node}; {world.Settings.MaxQueued} may");
     }
 
     public override CheckResult Conclude(History history) => Violations.Conclude(_looked, "mails to send on");

@@ -106,7 +106,7 @@ internal sealed class Reception(MailWorld world, MailStore store, NodeId self)
         if (Settings.Mistake != MailSettings.RawLines) bytes = SmtpOutput.Normalize(bytes);
         else if (TakeSmuggled(context, session, content)) return;
         var headers = MailHeaders.Read(bytes.Span);
-        if (Settings.MostHops > 0 && headers.Hops >= Settings.MostHops)
+        if (Settings.MaxHops > 0 && headers.Hops >= Settings.MaxHops)
         {
             Say(context, new SmtpReply(554, "5.4.6 The mail has come through too many servers: two of them may forward to each other"));
         }

@@ -49,7 +49,7 @@ internal sealed class MailStore(MailWorld world, NodeId self)
         !IsReady ? new SmtpReply(451, "4.3.0 The server is starting")
         : _items.Trouble == StorageStatus.Full || _items.Bytes > MaxBytes ? Refuse(452, "4.3.1 The disk is full")
         : _items.Trouble != StorageStatus.Ok ? Refuse(451, "4.3.0 The disk fails at the moment")
-        : Waiting >= Settings.MostQueued && Settings.Mistake != MailSettings.EndlessQueue ? new SmtpReply(452, "4.3.1 Too many mails wait")
+        : Waiting >= Settings.MaxQueued && Settings.Mistake != MailSettings.EndlessQueue ? new SmtpReply(452, "4.3.1 Too many mails wait")
         : null;
 
     /// <summary>See <see cref="Node.CheckInvariants"/>.</summary>

@@ -15,8 +15,8 @@ internal enum LineProblem
 }
 
 /// <summary>Splits the bytes of a connection into lines and mails.</summary>
-/// <param name="mostContent">The maximum size of a mail, in bytes.</param>
-internal sealed class SmtpInput(int mostContent)
+/// <param name="maxContent">The maximum size of a mail, in bytes.</param>
+internal sealed class SmtpInput(int maxContent)
 {
     /// <summary>The longest line with its end.</summary>
     public const int MaxLine = 1000;
@@ -118,7 +118,7 @@ internal sealed class SmtpInput(int mostContent)
             // All but a beginning of the end.
             const int kept = 4;
             _scanned = Math.Max(0, Rest.Length - kept);
-            if (Rest.Length > mostContent)
+            if (Rest.Length > maxContent)
             {
                 _isTooLarge = true;
                 Take(_scanned);
@@ -128,7 +128,7 @@ internal sealed class SmtpInput(int mostContent)
         }
 
         var length = _scanned + end + 2;
-        if (!_isTooLarge && length <= mostContent) content = SmtpOutput.Unstuff(Rest[..length]);
+        if (!_isTooLarge && length <= maxContent) content = SmtpOutput.Unstuff(Rest[..length]);
         Take(length + SmtpOutput.End.Length);
         (_isInContent, _isTooLarge) = (false, false);
         return true;

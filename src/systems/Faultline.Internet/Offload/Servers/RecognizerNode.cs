@@ -19,7 +19,7 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
 
     public override void CheckInvariants()
     {
-        Invariant.Holds(_clips.Count <= settings.MostWaiting, $"a server holds at most {settings.MostWaiting} recordings: {_clips.Count}");
+        Invariant.Holds(_clips.Count <= settings.MaxWaiting, $"a server holds at most {settings.MaxWaiting} recordings: {_clips.Count}");
         Invariant.Holds(
             _atWork.Count <= settings.Batch, $"a server recognizes at most {settings.Batch} recordings at once: {_atWork.Count}");
         Invariant.Holds(
@@ -86,8 +86,8 @@ internal sealed class RecognizerNode(OffloadSettings settings, bool isSlow) : No
         {
             var left = TimeSpan.FromMilliseconds(part.Left);
             var wait = WaitOfNext(context);
-            if (_clips.Count >= settings.MostWaiting && clip is null) Forget(context);
-            if ((_clips.Count >= settings.MostWaiting && clip is null)
+            if (_clips.Count >= settings.MaxWaiting && clip is null) Forget(context);
+            if ((_clips.Count >= settings.MaxWaiting && clip is null)
                 || (settings.RefusesEarly && wait + TimeOf(recordings: 1) > left))
             {
                 context.Send(device, new Refused(part.Clip, (int)wait.TotalMilliseconds));

@@ -7,7 +7,11 @@ namespace Faultline.Systems.Bitcoin.Attacks;
 public static class DoubleSpendOdds
 {
     /// <summary>The maximum number of confirmations to consider.</summary>
-    public const int MostConfirmations = 1_000;
+    public const int MaxConfirmations = 1_000;
+
+    /// <inheritdoc cref="MaxConfirmations"/>
+    [Obsolete("Use MaxConfirmations.")]
+    public const int MostConfirmations = MaxConfirmations;
 
     /// <summary>Gets Nakamoto's estimate (Bitcoin, section 11), which assumes that honest blocks come at their average rate.</summary>
     /// <param name="share">The attacker's share of the hash rate: 0 to 1.</param>
@@ -62,10 +66,10 @@ public static class DoubleSpendOdds
     /// <summary>Gets the number of confirmations after which a payment is safe, according to <see cref="Rosenfeld"/>.</summary>
     /// <param name="share">The attacker's share of the hash rate: 0 to 1.</param>
     /// <param name="risk">The maximum acceptable probability of a reversal.</param>
-    /// <returns>The number of confirmations; null if <see cref="MostConfirmations"/> are not enough.</returns>
+    /// <returns>The number of confirmations; null if <see cref="MaxConfirmations"/> are not enough.</returns>
     public static int? ConfirmationsFor(double share, double risk)
     {
-        for (var confirmations = 1; confirmations <= MostConfirmations; confirmations++)
+        for (var confirmations = 1; confirmations <= MaxConfirmations; confirmations++)
             if (Rosenfeld(share, confirmations) <= risk)
                 return confirmations;
         return null;

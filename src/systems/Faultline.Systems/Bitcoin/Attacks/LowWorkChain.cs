@@ -21,7 +21,7 @@ internal sealed class LowWorkChain(
     NetworkParameters parameters, HeaderEntry first, IProofOfWork proof, double hashesPerSecond, HashRateShock? shock)
 {
     /// <summary>The maximum number of headers: eight full messages.</summary>
-    public const int Max = 8 * Locator.MostHeaders;
+    public const int Max = 8 * Locator.MaxHeaders;
 
     private readonly List<HeaderEntry> _headers = [];
     private readonly Dictionary<Hash256, int> _places = [];
@@ -62,5 +62,5 @@ internal sealed class LowWorkChain(
         return shock is null ? wait : shock.Adjust(wait, now);
     }
 
-    private List<HeaderEntry> From(int place) => _headers.GetRange(place, Math.Min(Locator.MostHeaders, _headers.Count - place));
+    private List<HeaderEntry> From(int place) => _headers.GetRange(place, Math.Min(Locator.MaxHeaders, _headers.Count - place));
 }

@@ -29,7 +29,7 @@ public sealed class BlockTree
     private readonly List<HeaderEntry> _order = [];
     private readonly Dictionary<HeaderEntry, List<HeaderEntry>> _waiting = [];
     private int _completed;
-    private int _mostSideHeaders;
+    private int _maxSideHeaders;
 
     /// <summary>Creates a tree with the genesis block.</summary>
     /// <param name="pool">Shares headers with other nodes in the process.</param>
@@ -37,7 +37,7 @@ public sealed class BlockTree
     {
         ArgumentNullException.ThrowIfNull(pool);
         _pool = pool;
-        _mostSideHeaders = pool.Parameters.MostSideHeaders;
+        _maxSideHeaders = pool.Parameters.MostSideHeaders;
         BestHeader = BestBlock = pool.Genesis;
         Keep(pool.Genesis);
         AddData(pool.Genesis);
@@ -182,7 +182,7 @@ public sealed class BlockTree
         _seen.Add(entry, new Seen(BlockStatus.HeaderValid, 0));
         _order.Add(entry);
         if (HasMoreWork(entry, BestHeader)) BestHeader = entry;
-        if (SideHeaders > _mostSideHeaders) ForgetPoorBranches(entry);
+        if (SideHeaders > _maxSideHeaders) ForgetPoorBranches(entry);
     }
 
     /// <summary>Completes all blocks that waited for this one, without recursion, because a chain may be long.</summary>
@@ -246,7 +246,7 @@ public sealed class BlockTree
         _order.RemoveAll(entry => forgotten.Contains(entry) && Forget(entry));
         // Blocks with data are never discarded. If they fill the limit, wait for more headers before trying again.
         var quarter = Parameters.MostSideHeaders / 4;
-        _mostSideHeaders = Math.Max(Parameters.MostSideHeaders, SideHeaders + quarter);
+        _maxSideHeaders = Math.Max(Parameters.MostSideHeaders, SideHeaders + quarter);
     }
 
     private bool Forget(HeaderEntry entry)

@@ -6,10 +6,18 @@ namespace Faultline.Systems.Bitcoin.Headers;
 public static class Locator
 {
     /// <summary>The maximum number of hashes in a locator (Bitcoin Core, MAX_LOCATOR_SZ).</summary>
-    public const int MostHashes = 101;
+    public const int MaxHashes = 101;
+
+    /// <inheritdoc cref="MaxHashes"/>
+    [Obsolete("Use MaxHashes.")]
+    public const int MostHashes = MaxHashes;
 
     /// <summary>The maximum number of headers in a response (Bitcoin Core, MAX_HEADERS_RESULTS).</summary>
-    public const int MostHeaders = 2000;
+    public const int MaxHeaders = 2000;
+
+    /// <inheritdoc cref="MaxHeaders"/>
+    [Obsolete("Use MaxHeaders.")]
+    public const int MostHeaders = MaxHeaders;
 
     private const int SingleSteps = 10;
 
@@ -52,7 +60,7 @@ public static class Locator
     /// <param name="stop">The hash of the last block to return; zero for as many as possible.</param>
     /// <param name="most">The maximum number of blocks.</param>
     /// <returns>The blocks, oldest first.</returns>
-    public static IReadOnlyList<HeaderEntry> Following(HeaderEntry tip, HeaderEntry after, Hash256 stop, int most = MostHeaders)
+    public static IReadOnlyList<HeaderEntry> Following(HeaderEntry tip, HeaderEntry after, Hash256 stop, int most = MaxHeaders)
     {
         var blocks = new HeaderEntry[Math.Min(tip.Height - after.Height, most)];
         var at = tip.Ancestor(after.Height + blocks.Length);

@@ -21,9 +21,9 @@ internal static class MessageForm
         Inventory inventory => AreFew(inventory.Transactions, inventory.Blocks),
         GetData data => AreFew(data.Transactions, data.Blocks),
         NotFound notFound => AreFew(notFound.Transactions, notFound.Blocks),
-        GetHeaders get => get.Locator is { Length: <= Locator.MostHashes },
+        GetHeaders get => get.Locator is { Length: <= Locator.MaxHashes },
         Headers { Bytes: var bytes } =>
-            bytes is { Length: <= BlockHeader.Size * Locator.MostHeaders } && bytes.Length % BlockHeader.Size == 0,
+            bytes is { Length: <= BlockHeader.Size * Locator.MaxHeaders } && bytes.Length % BlockHeader.Size == 0,
         BlockMessage block => block is { Block: not null, Filler: >= 0 and <= MaxFiller },
         TransactionMessage transaction => transaction.Transaction is not null,
         CompactBlock compact => compact is { Header.Length: BlockHeader.Size, ShortIds: not null, Places: not null }

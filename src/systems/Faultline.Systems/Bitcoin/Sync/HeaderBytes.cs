@@ -16,7 +16,7 @@ internal static class HeaderBytes
     /// <summary>Parses headers; null if the bytes are invalid or there are too many.</summary>
     public static BlockHeader[]? Read(byte[] bytes)
     {
-        if (bytes.Length % BlockHeader.Size != 0 || bytes.Length / BlockHeader.Size > Locator.MostHeaders) return null;
+        if (bytes.Length % BlockHeader.Size != 0 || bytes.Length / BlockHeader.Size > Locator.MaxHeaders) return null;
         var headers = new BlockHeader[bytes.Length / BlockHeader.Size];
         for (var i = 0; i < headers.Length; i++) headers[i] = BlockHeader.From(bytes.AsSpan(BlockHeader.Size * i, BlockHeader.Size));
         return headers;

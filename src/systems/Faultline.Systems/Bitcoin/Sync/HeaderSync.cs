@@ -51,8 +51,8 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
     {
         // A chain with less than the minimum work is not announced.
         var end = tip();
-        var fork = Locator.FindFork(tree, end, message.Locator.Length > Locator.MostHashes
-            ? message.Locator[..Locator.MostHashes] : message.Locator);
+        var fork = Locator.FindFork(tree, end, message.Locator.Length > Locator.MaxHashes
+            ? message.Locator[..Locator.MaxHashes] : message.Locator);
         var entries = end.ChainWork < tree.Parameters.LeastChainWork ? [] : Locator.Following(end, fork, message.Stop);
         peer.Chain.Told = entries.Count > 0 ? entries[^1] : end;
         context.Send(peer.Id, new Messages.Headers(HeaderBytes.Write(entries)));
@@ -84,7 +84,7 @@ internal sealed class HeaderSync(BlockTree tree, Func<HeaderEntry> tip, SyncSett
             if (HeaderRules.CheckWork(header, previous, tree.Parameters) is { } noWork) return noWork;
         }
 
-        var isFull = headers.Length == Locator.MostHeaders;
+        var isFull = headers.Length == Locator.MaxHeaders;
         if (peer.Chain.Presync is { } presync)
         {
             if (headers[0].Previous == presync.Last) return ContinuePresync(context, peer, presync, headers, isFull);

@@ -7,10 +7,14 @@ public static class Money
     public const long Bitcoin = 100_000_000;
 
     /// <summary>The maximum valid amount, which protects against overflow (CVE-2010-5139). It is not the supply.</summary>
-    public const long Most = 21_000_000 * Bitcoin;
+    public const long Max = 21_000_000 * Bitcoin;
+
+    /// <inheritdoc cref="Max"/>
+    [Obsolete("Use Max.")]
+    public const long Most = Max;
 
     /// <summary>Whether an amount is valid.</summary>
     /// <param name="amount">In satoshi.</param>
-    /// <returns>True if it is between 0 and <see cref="Most"/>.</returns>
-    public static bool IsInRange(long amount) => amount is >= 0 and <= Most;
+    /// <returns>True if it is between 0 and <see cref="Max"/>.</returns>
+    public static bool IsInRange(long amount) => amount is >= 0 and <= Max;
 }

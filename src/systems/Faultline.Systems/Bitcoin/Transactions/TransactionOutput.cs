@@ -6,7 +6,11 @@ namespace Faultline.Systems.Bitcoin.Transactions;
 public sealed class TransactionOutput
 {
     /// <summary>The maximum number of data bytes.</summary>
-    public const int MostData = 80;
+    public const int MaxData = 80;
+
+    /// <inheritdoc cref="MaxData"/>
+    [Obsolete("Use MaxData.")]
+    public const int MostData = MaxData;
 
     private TransactionOutput(long amount, Hash256 keyHash, ReadOnlyMemory<byte> data, bool isSpendable)
     {
@@ -35,7 +39,7 @@ public sealed class TransactionOutput
     public static TransactionOutput To(long amount, Hash256 keyHash) => new(amount, keyHash, default, isSpendable: true);
 
     /// <summary>Creates an output with data, like Bitcoin's OP_RETURN.</summary>
-    /// <param name="data">At most <see cref="MostData"/> bytes, or the transaction is invalid.</param>
+    /// <param name="data">At most <see cref="MaxData"/> bytes, or the transaction is invalid.</param>
     /// <param name="burnt">The amount in satoshi that is lost.</param>
     /// <returns>The output.</returns>
     public static TransactionOutput Carrying(ReadOnlyMemory<byte> data, long burnt = 0) => new(burnt, default, data, isSpendable: false);

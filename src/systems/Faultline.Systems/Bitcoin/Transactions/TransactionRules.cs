@@ -56,13 +56,13 @@ internal static class TransactionRules
         foreach (var output in outputs)
         {
             if (output.Amount < 0) return NegativeOutput;
-            if (output.Amount > Money.Most) return OutputTooLarge;
+            if (output.Amount > Money.Max) return OutputTooLarge;
 
             // CVE-2010-5139: the sum of two outputs overflowed, which created 184 billion bitcoin. Here each output and the sum stay in
             // range.
             total += output.Amount;
-            if (total > Money.Most) return OutputsTooLarge;
-            if (output.Data.Length > TransactionOutput.MostData) return DataTooLarge;
+            if (total > Money.Max) return OutputsTooLarge;
+            if (output.Data.Length > TransactionOutput.MaxData) return DataTooLarge;
         }
 
         return null;

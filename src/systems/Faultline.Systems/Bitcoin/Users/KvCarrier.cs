@@ -26,8 +26,8 @@ internal static class KvCarrier
         first?.Write(name);
         byte[] bytes = [.. first is null ? Mark : MarkOfAgain, .. first is null ? [] : name, .. MemoryPackSerializer.Serialize(operation)];
         var outputs = new List<TransactionOutput>();
-        for (var from = 0; from < bytes.Length; from += TransactionOutput.MostData)
-            outputs.Add(TransactionOutput.Carrying(bytes.AsMemory(from, Math.Min(TransactionOutput.MostData, bytes.Length - from))));
+        for (var from = 0; from < bytes.Length; from += TransactionOutput.MaxData)
+            outputs.Add(TransactionOutput.Carrying(bytes.AsMemory(from, Math.Min(TransactionOutput.MaxData, bytes.Length - from))));
         return outputs;
     }
 
