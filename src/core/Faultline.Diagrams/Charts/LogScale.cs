@@ -1,5 +1,3 @@
-using Faultline.Model.Text;
-
 namespace Faultline.Diagrams.Charts;
 
 /// <summary>The position of a latency on a logarithmic chart.</summary>

@@ -1,4 +1,3 @@
-using Faultline.Model.Text;
 using Faultline.Simulation.Faults;
 
 namespace Faultline.Diagrams.Faults;

@@ -1,4 +1,3 @@
-using Faultline.Model.Text;
 using Faultline.Simulation.Tracing;
 
 namespace Faultline.Diagrams.SpaceTime;

@@ -1,5 +1,4 @@
 using Faultline.Exploring.Hosts;
-using Faultline.Model.Text;
 
 namespace Faultline.Exploring.States;
 

@@ -1,4 +1,3 @@
-using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 using Faultline.Systems.KeyValue;
 using Faultline.Systems.Sessions;

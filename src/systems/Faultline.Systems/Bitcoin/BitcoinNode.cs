@@ -1,5 +1,4 @@
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 using Faultline.Systems.Bitcoin.Attacks;
 using Faultline.Systems.Bitcoin.Chain;
 using Faultline.Systems.Bitcoin.Coins;

@@ -1,5 +1,4 @@
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 using Faultline.Systems.KeyValue;
 using Faultline.Systems.Paxos;

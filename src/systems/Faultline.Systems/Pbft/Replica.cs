@@ -1,4 +1,3 @@
-using Faultline.Model.Text;
 using Faultline.Systems.Journals;
 
 namespace Faultline.Systems.Pbft;

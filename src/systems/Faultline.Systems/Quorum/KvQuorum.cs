@@ -56,7 +56,8 @@ public sealed class KvQuorum : SystemDefinition
         }
 
         if (keepsAll) guarantees.Add(Promise.NoLostWrites(Repaired));
-        if (settings is { Hints: true } or { ReadRepair: true } or { AntiEntropy.Ticks: > 0 }) guarantees.Add(Promise.Convergence(Repaired));
+        if (settings is { Hints: true } or { ReadRepair: true } or { AntiEntropy.Ticks: > 0 })
+            guarantees.Add(Promise.Convergence(Repaired));
         return [.. guarantees, Promise.Progress(TimeSpan.FromSeconds(10))];
     }
 

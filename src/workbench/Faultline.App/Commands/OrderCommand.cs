@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Faultline.App.Screens;
-using Faultline.Model.Text;
 using Faultline.Workbench.Orders;
 using Spectre.Console;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.App.Stepping;
-using Faultline.Model.Text;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Stepping;

@@ -1,6 +1,5 @@
 using Faultline.Checking.Transactions;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Text;
 using Faultline.Workbench.Checks;
 using Faultline.Workbench.Comparisons;
 using Spectre.Console;

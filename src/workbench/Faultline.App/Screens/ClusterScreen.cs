@@ -1,6 +1,5 @@
 using System.Globalization;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 using Faultline.Workbench.Clusters;
 using Faultline.Workbench.Runs;
 using Spectre.Console;

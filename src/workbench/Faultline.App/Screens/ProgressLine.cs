@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Faultline.Model.Text;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;

@@ -1,6 +1,5 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Exploring;
-using Faultline.Model.Text;
 using Faultline.Workbench.Proofs;
 using Spectre.Console;
 

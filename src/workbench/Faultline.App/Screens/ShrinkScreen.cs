@@ -1,5 +1,4 @@
 using Faultline.App.Commands;
-using Faultline.Model.Text;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Shrinking;
 using Spectre.Console;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Faultline.App.Commands;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Text;
 using Faultline.Workbench.Runs;
 using Spectre.Console;
 

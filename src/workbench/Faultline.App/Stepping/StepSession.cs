@@ -1,5 +1,4 @@
 using System.Globalization;
-using Faultline.Model.Text;
 using Faultline.Workbench;
 using Faultline.Workbench.Stepping;
 using Faultline.Workbench.Traces;

@@ -1,6 +1,5 @@
 using Faultline.Diagrams.Text;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 
 namespace Faultline.Reports.Clients;
 

@@ -1,5 +1,4 @@
 using Faultline.Diagrams.Charts;
-using Faultline.Model.Text;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Reports.Nodes;

@@ -1,7 +1,6 @@
 using Faultline.Diagrams.Charts;
 using Faultline.Diagrams.Text;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 
 namespace Faultline.Reports.Promises;
 

@@ -3,7 +3,6 @@ using Faultline.Checking.Formats;
 using Faultline.Checking.Linearizability;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 
 namespace Faultline.Workbench.Checks;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Faultline.Measurement.Objectives;
-using Faultline.Model.Text;
 
 namespace Faultline.Workbench.Objectives;
 

@@ -1,5 +1,4 @@
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Text;
 
 namespace Faultline.Workbench.Runs;
 

@@ -1,4 +1,3 @@
-using Faultline.Model.Text;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Shrinking;

@@ -2,7 +2,6 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
-using Faultline.Model.Text;
 
 namespace Faultline.Workbench.Stepping;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Text;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Comparisons;
 using Faultline.Workbench.Studies;

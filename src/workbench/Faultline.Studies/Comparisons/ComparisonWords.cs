@@ -1,6 +1,5 @@
 using System.Globalization;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Text;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 

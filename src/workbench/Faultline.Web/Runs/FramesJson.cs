@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 using Faultline.Workbench.Cap;
 using Faultline.Workbench.Stages;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Faultline.Checking.Verdicts;
 using Faultline.Measurement;
-using Faultline.Model.Text;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Stepping;

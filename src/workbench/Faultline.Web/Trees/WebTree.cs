@@ -2,7 +2,6 @@ using System.Globalization;
 using Faultline.Checking.Verdicts;
 using Faultline.Exploring;
 using Faultline.Model.Operations;
-using Faultline.Model.Text;
 using Faultline.Systems.Paxos;
 using Faultline.Web.Rounds;
 using Faultline.Workbench;
