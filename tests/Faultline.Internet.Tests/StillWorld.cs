@@ -75,6 +75,9 @@ internal sealed class StillWorld
         Now = end;
     }
 
+    /// <summary>Replaces the content of a node's file.</summary>
+    public void Overwrite(NodeId id, string file, byte[] bytes) => _files[(id, file)] = [.. bytes];
+
     /// <summary>Kills the process of a node, and restarts it at once. Its written data survives.</summary>
     public void Kill(NodeId id)
     {

@@ -154,6 +154,24 @@ public sealed class AuthorityTests
         Assert.Equal(Ask(world, Primary, DnsType.Soa).Answers, Ask(world, Secondary, DnsType.Soa).Answers);
     }
 
+    /// <summary>Three changes: as stored today, as stored by earlier releases, with a flipped bit, and overwritten.</summary>
+    [Theory]
+    [InlineData("03000000FCFFFFFF", false)]
+    [InlineData("0300000000000000", false)]
+    [InlineData("03010000FCFFFFFF", true)]
+    [InlineData("9B1E40C27D5A33E1", true)]
+    public void A_primary_recovers_only_from_an_intact_count_of_changes(string stored, bool isDamaged)
+    {
+        var world = Create(("change-every", "30000"), ("zones", "1"));
+        world.Overwrite(Primary, "changes", Convert.FromHexString(stored));
+
+        world.Kill(Primary);
+        world.Pass(TimeSpan.FromSeconds(1));
+
+        var said = world.Events.Last(static said => said.Node == Primary).Event;
+        Assert.Equal(isDamaged ? (NodeEventKind.Damaged, 0) : (NodeEventKind.Stored, 4), (said.Kind, said.Index));
+    }
+
     private static DnsName Origin { get; } = DnsName.Parse("example.test.");
 
     private static StillWorld Create(params (string Name, string Value)[] options) => new(new DnsSystem(), ClusterWith(options));

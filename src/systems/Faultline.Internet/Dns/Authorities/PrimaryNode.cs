@@ -28,7 +28,7 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
     private IReadOnlyList<DnsName> Origins => World.Origins;
 
     /// <summary>The content of a new primary's disk. A disk without it belongs to something else.</summary>
-    public static InitialFile Format => new(Changes, new byte[sizeof(long)]);
+    public static InitialFile Format => new(Changes, Encode(0));
 
     public override bool CanServe(NodeContext context) => Zones.Count > 0;
 
@@ -43,10 +43,8 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
         else if (timer.Kind == Change)
         {
             Invariant.Holds(Zones.Count > 0, $"zones change only after recovery: change {_changes + 1} comes before");
-            var number = new byte[sizeof(long)];
             var next = _changes + 1;
-            BinaryPrimitives.WriteInt64LittleEndian(number, next);
-            context.Replace(Changes, number, next);
+            context.Replace(Changes, Encode(next), next);
             if (World.Settings.Mistake == DnsSettings.EarlySerial) Publish(context, next);
         }
         else
@@ -90,6 +88,24 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
                 _unconfirmed.Remove((zone, from));
     }
 
+    /// <summary>The count of changes, then its complement: recovery repeats each change, so it must not trust a damaged count.</summary>
+    private static byte[] Encode(long changes)
+    {
+        var bytes = new byte[2 * sizeof(int)];
+        BinaryPrimitives.WriteInt32LittleEndian(bytes, (int)changes);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(sizeof(int)), ~(int)changes);
+        return bytes;
+    }
+
+    /// <summary>The count of changes; null if it is damaged. Earlier releases stored zero in place of the complement.</summary>
+    private static long? Decode(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.Length != 2 * sizeof(int)) return null;
+        var changes = BinaryPrimitives.ReadInt32LittleEndian(bytes);
+        var complement = BinaryPrimitives.ReadInt32LittleEndian(bytes[sizeof(int)..]);
+        return complement == ~changes || complement == 0 ? changes : null;
+    }
+
     private void OnLoaded(NodeContext context, in StorageCompletion completion)
     {
         Invariant.Holds(Zones.Count == 0, $"a primary serves nothing before recovery: it has {Zones.Count} zones");
@@ -99,14 +115,13 @@ internal sealed class PrimaryNode(DnsWorld world) : AuthorityNode(world)
             return;
         }
 
-        if (completion.Bytes.Length != sizeof(long))
+        if (Decode(completion.Bytes.Span) is not { } changes)
         {
             context.Emit(new NodeEvent(NodeEventKind.Damaged, Text: "how often its zones have changed; it serves them no more"));
             return;
         }
 
         for (var zone = 0; zone < Origins.Count; zone++) Zones[Origins[zone]] = World.CreateZone(zone);
-        var changes = BinaryPrimitives.ReadInt64LittleEndian(completion.Bytes.Span);
         while (_changes < changes) Apply(_changes + 1);
         for (var zone = 0; zone < Origins.Count; zone++) Tell(context, World, zone, Zones[Origins[zone]]);
         if (World.Settings.ChangeEvery > TimeSpan.Zero) context.SetTimer(Change, World.Settings.ChangeEvery);
