@@ -42,10 +42,14 @@ public sealed class PlantedBugs
     [InlineData("dns", "lookups.lookups", 0, "a lookup has one query at a time")]
     [InlineData("mail", "store.Waiting", -1, "only stored mails wait")]
     [InlineData("phone", "exchange.current.Idle", 1, "a circuit is free or has a call")]
+    [InlineData("phone", "charges.last", -1_000, "a charge is recorded before it ends")]
     [InlineData("gossip", "members.Table.Here", 1_000, "only known nodes are members")]
     [InlineData("offload", "isAtWork", 1, "a device works only for a user who waits")]
+    [InlineData("offload", "isGathering", 1, "no recording waits at an idle server")]
     [InlineData("arena", "seats.0.newest", -1_000, "only commands that have arrived are executed")]
+    [InlineData("arena", "briefings.0.Last", 1_000, "a tick has one snapshot, in order")]
     [InlineData("shared-page", "saved", 1, "only what a device has is saved")]
+    [InlineData("shared-page", "isSaving", 1, "saves one version at a time")]
     public void Only_an_assertion_finds_it(string system, string path, long by, string rule)
     {
         var (world, _) = RunSetup.Create(Sweep.Of(system) with { Faults = "none" }).Build(new RunOptions());
