@@ -124,10 +124,8 @@ public sealed partial class Packages : IDisposable
     private static void CheckOut(string folder)
     {
         var root = Checkout.Root;
-        var files = Directory.GetFiles(root)
-            .Concat(Directory.GetFiles(Path.Combine(root, "eng")))
-            .Concat(Directory.GetFiles(Path.Combine(root, "src"), "*", SearchOption.AllDirectories))
-            .Concat(Directory.GetFiles(Path.Combine(root, "templates"), "*", SearchOption.AllDirectories));
+        string[] folders = ["eng", "samples", "scenarios", "src", "systems", "templates"];
+        var files = Directory.GetFiles(root).Concat(folders.SelectMany(static name => Checkout.Files(name, "")));
         foreach (var file in files)
         {
             var copy = Path.Combine(folder, Path.GetRelativePath(root, file));
