@@ -13,6 +13,12 @@ public sealed class EscapeAnalyzerTests
 
     private const string DurableFiles = " namespace Faultline.Model.Storage { public interface IDurableFiles; }";
 
+    private static readonly MetadataReference[] References =
+    [
+        .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
+            .Select(static path => MetadataReference.CreateFromFile(path)),
+    ];
+
     [Theory]
     [InlineData("FL0001", "_ = DateTime.Now;", "DateTime.Now")]
     [InlineData("FL0001", "_ = DateTimeOffset.UtcNow;", "DateTimeOffset.UtcNow")]
@@ -91,10 +97,8 @@ public sealed class EscapeAnalyzerTests
 
     private static async Task<ImmutableArray<Diagnostic>> FindAsync(string code, string others = DurableFiles)
     {
-        var references = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
-            .Select(static path => MetadataReference.CreateFromFile(path));
         var compilation = CSharpCompilation.Create(
-            "code", [CSharpSyntaxTree.ParseText(Usings + code + others)], references, new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
+            "code", [CSharpSyntaxTree.ParseText(Usings + code + others)], References, new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
         Assert.Empty(compilation.GetDiagnostics().Where(static one => one.Severity == DiagnosticSeverity.Error));
         return await compilation.WithAnalyzers([new EscapeAnalyzer()]).GetAnalyzerDiagnosticsAsync();
     }

@@ -14,7 +14,8 @@ public sealed class Chromium : IAsyncLifetime
     /// <summary>The timeout of a test, in milliseconds: a script that never returns has no timeout of its own.</summary>
     public const int Limit = 600_000;
 
-    private static readonly string[] Places = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+    /// <summary>The headless shell comes first: the whole browser builds a hidden window for each profile.</summary>
+    private static readonly string[] Places = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 
     private static readonly string[] Arguments =
     [

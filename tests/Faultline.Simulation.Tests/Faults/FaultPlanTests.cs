@@ -80,16 +80,14 @@ public sealed class FaultPlanTests
             }
     }
 
-    [Theory]
-    [MemberData(nameof(Kinds))]
-    public void Drawing_a_kind_does_not_change_the_faults_of_the_others(string kind)
+    [Fact]
+    public void Drawing_a_kind_does_not_change_the_faults_of_the_others()
     {
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            var alone = Draw(kind, seed);
-            var among = new FaultPlan([.. Draw(FaultKinds.All, seed).Faults.Where(fault => fault.Kind == kind)]);
+            var among = Draw(FaultKinds.All, seed).Faults.ToLookup(static fault => fault.Kind);
 
-            Assert.Equal(Json(alone), Json(among));
+            Assert.All(FaultKinds.All, kind => Assert.Equal(Json(Draw(kind.Name, seed)), Json(new FaultPlan([.. among[kind.Name]]))));
         }
     }
 
