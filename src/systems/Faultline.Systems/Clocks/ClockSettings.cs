@@ -37,7 +37,7 @@ internal sealed class ClockSettings(Cluster cluster)
 
     public TimeSpan Offset { get; } = cluster.Options.Milliseconds("offset");
 
-    public int Drift { get; } = cluster.Options.Number("drift");
+    public int Drift { get; } = cluster.Options.Number("drift", 0, 999_999);
 
     public int MaxDrift { get; } = cluster.Options.Number(MaxDriftName, 0, 999_999);
 
