@@ -75,7 +75,7 @@ public sealed class ChatTests : IDisposable
         Assert.Equal([node], Directory.EnumerateFileSystemEntries(_faultline.Folder));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void What_cannot_be_is_refused_in_one_sentence_and_nothing_is_written()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);

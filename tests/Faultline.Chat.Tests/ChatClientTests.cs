@@ -89,7 +89,7 @@ public sealed class ChatClientTests
         Assert.Equal(((ChatRefusal?)null, false), (read.Why, read.IsAnswered));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_stream_that_says_nothing_is_not_asked_again_without_a_pause()
     {
         using var handler = new Scripted((_, _) => Task.FromResult(Answer("<html>")));

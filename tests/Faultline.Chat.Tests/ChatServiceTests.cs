@@ -7,6 +7,7 @@ using Faultline.Model.Operations;
 namespace Faultline.Chat.Tests;
 
 /// <summary>The same contract for both architectures, over real sockets, with files and certificates.</summary>
+[Slow]
 public sealed class ChatServiceTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -193,7 +194,7 @@ public sealed class ChatServiceTests
     }
 
     /// <summary>Two users on two nodes post and read, while first one node and then the other goes down and returns.</summary>
-    [Fact, Slow]
+    [Fact]
     public async Task In_a_replicated_chat_users_go_on_when_their_node_goes_and_no_message_is_lost_or_doubled()
     {
         await using var chat = await RealChat.StartAsync("replicated");

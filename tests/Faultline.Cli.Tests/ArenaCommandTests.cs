@@ -4,6 +4,7 @@ using System.Globalization;
 namespace Faultline.Cli.Tests;
 
 /// <summary><c>faultline arena</c> without a browser.</summary>
+[Slow]
 public sealed class ArenaCommandTests : IDisposable
 {
     private readonly Faultline _faultline = new();

@@ -7,7 +7,7 @@ public sealed class AttackTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void What_came_of_an_attack_stands_in_the_terminal_and_in_the_report()
     {
         var outcome = _faultline.Run("run", Path.Combine(AppContext.BaseDirectory, "scenarios", "bitcoin-race.yaml"), "--out", "race");

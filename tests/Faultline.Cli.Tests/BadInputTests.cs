@@ -29,7 +29,7 @@ public sealed class BadInputTests : IDisposable
     [InlineData("run kv-paxos --seeds 1..9 --threads 0", "--threads cannot be 0")]
     [InlineData("run kv-paxos --set reads=never", "option reads cannot be \"never\": it is one of log, read-index, lease, local")]
     [InlineData("run kv-paxos --set speed=9", "there is no option speed")]
-    [InlineData("run clocks --set drift=3000000", "from 0 to 999999")]
+    [InlineData("run clocks --set drift=3000000", "option drift must be 0 to 999999")]
     [InlineData("run kv-paxos --set speed", "--set speed: write a name and a value")]
     [InlineData("run kv-paxos --set reads=lease --set lease=500", "option lease must be below option election-timeout")]
     [InlineData("run kv-paxos --set read-share=101", "option read-share must be 0 to 100")]

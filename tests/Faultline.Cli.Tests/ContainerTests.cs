@@ -4,6 +4,7 @@ using Faultline.Programs;
 namespace Faultline.Cli.Tests;
 
 /// <summary>Programs in the simulator under the rules of Docker's default profile: no namespaces, no mounts, no fixed addresses.</summary>
+[Slow]
 public sealed class ContainerTests : IDisposable
 {
     /// <summary>Runs a command with the system calls and the rights of root that such a container has, as far as they matter here.</summary>
@@ -65,7 +66,7 @@ public sealed class ContainerTests : IDisposable
     [Fact]
     public void Node_repeats() => AssertRepeats("node", "-e", "setTimeout(() => console.log(Math.random(), process.pid, new Date()), 60000)");
 
-    [Fact, Slow]
+    [Fact]
     public void Java_repeats() => AssertRepeats("java", _faultline.Write(
         "Main.java", "class Main { public static void main(String[] words) { new Thread(() -> System.out.println(new Object())).start(); } }"));
 

@@ -6,7 +6,7 @@ public sealed class InitCommandTests : IDisposable
 {
     private readonly Faultline _faultline = new();
 
-    [Fact]
+    [Fact, Slow]
     public void What_it_writes_runs_without_a_checkout()
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");

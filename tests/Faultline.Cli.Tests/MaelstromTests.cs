@@ -31,7 +31,7 @@ public sealed class MaelstromTests : IDisposable
         Assert.Contains(sentence, outcome.Errors, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_short_run_gets_its_partition()
     {
         Test("--time-limit 20 --nemesis partition");

@@ -1,5 +1,6 @@
 namespace Faultline.Cli.Tests;
 
+[Slow]
 public sealed class MineTests : IDisposable
 {
     private const string Start = "0100000000000000000000000000000000000000000000000000000000000000000000003ba3edfd7a7b12b27ac72c3e67768f617fc81bc3888a51323a9fb8aa4b1e5e4a29ab5f49ffff001d";
@@ -34,7 +35,7 @@ public sealed class MineTests : IDisposable
         static string Nonce(Outcome outcome) => outcome.Output.Split('\n').Single(static line => line.StartsWith("nonce", StringComparison.Ordinal));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Without_a_block_in_time_the_answer_is_open()
     {
         var outcome = _faultline.Run("mine", "--zeros", "200", "--for", "600ms", "--threads", "2");

@@ -2,6 +2,7 @@ using System.Globalization;
 
 namespace Faultline.Cli.Tests;
 
+[Slow]
 public sealed class ReplayTests : IDisposable
 {
     private readonly Faultline _faultline = new();

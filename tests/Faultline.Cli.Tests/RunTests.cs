@@ -35,7 +35,7 @@ public sealed class RunTests : IDisposable
         Assert.Contains("<!doctype html>", File.ReadAllText(_faultline.PathOf("faultline-out", "kv-paxos-1", "report.html")), StringComparison.OrdinalIgnoreCase);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Json_is_one_object_with_all_that_was_agreed()
     {
         var outcome = _faultline.Run("run", "kv-paxos", "--seed", "7", "--for", "30s", "--json");
@@ -59,7 +59,7 @@ public sealed class RunTests : IDisposable
             Assert.Equal(["kind", "count", "inert", "effect"], fault.EnumerateObject().Select(static entry => entry.Name));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void One_thread_and_two_give_the_same_campaign()
     {
         var one = Json(_faultline.Run("run", "kv-paxos", "--seeds", "1..8", "--for", "30s", "--threads", "1", "--json"));
@@ -69,7 +69,7 @@ public sealed class RunTests : IDisposable
         Assert.Equal(one.GetProperty("traceHash").GetString(), two.GetProperty("traceHash").GetString());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_campaign_stops_at_its_first_finding_and_keeps_it()
     {
         var outcome = _faultline.Run("run", "kv-async", "--seeds", "1..50", "--for", "40s", "--json");
@@ -108,7 +108,7 @@ public sealed class RunTests : IDisposable
         Assert.Equal(3, _faultline.Run("run", "short.yaml", "--json").ExitCode);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Liars_exceed_what_is_promised_and_every_output_says_so()
     {
         var arguments = new[] { "run", "kv-paxos", "--set", "spares=0", "--faults", "byzantine", "--seeds", "7..9", "--for", "30s" };
@@ -143,7 +143,7 @@ public sealed class RunTests : IDisposable
         Assert.Contains(sentence, File.ReadAllText(_faultline.PathOf("run", "report.html")), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_swarm_shows_what_is_on_and_replays()
     {
         var screen = _faultline.Run("run", "kv-paxos", "--for", "40s", "--swarm", "--seed", "6");

@@ -8,7 +8,7 @@ public sealed class SearchTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void A_finding_is_an_ordinary_run_that_replays_and_the_next_search_starts_with_the_corpus()
     {
         string[] search = ["search", "kv-async", "--runs", "100", "--time-limit", "1h", "--threads", "1", "--out", "found"];

@@ -8,7 +8,7 @@ public sealed class ShrinkTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void A_broken_run_shrinks_into_a_folder_of_its_own_and_replays()
     {
         Assert.Equal(1, _faultline.Run("run", "kv-async", "--for", "30s", "--out", "run", "--json").ExitCode);
@@ -24,7 +24,7 @@ public sealed class ShrinkTests : IDisposable
         Assert.True(File.Exists(_faultline.PathOf("run", "shrunk", "report.html")));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_campaign_shrinks_its_first_finding()
     {
         var outcome = _faultline.Run("run", "kv-async", "--seeds", "1..5", "--for", "30s", "--out", "found", "--shrink", "--json");

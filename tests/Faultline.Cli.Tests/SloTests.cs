@@ -10,7 +10,7 @@ public sealed class SloTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void A_run_says_which_objectives_were_missed_and_which_fault_spent_the_budget()
     {
         _faultline.Write("outage.yaml", Outage);
@@ -43,7 +43,7 @@ public sealed class SloTests : IDisposable
         Assert.Contains("run kv-central --seed 1 --for 10s --faults none --slo 'p99<50ms'", screen.Output, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_missed_objective_fails_only_where_it_is_required_and_a_broken_guarantee_comes_first()
     {
         _faultline.Write("outage.yaml", Outage);
@@ -65,7 +65,7 @@ public sealed class SloTests : IDisposable
         _faultline.Run("run", "wrong.yaml").IsBadInput("wrong.yaml, line 5, column 6: \"100%\": a target of 100% leaves no error budget");
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_recorded_history_has_the_objectives_of_its_run()
     {
         _faultline.Write("outage.yaml", Outage);
@@ -87,7 +87,7 @@ public sealed class SloTests : IDisposable
         Assert.Contains("2026-01 (part)", _faultline.Run("slo", "report", "run", "--slo", "99%", "--date", "2026-01-05").Output, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_campaign_shows_how_the_seeds_differ()
     {
         string[] arguments = ["run", "kv-central", "--seeds", "1..6", "--for", "30s", "--faults", "crash", "--slo", "p99<50ms"];
@@ -100,7 +100,7 @@ public sealed class SloTests : IDisposable
         Assert.True(objective.GetProperty("worstBudgetSpent").GetDouble() >= objective.GetProperty("medianBudgetSpent").GetDouble());
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Systems_are_compared_by_objectives()
     {
         var outcome = _faultline.Run("compare", "kv-central", "kv-async", "--quick", "--seeds", "1..1", "--for", "30s", "--slo", "p99<50ms", "--html", "page.html");

@@ -32,7 +32,7 @@ public sealed class StepTests(StepTests.BrokenRun run) : IClassFixture<StepTests
         Assert.Matches(@"\.\.[0-9.]+s c[0-9.]+: ", output);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void It_stops_at_a_breakpoint_in_words_and_at_a_value_inside_a_node()
     {
         var output = Step("break lost; continue; delete 1; goto 0; break n1.store.Applied >= 3; continue; state n1.store.Applied");

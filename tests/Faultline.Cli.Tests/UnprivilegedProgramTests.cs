@@ -8,7 +8,7 @@ public sealed class UnprivilegedProgramTests : IDisposable
     private readonly Faultline _faultline = new();
 
     /// <summary>In the sandbox of an ordinary user, root has no number, so the kernel cannot copy a folder of root for a change.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_program_writes_below_a_folder_of_root()
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");

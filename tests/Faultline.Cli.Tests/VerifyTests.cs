@@ -14,7 +14,7 @@ public sealed class VerifyTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public void What_a_run_proves_against_a_liar_is_verified_from_its_file_and_damaged_evidence_is_refused()
     {
         var run = _faultline.Run("run", _faultline.Write("lies.yaml", TwoStories), "--out", "run");

@@ -32,7 +32,7 @@ public sealed class LawTests
 
     public static TheoryData<string> Names => [.. Types.Keys];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void States_merge_in_any_order_and_any_number_of_times(string type) => Types[type](Few);
 

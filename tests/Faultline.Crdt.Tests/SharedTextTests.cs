@@ -36,7 +36,7 @@ public sealed class SharedTextTests
     /// <summary>
     /// Three replicas with thousands of edits: each has the text that was typed there, and after an exchange all are equal.
     /// </summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

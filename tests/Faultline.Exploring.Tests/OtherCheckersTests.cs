@@ -21,7 +21,7 @@ public sealed class OtherCheckersTests
     /// here is how many different states all nodes have together: they decide which messages were sent. Guarantees see them all, although
     /// the participants are interchangeable.
     /// </summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(3, 288)]
     [InlineData(5, 8_832)]
     public void Two_phase_commit_has_as_many_states_as_in_Stateright(int participants, int states)

@@ -8,7 +8,7 @@ public sealed class ResourceTests
 {
     private const int Tables = 8;
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(4, 1L << 30, Likeness.None)]
     [InlineData(3, 1L << 30, Likeness.Exactly)]
     [InlineData(1, 1, Likeness.None)]

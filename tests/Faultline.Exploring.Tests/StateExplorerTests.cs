@@ -4,6 +4,7 @@ using Faultline.Model.Nodes;
 namespace Faultline.Exploring.Tests;
 
 /// <summary>The explorer finds what an independent search finds that knows no hashes and leaves nothing out.</summary>
+[Slow]
 public sealed class StateExplorerTests
 {
     private const int Tables = 60;

@@ -32,7 +32,7 @@ public sealed class ExerciseTests : IDisposable
 
     public void Dispose() => File.Delete(_file);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("echo.py", 10, null)]
     [InlineData("careless.py no-field", 0, "protocol: at ")]
     [InlineData("careless.py greedy", 0, "protocol: at ")]
@@ -45,7 +45,7 @@ public sealed class ExerciseTests : IDisposable
         Assert.Equal(reason is null ? null : 1ul, result.Failed?.Seed);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_solution_that_prints_without_end_gets_no_points()
     {
         var result = Assert.Single(Mark(Read(Echo), "python3", ["python/careless.py", "flood"]));

@@ -9,7 +9,7 @@ namespace Faultline.Maelstrom.Tests;
 /// <summary>Whole runs of programs in Python.</summary>
 public sealed class RunTests
 {
-    [Fact]
+    [Fact, Slow]
     public void The_same_seed_gives_the_same_run()
     {
         var first = Run("echo", "echo.py", nodes: 2, faults: "crash,partition");
@@ -20,7 +20,7 @@ public sealed class RunTests
         Assert.NotEqual(first.TraceHash, Run("echo", "echo.py", nodes: 2, faults: "crash,partition", seed: 2).TraceHash);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("naive_broadcast.py", Verdict.Broken)]
     [InlineData("broadcast.py", Verdict.Held)]
     public void A_partition_takes_messages_that_nobody_repeats(string program, Verdict verdict)
@@ -36,14 +36,14 @@ public sealed class RunTests
         Assert.Equal(verdict, Run("broadcast", program, nodes: 2, plan: new FaultPlan([partition])).Verdict);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("lin-kv", Verdict.Held)]
     [InlineData("seq-kv", Verdict.Broken)]
     public void Only_one_of_the_stores_is_linearizable(string store, Verdict verdict) =>
         Assert.Equal(verdict, Run("lin-kv", "proxy.py", nodes: 3, argument: store, rate: 50).Verdict);
 
     /// <summary>A node that never speaks to others is right alone. With a second one, every workload must find out.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("unique-ids")]
     [InlineData("broadcast")]
     [InlineData("g-set")]
@@ -59,7 +59,7 @@ public sealed class RunTests
         Assert.Equal(Verdict.Broken, Run(workload, "alone.py", nodes: 2, rate: 20).Verdict);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("txn-list-append", "leaves-out", "it has 1 operations, and the request had ")]
     [InlineData("txn-rw-register", "leaves-out", "it has 1 operations, and the request had ")]
     [InlineData("kafka", "loses-offsets", ", although this client has committed one")]
@@ -73,7 +73,7 @@ public sealed class RunTests
             "came back as \"something else\"", ResultOf(Run("echo", "careless.py", nodes: 1, argument: "other-text"), "same-text").Detail,
             StringComparison.Ordinal);
 
-    [Fact]
+    [Fact, Slow]
     public void A_record_at_the_end_of_a_log_must_show_up()
     {
         var result = ResultOf(Run("kafka", "alone.py", nodes: 1, argument: "hides-last", rate: 20), "log-offsets");
@@ -104,7 +104,7 @@ public sealed class RunTests
         Assert.Equal(Verdict.Broken, ResultOf(report, "answers").Verdict);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Programs_can_run_in_real_time()
     {
         var report = Run("echo", "echo.py", nodes: 2, rate: 20, time: MaelstromSystem.RealTime);
@@ -113,7 +113,7 @@ public sealed class RunTests
         Assert.True(report.WallTime >= report.VirtualTime);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("text", "n1 wrote a line that is no JSON: write logs to the standard error: I have got a message")]
     [InlineData("list", "n1 wrote a line that is no JSON object: [1]")]
     [InlineData("no-receiver", "n1 wrote a message without a field \"dest\": {")]

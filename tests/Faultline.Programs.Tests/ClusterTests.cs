@@ -7,6 +7,7 @@ using Faultline.Simulation.Faults;
 namespace Faultline.Programs.Tests;
 
 /// <summary>Programs on several hosts, with faults between and on them.</summary>
+[Slow]
 public sealed class ClusterTests
 {
     /// <summary>Answers each request with its host, the number of requests that it has kept in a file, and its clock.</summary>

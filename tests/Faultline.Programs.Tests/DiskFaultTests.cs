@@ -5,6 +5,7 @@ using Faultline.Simulation.Faults;
 namespace Faultline.Programs.Tests;
 
 /// <summary>What faults of a disk do to the files of a program, and to the program.</summary>
+[Slow]
 public sealed class DiskFaultTests
 {
     /// <summary>Writes and syncs ten times a second, and ends at the first error.</summary>

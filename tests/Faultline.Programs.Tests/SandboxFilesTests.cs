@@ -138,7 +138,7 @@ public sealed class SandboxFilesTests
     }
 
     /// <summary>A link to an absolute path, as /var/run is one, means another file outside than for the program.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_power_loss_does_not_change_the_files_of_this_machine()
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");

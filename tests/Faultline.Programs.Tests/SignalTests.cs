@@ -5,7 +5,7 @@ public sealed class SignalTests : IDisposable
 {
     private readonly Compiler _compiler = new();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("fsync(file)", "0", "0 0")]
     [InlineData("read(ends[0], &byte, 1)", "0", "-1 4")]
     [InlineData("read(ends[0], &byte, 1)", "SA_RESTART", "1 0")]

@@ -50,7 +50,7 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
         Assert.Equal((HttpStatusCode.Forbidden, HttpStatusCode.Forbidden), (elsewhere.StatusCode, nowhere.StatusCode));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_run_is_played_inspected_and_judged()
     {
         await _browser.GetStringAsync(_web.Address, Cancellation);
@@ -111,7 +111,7 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.BadRequest, unknown.StatusCode);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_run_file_of_another_build_opens_with_a_remark()
     {
         await _browser.GetStringAsync(_web.Address, Cancellation);

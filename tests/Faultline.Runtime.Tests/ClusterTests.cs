@@ -21,7 +21,7 @@ public sealed class ClusterTests
         Assert.Equal("1", (await RealCluster.AskAsync(clients, new KvGet("a"))).Value);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("kv-paxos")]
     [InlineData("kv-pbft")]
     public async Task What_is_written_outlives_a_restart_of_all_nodes(string system)
@@ -62,7 +62,7 @@ public sealed class ClusterTests
         await hasState.Task.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_node_that_was_down_for_more_than_one_message_carries_catches_up()
     {
         const int Writes = 60;
@@ -102,7 +102,7 @@ public sealed class ClusterTests
     }
 
     /// <summary>A supervisor that restarts hung nodes must not restart a node that is still loading a large state.</summary>
-    [Fact(Timeout = 120_000)]
+    [Fact(Timeout = 120_000), Slow]
     public async Task A_node_that_reads_its_data_is_not_well_and_is_alive()
     {
         await using var cluster = new RealCluster(nodes: 1);
@@ -119,7 +119,7 @@ public sealed class ClusterTests
         while (await server.FindTroubleAsync() is not null) await Task.Delay(10, TestContext.Current.CancellationToken);
     }
 
-    [Theory(Timeout = 120_000)]
+    [Theory(Timeout = 120_000), Slow]
     [InlineData("kv-paxos", 2)]
     [InlineData("kv-pbft", 3)]
     public async Task A_node_without_a_quorum_is_not_well(string system, int quorum)

@@ -27,7 +27,7 @@ public sealed class AgainstDefinitionsTests
 
     public static TheoryData<string> Names => [.. All.Select(static row => row.Name)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Few))]
     public void The_verdict_is_that_of_the_definition(string name, int histories) => Compare(name, histories);
 

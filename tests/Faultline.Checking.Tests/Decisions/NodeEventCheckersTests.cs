@@ -99,7 +99,7 @@ public sealed class NodeEventCheckersTests
         Assert.Equal(Verdict.Broken, checker.Conclude(History.Empty).Verdict);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_long_run_takes_bounded_memory()
     {
         var checker = new AgreementChecker(window: 1 << 16);

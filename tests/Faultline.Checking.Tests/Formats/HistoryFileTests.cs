@@ -315,7 +315,7 @@ public sealed class HistoryFileTests
         Assert.Contains(message, error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_is_in_a_file_the_answer_is_a_history_or_one_sentence() => ReadDamaged(seed: 3, files: 4_000);
 
     [Fact(Explicit = true)]

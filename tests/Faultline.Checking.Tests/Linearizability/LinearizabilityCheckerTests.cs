@@ -12,7 +12,7 @@ namespace Faultline.Checking.Tests.Linearizability;
 
 public sealed class LinearizabilityCheckerTests
 {
-    [Fact]
+    [Fact, Slow]
     public void The_search_agrees_with_trying_every_order() => Agree(2_000);
 
     [Fact(Explicit = true)]
@@ -424,12 +424,12 @@ public sealed class LinearizabilityCheckerTests
     [Fact]
     public void An_empty_history_holds() => Assert.Equal(Verdict.Held, Check(History.Empty).Result.Verdict);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(36_000, 32, 12, 0, 1_000)]
     [InlineData(36_000, 1, 12, 10, 500)]
     [InlineData(360_000, 32, 12, 0, 1_000, Explicit = true)]
     [InlineData(360_000, 32, 16, 10, 2_000, Explicit = true)]
-    [InlineData(36_000, 1, 12, 0, 500, Traits = ["size", "slow"])]
+    [InlineData(36_000, 1, 12, 0, 500)]
     public void A_long_history_is_checked_in_few_steps(
         int operations, int keys, int clients, int values, int unknownPerMillion)
     {

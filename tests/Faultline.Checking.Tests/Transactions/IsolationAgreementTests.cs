@@ -3,6 +3,7 @@ using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Tests.Transactions;
 
+[Slow]
 public sealed class IsolationAgreementTests
 {
     private const int Few = 400;

@@ -58,7 +58,7 @@ public sealed class NodeSetupTests : IClassFixture<NodeSetupTests.Formatted>, ID
         Refuses(expected);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("p1")]
     [InlineData("p1/owner.json")]
     [InlineData("p1/files/journal")]

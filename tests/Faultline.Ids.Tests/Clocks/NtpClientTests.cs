@@ -60,7 +60,7 @@ public sealed class NtpClientTests : IAsyncDisposable
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_lost_request_is_sent_again()
     {
         var query = QueryAsync();
@@ -99,7 +99,7 @@ public sealed class NtpClientTests : IAsyncDisposable
     }
 
     /// <summary>After 0, 1 and 3 s, and not each second. On a busy machine there may be fewer.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task A_silent_server_is_asked_less_and_less_often()
     {
         await Assert.ThrowsAsync<NtpException>(() => NtpClient.QueryAsync(

@@ -5,7 +5,7 @@ namespace Faultline.Ids.Tests.Ids;
 /// </summary>
 public sealed class BirthdayTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData(40, 1_000_000)]
     [InlineData(36, 300_000)]
     public void Collisions_are_within_three_standard_errors(int bits, int count)

@@ -8,7 +8,7 @@ public sealed class ChannelTests
 {
     private static readonly long Tick = TimeSpan.FromSeconds(1).Ticks / 64;
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0, 1)]
     [InlineData(30, 2)]
     [InlineData(70, 3)]

@@ -5,7 +5,7 @@ namespace Faultline.Internet.Tests.Arena;
 /// <summary>The whole game in the simulator.</summary>
 public sealed class RunTests
 {
-    [Fact]
+    [Fact, Slow]
     public void It_keeps_its_promises_under_all_faults() => Sweep.Holds(Sweep.Of("arena"), 5);
 
     /// <summary>Nobody ever comes into sight, and still each shot ends.</summary>
@@ -23,7 +23,7 @@ public sealed class RunTests
     public void A_state_of_the_server_without_the_steps_since_is_found() =>
         Sweep.Breaks(Sweep.Of("arena", ("mistake", "skipped-replay")) with { Faults = "none" }, 1, "no-jumps");
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("speed")]
     [InlineData("fire-rate")]
     public void A_cheat_gains_much_only_without_checks(string cheat)

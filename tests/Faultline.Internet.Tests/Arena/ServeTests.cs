@@ -14,7 +14,7 @@ public sealed class ServeTests : IAsyncLifetime
     public async ValueTask InitializeAsync() =>
         _site = await ArenaSite.StartAsync(new IPEndPoint(IPAddress.Loopback, 0), bots: 2, new LinkSettings(0, 0, 0, 0), datagramPort: 0);
 
-    [Fact]
+    [Fact, Slow]
     public async Task Bots_join_over_udp_and_are_where_they_see_themselves()
     {
         await using var bots = new RemoteBots(_site.DatagramAddress!, 5);
@@ -27,7 +27,7 @@ public sealed class ServeTests : IAsyncLifetime
     }
 
     /// <summary>Together they exceed the 62 places that the two bots in the game leave free.</summary>
-    [Fact]
+    [Fact, Slow]
     public async Task Places_of_players_who_have_gone_are_given_to_others()
     {
         await using (var first = new RemoteBots(_site.DatagramAddress!, 40))

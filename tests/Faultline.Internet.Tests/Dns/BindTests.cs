@@ -13,7 +13,7 @@ public sealed class BindTests : IAsyncDisposable
         0, IPAddress.Loopback, null, new Dictionary<string, string> { ["change-every"] = "100", ["zones"] = "1", ["names"] = "20", ["refresh"] = "1" }, []));
     private Process? _named;
 
-    [Fact]
+    [Fact, Slow]
     public void Bind_copies_a_zone_and_follows_its_changes()
     {
         var program = Programs.Find("named", "bind9");

@@ -13,7 +13,7 @@ public sealed class RunTests
     public void Resolvers_that_never_forget_are_found() =>
         Sweep.Breaks(Sweep.Of("dns", ("mistake", "no-expiry"), ("ttl", "5"), ("change-every", "200")) with { Faults = "none" }, 3, "fresh-answers");
 
-    [Fact]
+    [Fact, Slow]
     public void Changes_that_are_told_before_they_are_on_the_disk_are_found() => Sweep.Breaks(
         Sweep.Of("dns", ("mistake", "early-serial"), ("change-every", "20"), ("names", "20"), ("zones", "1")) with { Faults = "power-loss,crash" }, 30,
         "ascending-serials");

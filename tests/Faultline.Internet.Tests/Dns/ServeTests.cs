@@ -61,7 +61,7 @@ public sealed class ServeTests : IAsyncDisposable
     }
 
     /// <summary>Too many addresses for a datagram: dig retries over TCP. A whole zone takes several messages.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Zones_from_files_are_served_and_copied()
     {
         var many = string.Concat(Enumerable.Range(0, 3000).Select(static host => $"h{host} A 10.1.{host / 250}.{host % 250}\nmany A 10.2.{host / 250}.{host % 250}\n"));
@@ -83,7 +83,7 @@ public sealed class ServeTests : IAsyncDisposable
     }
 
     /// <summary>The resolver may ask the primary or the secondary, which has copied the zone. All times of this zone are 0.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Records_of_newer_types_are_served()
     {
         Serve(Write(

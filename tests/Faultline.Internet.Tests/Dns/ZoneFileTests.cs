@@ -111,7 +111,7 @@ public sealed class ZoneFileTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Damaged_files_are_read_or_refused()
     {
         for (var seed = 0UL; seed < 20_000; seed++)
@@ -131,7 +131,7 @@ public sealed class ZoneFileTests
     /// The same files, read by BIND. To compare many: <c>FAULTLINE_SEEDS=100000 dotnet test --project tests/Faultline.Internet.Tests
     /// --filter-method "*Bind_reads*"</c>.
     /// </summary>
-    [Fact]
+    [Fact, Slow]
     public void Bind_reads_the_same_files_in_the_same_way()
     {
         var program = Programs.Find("named-compilezone", "bind9-utils");

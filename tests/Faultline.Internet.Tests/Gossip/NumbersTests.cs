@@ -115,7 +115,7 @@ public sealed class NumbersTests
     }
 
     /// <summary>Full tables, k = 20: rounds until the closest node is known, and calls until all of the closest have answered.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(1_000, 0.88, 21)]
     [InlineData(10_000, 1.41, 23)]
     [InlineData(100_000, 1.89, 25)]
@@ -155,7 +155,7 @@ public sealed class NumbersTests
         Assert.Equal(phi, PhiDetector.Phi(deviations), Math.Max(0.00001, phi / 500));
 
     /// <summary>HyParView stays connected when four fifths of all nodes fail at once.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("timeout")]
     [InlineData("phi")]
     public void Announcements_reach_all_survivors_when_four_nodes_in_five_fail(string detector)

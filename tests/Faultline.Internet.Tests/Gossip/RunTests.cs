@@ -6,7 +6,7 @@ namespace Faultline.Internet.Tests.Gossip;
 /// <summary>The whole system in the simulator.</summary>
 public sealed class RunTests
 {
-    [Fact]
+    [Fact, Slow]
     public void It_keeps_its_promises_under_all_faults() => Sweep.Holds(Of(), 5);
 
     /// <summary>A run and its repetition with decoded messages have the same trace.</summary>
@@ -31,11 +31,11 @@ public sealed class RunTests
     public void News_that_is_sent_by_an_old_number_of_members_is_found() =>
         Sweep.Breaks(Of(("mistake", "stale-size")) with { Faults = "none" }, 1, "enough-sends");
 
-    [Fact]
+    [Fact, Slow]
     public void News_for_all_at_once_is_found() => Sweep.Breaks(Of(("mistake", "tells-all")) with { Faults = "none", Nodes = 60 }, 1, "flat-load");
 
     /// <summary>Peers that only get the number of an announcement must ask for the rest.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Peers_that_never_ask_for_what_they_miss_are_found() =>
         Sweep.Breaks(Of(("protocol", "plumtree"), ("mistake", "no-graft")), 5, "same-news");
 
@@ -43,7 +43,7 @@ public sealed class RunTests
     public void Searches_that_end_with_the_first_answer_are_found() =>
         Sweep.Breaks(Of(("protocol", "kademlia"), ("mistake", "hasty-search"), ("width", "3")) with { Faults = "none" }, 2, "found-values");
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("plumtree", "timeout")]
     [InlineData("plumtree", "phi")]
     [InlineData("kademlia", "timeout")]

@@ -16,7 +16,7 @@ public sealed class ServeTests : IAsyncDisposable
 
     private readonly RunningSystem _running = Start(new ServeRequest(0, IPAddress.Loopback, 12, Fast, []));
 
-    [Fact]
+    [Fact, Slow]
     public async Task Members_find_each_other_and_notice_who_is_killed_and_who_comes_back()
     {
         await UntilAsync("all 12 nodes know the same 12 members");
@@ -41,7 +41,7 @@ public sealed class ServeTests : IAsyncDisposable
     /// Peers that know only a few others forward an announcement, and a hash table finds a value through another node than the one that
     /// stores it.
     /// </summary>
-    [Fact]
+    [Fact, Slow]
     public async Task The_other_protocols_are_served_as_well()
     {
         await using var peers = Start(new ServeRequest(0, IPAddress.Loopback, 12, new Dictionary<string, string>(Fast) { ["protocol"] = "plumtree" }, []));
@@ -54,7 +54,7 @@ public sealed class ServeTests : IAsyncDisposable
         await AskAsync(table, "get nothing", "n12: no value");
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Commands_that_make_no_sense_are_told_in_one_sentence()
     {
         Assert.Equal("\"stop n7\" is no command: type `kill` or `start` and a node from n1 to n12", await _running.DoAsync("stop n7"));

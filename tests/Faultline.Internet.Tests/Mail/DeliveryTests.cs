@@ -98,7 +98,7 @@ public sealed class DeliveryTests
     /// Ten mails/s during an outage of six hours, then thirty leave per second: three hours later the queue is empty. All times here are a
     /// hundredth of that.
     /// </summary>
-    [Fact]
+    [Fact, Slow]
     public void The_mails_of_an_outage_are_worked_off()
     {
         var world = Create(("rate", "30"), ("retry", "3000"), ("longest-retry", "40000"));

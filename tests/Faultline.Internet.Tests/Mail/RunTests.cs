@@ -3,6 +3,7 @@ using Faultline.Systems.Tests.Sweeps;
 namespace Faultline.Internet.Tests.Mail;
 
 /// <summary>The whole system in the simulator. The scenarios of its README run in tests/Faultline.Sweeps.</summary>
+[Slow]
 public sealed class RunTests
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(2);

@@ -107,7 +107,7 @@ public sealed class ServeTests : IAsyncDisposable
     /// <summary>
     /// From MailKit to the first server, from there to Postfix, which knows the user by another name, and back to the first server.
     /// </summary>
-    [Fact]
+    [Fact, Slow]
     public async Task Postfix_receives_and_delivers()
     {
         await ServeAsync();
@@ -128,7 +128,7 @@ public sealed class ServeTests : IAsyncDisposable
     /// A server that hangs up after a mail, or is too busy for it, gets the mail again when it works. If it refuses the mail permanently,
     /// the sender is notified.
     /// </summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("-q", true)]
     [InlineData("-r", true)]
     [InlineData("-f", false)]

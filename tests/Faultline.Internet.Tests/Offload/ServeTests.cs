@@ -18,7 +18,7 @@ public sealed class ServeTests : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_sound_file_is_recognized_by_a_server()
     {
         // On a busy machine, devices give up on some of them.

@@ -36,7 +36,7 @@ public sealed class LossTests
     /// <summary>
     /// 20 switches with 100 circuits between any two. In percent, with a tolerance of at least a twentieth of each figure.
     /// </summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(0.85, false, 0, false, 1.3, 0.15)]
     [InlineData(0.85, true, 0, false, 0.12, 0.06)]
     [InlineData(0.85, true, 0, true, 0.13, 0.06)]

@@ -85,7 +85,7 @@ public sealed class ProtocolTests : IAsyncDisposable
     }
 
     /// <summary>Sections 13.3.1.4 and 14.2: the answer is repeated until the ACK comes.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_change_of_a_call_is_answered_until_its_ack()
     {
         var invite = _alice.Create("INVITE", "112");

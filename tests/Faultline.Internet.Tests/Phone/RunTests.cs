@@ -4,6 +4,7 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Internet.Tests.Phone;
 
 /// <summary>The whole system in the simulator. The scenarios of its README run in tests/Faultline.Sweeps.</summary>
+[Slow]
 public sealed class RunTests
 {
     [Fact]
@@ -12,7 +13,7 @@ public sealed class RunTests
     [Fact]
     public void It_keeps_its_promises_without_faults() => Sweep.Holds(Of(("talk", "20")) with { Faults = "none" }, 5);
 
-    [Fact, Slow]
+    [Fact]
     public void It_keeps_its_promises_with_200_seeds() => Sweep.Holds(Of(), 200);
 
     /// <summary>A run and its repetition with decoded messages have the same trace.</summary>

@@ -31,7 +31,7 @@ public sealed class StrangerTests
 
     private readonly List<(NodeId Phone, SipMessage Message)> _received = [];
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

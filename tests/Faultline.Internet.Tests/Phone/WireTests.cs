@@ -165,7 +165,7 @@ public sealed class WireTests
         "m=audio 0 RTP/AVP 0 8\r\nm=video 0 RTP/AVP 31\r\n",
         SessionText.Decline("v=0\r\no=a 1 1 IN IP4 127.0.0.1\r\ns=-\r\nm=audio 6000 RTP/AVP 0 8\r\na=rtpmap:0 PCMU/8000\r\nm=video 6002 RTP/AVP 31\r\n"), StringComparison.Ordinal);
 
-    [Fact]
+    [Fact, Slow]
     public void Bytes_of_any_kind_are_read_or_refused_and_what_was_read_can_be_written()
     {
         Assert.True(SipText.TryRead(Encoding.UTF8.GetBytes(Invite), out var invite));

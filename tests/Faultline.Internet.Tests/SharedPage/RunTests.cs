@@ -5,7 +5,7 @@ namespace Faultline.Internet.Tests.SharedPage;
 /// <summary>The page in the simulator. Its traps are scenarios.</summary>
 public sealed class RunTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData("text")]
     [InlineData("list")]
     [InlineData("counter")]

@@ -11,7 +11,7 @@ public sealed class CodeSearchTests
     private const string Libraries = "/usr/lib/x86_64-linux-gnu";
 
     /// <summary>They have most instructions that exist: for vectors of every width, and for the old coprocessor.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("libc.so.6")]
     [InlineData("libm.so.6")]
     [InlineData("libstdc++.so.6")]

@@ -47,7 +47,7 @@ public sealed class GoShortcutsTests : IDisposable
     }
 
     /// <summary>After each wait, the runtime's monitor looks around a few times.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Short_sleeps_in_which_nothing_happens_need_no_stop()
     {
         var calls = Run($$"""
@@ -61,7 +61,7 @@ public sealed class GoShortcutsTests : IDisposable
     }
 
     /// <summary>The runtime never waits here, so only a poll that does not wait can find the connections.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_socket_that_becomes_ready_is_found_by_a_busy_program() => Run("""
         import ("net"; "runtime"; "sync/atomic"; "time")
         func main() {

@@ -10,7 +10,7 @@ namespace Faultline.Runtime.Tests.Nodes;
 /// <summary>The process of a node.</summary>
 public sealed class NodeHostTests
 {
-    [Fact]
+    [Fact, Slow]
     public async Task A_node_that_fails_at_once_is_reported_as_failed_and_not_as_stopped()
     {
         await using var cluster = new RealCluster(new Broken(), nodes: 1);

@@ -114,7 +114,7 @@ public abstract class ParityTests : IAsyncLifetime
         Assert.Contains("Read 1 of probe: Ok abc", await ReadAsync(1));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task What_is_synced_outlives_a_restart_and_timers_do_not()
     {
         await DoAsync(

@@ -36,7 +36,7 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal("1", (await RealCluster.AskAsync(again, new KvGet("a"))).Value);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task An_authority_is_replaced_while_the_cluster_runs()
     {
         await using var cluster = new RealCluster(nodes: 2, clock: _clock);

@@ -22,7 +22,7 @@ public sealed class MemberTests
         Assert.Contains("belongs to a cluster of n1, n2, n3, and the node's file names n1", error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_file_that_names_a_node_more_changes_no_members_and_the_log_says_so()
     {
         var log = new ListLog();
@@ -52,7 +52,7 @@ public sealed class MemberTests
         Assert.Equal(lines, File.ReadAllText(owner));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_member_may_move_to_another_address()
     {
         await using var cluster = new RealCluster(nodes: 1);

@@ -12,7 +12,7 @@ public sealed class TornTailTests
     private static readonly NodeId Node3 = NodeId.Node(3);
 
     /// <summary>Node 3 was down when the last values were written. While node 2 is down as well, only the damaged journal can have them.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(29)]
     [InlineData(1, Explicit = true)]
     public async Task Wherever_the_last_record_is_cut_or_damaged_the_node_comes_back_and_nothing_is_lost(int step)

@@ -71,7 +71,7 @@ public sealed class BoundTests
         Assert.True(await EndsAsync(oldest).WaitAsync(Soon, TestContext.Current.CancellationToken));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Who_sends_more_than_a_loop_takes_waits()
     {
         await using var server = new Server(static options => options with { MaxWaiting = 100 });

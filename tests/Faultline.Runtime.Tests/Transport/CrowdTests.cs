@@ -17,7 +17,7 @@ public sealed class CrowdTests
 
     private static readonly NodeId Node1 = NodeId.Node(1);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(300)]
     [InlineData(10_000, Explicit = true)]
     public async Task Connections_that_send_garbage_or_nothing_do_not_stop_service(int strangers)

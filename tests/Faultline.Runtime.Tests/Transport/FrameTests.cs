@@ -37,7 +37,7 @@ public sealed class FrameTests
         Assert.Throws<FrameException>(() => Frame.TryRead(bytes, Max, out _, out _));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_million_random_and_mutated_frames_are_read_or_refused()
     {
         var random = new Prng(1);

@@ -52,7 +52,7 @@ public sealed class StrangersTests
         await log.SaysAsync("ended the connection of client", $"{length} bytes");
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_known_client_that_sends_nonsense_in_frames_is_ignored()
     {
         await using var cluster = new RealCluster(nodes: 1);

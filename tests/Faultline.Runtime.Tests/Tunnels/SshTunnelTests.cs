@@ -11,7 +11,7 @@ public sealed class SshTunnelTests
 {
     private const string NotInstalled = "OpenSSH's server is not installed: install openssh-server and openssh-client";
 
-    [Fact]
+    [Fact, Slow]
     public async Task Nodes_reach_each_other_through_tunnels_that_are_opened_again_when_they_end()
     {
         Assert.SkipUnless(SshServer.IsInstalled, NotInstalled);

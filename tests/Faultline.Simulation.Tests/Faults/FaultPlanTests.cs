@@ -80,7 +80,7 @@ public sealed class FaultPlanTests
             }
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Drawing_a_kind_does_not_change_the_faults_of_the_others()
     {
         for (var seed = 1UL; seed <= Seeds; seed++)

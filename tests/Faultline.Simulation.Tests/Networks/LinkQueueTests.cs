@@ -17,7 +17,7 @@ public sealed class LinkQueueTests
 
     private static readonly QueueLimit Boundless = new(long.MaxValue);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0.5, 300_000)]
     [InlineData(0.8, 1_000_000)]
     [InlineData(0.9, 3_000_000)]
@@ -29,7 +29,7 @@ public sealed class LinkQueueTests
         Near(load / (1 - load), inSystem, 0.02);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0.8, 0.02349, 2_000_000)]
     [InlineData(0.9, 0.05081, 1_000_000)]
     [InlineData(1, 0.09091, 500_000)]

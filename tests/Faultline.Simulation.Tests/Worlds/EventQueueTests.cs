@@ -5,7 +5,7 @@ namespace Faultline.Simulation.Tests.Worlds;
 
 public sealed class EventQueueTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData(20)]
     [InlineData(2_000)]
     [InlineData(65_550)]

@@ -8,11 +8,12 @@ using static Faultline.Simulation.Tests.Nodes.TestWorld;
 namespace Faultline.Simulation.Tests.Worlds;
 
 /// <summary>A host with a service time is a textbook queue: with Poisson arrivals it matches the closed forms within 2%.</summary>
+[Slow]
 public sealed class QueueingTheoryTests
 {
     private const double Tolerance = 0.02;
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(0.5, 1_000_000)]
     [InlineData(0.8, 2_000_000)]
     [InlineData(0.9, 2_500_000)]

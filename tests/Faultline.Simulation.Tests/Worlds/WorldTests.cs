@@ -312,7 +312,7 @@ public sealed class WorldTests
         Assert.Equal((1, Ms(1)), (rung, world.Now));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Events_without_end_in_no_time_are_a_livelock_and_a_finding()
     {
         var world = Of(1, static _ => new ScriptedNode
@@ -327,7 +327,7 @@ public sealed class WorldTests
         Assert.Equal("timer of n1: tick", world.Finding.Event);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Messages_that_cause_more_and_more_messages_are_a_finding()
     {
         var world = Of(2, static _ => new ScriptedNode

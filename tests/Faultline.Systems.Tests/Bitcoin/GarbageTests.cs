@@ -37,7 +37,7 @@ public sealed class GarbageTests
 
     private HeaderEntry Tip => _town.ChainOf(1).Tip;
 
-    [Fact]
+    [Fact, Slow]
     public void Messages_with_any_bits_flipped_and_any_end_missing_are_refused_and_never_throw()
     {
         var (decoded, stranger) = (0, default(NodeId));

@@ -6,6 +6,7 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Systems.Tests.Ids;
 
 /// <summary>Each policy keeps ids unique and sorted under clock faults and restarts, and each naive version fails.</summary>
+[Slow]
 public sealed class IdsSystemTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);

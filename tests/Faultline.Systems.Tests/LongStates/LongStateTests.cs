@@ -127,7 +127,7 @@ public sealed class LongStateTests
         AssertCanBeSent(new ChatReplicated(), new ChatReply(1, page));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_checkpoint_of_20_MB_goes_in_parts_and_comes_back()
     {
         var system = new KvCheckpoint();

@@ -42,7 +42,7 @@ public sealed class LargeValueTests
         }
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("1")]
     [InlineData("16")]
     public void A_leader_proposes_large_values_in_messages_that_can_be_sent_and_one_promise_can_tell_all_of_them(string pipeline)

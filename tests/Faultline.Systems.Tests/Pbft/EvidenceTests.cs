@@ -98,7 +98,7 @@ public sealed class EvidenceTests
         Assert.Equal(3, Cast.Notes(bench).Count(static note => note.StartsWith("evidence: n3", StringComparison.Ordinal)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_run_leaves_evidence_that_a_stranger_verifies_from_its_line_alone()
     {
         var settings = Sweep.Of("kv-pbft", ("signatures", "ed25519")) with { Faults = "none", Duration = TimeSpan.FromSeconds(8) };

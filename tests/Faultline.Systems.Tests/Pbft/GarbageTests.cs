@@ -12,7 +12,7 @@ public sealed class GarbageTests
 {
     private readonly Cast _cast = new();
 
-    [Fact]
+    [Fact, Slow]
     public void Messages_with_any_bits_flipped_and_any_end_missing_are_refused_and_never_throw()
     {
         var replica = _cast.Start(N2);

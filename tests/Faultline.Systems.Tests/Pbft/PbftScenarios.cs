@@ -14,6 +14,7 @@ using static Faultline.Systems.Tests.Scenarios.Scenario;
 namespace Faultline.Systems.Tests.Pbft;
 
 /// <summary>Scenarios with four replicas in the simulator.</summary>
+[Slow]
 public sealed class PbftScenarios
 {
     private static readonly RunSettings Settings = Sweep.Of("kv-pbft") with { Duration = Seconds(40) };
@@ -130,7 +131,7 @@ public sealed class PbftScenarios
     }
 
     /// <summary>No checkpoint is stable when all replicas stop, so each needs all commits again, 32 sequence numbers at a time.</summary>
-    [Fact, Slow]
+    [Fact]
     public void After_a_restart_of_all_a_long_log_is_executed_again_within_two_seconds()
     {
         var options = new Dictionary<string, string> { ["checkpoint-every"] = "2048", ["window"] = "4096" };

@@ -4,9 +4,10 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Systems.Tests.Quorum;
 
 /// <summary>kv-crdt keeps causal order under all faults, and planted mistakes are found.</summary>
+[Slow]
 public sealed class CausalStoreSweeps
 {
-    [Fact, Slow]
+    [Fact]
     public void It_keeps_what_it_promises() => Sweep.Holds(Sweep.Of("kv-crdt"), 5);
 
     /// <summary>The session guarantees follow from causal order. A store that answers from any single replica gives none of them.</summary>

@@ -69,7 +69,7 @@ public sealed class KeyVersionsTests
     }
 
     /// <summary>Clients read, write and retry at any replica, and replicas exchange their versions: the latest write is always kept.</summary>
-    [Fact]
+    [Fact, Slow]
     public void The_latest_write_is_never_lost() =>
         Gen.Select(Gen.Int[0, 3], Gen.Int[0, 2], Gen.Int[0, 2]).Array[1, 24].Sample(static steps =>
         {

@@ -7,7 +7,7 @@ namespace Faultline.Systems.Tests.Quorum;
 /// <summary>Each configuration keeps its guarantees under all faults, and planted mistakes break them.</summary>
 public sealed class QuorumSweeps
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData("")]
     [InlineData("quorum=sloppy")]
     [InlineData("r=1,w=1")]
@@ -16,7 +16,7 @@ public sealed class QuorumSweeps
     [InlineData("spares=3")]
     public void A_configuration_keeps_what_it_promises(string options) => Sweep.Holds(Sweep.Of("kv-quorum", Read(options)), 3);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("", "early-answer", "read-your-writes monotonic-writes")]
     [InlineData("", "early-answer", "bounded-staleness")]
     [InlineData("r=1,w=1", "drops-siblings", "no-lost-writes")]

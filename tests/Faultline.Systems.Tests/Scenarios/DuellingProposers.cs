@@ -17,7 +17,7 @@ public sealed class DuellingProposers
 {
     private static readonly TimeSpan Max = TimeSpan.FromSeconds(60);
 
-    [Fact]
+    [Fact, Slow]
     public void With_equal_fixed_backoff_they_refuse_each_other_for_ever()
     {
         for (var headStart = 1; headStart <= 11; headStart++) Assert.Null(ChosenAfter("fixed", seed: 1, headStart));

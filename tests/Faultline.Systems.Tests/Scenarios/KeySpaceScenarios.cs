@@ -18,7 +18,7 @@ public sealed class KeySpaceScenarios
 {
     private static readonly KvAction[] Leased = [new(KvActionKind.Put, "a", Value: "1", Lease: 1)];
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

@@ -14,7 +14,7 @@ public sealed class LeaseScenarios
     private const int SlowByFourFifths = -800_000;
     private const int SlowByHalfAPercent = -5_000;
 
-    [Fact]
+    [Fact, Slow]
     public void Clocks_that_keep_their_bound_break_nothing()
     {
         var settings = RunSetup.DefaultsOf("kv-paxos") with

@@ -2,6 +2,7 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Systems.Tests.Sweeps;
 
+[Slow]
 public sealed class CodecTests
 {
     public static TheoryData<string> Names => [.. SystemCatalog.All.Select(static system => system.Name)];

@@ -3,7 +3,7 @@ namespace Faultline.Systems.Tests.Sweeps;
 /// <summary>The checks must find planted bugs. Without a bug, tests/Faultline.Sweeps runs the same settings, which must hold.</summary>
 public sealed class PlantedMistakes
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData("forgotten-accepted")]
     [InlineData("repeated-retry")]
     public void A_mistake_that_any_fault_brings_out_is_found(string mistake) =>
@@ -51,7 +51,7 @@ public sealed class PlantedMistakes
     public void A_stream_that_ends_before_all_bytes_have_come_is_found() =>
         Sweep.Breaks(Sweep.Of("streams", ("size", "6000"), ("mistake", "early-finish")), 20, "stream-integrity");
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("counts-votes", "byzantine")]
     [InlineData("small-quorum", "twins")]
     [InlineData("forgets-votes", "power-loss,equivocate")]

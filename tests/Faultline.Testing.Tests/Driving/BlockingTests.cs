@@ -7,6 +7,7 @@ namespace Faultline.Testing.Tests.Driving;
 /// <summary>
 /// Code that blocks a thread continues as on a machine with many threads: in virtual time, one thread at a time, the same in each process.
 /// </summary>
+[Slow]
 public sealed class BlockingTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
@@ -53,7 +54,7 @@ public sealed class BlockingTests
         },
     ];
 
-    [Fact, Slow]
+    [Fact]
     public Task Waits_of_all_kinds_end_and_two_processes_do_the_same() => Simulation.CheckAsync(
         static async simulation =>
         {
@@ -141,7 +142,7 @@ public sealed class BlockingTests
         },
         seeds: 1);
 
-    [Fact, Slow]
+    [Fact]
     public async Task Seeds_behind_one_that_leaves_a_thread_run_as_well()
     {
         var failed = await Assert.ThrowsAsync<SimulationFailedException>(static () => Simulation.CheckAsync(

@@ -6,6 +6,7 @@ using Faultline.Testing.Driving;
 namespace Faultline.Testing.Tests.Driving;
 
 /// <summary>Nothing leaves a simulation: the test's own real listeners receive nothing, whatever the code uses.</summary>
+[Slow]
 public sealed class BorderTests
 {
     private const string Port = "FAULTLINE_TESTS_OWN_PORT";

@@ -6,6 +6,7 @@ using Faultline.Testing.Interposition;
 namespace Faultline.Testing.Tests.Driving;
 
 /// <summary>Code that leaves the simulation is detected, with the place and a remedy.</summary>
+[Slow]
 public sealed class EscapeTests
 {
     private delegate int Sleep(uint microseconds);
@@ -30,7 +31,7 @@ public sealed class EscapeTests
         },
         "blocks the simulation's only thread", nameof(SleepUntil));
 
-    [Fact, Slow]
+    [Fact]
     public Task Work_that_never_ends() => FindsAsync(
         static async simulation =>
         {

@@ -7,11 +7,12 @@ using Microsoft.AspNetCore.Http;
 namespace Faultline.Testing.Tests.Driving;
 
 /// <summary>Unreachable objects are finalized at a time that no seed determines, and therefore not while a simulation runs.</summary>
+[Slow]
 public sealed class FinalizerTests
 {
     private static int _runs;
 
-    [Fact, Slow]
+    [Fact]
     public async Task Collections_of_garbage_change_nothing()
     {
         var program = TestProgram.From(SimulationBody.From(LeaveThingsAsync));
@@ -23,7 +24,7 @@ public sealed class FinalizerTests
         Assert.Equal(one.Skip(1).Select(static result => result.Hash), other.Select(static result => result.Hash));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task What_a_crash_has_left_does_nothing_in_later_runs()
     {
         var processes = new Processes(TestProgram.From(SimulationBody.From(LeaveProcessAsync)), echo: false, default);

@@ -9,6 +9,7 @@ namespace Faultline.Testing.Tests.Driving;
 /// The simulator's assumptions about the internals of the runtime hold for this runtime. If a servicing release changes them, these tests
 /// fail.
 /// </summary>
+[Slow]
 public sealed class InterpositionTests
 {
     /// <summary>The framework's declarations of the intercepted calls, and the parameters on which the simulator relies.</summary>

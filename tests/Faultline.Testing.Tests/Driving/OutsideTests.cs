@@ -8,6 +8,7 @@ namespace Faultline.Testing.Tests.Driving;
 /// <summary>
 /// Work from outside that does not touch the simulation is detected when a failure is analysed, or two processes are compared.
 /// </summary>
+[Slow]
 public sealed class OutsideTests
 {
     [Theory]
@@ -39,7 +40,7 @@ public sealed class OutsideTests
         Assert.DoesNotContain("Besides", failed.Message, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Two_processes_that_differ_only_in_their_work_are_a_warning()
     {
         var unlike = await SweepAsync(static async simulation =>

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 namespace Faultline.Testing.Tests.Driving;
 
 /// <summary>Any host outside the simulation that the code tries to reach is named, whether or not the attempt succeeds.</summary>
+[Slow]
 public sealed class RealNetworkTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Faultline.Testing.Interposition;
 namespace Faultline.Testing.Tests.Driving;
 
 /// <summary>Callbacks of <c>ThreadPool.RegisterWaitForSingleObject</c> belong to the host that has registered them.</summary>
+[Slow]
 public sealed class RegisteredWaitTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using System.Text;
 
 namespace Faultline.Testing.Tests.Files;
 
+[Slow]
 public sealed class FileTests
 {
     [Fact]
@@ -24,7 +25,7 @@ public sealed class FileTests
         },
         seeds: 4);
 
-    [Fact, Slow]
+    [Fact]
     public async Task What_is_not_synced_is_lost_in_some_seed()
     {
         var failed = await Assert.ThrowsAsync<SimulationFailedException>(static () => Simulation.CheckAsync(

@@ -4,6 +4,7 @@ using System.Text;
 namespace Faultline.Testing.Tests.Files;
 
 /// <summary>Files that code uses as anywhere, without the simulator's own interface.</summary>
+[Slow]
 public sealed class OrdinaryFileTests
 {
     /// <summary>The variable that tells the simulations the path of a real file.</summary>

@@ -4,6 +4,7 @@ using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Tests.Hosts;
 
+[Slow]
 public sealed class CrashTests
 {
     [Fact]

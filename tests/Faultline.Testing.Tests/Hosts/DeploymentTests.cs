@@ -5,6 +5,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Faultline.Testing.Tests.Hosts;
 
+[Slow]
 public sealed class DeploymentTests
 {
     [Fact]

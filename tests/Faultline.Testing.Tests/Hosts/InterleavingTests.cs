@@ -1,8 +1,9 @@
 namespace Faultline.Testing.Tests.Hosts;
 
+[Slow]
 public sealed class InterleavingTests
 {
-    [Fact, Slow]
+    [Fact]
     public async Task Seeds_find_a_check_that_is_not_true_any_more_when_it_is_acted_on()
     {
         // Two workers. In the pool's own order, the first is always done before the second.

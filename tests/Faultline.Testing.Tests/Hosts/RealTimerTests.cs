@@ -1,6 +1,7 @@
 namespace Faultline.Testing.Tests.Hosts;
 
 /// <summary>Code without a time provider also waits in virtual time.</summary>
+[Slow]
 public sealed class RealTimerTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Faultline.Testing.Launching;
 namespace Faultline.Testing.Tests.Hosts;
 
 /// <summary>Code that reads the process's own clocks and random numbers behaves the same in every process.</summary>
+[Slow]
 public sealed class UnmodifiedCodeTests
 {
     [Fact]

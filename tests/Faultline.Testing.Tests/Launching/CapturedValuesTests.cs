@@ -3,6 +3,7 @@ using Faultline.Testing.Tests.Driving;
 
 namespace Faultline.Testing.Tests.Launching;
 
+[Slow]
 public sealed class CapturedValuesTests
 {
     [Theory]

@@ -6,6 +6,7 @@ using Faultline.Testing.Tests.Driving;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>The messages of failing checks, each with a planted bug.</summary>
+[Slow]
 public sealed class CheckTests
 {
     /// <summary>
@@ -13,7 +14,7 @@ public sealed class CheckTests
     /// </summary>
     private const int LastWait = 100;
 
-    [Fact, Slow]
+    [Fact]
     public async Task Of_two_seeds_that_fail_the_first_one_is_named_however_long_it_takes()
     {
         var failure = await FailureAsync(
@@ -139,7 +140,7 @@ public sealed class CheckTests
         Assert.Contains("goodbye", failure, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_plan_of_a_run_that_ends_its_process_is_made_smaller_as_well()
     {
         var failure = await FailureAsync(
@@ -176,7 +177,7 @@ public sealed class CheckTests
         Assert.Contains("nobody catches this", failure, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task What_only_fails_behind_other_seeds_is_said_to_keep_something()
     {
         var failure = await FailureAsync(

@@ -6,6 +6,7 @@ using Faultline.Testing.Launching;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>Seeds are left out only after a run that took nothing from its seed.</summary>
+[Slow]
 public sealed class EqualSeedTests
 {
     private static readonly OrderedDictionary<string, Func<Simulation, Task>> Uses = new()

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>The parts of a failure message besides the exception, each with a planted bug.</summary>
+[Slow]
 public sealed class FailureWordsTests
 {
     private const string Reason = "the price list is empty";
@@ -72,7 +73,7 @@ public sealed class FailureWordsTests
         Assert.Contains("\nThe test itself injected these faults:\n  1s to 2s: power-loss store\n", failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Of_two_mistakes_on_one_line_the_plan_keeps_the_one_that_was_found()
     {
         var failure = await FailureAsync(static async simulation =>

@@ -3,11 +3,12 @@ using System.Text.RegularExpressions;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>Follows the page about your first system literally. Slow, because it builds the packages.</summary>
+[Slow]
 public sealed partial class FirstSystemTests(Packages packages)
 {
     private static readonly string Page = Checkout.Page("your-first-system.md");
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_page_leads_from_an_empty_folder_to_a_found_mistake()
     {
         string[] commands = [.. Command().Matches(Page).Select(static line => line.Groups[1].Value)];

@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>The launcher from outside: a test program with environment variables.</summary>
+[Slow]
 public sealed class LauncherTests
 {
     [Fact]
@@ -17,7 +18,7 @@ public sealed class LauncherTests
         Assert.DoesNotContain("this is seed 1\n", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_trace_shows_every_event_with_its_time_and_the_hosts_names()
     {
         var (code, output) = await RunAsync(nameof(Bodies.Says_its_seed), ("FAULTLINE_SEED", "17"), ("FAULTLINE_TRACE", "1"));
@@ -27,7 +28,7 @@ public sealed class LauncherTests
         Assert.Matches(@"\n +1\.[0-9]+s  server gets from caller: datagram [0-9]+ -> 7, 5 bytes: ""hello""", output);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task In_line_it_runs_in_the_tests_own_process_and_repeats_what_the_others_do()
     {
         var (_, elsewhere) = await RunAsync(nameof(Bodies.Says_its_seed), ("FAULTLINE_SEED", "17"));
@@ -39,7 +40,7 @@ public sealed class LauncherTests
         Assert.Equal(HashIn(elsewhere), HashIn(output));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task In_line_a_web_server_keeps_virtual_time_too()
     {
         var (code, output) = await RunAsync(nameof(Bodies.Keeps_a_connection_idle), ("FAULTLINE_SEED", "17"), ("FAULTLINE_INLINE", "1"));
@@ -48,7 +49,7 @@ public sealed class LauncherTests
         Assert.Contains("said at Wed, 01 Jan 2020 00:00:00 GMT, ended after 7 minutes", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_environment_has_each_seed_run_in_two_processes()
     {
         Assert.Equal(0, (await RunAsync(nameof(Bodies.Tells_its_process))).Code);
@@ -60,7 +61,7 @@ public sealed class LauncherTests
         Assert.Contains("seed 1 is not deterministic", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Faults_that_never_begin_are_told_of()
     {
         const string Words = "no faults were injected in any seed";
@@ -73,7 +74,7 @@ public sealed class LauncherTests
         Assert.DoesNotContain(Words, other, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_body_can_have_its_test_skipped()
     {
         var (_, output) = await RunAsync(nameof(Bodies.Skips));
@@ -84,7 +85,7 @@ public sealed class LauncherTests
         Assert.Contains("skipped: 1", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_failure_in_line_is_the_tests()
     {
         var (code, output) = await RunAsync(nameof(Bodies.Fails), ("FAULTLINE_SEED", "17"), ("FAULTLINE_INLINE", "1"));
@@ -93,7 +94,7 @@ public sealed class LauncherTests
         Assert.Contains("seed 17 failed in the test's own process: System.InvalidOperationException: it fails", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_child_waits_for_a_debugger_and_ends_when_its_parent_is_killed()
     {
         using var parent = Start(nameof(Bodies.Says_its_seed), ("FAULTLINE_SEED", "17"), ("FAULTLINE_WAIT", "1"));
@@ -107,7 +108,7 @@ public sealed class LauncherTests
         await child.WaitForExitAsync(TestContext.Current.CancellationToken).WaitAsync(TimeSpan.FromMinutes(10), TestContext.Current.CancellationToken);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_environment_makes_a_search_of_any_test()
     {
         var (code, output) = await RunAsync(nameof(Bodies.Says_its_seed), ("FAULTLINE_SEARCH", "1s"));
@@ -128,7 +129,7 @@ public sealed class LauncherTests
         Assert.Contains("FAULTLINE_SEEDS is \"many\": write a number", output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_command_of_a_failure_shows_it_again()
     {
         // The reduced plan does not matter here.
@@ -145,7 +146,7 @@ public sealed class LauncherTests
         Assert.Contains("n1 is victim", again, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_folder_with_spaces_and_without_a_list_of_dependencies_is_enough()
     {
         var folder = Directory.CreateTempSubdirectory("faultline tests ");
@@ -161,7 +162,7 @@ public sealed class LauncherTests
         folder.Delete(recursive: true);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Where_the_machine_is_not_taken_over_every_result_says_so()
     {
         const string Warning = "WARNING: THIS TEST CAN PASS FALSELY.";
@@ -175,7 +176,7 @@ public sealed class LauncherTests
         Assert.Contains("WARNING: THIS RUN IS FOR DEBUGGING ONLY AND CAN PASS FALSELY.", inline, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("FAULTLINE_INLINE")]
     [InlineData("FAULTLINE_PORTABLE")]
     public async Task Programs_run_where_nobody_relieves_the_thread_that_their_Main_blocks(string variable)
@@ -187,7 +188,7 @@ public sealed class LauncherTests
         Assert.Contains("a pear is 4\n", output, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(nameof(Bodies.Fails_as_the_third_seed_of_a_process), "FAULTLINE_SEEDS=7..9 ")]
     [InlineData(nameof(Bodies.Fails_after_a_crash_or_another_run), "the command has all faults")]
     public async Task The_printed_command_repeats_a_failure_from_static_fields_with_other_processors(string test, string words)

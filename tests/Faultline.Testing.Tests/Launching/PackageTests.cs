@@ -5,13 +5,14 @@ namespace Faultline.Testing.Tests.Launching;
 /// <summary>
 /// The packages, used as documented: the commands and the code of the documentation, from an empty folder. Slow, because it builds them.
 /// </summary>
+[Slow]
 public sealed partial class PackageTests(Packages packages)
 {
     private static readonly string Page = Checkout.Page("test-your-service.md").Split("\n## ")[1];
     private static readonly string[] Code = [.. CodeBlock().Matches(Page).Select(static block => block.Groups[1].Value)];
     private static readonly string[] Commands = CommandsOf(Page);
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_page_leads_from_an_empty_folder_to_the_first_bug_and_its_cure()
     {
         var project = await CreateAsync("xunit", Code[1]);
@@ -28,7 +29,7 @@ public sealed partial class PackageTests(Packages packages)
         Assert.Contains("warning FL0002: 'Task.Delay'", output, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("mstest", "[TestMethod]", "Assert.AreEqual(\"11\", $1);")]
     [InlineData("nunit", "[Test]", "Assert.That($1, Is.EqualTo(\"11\"));", Explicit = true)]
     public async Task Other_frameworks_find_the_same_in_other_processes_and_in_their_own(string framework, string attribute, string assertion)

@@ -1,6 +1,7 @@
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>Programs that were written for released packages. Slow, because it builds packages, and each program twice.</summary>
+[Slow]
 public sealed class ReleasedProgramTests(Packages packages)
 {
     private const string Project = """
@@ -18,7 +19,7 @@ public sealed class ReleasedProgramTests(Packages packages)
         </Project>
         """;
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("19d495c", "Faultline.Testing", "Program.cs")]
     [InlineData("d1922c2", "Faultline.Workbench", "Workbench.cs")]
     public async Task It_does_the_same_with_the_packages_of_today_compiled_again_or_not(string release, string package, string program)

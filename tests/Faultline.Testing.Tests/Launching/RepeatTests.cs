@@ -7,6 +7,7 @@ using Faultline.Testing.Launching;
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>Two processes must behave the same with the same seed; otherwise the first event that differs is named.</summary>
+[Slow]
 public sealed class RepeatTests
 {
     private static int _requests;
@@ -17,7 +18,7 @@ public sealed class RepeatTests
         seeds: 20,
         twice: true);
 
-    [Fact, Slow]
+    [Fact]
     public async Task What_comes_from_outside_is_found_in_the_first_packet_that_has_it()
     {
         var failure = await FailureAsync(static simulation => SayAsync(simulation, static _ => $"process {ProcessIds.Real,10}"));

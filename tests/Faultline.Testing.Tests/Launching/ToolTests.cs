@@ -1,11 +1,12 @@
 namespace Faultline.Testing.Tests.Launching;
 
 /// <summary>The tool from its package, as users get it who never see the repository. Slow, because it builds the package.</summary>
+[Slow]
 public sealed class ToolTests(Packages packages)
 {
     private const long MaxBytes = 12_000_000;
 
-    [Fact, Slow]
+    [Fact]
     public async Task It_simulates_checks_and_runs_a_real_cluster()
     {
         var folder = await packages.PackToolAsync();

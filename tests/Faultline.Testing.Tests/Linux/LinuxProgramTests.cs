@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Builder;
 namespace Faultline.Testing.Tests.Linux;
 
 /// <summary>Linux programs as hosts beside .NET code.</summary>
+[Slow]
 public sealed class LinuxProgramTests
 {
     /// <summary>Counts requests in a file, and syncs each count if it has an argument.</summary>

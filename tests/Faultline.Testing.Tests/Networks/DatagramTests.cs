@@ -1,5 +1,6 @@
 namespace Faultline.Testing.Tests.Networks;
 
+[Slow]
 public sealed class DatagramTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Faultline.Testing.Tests.Networks;
 
+[Slow]
 public sealed class LinkTests
 {
     [Fact]

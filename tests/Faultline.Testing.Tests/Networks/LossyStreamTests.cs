@@ -7,6 +7,7 @@ using Faultline.Testing.Networks;
 namespace Faultline.Testing.Tests.Networks;
 
 /// <summary>The effects of a bad network on streams, measured by their duration.</summary>
+[Slow]
 public sealed class LossyStreamTests
 {
     private const int Bytes = 1_000_000;

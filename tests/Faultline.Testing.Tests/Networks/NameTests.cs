@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace Faultline.Testing.Tests.Networks;
 
+[Slow]
 public sealed class NameTests
 {
     [Fact]

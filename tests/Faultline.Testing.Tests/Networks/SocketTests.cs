@@ -6,6 +6,7 @@ using Faultline.Testing.Hosts;
 namespace Faultline.Testing.Tests.Networks;
 
 /// <summary>The framework's own sockets, name resolution and HTTP clients reach the simulated hosts, unmodified.</summary>
+[Slow]
 public sealed class SocketTests
 {
     /// <summary>The actions of a client with a host "server", which depend on the seed.</summary>
@@ -84,7 +85,7 @@ public sealed class SocketTests
         },
     ];
 
-    [Fact, Slow]
+    [Fact]
     public Task Unmodified_code_talks_over_the_simulated_network_and_two_processes_do_the_same() => Simulation.CheckAsync(
         static async simulation =>
         {

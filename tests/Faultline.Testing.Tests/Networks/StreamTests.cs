@@ -6,6 +6,7 @@ using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Tests.Networks;
 
+[Slow]
 public sealed class StreamTests
 {
     private static readonly string[] Network = ["loss", "duplication", "reordering", "corruption", "slow-links", "partition"];

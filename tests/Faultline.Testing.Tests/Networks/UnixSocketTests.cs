@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Hosting;
 
 namespace Faultline.Testing.Tests.Networks;
 
+[Slow]
 public sealed class UnixSocketTests
 {
     private const string Path = "/run/api.sock";
@@ -35,7 +36,7 @@ public sealed class UnixSocketTests
         },
         seeds: 4);
 
-    [Fact, Slow]
+    [Fact]
     public Task What_is_set_of_a_socket_is_kept() => OneRun.HoldsAsync(static async simulation =>
     {
         simulation.AddClient();

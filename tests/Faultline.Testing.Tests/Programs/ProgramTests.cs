@@ -9,6 +9,7 @@ using Shop;
 namespace Faultline.Testing.Tests.Programs;
 
 /// <summary>Programs that were not written for a simulator, unmodified: see <c>tests/Programs</c>.</summary>
+[Slow]
 public sealed class ProgramTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Builder;
 namespace Faultline.Testing.Tests.Recording;
 
 /// <summary>The report of a failing check.</summary>
+[Slow]
 public sealed class ReportTests : IDisposable
 {
     private string? _left;
@@ -52,7 +53,7 @@ public sealed class ReportTests : IDisposable
             Directory.GetFiles(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_process_that_did_not_live_to_tell_has_a_page_without_a_diagram()
     {
         var (_, html) = await FailAsync(static async simulation =>

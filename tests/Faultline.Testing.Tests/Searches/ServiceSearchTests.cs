@@ -3,6 +3,7 @@ using Faultline.Testing.Searches;
 
 namespace Faultline.Testing.Tests.Searches;
 
+[Slow]
 public sealed class ServiceSearchTests
 {
     /// <summary>

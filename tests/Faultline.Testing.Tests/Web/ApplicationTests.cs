@@ -11,6 +11,7 @@ using Microsoft.Extensions.Logging;
 namespace Faultline.Testing.Tests.Web;
 
 /// <summary>Features of applications in production besides request handling.</summary>
+[Slow]
 public sealed class ApplicationTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Faultline.Testing.Tests.Web;
 
+[Slow]
 public sealed class GrpcTests
 {
     [Fact]

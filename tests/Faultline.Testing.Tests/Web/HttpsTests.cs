@@ -12,9 +12,10 @@ using Microsoft.Extensions.Configuration;
 namespace Faultline.Testing.Tests.Web;
 
 /// <summary>TLS is real, over simulated streams and with the seed's random numbers: two processes exchange the same bytes.</summary>
+[Slow]
 public sealed class HttpsTests
 {
-    [Fact, Slow]
+    [Fact]
     public Task An_application_that_redirects_to_https() => Simulation.CheckAsync(
         static async simulation =>
         {

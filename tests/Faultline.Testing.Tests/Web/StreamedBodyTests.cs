@@ -9,15 +9,16 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace Faultline.Testing.Tests.Web;
 
 /// <summary>Bodies that are longer than any buffer, or slow.</summary>
+[Slow]
 public sealed class StreamedBodyTests
 {
     private const int Bytes = 3_000_000;
 
-    [Fact, Slow]
+    [Fact]
     public Task The_first_version_carries_long_bodies() => Simulation.CheckAsync(
         static simulation => CarryAsync(simulation, HttpVersion.Version11, HttpProtocols.Http1), seeds: 3);
 
-    [Fact, Slow]
+    [Fact]
     public Task The_second_version_carries_long_bodies() => Simulation.CheckAsync(
         static simulation => CarryAsync(simulation, HttpVersion.Version20, HttpProtocols.Http2), seeds: 3);
 

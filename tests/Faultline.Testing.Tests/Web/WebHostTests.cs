@@ -9,6 +9,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Faultline.Testing.Tests.Web;
 
+[Slow]
 public sealed class WebHostTests
 {
     [Fact]
@@ -37,7 +38,7 @@ public sealed class WebHostTests
         },
         seeds: 4);
 
-    [Fact, Slow]
+    [Fact]
     public Task Many_requests_by_the_second_version_share_a_connection() => Simulation.CheckAsync(
         static async simulation =>
         {

@@ -12,9 +12,10 @@ namespace Faultline.Testing.Tests.Web;
 /// Web applications and clients do much work only once per process. The behaviour of a seed must not depend on whether it is the first one
 /// there.
 /// </summary>
+[Slow]
 public sealed class WebRepeatTests
 {
-    [Fact, Slow]
+    [Fact]
     public async Task A_seed_alone_is_the_same_as_behind_others()
     {
         var processes = new Processes(TestProgram.From(SimulationBody.From(AskAsync)), echo: false, default);

@@ -11,6 +11,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 namespace Faultline.Testing.Tests.Web;
 
 /// <summary>Two processes run the same seeds: each seed behaves the same in both, and no two seeds behave the same.</summary>
+[Slow]
 public sealed class WebSweepTests
 {
     /// <summary>In the long runs other threads keep all processors busy, so that the two processes are scheduled differently.</summary>

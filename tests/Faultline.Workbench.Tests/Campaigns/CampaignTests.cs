@@ -9,7 +9,7 @@ public sealed class CampaignTests
     private static readonly RunSettings Sound = RunSetup.DefaultsOf("kv-paxos") with { Duration = TimeSpan.FromSeconds(20) };
     private static readonly RunSettings Unsound = RunSetup.DefaultsOf("kv-async") with { Duration = TimeSpan.FromSeconds(40) };
 
-    [Fact]
+    [Fact, Slow]
     public void One_thread_and_two_come_to_the_same()
     {
         var one = Run(Sound, new CampaignSeeds(1, 12) { Threads = 1 });
@@ -34,7 +34,7 @@ public sealed class CampaignTests
         Assert.True(one.Runs.Count < 40);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_campaign_that_keeps_going_runs_every_seed()
     {
         var report = Run(Unsound, new CampaignSeeds(1, 12) { KeepGoing = true });

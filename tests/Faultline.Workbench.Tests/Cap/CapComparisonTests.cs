@@ -46,7 +46,7 @@ public sealed class CapComparisonTests
         Assert.Equal("A", sloppy.Choice.InPartition);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Asynchronous_backups_lose_acknowledged_writes() => Assert.True(Find("kv-async").LostWrites > 0);
 
     [Fact]

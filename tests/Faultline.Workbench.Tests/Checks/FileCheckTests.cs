@@ -133,7 +133,7 @@ public sealed class FileCheckTests : IDisposable
         Assert.StartsWith(message, error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_time_limit_ends_a_search_that_would_not_end()
     {
         var request = new CheckRequest(Write(Hopeless())) { TimeLimit = TimeSpan.FromSeconds(1) };

@@ -320,7 +320,7 @@ public sealed class RecordedHistoryTests : IDisposable
         Assert.Contains("tickets.js is not a valid model: ", Assert.Throws<BadInputException>(() => Check(right, model)).Message, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("python3", "recorder.py")]
     [InlineData("go", "run", "recorder.go")]
     public void Recorders_in_other_languages_write_what_can_be_checked(string program, params string[] arguments)
@@ -348,7 +348,7 @@ public sealed class RecordedHistoryTests : IDisposable
         .Any(folder => File.Exists(Path.Combine(folder, program)) || File.Exists(Path.Combine(folder, program + ".exe")));
 
     /// <summary>Public test data that is too large for the repository: beside the checkout, with a list of its verdicts.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Histories_that_were_published_get_the_verdicts_that_they_were_published_with()
     {
         var folder = FindPublished();

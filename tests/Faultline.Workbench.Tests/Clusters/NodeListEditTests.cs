@@ -26,7 +26,7 @@ public sealed class NodeListEditTests
         return new Writing(braces, lines, Quotes[quote], comments && lines, Comma: (flags & 8) > 0, indent, (flags & 16) > 0 ? "\r\n" : "\n");
     });
 
-    [Fact]
+    [Fact, Slow]
     public void Whatever_file_goes_in_the_new_nodes_come_out_and_nothing_else_has_changed() =>
         Gen.Select(Writings, Lists, Lists, Gen.Int[0, 2], Gen.Bool).Sample((writing, before, after, place, ends) =>
         {

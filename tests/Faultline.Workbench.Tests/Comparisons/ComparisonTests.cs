@@ -53,7 +53,7 @@ public sealed class ComparisonTests
             ComparisonWords.Findings(report));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_number_of_threads_changes_nothing_and_chosen_faults_are_one_more_situation()
     {
         var request = Three with

@@ -21,7 +21,7 @@ public sealed class LoadCurveTests
         Assert.Equal((Verdict.Held, Verdict.Broken, Verdict.Broken), (curve.Points[0].Verdict, curve.Points[1].Verdict, curve.Verdict));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("shed", 190)]
     [InlineData("deadline", 185)]
     [InlineData("per-client", 165)]

@@ -6,7 +6,7 @@ namespace Faultline.Workbench.Tests.Mining;
 /// <summary>To change a block, an attacker has to mine it again, and every block after it.</summary>
 public sealed class ForgeryTests
 {
-    [Fact]
+    [Fact, Slow]
     public void A_changed_block_is_refused_with_all_later_ones_until_each_is_mined_again()
     {
         var settings = RunSetup.DefaultsOf("bitcoin") with

@@ -40,7 +40,7 @@ public sealed class PrometheusRulesTests : IDisposable
             ("60m", Alerts("1h"), 0), ("63m", Alerts("1h"), 1), ("85m", Alerts("1h"), 0), ("85m", "sum(slo:objective:ratio{slo='99-9'}) * 1000", 999));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_counter_that_begins_again_is_no_error()
     {
         Write("99.9%", "p99<50ms");
@@ -60,7 +60,7 @@ public sealed class PrometheusRulesTests : IDisposable
     }
 
     /// <summary>Prometheus 2 stores a limit as it is exported, and Prometheus 3 always with a fraction.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("1")]
     [InlineData("1.0")]
     public void Whole_limits_are_found_as_each_version_of_Prometheus_stores_them(string limit)
@@ -124,7 +124,7 @@ public sealed class PrometheusRulesTests : IDisposable
     }
 
     /// <summary>One of 11 operations fails for 15 minutes: either these slices are bad, or that share of each one is.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(0.95, 0.25)]
     [InlineData(null, 0.0224)]
     public void Slices_of_time_are_counted_as_the_file_says(double? sliceTarget, double share)

@@ -33,7 +33,7 @@ public sealed class OrderTests
         Assert.Contains("it arrived 4s before it was sent", report.First, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(0, false)]
     [InlineData(-5, true)]
     public void Only_the_wall_clock_is_wrong_and_only_under_faults(int jump, bool isWrong)

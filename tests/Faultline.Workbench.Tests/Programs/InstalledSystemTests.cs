@@ -130,7 +130,7 @@ public sealed class InstalledSystemTests : IDisposable
         Assert.Matches("does not start with this program: the program of n. ended at .* with exit code 1: no such setting$", error.Message);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_step_that_the_chosen_client_cannot_do_is_refused()
     {
         SkipWhereImpossible();

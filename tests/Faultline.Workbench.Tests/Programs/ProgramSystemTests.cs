@@ -14,7 +14,7 @@ public sealed class ProgramSystemTests : IDisposable
 {
     private readonly ProgramStore _store = new();
 
-    [Fact]
+    [Fact, Slow]
     public void A_history_that_clients_print_is_checked()
     {
         var held = _store.Run("");
@@ -32,7 +32,7 @@ public sealed class ProgramSystemTests : IDisposable
         Assert.Contains(trace.Items, static item => item is { IsMessage: true, Name: "c1-0" });
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_search_runs_programs()
     {
         ProgramStore.SkipWhereImpossible();
@@ -47,7 +47,7 @@ public sealed class ProgramSystemTests : IDisposable
         Assert.Equal("linearizable", Assert.Single(report.Findings).Guarantee);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Clients_that_choose_their_operations_become_fewer_and_the_result_says_what_is_left()
     {
         var shrunk = Shrinker.Shrink(_store.Run(" old"), new ShrinkOptions { Tries = 4, Cancellation = TestContext.Current.CancellationToken });
@@ -58,7 +58,7 @@ public sealed class ProgramSystemTests : IDisposable
         Assert.Equal(Verdict.Broken, shrunk.Run.Report.Verdict);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Clients_that_take_a_script_keep_only_the_operations_that_the_failure_needs()
     {
         var run = _store.Run(" old", "python3 client.py {name}- {script}");
@@ -87,7 +87,7 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     /// <summary>The page on programs promises both. Which seed finds the mistake depends on the Python that is installed.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("return own_copy()[2]", Verdict.Broken)]
     [InlineData("return share(share(own_copy()))[2]", Verdict.Held)]
     public void Ordinary_seeds_find_the_mistake_in_the_sample_and_its_repair_holds(string read, Verdict expected)
@@ -107,7 +107,7 @@ public sealed class ProgramSystemTests : IDisposable
         Assert.Equal(expected, verdicts.FirstOrDefault(static verdict => verdict != Verdict.Held));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("yes", "has printed more than 5,000,000 lines or 500 MB")]
     [InlineData("""{"type": "invoke", "f": "read", "f": "write"}""", "prints an operation that cannot be read")]
     [InlineData("""{"type": "invoke", "f": "write", "value": "\ud800"}""", "prints an operation that cannot be read")]
@@ -119,12 +119,12 @@ public sealed class ProgramSystemTests : IDisposable
         Assert.Contains(sentence, Assert.Throws<BadInputException>(() => _store.Run("", command)).Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_line_of_a_log_may_have_a_field_twice() => Assert.Equal(
         Verdict.Held,
         _store.Run("", """python3 -c 'print("{\"level\":1,\"level\":2}")'""").Report.Promises.Single(static promise => promise.Name == "invariants").Result.Verdict);
 
-    [Fact]
+    [Fact, Slow]
     public void A_client_that_fails_is_a_finding_with_its_last_words()
     {
         var run = _store.Run("", "python3 -c 'import sys; sys.exit(\"the sum is wrong\")'");

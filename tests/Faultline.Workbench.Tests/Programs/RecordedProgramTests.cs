@@ -13,6 +13,7 @@ using Faultline.Workbench.Traces;
 namespace Faultline.Workbench.Tests.Programs;
 
 /// <summary>Nobody can copy programs, but users can step through their runs, watch them and compare them.</summary>
+[Slow]
 public sealed class RecordedProgramTests : IDisposable
 {
     private readonly ProgramStore _store = new();

@@ -25,7 +25,7 @@ public sealed class ProverTests
         Assert.Throws<BadInputException>(() => Shrinker.Validate(RunFile.From(report.Run)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Paxos_holds_in_every_state_until_a_timer_fires()
     {
         var report = Prove(CaseOf("paxos", "none"));
@@ -49,7 +49,7 @@ public sealed class ProverTests
     }
 
     /// <summary>What a node forgets in a crash breaks agreement only later, when another leader is elected.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("forgotten-accepted", "agreement")]
     [InlineData("early-follower-reads", "linearizable")]
     [InlineData("none", null)]
@@ -99,7 +99,7 @@ public sealed class ProverTests
         Assert.True(report.Result.Limits.HasFlag(ExplorationLimits.RandomNumbers));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(2)]
     public void Clients_know_the_leader_before_two_slots_are_explored(int clients)
@@ -112,7 +112,7 @@ public sealed class ProverTests
     }
 
     /// <summary>A replica that applies a repeated request again compares a value with what it has itself written.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_request_of_kv_paxos_that_arrives_twice_is_applied_twice_by_mistake()
     {
         var report = Prove(CaseOf("kv-paxos", "repeated-retry") with { Duplicates = 1 });
@@ -140,7 +140,7 @@ public sealed class ProverTests
     }
 
     /// <summary>With quorums of two, each copy of the primary finds one, and they order different requests first.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_lying_primary_splits_replicas_whose_quorum_is_too_small_on_any_number_of_threads()
     {
         var report = Prove(LyingPrimary("small-quorum"));
@@ -188,7 +188,7 @@ public sealed class ProverTests
         Assert.Equal(verdict == Verdict.Held, report.Result.Unanswered.Count > 0);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_write_and_a_read_of_abd_are_answered_and_linearizable()
     {
         var report = Prove(Abd("none", clients: 2) with { ChecksProgress = true });
@@ -197,7 +197,7 @@ public sealed class ProverTests
         Assert.Equal(["linearizable", "progress", "invariants"], report.Checked);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public void Ids_with_leased_numbers_stay_unique_in_a_crash(bool checksProgress)
@@ -253,7 +253,7 @@ public sealed class ProverTests
         Assert.Contains("own-lives", report.NotChecked);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_case_that_is_too_large_is_undecided()
     {
         var report = Prove(CaseOf("paxos", "none") with { States = 1_000 });

@@ -18,7 +18,7 @@ namespace Faultline.Workbench.Tests.RealRuns;
 /// <summary>A real run and a simulated one with the same settings are equivalent.</summary>
 public sealed class SameMeaningTests
 {
-    [Fact]
+    [Fact, Slow]
     public async Task Users_want_the_same_and_count_the_same_as_failed_where_nobody_answers()
     {
         var settings = RunSetup.DefaultsOf("kv-central") with { Clients = 2, Rate = 200, Duration = TimeSpan.FromSeconds(1) };

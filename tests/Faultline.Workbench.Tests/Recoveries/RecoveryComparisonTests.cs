@@ -34,7 +34,7 @@ public sealed class RecoveryComparisonTests
         Assert.Equal("kv-central", report.Advice[2].System);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_strategy_has_as_many_machines_as_it_needs_to_go_on_without_one()
     {
         var request = new RecoveryRequest([SystemVariant.Parse("kv-pbft")]) { Seeds = new CampaignSeeds(1, 1), Outage = TimeSpan.FromSeconds(6) };

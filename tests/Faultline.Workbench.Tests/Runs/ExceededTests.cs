@@ -53,7 +53,7 @@ public sealed class ExceededTests
         Assert.Equal("kv-paxos guarantees nothing when a node lies: n4 lied from 5s to 8s", report.NotCovered);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Who_says_too_little_or_too_late_is_no_liar()
     {
         var (start, end) = (Seconds(5), Seconds(15));
@@ -102,7 +102,7 @@ public sealed class ExceededTests
         Assert.Equal(Verdict.Broken, report.Promises.Single(static promise => promise.Name == "linearizable").Result.Verdict);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Where_a_liar_and_a_lost_disk_are_alike_two_nodes_with_one_of_either_are_one_too_many_and_one_with_both_is_not()
     {
         var pbft = RunSetup.DefaultsOf("kv-pbft") with { Duration = Seconds(30) };
@@ -116,7 +116,7 @@ public sealed class ExceededTests
     }
 
     /// <summary>With six confirmations, a tenth of the hash rate reverses one payment in 1,700, and an eighth one in 500.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("", new[] { 3 }, false)]
     [InlineData("", new[] { 3, 4 }, true)]
     [InlineData("miners=5", new[] { 3 }, true)]
@@ -149,7 +149,7 @@ public sealed class ExceededTests
     }
 
     /// <summary>A liar that everyone bans mines alone: neither its final blocks nor its users count.</summary>
-    [Fact]
+    [Fact, Slow]
     public void A_promise_by_hash_rate_binds_those_who_do_not_lie()
     {
         var bitcoin = RunSetup.DefaultsOf("bitcoin") with { Duration = TimeSpan.FromHours(48) };
@@ -167,7 +167,7 @@ public sealed class ExceededTests
         Assert.Empty(RunSetup.Create(Paxos, new FaultPlan([Liar])).Unbound);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void What_breaks_under_faults_that_are_covered_is_never_exceeded()
     {
         var campaign = Campaign.Run(

@@ -50,7 +50,7 @@ public sealed class FailFastTests
             whole.History.Entries.Take(entries.Count).Select(static entry => (entry.Invoked, $"{entry.Operation}")));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_run_without_a_violation_goes_on_to_its_end_with_the_same_trace()
     {
         var settings = RunSetup.DefaultsOf("kv-paxos") with { Duration = TimeSpan.FromSeconds(60), FailFast = true };

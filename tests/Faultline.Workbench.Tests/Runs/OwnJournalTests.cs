@@ -6,7 +6,7 @@ namespace Faultline.Workbench.Tests.Runs;
 /// <summary>A system of another assembly keeps its data in a <see cref="Systems.Journals.Journal{TRecord}"/>.</summary>
 public sealed class OwnJournalTests
 {
-    [Fact]
+    [Fact, Slow]
     public void What_a_journal_confirms_survives_crashes_and_broken_disks() =>
         Assert.All(VerdictsOf(new JournaledTickets()), static verdict => Assert.Equal(Verdict.Held, verdict));
 

@@ -18,7 +18,7 @@ public sealed class FaultChoiceTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Profiles))]
     public void Every_shipped_profile_disturbs_and_kv_paxos_holds(string name)
     {
@@ -31,7 +31,7 @@ public sealed class FaultChoiceTests : IDisposable
         Assert.Equal(choice.Profile.Kinds.Keys.Order(StringComparer.Ordinal), report.FaultKinds.Select(static kind => kind.Kind).Order(StringComparer.Ordinal));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_profile_is_a_part_of_the_settings_and_a_run_file_replays_it()
     {
         var path = Write("mine.yaml", "calm: 5s\nquiet: 20s\nkinds:\n  crash: {pause: 3s, longest: 1s}\n  loss:\n");
@@ -109,7 +109,7 @@ public sealed class FaultChoiceTests : IDisposable
         Assert.Equal((TimeSpan.FromSeconds(30), true), (written.Profile.Quiet, written.Swarm));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void In_a_swarm_a_seed_says_which_kinds_it_has_on_and_repeats_itself()
     {
         var report = Run(Settings with { Swarm = true, Seed = 4 });

@@ -7,7 +7,7 @@ namespace Faultline.Workbench.Tests.Scenarios;
 public sealed class ScenarioWriterTests
 {
     /// <summary>Faults of every kind, and every setting that differs from its default.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("{system: kv-paxos, for: 60s, seed: 7, faults: all, latency: exponential(2ms), queue: 100 messages, bandwidth: 10Mbit/s, frameChecksum: off}")]
     [InlineData("{system: kv-pbft, for: 60s, faults: 'all,byzantine', options: {}, rate: 0.5, clients: 3}")]
     [InlineData("{system: kv-async, for: 60s, topology: ring, faults: network, links: [{from: n1, to: n2, latency: 40ms, oneWay: true}]}")]

@@ -16,7 +16,7 @@ public sealed class BugSearchTests
     private static readonly SystemDefinition Paxos = SystemRegistry.Find("kv-paxos");
     private static readonly SearchOptions Repeatable = new() { Threads = 1, TimeLimit = TimeSpan.FromHours(1) };
 
-    [Fact]
+    [Fact, Slow]
     public void A_search_with_one_thread_repeats_exactly()
     {
         SearchReport Search(ulong seed) => BugSearch.Run(Paxos, Settings(), Repeatable with { Runs = 20, Seed = seed });
@@ -56,7 +56,7 @@ public sealed class BugSearchTests
             Enumerable.Range(0, 50).Select(_ => source.Fresh()), trial => Assert.InRange(trial.Plan.HealedAt + bound, bound, settings.Duration));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void What_a_search_has_learnt_is_where_the_next_one_begins()
     {
         var first = BugSearch.Run(Paxos, Settings(("mistake", "any-value")), Repeatable with { Runs = 10 });
@@ -67,7 +67,7 @@ public sealed class BugSearchTests
         Assert.All(next.Corpus, static trial => Assert.DoesNotContain("mistake", trial.Settings.Options.Keys));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Looking_for_new_behaviour_changes_nothing_in_a_run()
     {
         var setup = RunSetup.Create(Settings() with { Duration = TimeSpan.FromSeconds(20) });
@@ -100,7 +100,7 @@ public sealed class BugSearchTests
     }
 
     /// <summary>With the bug it never adopts the values with which its view begins, and is replaced.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("none", 0)]
     [InlineData("adopts-once", 1)]
     public void A_leader_that_decides_nothing_until_it_is_replaced_is_a_finding(string mistake, int findings)

@@ -10,7 +10,7 @@ namespace Faultline.Workbench.Tests.Shrinking;
 
 public sealed class ScriptTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData("kv-paxos", 1)]
     [InlineData("kv-paxos", 2)]
     [InlineData("kv-async", 1)]

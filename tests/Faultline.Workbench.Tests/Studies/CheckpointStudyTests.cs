@@ -9,7 +9,7 @@ public sealed class CheckpointStudyTests
     private const int Failures = 10_000;
 
     /// <summary>Cost, mean time between failures and restart in seconds; Young's and Daly's interval, and the factor with each.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(60, 86_400, 0, 3_220, 3_180, 1.0382, 1.0382)]
     [InlineData(300, 86_400, 600, 7_200, 7_001, 1.0958, 1.0958)]
     [InlineData(600, 21_600, 600, 5_091, 4_699, 1.3150, 1.3141)]

@@ -211,7 +211,7 @@ public sealed class EngineTests
         Assert.InRange(found.Steps, 1, 200_000);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_long_check_tells_how_far_it_is()
     {
         var told = new List<CheckProgress>();

@@ -141,7 +141,7 @@ public sealed class KeySpaceModelTests
         Assert.Equal(verdict, Check());
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public void Hundreds_of_services_that_keep_their_leases_alive_until_they_stop_are_decided(bool isOneForgotten)

@@ -57,7 +57,7 @@ public sealed class UnansweredTests
         AssertDecidedSoon(history, new CounterModel(), expected);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Unanswered_writes_that_can_follow_each_other_in_countless_ways_stop_no_check()
     {
         for (var seed = 1UL; seed <= 8; seed++)
@@ -69,7 +69,7 @@ public sealed class UnansweredTests
         }
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(12)]
     [InlineData(16)]
     public void Too_many_sums_of_unanswered_additions_to_try_at_first_break_no_history(int additions)
@@ -123,7 +123,7 @@ public sealed class UnansweredTests
             history.Do(0, new Transaction([new(StepKind.Read, key)]), new TransactionResult([new(StepKind.Read, key, value)]));
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(2_000, 4)]
     [InlineData(300, 20)]
     public void A_stack_with_few_values_is_decided(int operations, int clients) =>

@@ -37,7 +37,7 @@ public sealed class OnlineCheckerTests
                 ? [.. Enumerable.Range(0, 5).Select(static value => new CounterValue(value))]
                 : [Done.Instance]));
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(30_000, 0)]
     [InlineData(20_000, 300)]
     public void What_is_remembered_does_not_grow_with_the_history(int operations, int unknownPerMillion) =>

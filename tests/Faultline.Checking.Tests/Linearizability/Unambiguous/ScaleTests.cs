@@ -11,6 +11,7 @@ using Faultline.Model.Randomness;
 
 namespace Faultline.Checking.Tests.Linearizability.Unambiguous;
 
+[Slow]
 public sealed class ScaleTests
 {
     private const int Processes = 10;
@@ -54,9 +55,9 @@ public sealed class ScaleTests
     [InlineData(CollectionKind.Set, false, Explicit = true)]
     [InlineData(CollectionKind.Queue, true, Explicit = true)]
     [InlineData(CollectionKind.Stack, false, Explicit = true)]
-    [InlineData(CollectionKind.Stack, true, Traits = ["size", "slow"])]
+    [InlineData(CollectionKind.Stack, true)]
     [InlineData(CollectionKind.PriorityQueue, false, Explicit = true)]
-    [InlineData(CollectionKind.PriorityQueue, true, Traits = ["size", "slow"])]
+    [InlineData(CollectionKind.PriorityQueue, true)]
     public void A_long_history_of_a_collection_is_decided_at_once(CollectionKind kind, bool isBroken)
     {
         const int Operations = 100_000;

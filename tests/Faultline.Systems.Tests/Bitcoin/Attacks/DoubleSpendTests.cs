@@ -20,7 +20,7 @@ public sealed class DoubleSpendTests
     private static readonly Block First = Bench.Mine(Bench.Chain.Tree.Genesis, [Conflict]);
     private static readonly Block Later = Bench.Mine(Bench.Chain.Tree.Genesis, []);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(100, 1)]
     [InlineData(100, 2)]
     [InlineData(200, 3)]

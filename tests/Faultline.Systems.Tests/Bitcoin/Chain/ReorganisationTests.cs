@@ -20,7 +20,7 @@ public sealed class ReorganisationTests
     private static readonly Gen<(int Back, int Payments, int Kind)[]> Histories =
         Gen.Select(Gen.Int[0, 4], Gen.Int[0, 1_000_000], Gen.Int[0, 9]).Array[1, 40];
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(CoinPool.Max)]
     [InlineData(1)]
     [InlineData(0)]

@@ -84,7 +84,7 @@ public sealed class BlockTreeTests
         Assert.All([one, two, three, other], block => Assert.True(tree.Is(block, BlockStatus.IsComplete)));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_hundred_thousand_blocks_complete_without_recursion()
     {
         var tree = Mined.Tree();

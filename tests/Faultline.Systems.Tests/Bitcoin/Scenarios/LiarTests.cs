@@ -97,7 +97,7 @@ public sealed class LiarTests
         Assert.True(town.ChainOf(1).Tree.Blocks.Count - before < 100, $"{town.ChainOf(1).Tree.Blocks.Count - before} headers were kept");
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Who_holds_up_the_download_is_left_and_others_are_asked()
     {
         // The liar serves headers like any node, but no blocks. It is the newcomer's peer because it keeps connecting to it.

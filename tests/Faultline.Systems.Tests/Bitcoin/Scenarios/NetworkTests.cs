@@ -74,7 +74,7 @@ public sealed class NetworkTests
         Assert.Contains(town.Said, static said => said.Event.Kind == NodeEventKind.Recovered && said.Node == NodeId.Node(1));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_damaged_disk_is_made_good_by_peers()
     {
         var lost = new DiskLossFault { Start = Town.Hours(10), End = Town.Hours(10.1), Nodes = [NodeId.Node(2)] };
@@ -105,7 +105,7 @@ public sealed class NetworkTests
         Assert.All(town.Nodes, node => Assert.Null(node.Chain!.Coins.Find(coinbase.Coin(0))));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_difficulty_follows_the_hash_rate()
     {
         // Half of the miners leave after ten hours; the target is adjusted every 36 blocks.
@@ -119,7 +119,7 @@ public sealed class NetworkTests
         Assert.InRange(mean, 480, 750);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_same_seed_gives_the_same_trace()
     {
         var hashes = Enumerable.Range(0, 2).Select(static _ => new Town(12, seed: 5).Until(12).World.Trace.Hash).ToArray();

@@ -5,6 +5,7 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Systems.Tests.Bitcoin.Scenarios;
 
 /// <summary>Every guarantee is seen to fail if a bug is planted.</summary>
+[Slow]
 public sealed class PlantedMistakeTests
 {
     [Fact]

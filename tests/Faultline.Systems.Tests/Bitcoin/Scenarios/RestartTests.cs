@@ -16,7 +16,7 @@ public sealed class RestartTests(ITestOutputHelper output)
     private const string Quick = "block-interval=60";
     private static readonly NodeId One = NodeId.Node(1);
 
-    [Fact]
+    [Fact, Slow]
     public void A_restart_connects_only_the_blocks_after_the_coins_on_its_disk()
     {
         var town = Restarted(new CrashFault { Start = Town.Hours(10), End = Town.Hours(10.1), Nodes = [One] }, 10.2);
@@ -29,7 +29,7 @@ public sealed class RestartTests(ITestOutputHelper output)
         Agree(town);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Coins_that_are_gone_are_found_again()
     {
         var town = Restarted(new DiskLossFault { Start = Town.Hours(10), End = Town.Hours(10.1), Nodes = [One] }, 10.3);
@@ -40,7 +40,7 @@ public sealed class RestartTests(ITestOutputHelper output)
     }
 
     /// <summary>Before, during and after each write: the disk takes 0.2 to 1 ms to make it durable.</summary>
-    [Fact]
+    [Fact, Slow]
     public void Power_may_fail_at_any_write_of_the_coins()
     {
         var writes = new Writes();

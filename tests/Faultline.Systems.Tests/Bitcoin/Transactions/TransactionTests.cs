@@ -57,7 +57,7 @@ public sealed class TransactionTests
         seed: "0000KaDgLqT8",
         iter: 1_000);
 
-    [Fact]
+    [Fact, Slow]
     public void Altered_bytes_give_another_transaction_that_is_written_alike_or_none() =>
         Gen.Select(AnyTransaction, Gen.Int[0, int.MaxValue], Gen.Byte).Sample(
             static (transaction, place, value) =>
