@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 namespace Faultline.Browser.Tests;
 
 /// <summary>Two players in real browsers, with keyboard and mouse, over a bad network.</summary>
-public sealed class ArenaTests(Chromium chromium) : IClassFixture<Chromium>, IAsyncDisposable
+public sealed class ArenaTests(WholeChromium chromium) : IClassFixture<WholeChromium>, IAsyncDisposable
 {
     private static readonly LinkSettings BadLink = new(75, 20, 5, 5);
 

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Faultline.Browser.Tests;
 
 /// <summary>The machine's own Chromium, driven by Playwright: no browser is downloaded.</summary>
-public sealed class Chromium : IAsyncLifetime
+public class Chromium : IAsyncLifetime
 {
     /// <summary>
     /// The timeout of expected events, in milliseconds: it takes seconds to notice that a server is gone, and machines are busy.
@@ -14,8 +14,9 @@ public sealed class Chromium : IAsyncLifetime
     /// <summary>The timeout of a test, in milliseconds: a script that never returns has no timeout of its own.</summary>
     public const int Limit = 600_000;
 
-    /// <summary>The headless shell comes first: the whole browser builds a hidden window for each profile.</summary>
-    private static readonly string[] Places = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+    private const string Shell = "/usr/bin/chromium-headless-shell";
+
+    private static readonly string[] Places = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 
     private static readonly string[] Arguments =
     [
@@ -26,7 +27,10 @@ public sealed class Chromium : IAsyncLifetime
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    private static string? Place => Places.FirstOrDefault(File.Exists);
+    /// <summary>Whether the headless shell is enough. It needs less processor time than the whole browser.</summary>
+    protected virtual bool MayUseShell => true;
+
+    private string? Place => MayUseShell && File.Exists(Shell) ? Shell : Places.FirstOrDefault(File.Exists);
 
     public async ValueTask InitializeAsync()
     {
@@ -60,5 +64,12 @@ public sealed class Chromium : IAsyncLifetime
     {
         if (_browser is not null) await _browser.CloseAsync().WaitAsync(TimeSpan.FromMilliseconds(Patience));
         _playwright?.Dispose();
+        GC.SuppressFinalize(this);
     }
+}
+
+/// <summary>For pages that lock the pointer: in the headless shell, a locked mouse does not move.</summary>
+public sealed class WholeChromium : Chromium
+{
+    protected override bool MayUseShell => false;
 }
