@@ -29,7 +29,7 @@ internal static class Replacement
         var parents = graph.ParentsOf(candidate);
         replaced = graph.WithDescendants(conflicts);
         if (graph.WithAncestors(parents).Exists(replaced.Contains))
-                return MempoolRules.SpendsConflicting;
+            return MempoolRules.SpendsConflicting;
 
         // Rule 2: a replacement must not add unconfirmed ancestors, because its fee would then not show when it will be mined.
         foreach (var parent in parents)
