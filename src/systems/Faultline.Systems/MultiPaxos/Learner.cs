@@ -42,7 +42,8 @@ internal sealed class Learner(
     public void Recover(NodeContext context, IReadOnlyList<JournalRecord> records)
     {
         if (Snapshot.NewestOf(records) is not { } snapshot) return;
-        Invariant.Holds(TryLoad(context, snapshot, isOwn: true), $"a node can read its own snapshots: not that of slot {snapshot.Index}");
+        var isLoaded = TryLoad(context, snapshot, isOwn: true);
+        Invariant.Holds(isLoaded, $"a node can read its own snapshots: not that of slot {snapshot.Index}");
         _need.Recover(new WrittenSnapshot(snapshot.Index, snapshot.Length), machine.Bytes);
         log.Install(snapshot.Index);
     }

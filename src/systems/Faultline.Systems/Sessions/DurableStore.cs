@@ -195,7 +195,8 @@ internal sealed class DurableStore
 
         if (last > 0)
         {
-            Invariant.Holds(Machine.TryLoad(state), $"a store can read its own images: not that of {last} commands");
+            var isLoaded = Machine.TryLoad(state);
+            Invariant.Holds(isLoaded, $"a store can read its own images: not that of {last} commands");
             Applied = last;
         }
 
