@@ -30,6 +30,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets a sentence that says why this run may not repeat; null if it does.</summary>
     public string? Warning { get; init; }
 
+    /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
+    public IReadOnlyList<ProgramDifference> Differences { get; init; } = [];
+
     /// <summary>Gets the exit code of the first program that failed; 0 if all ended well, and null if none ended the run.</summary>
     public int? ExitCode =>
         End != ProgramEnd.Exited ? null : Exits.FirstOrDefault(static exit => exit.ExitCode != 0)?.ExitCode ?? 0;
@@ -40,6 +43,12 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
 /// <param name="ExitCode">Its exit code, or 128 and the number of the signal that ended it.</param>
 /// <param name="Time">The virtual time.</param>
 public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time);
+
+/// <summary>Something that a program has used, and that does not do what it does on Linux.</summary>
+/// <param name="Program">The name of the program.</param>
+/// <param name="What">The kernel's name of the call, flag, option or file.</param>
+/// <param name="Outcome">What the program has got instead.</param>
+public sealed record ProgramDifference(string Program, string What, string Outcome);
 
 /// <summary>Why a run of programs ended.</summary>
 public enum ProgramEnd

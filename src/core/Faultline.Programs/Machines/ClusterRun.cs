@@ -56,6 +56,7 @@ internal sealed class ClusterRun : IDisposable
             Events = _world.Trace.Events,
             Unrepeatable = _hosts.Runner.Unrepeatable,
             Warning = _hosts.Runner.Warning,
+            Differences = _hosts.Machine.Differences.All,
         };
     }
 

@@ -72,6 +72,8 @@ internal sealed class Machine(World world, CallLog log)
 
     public ProcessorReadings Readings => field ??= new ProcessorReadings(this);
 
+    public Differences Differences { get; } = new();
+
     public List<ProgramHost> Hosts { get; } = [];
 
     /// <summary>Gets the threads that have not ended, in the order of their creation.</summary>

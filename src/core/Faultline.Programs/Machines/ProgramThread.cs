@@ -81,6 +81,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets an argument as a number of 32 bits with a sign, as most calls take it.</summary>
     public int Int(int argument) => (int)Arguments[argument];
 
+    /// <inheritdoc cref="Differences.Add"/>
+    public void Differs(string what, string outcome) => Machine.Differences.Add(Process, what, outcome);
+
     /// <summary>The thread could run, but its host is paused.</summary>
     public void HoldUp()
     {
