@@ -44,6 +44,7 @@ public sealed class TextScanner(TextReader input, Action<long>? progress = null,
 
     /// <summary>The next line, without its end, which is LF, CR LF or CR; valid until the next call.</summary>
     /// <returns>False at the end of the text.</returns>
+    /// <exception cref="HistoryFormatException">It is longer than <see cref="InputLimits.OperationBytes"/>.</exception>
     public bool TryReadLine(out ReadOnlySpan<char> line)
     {
         line = default;
@@ -53,6 +54,7 @@ public sealed class TextScanner(TextReader input, Action<long>? progress = null,
         {
             var found = _block.AsSpan(_next + length, _end - _next - length).IndexOfAny('\n', '\r');
             length = found < 0 ? _end - _next : length + found;
+            if (length > InputLimits.OperationBytes) throw InputLimits.LongLine(Line);
 
             // Whether a line feed belongs to a carriage return shows only with the next character.
             var isCut = found < 0 || (_block[_next + length] == '\r' && _next + length + 1 == _end);
