@@ -8,7 +8,7 @@ namespace Faultline.Simulation.Clients;
 /// </summary>
 /// <remarks>
 /// This is an open load: operations are wanted independently of responses. A client has one open operation at a time. Others wait, up to
-/// <see cref="MaxWaiting"/> per client, and fail unsent beyond that.
+/// <see cref="MaxWaiting"/> per client, and fail unsent beyond that. Those of a <see cref="ClosedWorkload"/> never wait.
 /// </remarks>
 public sealed class ClientLoad : WorldObserver, ILoadedSystem
 {
@@ -22,6 +22,7 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
     private readonly World _world;
     private readonly IReadOnlyList<NodeId> _hosts;
     private readonly UserDriver _users;
+    private readonly ClosedLoop? _closed;
     private readonly WorldAction[] _wishes;
     private readonly long[] _requests;
     private readonly Dictionary<long, int> _open = [];
@@ -35,7 +36,7 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
     /// <param name="rate">The rate of all clients together, in operations per second; above zero.</param>
     /// <param name="end">When the clients stop.</param>
     public ClientLoad(World world, Workload workload, IReadOnlyList<NodeId> hosts, ulong seed, decimal rate, TimeSpan end)
-        : this(world, new DrawnDemand(workload, hosts.Count, hosts.Count, seed, rate, end), hosts)
+        : this(world, workload, hosts, seed, rate, end, bursts: null)
     {
     }
 
@@ -49,7 +50,12 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
     /// <param name="bursts">The time from the start of one burst to the next, above zero; null for an even rate.</param>
     public ClientLoad(
         World world, Workload workload, IReadOnlyList<NodeId> hosts, ulong seed, decimal rate, TimeSpan end, TimeSpan? bursts)
-        : this(world, new DrawnDemand(workload, hosts.Count, hosts.Count, seed, rate, end, bursts), hosts)
+        : this(
+            world,
+            workload is ClosedWorkload
+                ? new ClosedLoop(world, workload, hosts.Count, seed, rate, end, bursts)
+                : new DrawnDemand(workload, hosts.Count, hosts.Count, seed, rate, end, bursts),
+            hosts)
     {
     }
 
@@ -64,7 +70,7 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
 
     private ClientLoad(World world, Demand demand, IReadOnlyList<NodeId> hosts)
     {
-        (_world, _hosts) = (world, hosts);
+        (_world, _hosts, _closed) = (world, hosts, demand as ClosedLoop);
         _requests = new long[hosts.Count];
         _users = new UserDriver(this, demand, hosts.Count, hosts.Count, MaxWaiting);
         _wishes =
@@ -73,6 +79,7 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
         ];
         world.Observe(this);
         _users.Start();
+        _closed?.Start(_users);
     }
 
     /// <summary>The history so far. It is complete once the world has stopped.</summary>
@@ -104,7 +111,9 @@ public sealed class ClientLoad : WorldObserver, ILoadedSystem
 
     public override void OnCompleted(long request, OperationOutcome outcome, OperationResult? result, string? reason)
     {
-        if (_open.Remove(request, out var user)) _users.Complete(user, outcome, result, reason);
+        if (!_open.Remove(request, out var user)) return;
+        _users.Complete(user, outcome, result, reason);
+        _closed?.OnFree(user);
     }
 
     public override void OnDown(TimeSpan time, NodeId node)

@@ -58,7 +58,7 @@ public sealed class DrawnDemand : Demand
         _meanPause = rate is { } wanted ? Math.Max(1, (long)(TimeSpan.TicksPerSecond * queues / wanted)) : 0;
         _end = end.Ticks;
         _isLast = new bool[clients];
-        if (clients == queues && workload.Settling > TimeSpan.Zero)
+        if (clients == queues && workload.Settling > TimeSpan.Zero && workload is not ClosedWorkload)
         {
             _lastTime = Math.Max(0, _end - (workload.Settling.Ticks / 10));
             _end = Math.Max(0, _end - workload.Settling.Ticks);
