@@ -18,6 +18,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     private readonly ProgramHosts _hosts;
     private readonly WorldTurns _turns;
     private readonly SortedDictionary<NodeId, Action<int>> _waiting = [];
+    private readonly Dictionary<NodeId, uint> _addresses = [];
 
     /// <summary>Creates the place for programs; none runs yet.</summary>
     /// <param name="world">The simulated world.</param>
@@ -50,10 +51,18 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
         ArgumentNullException.ThrowIfNull(program);
         _turns.Do(() =>
         {
-            (_hosts.Programs.GetValueOrDefault(host) ?? _hosts.Add(host, program, names)).Start();
+            var own = _hosts.Programs.GetValueOrDefault(host) ?? _hosts.Add(host, program, names);
+            own.Host.Address = _addresses.GetValueOrDefault(host, own.Host.Address);
+            own.Start();
             _waiting[host] = ended;
         });
     }
+
+    /// <summary>Sets the address that a host has from the next start of its program on.</summary>
+    /// <param name="host">The host.</param>
+    /// <param name="address">The IPv4 address.</param>
+    public void SetAddress(NodeId host, IPAddress address) =>
+        _addresses[host] = ToAddress(new IPEndPoint(address, 0)).Ip;
 
     /// <summary>Asks the program of a host to end (SIGTERM).</summary>
     /// <param name="host">The host.</param>

@@ -45,8 +45,8 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets the full path of the program.</summary>
     public string ProgramFile { get; }
 
-    /// <summary>Gets its IPv4 address, the first byte highest.</summary>
-    public uint Address { get; }
+    /// <summary>Gets or sets its IPv4 address, the first byte highest. It changes only between two programs.</summary>
+    public uint Address { get; set; }
 
     public Sandbox Sandbox { get; }
 

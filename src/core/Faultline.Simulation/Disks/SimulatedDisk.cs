@@ -24,6 +24,9 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>The total size of all files in bytes, as readers see them.</summary>
     public long Used => _foreign + _files.Values.Sum(static file => file.Length);
 
+    /// <summary>The number of bytes that the files may have together; <see cref="long.MaxValue"/> for any.</summary>
+    public long Capacity => Impairments.Select(static one => one.Capacity).DefaultIfEmpty(long.MaxValue).Min();
+
     /// <summary>The names of all files, in their order.</summary>
     public IEnumerable<string> Names => _files.Where(static file => file.Value.Exists).Select(static file => file.Key);
 

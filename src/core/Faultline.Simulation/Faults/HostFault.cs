@@ -85,9 +85,20 @@ public sealed record PowerLossFault : OutageFault
     /// </summary>
     public bool AtWrite { get; init; }
 
+    /// <summary>
+    /// Whether a host returns under another address, with its disk. Its names lead there, and nobody answers at the old
+    /// one. Only for services. Default: false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NewAddress { get; init; }
+
+    [JsonIgnore]
+    public override string Where => base.Where + (NewAddress ? ", back under a new address" : "");
+
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
         if (AtWrite) yield return this with { AtWrite = false };
+        if (NewAddress) yield return this with { NewAddress = false };
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 
@@ -117,10 +128,15 @@ public sealed record PowerLossFault : OutageFault
         };
     }
 
-    private static Action LosePower(Host host, World world, FaultEffect effect)
+    private Action LosePower(Host host, World world, FaultEffect effect)
     {
         effect.Add(EffectUnit.BytesLost, host.Disk.LosePower(keepsNothing: world.Punctuality is not null));
-        return world.Outages.TakeDown(host, effect, losesPower: true);
+        var restore = world.Outages.TakeDown(host, effect, losesPower: true);
+        return !NewAddress ? restore : () =>
+        {
+            world.Move(host.Id);
+            restore();
+        };
     }
 }
 

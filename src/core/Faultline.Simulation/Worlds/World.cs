@@ -267,6 +267,13 @@ public sealed class World
     /// <summary>Stops the run after the current step.</summary>
     public void Stop() => IsStopped = true;
 
+    /// <summary>Gives a host that is down another address.</summary>
+    internal void Move(NodeId id)
+    {
+        Invariant.Holds(_options.Move is not null, $"only a host with an address gets a new one: {id} has none");
+        _options.Move!(id);
+    }
+
     private void Schedule(Fault fault, FaultEffect effect)
     {
         if (fault.When is { } moment) Events.At(fault.Start.Ticks, WaitingOf(fault, moment, effect));

@@ -61,6 +61,9 @@ public sealed record WorldOptions
     /// <summary>The messages that machines send without a running process. Default: none.</summary>
     public HostKernel? Kernel { get; init; }
 
+    /// <summary>Gives a host that is down another address. Default: null, addresses cannot change.</summary>
+    public Action<NodeId>? Move { get; init; }
+
     /// <summary>The time that a node needs for each message and request. Default: none.</summary>
     public LatencyDistribution? Service { get; init; }
 

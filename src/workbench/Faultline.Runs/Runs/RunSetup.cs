@@ -46,6 +46,8 @@ public sealed class RunSetup
             settings.Profile?.Calm ?? times?.Calm ?? Calm,
             settings.Duration - Longer(quiet, times?.QuietIn(settings) ?? settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
         if (Plan.Validate(Hosts, settings.Duration, Graph) is { } objection) throw new BadInputException(objection);
+        if (Plan.Faults.Any(static fault => fault is PowerLossFault { NewAddress: true }))
+            throw new BadInputException("only a .NET service in a test can get a new address: remove `newAddress`");
         if (system.Flood(1) is null && Plan.Faults.Any(static fault => fault is FloodFault))
         {
             throw new BadInputException(
