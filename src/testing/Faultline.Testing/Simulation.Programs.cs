@@ -1,5 +1,6 @@
 using Faultline.Testing.Hosts;
 using Faultline.Testing.Programs;
+using Faultline.Testing.Web;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Hosting;
 
@@ -8,6 +9,8 @@ namespace Faultline.Testing;
 /// <summary>Hosts that run existing programs.</summary>
 public sealed partial class Simulation
 {
+    private readonly List<SimulatedHost> _ofPrograms = [];
+
     /// <summary>Adds a host that runs an existing ASP.NET Core program: its <c>Program.cs</c>, unmodified.</summary>
     /// <remarks>
     /// The server listens on ports 80 and 443 unless the program sets others. The environment is Development, unless
@@ -40,10 +43,13 @@ public sealed partial class Simulation
     public SimulatedHost AddHost<TProgram>(string name, Action<IHostBuilder>? configure = null) =>
         AddProgram<TProgram>(name, overrides => configure?.Invoke(overrides));
 
+    /// <summary>Completes <see cref="Notes"/>, after the run.</summary>
+    internal void NoteFiles() => _ofPrograms.ForEach(ChangedSettings.OfFiles);
+
     private SimulatedHost AddProgram<TProgram>(string name, Action<Overrides> configure)
     {
         var program = EntryPoint.From(typeof(TProgram).Assembly);
-        return AddServer(
+        var added = AddServer(
             name,
             host =>
             {
@@ -52,5 +58,8 @@ public sealed partial class Simulation
                 return new RunningProgram(host, program, overrides).RunAsync();
             },
             runsProgram: true);
+        foreach (var difference in ChangedSettings.OfRuntime(typeof(TProgram).Assembly)) added.Note(difference);
+        _ofPrograms.Add(added);
+        return added;
     }
 }

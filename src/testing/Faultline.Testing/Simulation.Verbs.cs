@@ -19,6 +19,7 @@ public sealed partial class Simulation
     public FaultPlan Plan { get; private set; } = FaultPlan.Empty;
 
     /// <summary>Injects random faults; the seed decides when and where. Call it before the first await.</summary>
+    /// <remarks>Each seed gets at least one.</remarks>
     /// <param name="kinds">Kinds and groups, such as <c>network,node</c> or <c>crash,partition,clock-jump</c>.</param>
     /// <param name="until">Virtual time after which no fault is active. Default: 1 minute.</param>
     /// <exception cref="ArgumentException">There is no such kind, or services do not support it.</exception>
@@ -41,7 +42,7 @@ public sealed partial class Simulation
         ArgumentNullException.ThrowIfNull(hosts);
         MustBeName(name);
         Names.Set(name, hosts);
-        if (_linux is { } linux) World.At(Now, "programs learn new names", linux.Rename);
+        RenameForPrograms();
     }
 
     /// <summary>Disconnects two groups of hosts until <see cref="Heal"/>.</summary>
@@ -173,6 +174,22 @@ public sealed partial class Simulation
     /// <summary>Describes the faults that the test itself caused, one per line.</summary>
     internal IEnumerable<string> ToOwnFaults() => _struck.Select(static report => report()).Select(fault =>
         $"  {Duration.Format(fault.Start)} to {Duration.Format(fault.End < Now ? fault.End : Now)}: {fault.Kind} {WithNames(fault.Where)}");
+
+    /// <summary>The kinds of the plan's faults that have struck: they had an effect, or still keep a host down.</summary>
+    internal IEnumerable<string> ToStruckKinds() => Plan.Faults.Zip(World.Effects)
+        .Where(one => one.Second.Count > 0 || (one.First is OutageFault outage && outage.Start <= Now
+            && (outage.Forever || Now < outage.End) && outage.Nodes.Any(id => !World.IsUp(id))))
+        .Select(static one => one.First switch
+        {
+            PowerLossFault { Forever: true } => "machine loss",
+            PowerLossFault { NewAddress: true } => "new address",
+            var fault => fault.Kind,
+        });
+
+    private void RenameForPrograms()
+    {
+        if (_linux is { } linux) World.At(Now, "programs learn new names", linux.Rename);
+    }
 
     private void TakeDown(SimulatedHost host, Fault fault, string? verb = null)
     {

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Faultline.Checking.Recording;
-using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Worlds;
@@ -27,6 +26,7 @@ public sealed partial class Simulation
     private readonly Launch _launch;
     private readonly ReadyOrder _order = new();
     private readonly Driver _driver;
+    private readonly HostMoves _moves;
     private RealTimers? _timers;
     private World? _world;
     private Exception? _failure;
@@ -37,6 +37,7 @@ public sealed partial class Simulation
     internal Simulation(Launch launch)
     {
         _launch = launch;
+        _moves = new HostMoves(this);
         Log = new SimulationLog(this);
         Options = new SimulationOptions();
         _driver = new Driver(Advance, _order)
@@ -101,6 +102,9 @@ public sealed partial class Simulation
     /// <summary>The files of the machine that code has written, renamed or deleted.</summary>
     internal SortedSet<string> RealFiles { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>What the result says of hosts, a line each: where they did not run as they are configured.</summary>
+    internal SortedSet<string> Notes { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Its hosts, clients first.</summary>
     internal IEnumerable<SimulatedHost> Hosts => _hosts.Values;
 
@@ -112,6 +116,7 @@ public sealed partial class Simulation
         {
             field = value;
             ProcessClocks.Show(value is null ? World.TrueClock : World.ClockOf(value.Host.Id));
+            ProcessVariables.Show(value?.Variables);
         }
     }
 
@@ -169,9 +174,11 @@ public sealed partial class Simulation
     }
 
     /// <summary>The host with an address; null if there is none.</summary>
-    internal SimulatedHost? Find(IPAddress address) => _hosts.Values.FirstOrDefault(one => one.Address.Equals(address));
+    internal SimulatedHost? Find(IPAddress address) =>
+        _hosts.Values.Concat(_moves.Vacant).FirstOrDefault(one => one.Address.Equals(address));
 
-    internal SimulatedHost HostOf(NodeId id) => _hosts[id];
+    internal SimulatedHost HostOf(NodeId id) =>
+        HostMoves.IsVacant(id) ? _moves.Vacant.First(one => one.Id == id) : _hosts[id];
 
     /// <summary>Words of the world, which knows hosts by their numbers, with their names.</summary>
     internal string WithNames(string words) => HostNumber().Replace(
@@ -253,8 +260,7 @@ public sealed partial class Simulation
             new SystemOptions([]));
         LinkSettings[] links = [.. _links.Values];
         var graph = NetworkGraph.Create(Options.Topology, cluster, links, Seed, Options.Latency);
-        Plan = Options.Plan ?? PossibleOf(_launch.Plan, cluster, graph) ?? DrawPlan(cluster, graph);
-        Plan = new FaultPlan([.. Plan.Faults.Select(AtOnce)]);
+        Plan = ChoosePlan(cluster, graph);
         if ((Plan.Validate(cluster, graph: graph) ?? ForeignFaults.ObjectionTo(Plan)) is { } objection)
             throw new ArgumentException(objection);
         _world = new World(new WorldOptions
@@ -264,6 +270,7 @@ public sealed partial class Simulation
             CreateNode = id => new HostProcess(this, _hosts[id]),
             Codec = Networks.Packet.Codec,
             Kernel = new MachineKernel(),
+            Move = Move,
             Plan = Plan,
             Latency = Options.Latency,
             Bandwidth = Options.Bandwidth,
@@ -283,33 +290,6 @@ public sealed partial class Simulation
         _launch.Begun?.Invoke(this);
         return _world;
     }
-
-    private FaultPlan DrawPlan(Cluster cluster, NetworkGraph? graph)
-    {
-        if (Options.Faults.Count == 0) return FaultPlan.Empty;
-        var drawn = FaultPlan.Draw(
-            ForeignFaults.RemoveFrom(Options.Faults), Seed, cluster, TimeSpan.Zero, Options.FaultsUntil, graph: graph);
-        return new FaultPlan([.. drawn.Faults.Select(AtOnce).SelectMany(Certain).OrderBy(static fault => fault.Start)]);
-    }
-
-    /// <summary>Many services write nothing, so a power loss waits for a write only during the first half of its time.</summary>
-    private static Fault[] Certain(Fault fault)
-    {
-        if (fault is not PowerLossFault { AtWrite: true } power) return [fault];
-        var middle = power.Start + TimeSpan.FromTicks((power.End - power.Start).Ticks / 2);
-        return [power with { End = middle }, power with { Start = middle, AtWrite = false }];
-    }
-
-    /// <summary>The faults of a search that can happen with the hosts and links of this seed.</summary>
-    private FaultPlan? PossibleOf(FaultPlan? plan, Cluster cluster, NetworkGraph? graph) => plan is null
-        ? null
-        : FaultVariation.Possible(plan.Faults, new FaultFrame(cluster, TimeSpan.Zero, Options.FaultsUntil) { Graph = graph });
-
-    /// <summary>A power loss need not wait for an unsynced write of a Linux program, which has some all the time.</summary>
-    private Fault AtOnce(Fault fault) => fault is PowerLossFault { AtWrite: true } power
-        && power.Nodes.Any(id => _hosts.GetValueOrDefault(id) is { IsLinux: true })
-            ? power with { AtWrite = false }
-            : fault;
 
     /// <summary>Lets the next event happen, because all code has come to rest.</summary>
     /// <returns>Whether the run continues.</returns>

@@ -147,13 +147,10 @@ public sealed class CheckTests
             static async simulation =>
             {
                 Watchdog.MaxBlocked = LastWait;
-                simulation.AddHost("victim", static host =>
-                {
-                    if (host.Starts == 2) Environment.Exit(7);
-                    return Task.CompletedTask;
-                });
+                var victim = simulation.AddHost("victim", static _ => Task.CompletedTask);
                 simulation.Options = new() { Faults = FaultKinds.OfProfile("crash,clock"), FaultsUntil = TimeSpan.FromMinutes(3) };
                 await simulation.Delay(TimeSpan.FromMinutes(3));
+                if (victim.Starts > 1) Environment.Exit(7);
             },
             seeds: 1);
 

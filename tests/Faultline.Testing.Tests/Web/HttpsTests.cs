@@ -51,8 +51,8 @@ public sealed class HttpsTests
             0 => static simulation => ServeAsync(simulation, static builder => builder.WebHost.UseUrls("https://*:8443")),
             1 => static simulation => ServeAsync(simulation, static builder =>
                 builder.Configuration.AddInMemoryCollection([new("Kestrel:Endpoints:Public:Url", "HTTPS://*:8443")])),
-            2 => static simulation => ServeAsync(simulation, static builder =>
-                builder.WebHost.ConfigureKestrel(static kestrel => kestrel.ListenAnyIP(8443, static listen => listen.UseHttps(Certificate())))),
+            2 => static simulation => ServeAsync(simulation, static builder => builder.WebHost.ConfigureKestrel(
+                static kestrel => kestrel.ListenAnyIP(8443, static listen => listen.UseHttps()))),
             _ => static simulation => ServeAsync(simulation, static builder =>
                 builder.WebHost.UseUrls("https://*:8443").ConfigureKestrel(static kestrel => kestrel.ConfigureHttpsDefaults(
                     static https => https.ClientCertificateMode = ClientCertificateMode.AllowCertificate))),

@@ -102,6 +102,10 @@ internal sealed record Escape(string Found, string Remedy)
         : $"The code wrote to the machine's own files, which all hosts and seeds share and no power loss changes: "
             + string.Join(", ", files.Take(MaxFiles)) + (files.Count > MaxFiles ? $" and {files.Count - MaxFiles} more" : "");
 
+    /// <summary>Lists what a result says of hosts; null if there is nothing.</summary>
+    public static string? WordsOfNotes(IReadOnlyCollection<string> notes) =>
+        notes.Count == 0 ? null : string.Join($"{Environment.NewLine}  ", ["Notes on the hosts:", .. notes]);
+
     /// <summary>All of them.</summary>
     public static readonly IReadOnlyList<Escape> All =
     [

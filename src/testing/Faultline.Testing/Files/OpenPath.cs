@@ -16,7 +16,7 @@ internal sealed class OpenPath(FileTree tree, OpenFile file, bool syncs) : IDisp
     private DiskFile Content => file.Content;
 
     /// <summary>The path at which the file is now.</summary>
-    public string Path => System.IO.Path.GetFullPath(file.Name!);
+    public string Path => ProcessFiles.PathOf(file.Name!);
 
     /// <summary>Reads.</summary>
     /// <returns>The number of bytes, or the error.</returns>

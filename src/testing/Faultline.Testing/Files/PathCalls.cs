@@ -54,7 +54,8 @@ internal static unsafe class PathCalls
             & Interception.Put("INotifyInit", (delegate* unmanaged<long>)&AddWatch)
             & Interception.Put("INotifyAddWatch", (delegate* unmanaged<nint, byte*, uint, long>)&WatchFolder)
             & Interception.Put("INotifyRemoveWatch", (delegate* unmanaged<nint, int, long>)&LeaveFolder)
-            & DescriptorCalls.TryTake();
+            & DescriptorCalls.TryTake()
+            & FolderCalls.TryTake();
     }
 
     /// <summary>Answers a call. Negative results are errors, which the runtime finds where it expects them.</summary>
@@ -135,7 +136,9 @@ internal static unsafe class PathCalls
     private static long Rename(byte* from, byte* to)
     {
         var answer = On(from, Text(to), writes: true, static (files, from, to) => files.Tree.Rename(from, FullPath(to)));
-        return answer == Interception.GoOn ? Border.Write(Text(to)) : answer;
+
+        // The simulator renames files too, when a Linux program loses power.
+        return answer == Interception.GoOn && SimulatedThread.Current is not null ? Border.Write(Text(to)) : answer;
     }
 
     /// <summary>Files have one name. The framework copies them then.</summary>
@@ -226,7 +229,7 @@ internal static unsafe class PathCalls
     }
 
     /// <summary>Answers a call of a host's code from the files of its host.</summary>
-    private static long On<T>(byte* path, T call, bool writes, Func<ProcessFiles, string, T, long> answer)
+    public static long On<T>(byte* path, T call, bool writes, Func<ProcessFiles, string, T, long> answer)
     {
         if (SimulatedThread.Current is not { } me) return Interception.GoOn;
         var text = Text(path);
@@ -234,8 +237,10 @@ internal static unsafe class PathCalls
             return writes ? Border.Write(text) : Interception.GoOn;
         return Answer((me, files, text, call, answer), static all =>
         {
-            // What the simulator itself reads are the machine's files.
-            using (all.me.Enter()) return all.answer(all.files, FullPath(all.text), all.call);
+            var path = FullPath(all.text);
+
+            // What the simulator itself reads are the machine's files, from the real working folder.
+            using (all.me.Enter()) return all.answer(all.files, path, all.call);
         });
     }
 

@@ -46,6 +46,18 @@ internal sealed class ProcessFiles
     /// <summary>The current time of the host's clock.</summary>
     public DateTimeOffset Clock => Process?.Time.GetUtcNow() ?? DateTimeOffset.UnixEpoch + _simulation.Now;
 
+    /// <summary>The working folder that the process has set; null for that of the test.</summary>
+    public string? WorkingFolder { get; set; }
+
+    /// <summary>The working folder of the test, whichever a host has.</summary>
+    private static string RealFolder
+    {
+        get
+        {
+            using (SimulatedThread.Current?.Enter()) return Environment.CurrentDirectory;
+        }
+    }
+
     /// <summary>A simulation begins; null if one has ended.</summary>
     public static void Begin(Simulation? simulation) => (_current, _ofTest) = (simulation, null);
 
@@ -62,9 +74,12 @@ internal sealed class ProcessFiles
     public static string NameOf(string path)
     {
         var full = Path.GetFullPath(path);
-        var folder = Path.TrimEndingDirectorySeparator(Environment.CurrentDirectory) + Path.DirectorySeparatorChar;
+        var folder = Path.TrimEndingDirectorySeparator(RealFolder) + Path.DirectorySeparatorChar;
         return full.StartsWith(folder, StringComparison.Ordinal) ? full[folder.Length..] : full;
     }
+
+    /// <summary>The path of a file with a name on the disk.</summary>
+    public static string PathOf(string name) => Path.GetFullPath(name, RealFolder);
 
     /// <summary>The file system by which the library distinguishes this process from others.</summary>
     /// <param name="general">The file system that all processes share.</param>

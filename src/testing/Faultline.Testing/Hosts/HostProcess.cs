@@ -59,6 +59,9 @@ internal sealed class HostProcess : Node
     /// <summary>The task of the code's entry point; null if there is none or it has not started.</summary>
     public Task? Main { get; set; }
 
+    /// <summary>The environment variables that it has changed; null on a client, whose code is the test's.</summary>
+    public Dictionary<string, string?>? Variables => Host.Id.IsClient ? null : field ??= [];
+
     /// <summary>The existing program that it runs; null for code of the test's.</summary>
     public RunningProgram? Program { get; set; }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Faultline.Programs;
 using Faultline.Testing.Files;
 using Faultline.Testing.Networks;
 using Faultline.Testing.Web;
@@ -18,7 +19,7 @@ public sealed class SimulatedHost
     private HostProcess? _process;
 
     internal SimulatedHost(Simulation simulation, NodeId id, string name, Func<SimulatedHost, Task>? main) =>
-        (Simulation, Id, Name, _main) = (simulation, id, name, main);
+        (Simulation, Id, Name, Address, _main) = (simulation, id, name, ProgramCluster.AddressOf(id), main);
 
     /// <summary>Gets the simulation that the host belongs to.</summary>
     public Simulation Simulation { get; }
@@ -29,8 +30,8 @@ public sealed class SimulatedHost
     /// <summary>Gets the host's name in the network.</summary>
     public string Name { get; }
 
-    /// <summary>Gets the host's IP address. Host names are easier to read.</summary>
-    public IPAddress Address => Faultline.Programs.ProgramCluster.AddressOf(Id);
+    /// <summary>Gets the host's IP address. A fault can change it, and host names are easier to read.</summary>
+    public IPAddress Address { get; internal set; }
 
     /// <summary>Gets whether the host's process is running.</summary>
     public bool IsUp => _process is not null;
@@ -108,6 +109,9 @@ public sealed class SimulatedHost
     public HttpClient CreateHttpClient() => new(CreateHandler());
 
     public override string ToString() => Name;
+
+    /// <summary>Adds something about this host to the result of the test, whether that passes or fails.</summary>
+    internal void Note(string words) => Simulation.Notes.Add($"{Name}: {words}");
 
     internal void Begin(HostProcess process)
     {

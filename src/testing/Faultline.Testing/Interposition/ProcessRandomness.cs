@@ -53,6 +53,9 @@ internal static unsafe class ProcessRandomness
             && Interception.TryPut(OfCryptography("EnsureOpenSslInitialized"), (delegate* unmanaged<long>)&TakeOpenSsl)
             && Interception.TryPut(OfCryptography("SslCreate"), (delegate* unmanaged<long>)&BeginSession);
 
+        // Its first use draws ids. Most programs get there with their settings, and would shift the ids that follow.
+        _ = System.ComponentModel.TypeDescriptor.GetConverter(typeof(bool));
+
         static nint OfCryptography(string call) => NativeFunction.Find(Cryptography, $"CryptoNative_{call}", Framework);
     }
 

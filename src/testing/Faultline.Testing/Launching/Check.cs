@@ -117,6 +117,7 @@ internal sealed class Check
         var words = new List<string> { $"seed {failed.Seed} failed{after}: {failed.Error}", "" };
         if (failed.Errors.Count > 0) words.AddRange(["Errors that hosts logged last:", .. failed.Errors, ""]);
         if (Escape.WordsOf(failed.RealFiles) is { } written) words.AddRange([written, ""]);
+        if (Escape.WordsOfNotes(failed.Notes) is { } notes) words.AddRange([notes, ""]);
         if (_body.Values.Count > 0) words.Add($"The test ran with {string.Join(", ", _body.Values)}");
         if (failed.IsStuck)
         {

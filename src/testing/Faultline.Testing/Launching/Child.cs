@@ -29,8 +29,10 @@ internal static class Child
         ObjectHashes.Take();
         ProcessUsage.Take();
         ProcessIds.Take();
+        ProcessVariables.Take();
         Border.Guard();
         BlockingCalls.Take();
+        ExitCalls.Take();
         SocketCalls.Take();
         PathCalls.Take();
         HostConsole.Take();

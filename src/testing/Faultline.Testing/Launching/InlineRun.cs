@@ -55,6 +55,7 @@ internal static class InlineRun
                 Trace = settings.Trace,
             };
             var result = SeedRun.Run(body, settings.First, order, tell: null);
+            if (Escape.WordsOfNotes(result.Notes) is { } notes) Console.WriteLine(notes);
             if (result.Error is not null)
             {
                 throw new SimulationFailedException(

@@ -58,6 +58,12 @@ internal sealed record SeedResult(ulong Seed, ulong Hash, string? Error)
     /// <summary>Whether any fault has begun; null if none was asked for.</summary>
     public bool? HasFaults { get; init; }
 
+    /// <summary>The kind of each fault of the plan that has struck.</summary>
+    public IReadOnlyList<string> Faults { get; init; } = [];
+
+    /// <summary>Where hosts did not run as they are configured, a line each.</summary>
+    public IReadOnlyCollection<string> Notes { get; init; } = [];
+
     /// <summary>The virtual time that passed.</summary>
     public TimeSpan Time { get; init; }
 

@@ -77,6 +77,7 @@ internal static class SeedRun
         var standsForOthers = !usesSeed && !HasRealClocks && simulation is { RealFiles.Count: 0, Options.AllowProcesses: false };
         if (!simulation.HasBegun)
             return new SeedResult(seed, 0, Of(error)) { Kind = KindOf(error), Outside = watch?.Places, StandsForOthers = standsForOthers };
+        simulation.NoteFiles();
         var (world, trace) = (simulation.World, simulation.World.Trace);
         if (order.Keep is { } keep) File.WriteAllBytes(keep, MemoryMarshal.AsBytes(trace.Fingerprints));
         long? parts = trace.DivergedAt >= 0 ? trace.DivergedAt : null;
@@ -97,6 +98,7 @@ internal static class SeedRun
         Border.Watch(simulation);
         SocketTable.Begin(simulation);
         FileTable.Begin();
+        ProcessVariables.Show(null);
     }
 
     private static Watchdog Watch(Simulation simulation, ulong seed, Action<SeedResult> tell)
@@ -124,9 +126,9 @@ internal static class SeedRun
         // A thread that still lives may be one of many that a library starts once in a process.
         IsLast = simulation.Driver.Relay is { HasOwn: true } || simulation.Options.ProcessPerSeed,
         HasRealClocks = HasRealClocks,
-        HasFaults = (simulation.Options.Plan?.Faults.Count ?? simulation.Options.Faults.Count) == 0
-            ? null
-            : simulation.Plan.Faults.Any(fault => fault.Start <= simulation.Now),
+        HasFaults = simulation.AsksForFaults ? simulation.Plan.Faults.Any(fault => fault.Start <= simulation.Now) : null,
+        Faults = [.. simulation.ToStruckKinds()],
+        Notes = simulation.Notes,
         Time = simulation.Now,
         RealFiles = simulation.RealFiles,
         Errors = error is null ? [] : simulation.Log.Errors,

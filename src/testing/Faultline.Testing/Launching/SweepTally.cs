@@ -10,7 +10,10 @@ internal sealed class SweepTally(ulong count)
     private readonly Lock _gate = new();
     private readonly HashSet<ulong> _known = [];
     private readonly SortedSet<string> _files = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _notes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, int> _faults = new(StringComparer.Ordinal);
     private ulong _skipped;
+    private int _struck;
     private int _failures;
     private string? _otherWork;
     private bool? _hasFaults;
@@ -26,6 +29,12 @@ internal sealed class SweepTally(ulong count)
         : string.Create(CultureInfo.InvariantCulture, $"It fails in {_failures:N0} of {_known.Count:N0} seeds")
             + ((ulong)_known.Count == count ? "" : " that were tried");
 
+    /// <summary>The faults that have struck, in words.</summary>
+    private string Faults => _struck == 0
+        ? "faults were injected, but none had an effect in any seed"
+        : string.Create(CultureInfo.InvariantCulture, $"faults struck in {_struck:N0} of {_known.Count:N0} seeds: ")
+            + string.Join(", ", _faults.Select(static kind => FormattableString.Invariant($"{kind.Value:N0} {kind.Key}")));
+
     /// <summary>Gets whether a seed has run.</summary>
     public bool Knows(ulong seed)
     {
@@ -38,7 +47,11 @@ internal sealed class SweepTally(ulong count)
         {
             foreach (var result in results)
             {
-                if (_known.Add(result.Seed) && result.Error is not null) _failures++;
+                if (!_known.Add(result.Seed)) continue;
+                if (result.Error is not null) _failures++;
+                if (result.Faults.Count > 0) _struck++;
+                foreach (var kind in result.Faults) _faults[kind] = _faults.GetValueOrDefault(kind) + 1;
+                _notes.UnionWith(result.Notes);
                 if (result.HasFaults is { } has) _hasFaults = has || _hasFaults == true;
                 _isReal |= result.HasRealClocks;
                 _files.UnionWith(result.RealFiles);
@@ -53,13 +66,15 @@ internal sealed class SweepTally(ulong count)
     /// <summary>Notes a seed for which two processes have done different amounts of work.</summary>
     public void AddOtherWork(ulong seed) => _otherWork ??= $"seed {seed}: {Escape.OtherWork}";
 
-    /// <summary>Gets the problems that do not fail the run, but may cause failures later.</summary>
+    /// <summary>Gets what the result says besides a failure: the faults, and problems that may cause one later.</summary>
     /// <param name="hasPassed">Whether no seed has failed.</param>
     public IEnumerable<string> Warnings(bool hasPassed)
     {
         if (_isReal) yield return Escape.RealMachine;
         if (_otherWork is not null) yield return _otherWork;
         if (Escape.WordsOf(_files) is { } written) yield return written;
+        if (Escape.WordsOfNotes(_notes) is { } notes) yield return notes;
+        if (hasPassed && _hasFaults == true) yield return Faults;
         if (hasPassed && _skipped > 0)
         {
             yield return string.Create(CultureInfo.InvariantCulture, $"only {count - _skipped:N0} of {count:N0} seeds ")

@@ -31,7 +31,11 @@ internal sealed class LinuxHosts : GuestNetwork, IDisposable
         var simulation = host.Simulation;
         var ended = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
         simulation.World.At(simulation.Now, $"{host.Name} starts {program.Name}", () =>
-            simulation.Linux._programs.Start(host.Id, program with { HostName = host.Name }, simulation.Names.ToFile(), ended.SetResult));
+        {
+            var programs = simulation.Linux._programs;
+            programs.SetAddress(host.Id, host.Address);
+            programs.Start(host.Id, program with { HostName = host.Name }, simulation.Names.ToFile(), ended.SetResult);
+        });
         var applications = host.Process.Applications;
         applications.Signal = () => simulation.World.At(
             simulation.Now, $"{host.Name} is asked to stop", () => simulation.Linux._programs.Stop(host.Id));

@@ -16,6 +16,9 @@ internal sealed class NetworkStack(HostProcess process, StreamOptions options)
     private readonly Dictionary<int, DatagramSocket> _datagrams = [];
     private readonly List<SimulatedConnection> _owing = [];
 
+    /// <summary>The connections to an address that their peer has left.</summary>
+    private readonly HashSet<ConnectionKey> _stranded = [];
+
     /// <summary>
     /// Draws the first port. Each process begins elsewhere, as on Linux: otherwise it would take the ports of the one before it, and so end
     /// the connections that a power loss has left half open.
@@ -185,8 +188,13 @@ internal sealed class NetworkStack(HostProcess process, StreamOptions options)
         _owing.Clear();
     }
 
+    /// <summary>A host has left its address: nothing that is sent on the present connections reaches it any more.</summary>
+    public void Strand(NodeId peer) => _stranded.UnionWith(_connections.Keys.Where(key => key.Peer == peer));
+
     internal void Send(NodeId peer, Packet packet)
     {
+        if (HostMoves.IsVacant(peer)) return;
+        if (packet is Segment && _stranded.Contains(new ConnectionKey(peer, packet.ToPort, packet.FromPort))) return;
         process.Context.Send(peer, packet);
         process.Touch();
     }
@@ -211,7 +219,9 @@ internal sealed class NetworkStack(HostProcess process, StreamOptions options)
 
     internal void Forget(SimulatedConnection connection)
     {
-        if (_byNumber.Remove(connection.Number)) _connections.Remove(connection.Key);
+        if (!_byNumber.Remove(connection.Number)) return;
+        _connections.Remove(connection.Key);
+        _stranded.Remove(connection.Key);
     }
 
     internal void Forget(StreamListener listener) => _listeners.Remove(listener.Port);

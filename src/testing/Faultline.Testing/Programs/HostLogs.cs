@@ -1,4 +1,5 @@
 using Faultline.Testing.Hosts;
+using Faultline.Testing.Web;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -17,7 +18,7 @@ internal static class HostLogs
         foreach (var console in consoles.ToArray()) services.Remove(console);
 
         var provider = new HostLoggerProvider(host);
-        var factory = services.LastOrDefault(static one => !one.IsKeyedService && one.ServiceType == typeof(ILoggerFactory));
+        var factory = services.Find<ILoggerFactory>();
         if (factory is null || factory.ImplementationType == typeof(LoggerFactory)) services.AddSingleton<ILoggerProvider>(provider);
         else services.AddSingleton<ILoggerFactory>(all => new BothFactories((ILoggerFactory)Create(factory, all), provider));
     }

@@ -1,7 +1,7 @@
 using System.Reflection;
 using Faultline.Testing.Hosts;
 using Faultline.Testing.Web;
-using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -60,10 +60,7 @@ internal sealed class RunningProgram(SimulatedHost host, EntryPoint program, Ove
     }
 
     /// <summary>The program has built a host.</summary>
-    public void Join(IHost built)
-    {
-        if (built.Services.GetService<IServer>() is { } server) host.Process.Own(KestrelTime.Take(server, host));
-    }
+    public void Join(IHost built) => HostServices.Join(built, host);
 
     /// <summary>Sets the environment that a program has when it is really started, so that no command line has to contain it.</summary>
     private void SetVariables()
@@ -73,9 +70,13 @@ internal sealed class RunningProgram(SimulatedHost host, EntryPoint program, Ove
             (HostDefaults.ContentRootKey, overrides[HostDefaults.ContentRootKey] ?? program.Folder),
             (HostDefaults.ApplicationKey, overrides[HostDefaults.ApplicationKey] ?? program.Name),
             (HostDefaults.EnvironmentKey, overrides[HostDefaults.EnvironmentKey] ?? GivenEnvironment ?? Environments.Development),
-            ("urls", HostServices.DefaultUrls),
+            (WebHostDefaults.ServerUrlsKey, HostServices.DefaultUrls),
 
-            // Files do not change while a simulation runs, and watching them takes threads.
+            // Images of containers set these for the machine.
+            (WebHostDefaults.HttpPortsKey, null),
+            (WebHostDefaults.HttpsPortsKey, null),
+
+            // Watching files takes a thread, and a run that leaves one behind costs a new process.
             ("hostBuilder__reloadConfigOnChange", "false"),
         ];
         foreach (var prefix in Prefixes)

@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Interposition;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 
 namespace Faultline.Testing.Web;
 
@@ -16,6 +17,7 @@ internal static class SimulatedCertificates
     /// <summary>The variable that names the file of the certificates that are trusted.</summary>
     public const string TrustVariable = "SSL_CERT_FILE";
 
+    private const BindingFlags Inside = BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public;
     private const ulong Seed = 0xCE27_1F1C_A7E5;
 
     /// <summary>Whether a client accepts a certificate: as others do, or since the authority of the simulation has signed it.</summary>
@@ -23,9 +25,6 @@ internal static class SimulatedCertificates
         errors == SslPolicyErrors.None
         || (errors == SslPolicyErrors.RemoteCertificateChainErrors && certificate is X509Certificate2 one
             && one.IssuerName.RawData.AsSpan().SequenceEqual(Authority!.Value.SubjectName.RawData));
-
-    private static readonly PropertyInfo? Fallback =
-        typeof(KestrelServerOptions).GetProperty("TestOverrideDefaultCertificate", BindingFlags.Instance | BindingFlags.NonPublic);
 
     private static readonly DateTimeOffset End = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly Lazy<X509Certificate2> Authority = new(static () => ProcessRandomness.Apart(Seed, CreateAuthority));
@@ -41,19 +40,44 @@ internal static class SimulatedCertificates
     /// <summary>Gives a server the certificate, wherever the application sets none.</summary>
     public static void AddTo(KestrelServerOptions kestrel, Simulation simulation)
     {
-        kestrel.ConfigureHttpsDefaults(https => https.ServerCertificateSelector = (_, _) => Of(simulation));
+        kestrel.ConfigureHttpsDefaults(https => Choose(https, kestrel, simulation));
 
         // Kestrel forgets these defaults when the application sets its own, and looks for a developer's certificate then.
-        Fallback?.SetValue(kestrel, Of(simulation));
+        typeof(KestrelServerOptions).GetProperty("DevelopmentCertificate", Inside)?.SetValue(kestrel, Of(simulation));
+        typeof(KestrelServerOptions).GetProperty("IsDevelopmentCertificateLoaded", Inside)?.SetValue(kestrel, true);
     }
 
     /// <summary>A certificate for all hosts of a simulation.</summary>
     public static X509Certificate2 Of(Simulation simulation)
     {
-        var names = string.Join(' ', simulation.Names.All);
+        var names = string.Join(' ', [.. simulation.Names.All, .. simulation.Hosts.Select(static host => host.Address)]);
         if (_last is not { } last || last.Names != names)
             _last = last = (names, ProcessRandomness.Apart(Seed + 1, () => Create(simulation)));
         return last.Certificate;
+    }
+
+    /// <summary>
+    /// Chooses at each handshake, because names and addresses change. Kestrel prefers a selector to the application's
+    /// certificates and their chains, so these are put first here.
+    /// </summary>
+    private static void Choose(HttpsConnectionAdapterOptions https, KestrelServerOptions kestrel, Simulation simulation)
+    {
+        var selector = https.ServerCertificateSelector = (_, _) => Own().Certificate ?? Of(simulation);
+        https.OnAuthenticate = (_, tls) =>
+        {
+            if (https.ServerCertificateSelector != selector || Own() is not ({ } own, { Count: > 0 } chain)) return;
+            tls.ServerCertificateSelectionCallback = null;
+            tls.ServerCertificateContext = SslStreamCertificateContext.Create(own, chain, offline: true);
+        };
+
+        (X509Certificate2? Certificate, X509Certificate2Collection? Chain) Own() => https.ServerCertificate is { } own
+            ? (own, https.ServerCertificateChain)
+            : (Setting<X509Certificate2>("DefaultCertificate"),
+                Setting<X509Certificate2Collection>("DefaultCertificateChain"));
+
+        T? Setting<T>(string name) => kestrel.ConfigurationLoader is { } loader
+            ? (T?)loader.GetType().GetProperty(name, Inside)?.GetValue(loader)
+            : default;
     }
 
     private static X509Certificate2 CreateAuthority()

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
 using Microsoft.Extensions.Http;
@@ -36,15 +37,27 @@ internal static class SimulatedHttp
             var (process, place) = (owner(), context.DnsEndPoint);
             return await process.Network.ConnectAsync(place.Host, place.Port, cancellation).ConfigureAwait(false);
         };
-        handler.SslOptions.RemoteCertificateValidationCallback ??= SimulatedCertificates.IsTrusted;
-        handler.UseProxy = false;
+
+        // Code that names the authorities it trusts does not trust the simulation's.
+        if (handler.SslOptions.CertificateChainPolicy is null)
+            handler.SslOptions.RemoteCertificateValidationCallback ??= SimulatedCertificates.IsTrusted;
+
+        // The proxy that the framework finds by itself is the machine's.
+        if (handler.Proxy is null && HttpClient.DefaultProxy.GetType().Assembly == typeof(HttpClient).Assembly)
+            handler.UseProxy = false;
         handler.ActivityHeadersPropagator = null;
         return handler;
     }
 
     /// <summary>Takes the handlers of an application's <see cref="IHttpClientFactory"/>, as the application has configured them.</summary>
+    /// <remarks>This knows the insides of <see cref="HttpClientHandler"/> and of the factory of .NET 10.</remarks>
     internal sealed class Filter(HostProcess process) : IHttpMessageHandlerBuilderFilter
     {
+        private const BindingFlags Inside = BindingFlags.Instance | BindingFlags.NonPublic;
+
+        private static readonly Type Factory = typeof(HttpClientFactoryOptions).Assembly
+            .GetType("Microsoft.Extensions.Http.DefaultHttpClientFactory", throwOnError: true)!;
+
         public Action<HttpMessageHandlerBuilder> Configure(Action<HttpMessageHandlerBuilder> next) => builder =>
         {
             next(builder);
@@ -55,22 +68,25 @@ internal static class SimulatedHttp
                 var other => other,
             };
 
-            // Nothing else disposes it, not even the end of the application.
+            // The factory disposes an expired handler after a collection of garbage, which follows from no seed. It
+            // never looks for one while it believes that it has set the timer for that.
+            FieldOf(Factory, "_cleanupTimer").SetValue(builder.Services.GetService(Factory), new Timer(static _ => { }));
             process.Own(builder.PrimaryHandler);
         };
 
-        /// <summary>The older kind of handler cannot be told how to connect.</summary>
-        private static SocketsHttpHandler Like(HttpClientHandler handler) => new()
+        /// <summary>The older kind of handler cannot be told how to connect. All its settings are in a newer one.</summary>
+        private static SocketsHttpHandler Like(HttpClientHandler handler)
         {
-            AllowAutoRedirect = handler.AllowAutoRedirect,
-            AutomaticDecompression = handler.AutomaticDecompression,
-            CookieContainer = handler.CookieContainer,
-            Credentials = handler.Credentials,
-            MaxAutomaticRedirections = handler.MaxAutomaticRedirections,
-            MaxConnectionsPerServer = handler.MaxConnectionsPerServer,
-            MaxResponseHeadersLength = handler.MaxResponseHeadersLength,
-            PreAuthenticate = handler.PreAuthenticate,
-            UseCookies = handler.UseCookies,
-        };
+            var inner = FieldOf(typeof(HttpClientHandler), "_underlyingHandler").GetValue(handler);
+            var copy = new SocketsHttpHandler();
+            foreach (var setting in typeof(SocketsHttpHandler).GetProperties().Where(static one => one.CanWrite))
+                setting.SetValue(copy, setting.GetValue(inner));
+            foreach (var property in handler.Properties) copy.Properties.Add(property);
+            return copy;
+        }
+
+        private static FieldInfo FieldOf(Type type, string name) => type.GetField(name, Inside)
+            ?? throw new NotSupportedException(
+                $"{type.Name} of {type.Assembly.GetName().Version} is not supported: use that of .NET 10");
     }
 }

@@ -23,6 +23,7 @@ public sealed class SimulatedTransport(SimulatedHost host)
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         var port = PortOf(endpoint);
+        if (IsLoopback(endpoint)) host.Note($"it listens on localhost:{port} only, but other hosts can connect to it");
 
         // A server at localhost binds both of its addresses, and here they are one.
         if (_bound.TryGetValue(port, out var other) && IsLoopback(other) && IsLoopback(endpoint) && !endpoint.Equals(other))

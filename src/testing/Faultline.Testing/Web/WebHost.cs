@@ -2,7 +2,6 @@ using System.Reflection;
 using Faultline.Testing.Hosts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -27,7 +26,7 @@ internal static class WebHost
         HostServices.AddTo(builder.Services, host);
         builder.Logging.AddConfiguration(builder.Configuration.GetSection("Logging"));
         var app = build(builder);
-        host.Process.Own(KestrelTime.Take(app.Services.GetRequiredService<IServer>(), host));
+        HostServices.Join(app, host);
         await app.StartAsync().ConfigureAwait(false);
         await app.WaitForShutdownAsync().ConfigureAwait(false);
         await app.DisposeAsync().ConfigureAwait(false);
