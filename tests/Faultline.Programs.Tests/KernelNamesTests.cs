@@ -11,14 +11,14 @@ public sealed class KernelNamesTests : IDisposable
         "sys/eventfd", "sys/ioctl", "sys/mman", "sys/mount", "sys/personality", "sys/prctl", "sys/resource", "sys/shm",
         "sys/socket", "sys/stat", "sys/time", "sys/timerfd", "sys/wait", "linux/audit", "linux/capability",
         "linux/close_range", "linux/filter", "linux/futex", "linux/if_arp", "linux/openat2", "linux/ptrace",
-        "linux/rtnetlink", "linux/seccomp",
+        "linux/rtnetlink", "linux/seccomp", "sys/timex",
     ];
 
     /// <summary>The kernel hides these, has them on one processor, or spells them unlike the manual.</summary>
     private static readonly string[] NotInHeaders =
     [
-        "ERESTARTSYS", "ERESTARTNOHAND", "SOCK_TYPE_MASK", "PROT_BTI", "MAP_32BIT", "PTRACE_GETREGS", "PTRACE_SETREGS",
-        "PTRACE_POKEUSER",
+        "ERESTARTSYS", "ERESTARTNOINTR", "ERESTARTNOHAND", "SOCK_TYPE_MASK", "PROT_BTI", "MAP_32BIT",
+        "PTRACE_GETREGS", "PTRACE_SETREGS", "PTRACE_POKEUSER",
     ];
 
     private readonly Compiler _compiler = new();

@@ -41,7 +41,7 @@ public sealed partial class SystemCallTableTests
     {
         var numbers = Read("/usr/include/x86_64-linux-gnu/asm/unistd_64.h", "/usr/include/asm/unistd_64.h");
 
-        Assert.All(Rows, row => Assert.Equal(numbers[$"{row.Call}"], row.X64));
+        AssertSame(numbers, static row => row.X64);
     }
 
     [Fact]
@@ -50,8 +50,18 @@ public sealed partial class SystemCallTableTests
         var numbers = Read("/usr/include/asm-generic/unistd.h");
         numbers["newfstatat"] = numbers["fstatat"];
 
-        Assert.All(Rows, row => Assert.Equal(numbers.TryGetValue($"{row.Call}", out var own) ? own : null, row.Arm64));
+        // The header is for all newer processors, also for those with 32 bits.
+        string[] others = ["fstatat", "sync_file_range2", "arch_specific_syscall", "syscalls"];
+        AssertSame(
+            numbers.Where(pair => pair.Value is < 403 or > 423 && !others.Contains(pair.Key)).ToDictionary(),
+            static row => row.Arm64);
     }
+
+    /// <summary>Each call of a header must have a row. Only rows for newer calls may be missing in the header.</summary>
+    private static void AssertSame(Dictionary<string, int> header, Func<SystemCallRow, int?> column) => Assert.Equal(
+        header.Select(static pair => $"{pair.Key} {pair.Value}").Order(StringComparer.Ordinal),
+        Rows.Where(row => column(row) <= header.Values.Max()).Select(row => $"{row.Call} {column(row)}")
+            .Order(StringComparer.Ordinal));
 
     private static string LineOf(SystemCallRow row)
     {

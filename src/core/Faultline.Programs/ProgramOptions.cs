@@ -52,6 +52,9 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets the memory that each of its processes may use, in MB. Default: 0, any.</summary>
     public int Memory { get; init; }
 
+    /// <summary>Gets the number of processors that it believes to have. Default: one.</summary>
+    public ProcessorCount Processors { get; init; } = ProcessorCount.One;
+
     /// <summary>Gets what the program reads from its standard input; nothing by default.</summary>
     public Stream Input { get; init; } = Stream.Null;
 

@@ -48,7 +48,11 @@ public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time);
 /// <param name="Program">The name of the program.</param>
 /// <param name="What">The kernel's name of the call, flag, option or file.</param>
 /// <param name="Outcome">What the program has got instead.</param>
-public sealed record ProgramDifference(string Program, string What, string Outcome);
+public sealed record ProgramDifference(string Program, string What, string Outcome)
+{
+    /// <summary>Gets whether runtimes only try it, and lose nothing but speed without it.</summary>
+    public bool IsProbe => What is "rseq" or "clone3";
+}
 
 /// <summary>Why a run of programs ended.</summary>
 public enum ProgramEnd

@@ -1,4 +1,6 @@
 using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
+using Faultline.Programs.Sandboxes.Emulation;
 
 namespace Faultline.Programs.Calls;
 
@@ -17,7 +19,7 @@ internal static class CallDispatch
         if (thread.Call is not (SystemCall.nanosleep or SystemCall.clock_nanosleep)) thread.ShortSleeps = 0;
         var time = TimeOf(thread);
         machine.Now += time;
-        thread.Process.ProcessorTime += time;
+        thread.Spend(time);
 
         // The log has the same numbers on all processors.
         machine.Log.Add(machine.Now, thread.Index, LogEvent.Call, SystemCallTable.Of(thread.Call).X64);
@@ -28,16 +30,7 @@ internal static class CallDispatch
     /// <returns>Whether the thread can go on.</returns>
     public static bool TryAgain(ProgramThread thread)
     {
-        if (ProcessCalls.IsWait(thread.Call))
-        {
-            thread.Tracee.PrepareRepeat(thread.Call, thread.Arguments);
-            thread.GoOn();
-        }
-        else
-        {
-            Handle(thread);
-        }
-
+        Handle(thread);
         return thread.IsReady;
     }
 
@@ -57,7 +50,11 @@ internal static class CallDispatch
 
     private static void Handle(ProgramThread thread)
     {
-        var answer = SystemCallTable.Of(thread.Call).Handler?.Invoke(thread) ?? Answer.Kernel;
+        thread.Process.Host.Running = thread;
+        var row = SystemCallTable.Of(thread.Call);
+        var answer = row.Handler is null || (row.Emulated == Emulated.Refused && thread.Sandbox is EmulatedSandbox)
+            ? Refuse(thread, row)
+            : row.Handler(thread);
         Invariant.Holds(
             (answer.Kind == AnswerKind.Wait) == (thread.IsWaiting && !thread.IsRunnable),
             $"a handler answers Wait exactly if it lets its thread wait: {thread}, after {answer.Kind}");
@@ -70,6 +67,19 @@ internal static class CallDispatch
                 thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Result, answer.Value);
                 thread.Complete(answer.Value);
                 break;
+            case AnswerKind.Wait:
+                Interruptions.BeginWait(thread);
+                break;
         }
+    }
+
+    /// <summary>A call without a handler stops only to be named.</summary>
+    private static Answer Refuse(ProgramThread thread, SystemCallRow row)
+    {
+        var name = row.Call != SystemCall.None
+            ? $"{row.Call}"
+            : FormattableString.Invariant($"system call {(int)thread.Tracee.Registers[Processor.Own.Places.Call]}");
+        thread.Differs(name, "fails with ENOSYS");
+        return -ENOSYS;
     }
 }

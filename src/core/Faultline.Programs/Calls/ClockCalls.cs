@@ -24,15 +24,15 @@ internal static class ClockCalls
 
     public static Answer ClockGettime(ProgramThread thread)
     {
-        (int clock, ulong time) = thread.Arguments;
-        thread.WriteTime(time, Read(thread, clock));
-        return 0;
+        (int id, ulong time) = thread.Arguments;
+        if (ProgramClock.Find(thread, id) is not { } clock) return -EINVAL;
+        return thread.Tracee.TryWrite(time, TimeValue.Nanoseconds(clock.Read())) ? 0 : -EFAULT;
     }
 
     public static Answer Gettimeofday(ProgramThread thread)
     {
         (ulong time, ulong zone) = thread.Arguments;
-        thread.Tracee.Write(time, TimeValue.Microseconds(Read(thread, CLOCK_REALTIME)));
+        thread.Tracee.Write(time, TimeValue.Microseconds(Date(thread)));
         thread.Tracee.Write(zone, 0L);
         return 0;
     }
@@ -40,68 +40,83 @@ internal static class ClockCalls
     public static Answer Time(ProgramThread thread)
     {
         var time = thread.Arguments[0];
-        var seconds = Read(thread, CLOCK_REALTIME) / Machine.Second;
+        var seconds = Date(thread) / Machine.Second;
         thread.Tracee.Write(time, seconds);
         return seconds;
     }
 
+    /// <summary>Answers <c>adjtimex</c> and <c>clock_adjtime</c>: the clock believes that it is exact.</summary>
+    public static Answer Adjtimex(ProgramThread thread)
+    {
+        var hasClock = thread.Call == SystemCall.clock_adjtime;
+        if (hasClock && thread.Int(0) != CLOCK_REALTIME) return -EOPNOTSUPP;
+        var state = thread.Arguments[hasClock ? 1 : 0];
+        if (!thread.Tracee.TryRead(state, out int changes)) return -EFAULT;
+        if (changes is not (0 or ADJ_OFFSET_SS_READ)) return MachineCalls.Forbid(thread);
+        thread.Tracee.Write(state, new ClockState(changes, TimeValue.Microseconds(Date(thread))));
+        return 0;
+    }
+
     public static Answer Nanosleep(ProgramThread thread)
     {
-        var duration = thread.Arguments[0];
-        return Sleep(thread, Due(thread, CLOCK_MONOTONIC, thread.ReadTime(duration), isAbsolute: false));
+        var duration = thread.ReadValidTime(thread.Arguments[0]);
+        if (duration < 0) return duration;
+        return Sleep(thread, new ProgramClock(thread.Process.Host, IsDate: false).Due(duration, isAbsolute: false));
     }
 
     public static Answer ClockNanosleep(ProgramThread thread)
     {
-        (int clock, int flags, ulong time) = thread.Arguments;
-        return Sleep(thread, Due(thread, clock, thread.ReadTime(time), (flags & TIMER_ABSTIME) != 0));
+        (int id, int flags, ulong address) = thread.Arguments;
+        if (ProgramClock.Find(thread, id) is not { } clock) return -EINVAL;
+        if (!ProgramClock.HasTimers(id) || id == CLOCK_THREAD_CPUTIME_ID) return -EOPNOTSUPP;
+        if (clock.Processor == thread.ProcessorTime) return -EINVAL;
+        var (time, isAbsolute) = (thread.ReadValidTime(address), (flags & TIMER_ABSTIME) != 0);
+        if (time < 0) return time;
+        var end = clock.Due(time, isAbsolute);
+        thread.FollowsDate = isAbsolute && clock.IsDate;
+        if (clock.Processor is not { } processor) return Sleep(thread, end);
+        if (end <= processor.Time) return 0;
+        var wait = thread.Waits;
+        processor.At(end, () =>
+        {
+            if (thread.IsStillIn(wait)) thread.Complete(0);
+        });
+        return thread.Wait(RunState.Sleeps);
     }
 
     public static Answer SchedYield(ProgramThread thread)
     {
         thread.Machine.HasYielded = true;
         thread.Machine.Now += YieldTime;
+        thread.Spend(YieldTime);
         return 0;
     }
 
     public static Answer Getrusage(ProgramThread thread)
     {
-        (_, ulong usage) = thread.Arguments;
-        thread.Tracee.Write(usage, new Usage(TimeValue.Microseconds(thread.Process.ProcessorTime)));
-        return 0;
+        (int who, ulong usage) = thread.Arguments;
+        if (who is not (RUSAGE_SELF or RUSAGE_CHILDREN or RUSAGE_THREAD)) return -EINVAL;
+        var time = who == RUSAGE_CHILDREN ? thread.Process.ChildrenTime
+            : who == RUSAGE_THREAD ? thread.ProcessorTime.Time
+            : thread.Process.ProcessorTime.Time;
+        return thread.Tracee.TryWrite(usage, new Usage(TimeValue.Microseconds(time))) ? 0 : -EFAULT;
     }
 
     public static Answer Times(ProgramThread thread)
     {
-        var times = thread.Arguments[0];
-        thread.Tracee.Write(times, new ProcessTimes(thread.Process.ProcessorTime * TicksPerSecond / Machine.Second));
-        return (Machine.BootTime + thread.Machine.Now) * TicksPerSecond / Machine.Second;
+        const long tick = Machine.Second / TicksPerSecond;
+        var (times, process) = (thread.Arguments[0], thread.Process);
+        thread.Tracee.Write(times, new ProcessTimes(process.ProcessorTime.Time / tick, 0, process.ChildrenTime / tick));
+        return thread.Clock.SinceBoot / tick;
     }
 
     public static Answer Sysinfo(ProgramThread thread)
     {
-        var state = thread.Arguments[0];
-        thread.Tracee.Write(state, new MachineState((Machine.BootTime + thread.Machine.Now) / Machine.Second, Memory));
-        return 0;
+        var state = new MachineState(thread.Clock.SinceBoot / Machine.Second, Memory);
+        return thread.Tracee.TryWrite(thread.Arguments[0], state) ? 0 : -EFAULT;
     }
 
-    /// <summary>Reads a clock of the simulation.</summary>
-    private static long Read(ProgramThread thread, int clock)
-    {
-        var sinceBoot = thread.Clock.SinceBoot;
-        thread.Clock.WasRead(sinceBoot);
-        return clock switch
-        {
-            CLOCK_REALTIME or CLOCK_REALTIME_COARSE or CLOCK_REALTIME_ALARM or CLOCK_TAI => thread.Clock.Date,
-            CLOCK_MONOTONIC or CLOCK_MONOTONIC_RAW or CLOCK_MONOTONIC_COARSE or CLOCK_BOOTTIME
-                or CLOCK_BOOTTIME_ALARM => sinceBoot,
-            _ => thread.Process.ProcessorTime,
-        };
-    }
-
-    /// <summary>Gets the simulation's time at which a clock shows a time, or after a duration.</summary>
-    public static long Due(ProgramThread thread, int clock, long time, bool isAbsolute) =>
-        thread.Clock.After(Math.Max(0, isAbsolute ? time - Read(thread, clock) : time)) + 1;
+    private static long Date(ProgramThread thread) => new ProgramClock(thread.Process.Host, IsDate: true).Read();
 
     /// <summary>A thread that polls, as Go's monitor does every 20 µs, wakes later: else it makes most calls of a server.</summary>
     private static Answer Sleep(ProgramThread thread, long end)
@@ -116,7 +131,24 @@ internal static class ClockCalls
 
     /// <summary>The kernel's <c>tms</c>.</summary>
     [StructLayout(LayoutKind.Sequential, Size = 32)]
-    private readonly record struct ProcessTimes(long InPrograms);
+    private readonly record struct ProcessTimes(long InPrograms, long InKernel, long OfChildren);
+
+    /// <summary>The kernel's <c>timex</c>.</summary>
+    [StructLayout(LayoutKind.Explicit, Size = 208)]
+    private readonly struct ClockState(int changes, TimeValue date)
+    {
+        [FieldOffset(0)]
+        public readonly int Changes = changes;
+
+        [FieldOffset(56)]
+        public readonly long PrecisionInMicroseconds = 1;
+
+        [FieldOffset(72)]
+        public readonly TimeValue Date = date;
+
+        [FieldOffset(88)]
+        public readonly long TickInMicroseconds = 1_000_000 / TicksPerSecond;
+    }
 
     /// <summary>The kernel's <c>sysinfo</c>.</summary>
     [StructLayout(LayoutKind.Explicit, Size = 112)]

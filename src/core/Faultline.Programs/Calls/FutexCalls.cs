@@ -6,46 +6,68 @@ namespace Faultline.Programs.Calls;
 /// <summary>The call with which threads wait for each other: locks, conditions and joins rest on it.</summary>
 internal static class FutexCalls
 {
-    private const int Command = FUTEX_PRIVATE_FLAG - 1;
+    /// <summary>Gets the operation of a thread's present call, without its flags.</summary>
+    public static int CommandOf(ProgramThread thread) => thread.Int(1) & ~(FUTEX_PRIVATE_FLAG | FUTEX_CLOCK_REALTIME);
+
+    /// <summary>Gets the futex at an address, which is private or shared as a thread's present call says.</summary>
+    public static FutexKey KeyOf(ProgramThread thread, ulong address) =>
+        FutexKey.Of(thread, address, isPrivate: (thread.Int(1) & FUTEX_PRIVATE_FLAG) != 0);
 
     public static Answer Futex(ProgramThread thread)
     {
         // Where an operation has no timeout, that argument is the number of threads for the second futex.
-        (ulong address, int operation, int value, ulong timeout, ulong second, uint third) = thread.Arguments;
-        var isPrivate = (operation & FUTEX_PRIVATE_FLAG) != 0;
-        var (queues, key) = (thread.Machine.Futexes, KeyOf(thread, address, isPrivate));
-        switch (operation & Command)
+        (ulong address, int operation, int value, int others, ulong second, uint third) = thread.Arguments;
+        var (queues, command) = (thread.Machine.Futexes, CommandOf(thread));
+        var mayTakeDate = command is FUTEX_WAIT_BITSET or FUTEX_WAIT_REQUEUE_PI or FUTEX_LOCK_PI2;
+        if ((operation & FUTEX_CLOCK_REALTIME) != 0 && !mayTakeDate) return -ENOSYS;
+        if (address % sizeof(int) != 0) return -EINVAL;
+        var key = KeyOf(thread, address);
+        switch (command)
         {
-            case FUTEX_WAIT:
-                var end = timeout == 0 ? 0 : thread.Clock.After(thread.ReadTime(timeout)) + 1;
-                return Wait(FUTEX_BITSET_MATCH_ANY, end);
-            case FUTEX_WAIT_BITSET:
-                var clock = (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-                end = timeout == 0 ? 0 : ClockCalls.Due(thread, clock, thread.ReadTime(timeout), isAbsolute: true);
-                return Wait(bits: third, end);
-            case FUTEX_WAKE:
-                return queues.Wake(key, value);
-            case FUTEX_WAKE_BITSET:
-                return queues.Wake(key, value, bits: third);
-            case FUTEX_CMP_REQUEUE when thread.Tracee.Read<uint>(address) != third:
+            case FUTEX_WAIT_BITSET or FUTEX_WAKE_BITSET when third == 0:
+            case FUTEX_REQUEUE or FUTEX_CMP_REQUEUE or FUTEX_CMP_REQUEUE_PI when value < 0 || others < 0:
+            case FUTEX_CMP_REQUEUE_PI when value != 1:
+            case FUTEX_WAIT_REQUEUE_PI or FUTEX_CMP_REQUEUE_PI when address == second:
+                return -EINVAL;
+            case FUTEX_WAIT or FUTEX_WAIT_BITSET or FUTEX_WAIT_REQUEUE_PI:
+                var end = Deadline(thread);
+                if (end < 0) return end;
+                if (!thread.Tracee.TryRead(address, out int found)) return -EFAULT;
+                if (found != value) return -EAGAIN;
+                queues.Add(key, thread, command == FUTEX_WAIT_BITSET ? third : FUTEX_BITSET_MATCH_ANY);
+                return thread.Wait(RunState.AwaitsFutex, end);
+            case FUTEX_WAKE or FUTEX_WAKE_BITSET:
+                return queues.Wake(key, Math.Max(1, value), command == FUTEX_WAKE ? FUTEX_BITSET_MATCH_ANY : third);
+            case FUTEX_CMP_REQUEUE or FUTEX_CMP_REQUEUE_PI when thread.Tracee.Read<uint>(address) != third:
                 return -EAGAIN;
             case FUTEX_REQUEUE or FUTEX_CMP_REQUEUE:
-                return queues.Wake(key, value) + queues.Move(key, KeyOf(thread, second, isPrivate), (int)timeout);
+                return queues.Wake(key, value) + queues.Move(key, KeyOf(thread, second), others);
             case FUTEX_WAKE_OP:
                 var isMet = Change(thread.Tracee, second, code: third);
-                var woken = queues.Wake(key, value);
-                return isMet ? woken + queues.Wake(KeyOf(thread, second, isPrivate), (int)timeout) : woken;
+                var woken = queues.Wake(key, Math.Max(1, value));
+                return isMet ? woken + queues.Wake(KeyOf(thread, second), Math.Max(1, others)) : woken;
+            case FUTEX_LOCK_PI or FUTEX_LOCK_PI2:
+                return (end = Deadline(thread)) < 0 ? end : FutexOwners.Lock(thread, key, address, end);
+            case FUTEX_TRYLOCK_PI:
+                return FutexOwners.Lock(thread, key, address, deadline: null);
+            case FUTEX_UNLOCK_PI:
+                return FutexOwners.Unlock(thread, key, address);
+            case FUTEX_CMP_REQUEUE_PI:
+                return FutexOwners.Requeue(thread, key, second, others);
             default:
-                // Those with priorities: programs have another way.
                 return -ENOSYS;
         }
+    }
 
-        Answer Wait(uint bits, long deadline)
-        {
-            if (thread.Tracee.Read<int>(address) != value) return -EAGAIN;
-            queues.Add(key, thread, bits);
-            return thread.Wait(RunState.AwaitsFutex, deadline);
-        }
+    /// <summary>Gets when the present call gives up; 0 for never, or a negative error number.</summary>
+    private static long Deadline(ProgramThread thread)
+    {
+        (_, int operation, _, ulong timeout) = thread.Arguments;
+        if (timeout == 0) return 0;
+        var (time, command) = (thread.ReadValidTime(timeout), CommandOf(thread));
+        if (time < 0) return time;
+        thread.FollowsDate = command == FUTEX_LOCK_PI || (operation & FUTEX_CLOCK_REALTIME) != 0;
+        return new ProgramClock(thread.Process.Host, thread.FollowsDate).Due(time, isAbsolute: command != FUTEX_WAIT);
     }
 
     /// <summary>Changes a futex as the code of <c>FUTEX_WAKE_OP</c> says.</summary>
@@ -74,14 +96,5 @@ internal static class FutexCalls
             FUTEX_OP_CMP_GT => old > compared,
             _ => old >= compared,
         };
-    }
-
-    /// <summary>Processes can share memory: then the place in the file counts, not the address.</summary>
-    private static FutexKey KeyOf(ProgramThread thread, ulong address, bool isPrivate)
-    {
-        var region = isPrivate ? null : MemoryRegion.Of(thread.Tracee).FirstOrDefault(region => region.Contains(address));
-        return region is { IsShared: true }
-            ? new FutexKey(StableHash.Of(region.File) | (1UL << 63), region.Offset + address - region.Memory.Address)
-            : new FutexKey(thread.Process.Memory, address);
     }
 }

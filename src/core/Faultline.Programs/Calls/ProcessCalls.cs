@@ -1,4 +1,7 @@
+using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -8,8 +11,11 @@ internal static class ProcessCalls
     /// <summary>A program that creates threads or processes without end gets an error, as on a real machine.</summary>
     private const int MaxThreads = 4_096;
 
-    /// <summary>Gets whether a call waits for a child. Its thread then stands at the call's end.</summary>
-    public static bool IsWait(SystemCall call) => call is SystemCall.wait4 or SystemCall.waitid;
+    private const int Namespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID
+        | CLONE_NEWNET | CLONE_NEWCGROUP;
+
+    /// <summary>So far below the top of its stack a thread keeps nothing.</summary>
+    private const ulong FreeStack = 256;
 
     public static Answer SetTidAddress(ProgramThread thread)
     {
@@ -17,13 +23,34 @@ internal static class ProcessCalls
         return Answer.Kernel;
     }
 
-    public static Answer Clone(ProgramThread thread) =>
-        thread.Machine.Threads.Count >= MaxThreads ? -EAGAIN : Answer.Kernel;
+    /// <summary>Answers <c>clone</c>, <c>fork</c> and <c>vfork</c>.</summary>
+    public static Answer Clone(ProgramThread thread)
+    {
+        var flags = thread.Call == SystemCall.clone ? thread.Int(0) : 0;
+        if ((flags & Namespaces) != 0) return MachineCalls.Forbid(thread, "clone with namespaces");
+        if ((flags & CLONE_UNTRACED) != 0) return MachineCalls.Forbid(thread, nameof(CLONE_UNTRACED));
+        if ((flags & (CLONE_THREAD | CLONE_FILES)) == CLONE_THREAD)
+            return MachineCalls.Lack(thread, "CLONE_THREAD without CLONE_FILES");
+        if (thread.Machine.Threads.Count < MaxThreads) return Answer.Kernel;
+        thread.Differs($"{thread.Call}", "fails with EAGAIN at 4,096 threads in a run");
+        return -EAGAIN;
+    }
 
+    public static Answer Unshare(ProgramThread thread)
+    {
+        var (flags, process) = (thread.Int(0), thread.Process);
+        if ((flags & (Namespaces | CLONE_NEWTIME)) != 0) return MachineCalls.Forbid(thread, "unshare with namespaces");
+        if ((flags & CLONE_FILES) == 0) return Answer.Kernel;
+        if (process.Threads.Count > 1) return MachineCalls.Lack(thread, "unshare of one thread's descriptors");
+        if (thread.RunInKernel() == 0) process.Files = process.Files.Own();
+        return Answer.Done;
+    }
+
+    /// <summary>Answers <c>execve</c> and <c>execveat</c>.</summary>
     public static Answer Execve(ProgramThread thread)
     {
-        var path = thread.Arguments[0];
-        thread.Process.Name = Path.GetFileName(thread.Tracee.ReadText(path));
+        var path = thread.Tracee.ReadText(thread.Arguments[thread.Call == SystemCall.execve ? 0 : 1]);
+        thread.Process.NextName = Path.GetFileName(path != "" ? path : SandboxFiles.PathOf(thread.Tracee, thread.Int(0)));
         return thread.Process.Threads.Count > 1 ? Answer.MayEndOthers : Answer.Kernel;
     }
 
@@ -34,47 +61,75 @@ internal static class ProcessCalls
 
     public static Answer Wait4(ProgramThread thread)
     {
-        (_, _, _, ulong usage) = thread.Arguments;
-        return Await(thread, optionsArgument: 2, usage, information: 0);
+        (_, _, int options, ulong usage) = thread.Arguments;
+        var child = Look(thread, thread.Arguments, optionsArgument: 2);
+        return child == 0 ? AwaitChild(thread, options) : Found(thread, child, options, usage);
     }
 
     public static Answer Waitid(ProgramThread thread)
     {
-        (_, _, ulong information, _, ulong usage) = thread.Arguments;
-        return Await(thread, optionsArgument: 3, usage, information);
-    }
-
-    /// <summary>With one processor, programs do not wait in loops for each other.</summary>
-    public static Answer SchedGetaffinity(ProgramThread thread)
-    {
-        (_, ulong size, ulong mask) = thread.Arguments;
-        thread.Tracee.Write(mask, 1UL);
-        return (long)Math.Min(size, sizeof(ulong));
-    }
-
-    public static Answer SchedSetaffinity(ProgramThread _) => 0;
-
-    public static Answer Getcpu(ProgramThread thread)
-    {
-        (ulong processor, ulong node) = thread.Arguments;
-        thread.Tracee.Write(processor, 0);
-        thread.Tracee.Write(node, 0);
-        return 0;
-    }
-
-    /// <summary>Waits for a child process: the kernel looks, but does not wait.</summary>
-    private static Answer Await(ProgramThread thread, int optionsArgument, ulong usage, ulong information)
-    {
+        (int kind, int id, ulong information, int options, ulong usage) = thread.Arguments;
         var arguments = thread.Arguments;
-        var waits = (arguments[optionsArgument] & WNOHANG) == 0;
+
+        // Only this structure says whether there was a child.
+        if (information == 0) arguments[2] = thread.Tracee.Registers.Stack - FreeStack;
+        if (Look(thread, arguments, optionsArgument: 3) < 0) return Answer.Done;
+        var child = thread.Tracee.Read<SignalInformation>(arguments[2]).Sender;
+        if (child != 0) return Found(thread, child, options, usage);
+        var refusesToWait = kind == P_PIDFD && thread.Process.Files[id] is { IsNonblocking: true };
+        return refusesToWait && (options & WNOHANG) == 0 ? -EAGAIN : AwaitChild(thread, options);
+    }
+
+    public static Answer PidfdOpen(ProgramThread thread)
+    {
+        (int id, ulong flags) = thread.Arguments;
+        if ((flags & O_EXCL) != 0) return MachineCalls.Lack(thread, "PIDFD_THREAD");
+        return thread.Open(() => new ProcessFile(thread.Machine, ProcessFamily.Find(thread, id)?.Process)
+        {
+            IsNonblocking = FileCalls.IsNonblocking(flags),
+        });
+    }
+
+    public static Answer PidfdGetfd(ProgramThread thread)
+    {
+        (int handle, int fd) = thread.Arguments;
+        var file = (thread.Process.Files[handle] as ProcessFile)?.Process?.Files[fd];
+        if (thread.RunInKernel() is var copy and >= 0) thread.Process.Files[(int)copy] = file;
+        return Answer.Done;
+    }
+
+    public static Answer Prctl(ProgramThread thread)
+    {
+        (int option, ulong value) = thread.Arguments;
+        if (option is PR_SET_TSC or PR_SET_SYSCALL_USER_DISPATCH)
+            return MachineCalls.Lack(thread, option == PR_SET_TSC ? nameof(PR_SET_TSC) : nameof(PR_SET_SYSCALL_USER_DISPATCH));
+        if (option == PR_SET_CHILD_SUBREAPER) thread.Process.AdoptsOrphans = value != 0;
+        return Answer.Kernel;
+    }
+
+    /// <summary>Lets the kernel look for a child, but not wait.</summary>
+    private static long Look(ProgramThread thread, CallArguments arguments, int optionsArgument)
+    {
         arguments[optionsArgument] |= WNOHANG;
         thread.Tracee.Registers.Arguments = arguments;
-        var result = thread.RunInKernel();
+        return thread.RunInKernel();
+    }
 
-        // Whether it has found a child, waitid says in a structure.
-        var found = result != 0 || thread.Tracee.Read<int>(information) != 0;
-        if (!found && waits) return thread.Wait(RunState.AwaitsChild);
-        if (result > 0) thread.Tracee.Write(usage, default(ClockCalls.Usage));
+    private static Answer AwaitChild(ProgramThread thread, int options)
+    {
+        if ((options & WNOHANG) != 0) return Answer.Done;
+        thread.Tracee.ReturnToCall(thread.Call, thread.Arguments);
+        return thread.Wait(RunState.AwaitsChild);
+    }
+
+    /// <summary>Replaces the real usage of a child by its virtual one.</summary>
+    private static Answer Found(ProgramThread thread, long child, int options, ulong usage)
+    {
+        if (child < 0) return Answer.Done;
+        var (parent, id) = (thread.Process, (int)child);
+        var time = ProcessFamily.Find(thread, id)?.Process.ProcessorTime.Time ?? parent.EndedChildren.GetValueOrDefault(id);
+        if ((options & WNOWAIT) == 0 && parent.EndedChildren.Remove(id)) parent.ChildrenTime += time;
+        thread.Tracee.Write(usage, new ClockCalls.Usage(TimeValue.Microseconds(time)));
         return Answer.Done;
     }
 }

@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -7,30 +8,76 @@ namespace Faultline.Programs.Calls;
 /// <summary>Signals are the kernel's own. The simulation only sees whom they interrupt.</summary>
 internal static class SignalCalls
 {
-    /// <summary>Answers <c>kill</c>, <c>tkill</c> and <c>rt_sigqueueinfo</c>.</summary>
+    /// <summary>Answers <c>kill</c> and <c>rt_sigqueueinfo</c>.</summary>
+    /// <remarks>A number means a process, 0 the sender's group, -1 everybody, and less the group with that number.</remarks>
     public static Answer Kill(ProgramThread thread)
     {
         (int target, int signal) = thread.Arguments;
-        return Send(thread, target, signal);
+        if (target > 0) return Send(thread, ProcessFamily.Find(thread, target)?.Process, signal);
+        if (thread.Call != SystemCall.kill) return -ESRCH;
+        var group = target == 0 ? GroupOf(thread.Process) : -target;
+        var processes = ProcessFamily.Of(thread.Process.Host)
+            .FindAll(process => target == -1 ? process != thread.Process : GroupOf(process) == group);
+        if (Run(thread, processes, signal)) processes.ForEach(static process => Arrive(process));
+        return Answer.Done;
+    }
+
+    /// <summary>Answers <c>tkill</c>.</summary>
+    public static Answer Tkill(ProgramThread thread)
+    {
+        (int id, int signal) = thread.Arguments;
+        var receiver = id > 0 ? ProcessFamily.Find(thread, id) : null;
+        return Send(thread, receiver?.Process, signal, receiver);
     }
 
     /// <summary>Answers <c>tgkill</c> and <c>rt_tgsigqueueinfo</c>.</summary>
     public static Answer Tgkill(ProgramThread thread)
     {
-        (int process, _, int signal) = thread.Arguments;
-        return Send(thread, process, signal);
+        (int process, int id, int signal) = thread.Arguments;
+        var receiver = id > 0 ? ProcessFamily.Find(thread, id) : null;
+        return Send(thread, receiver?.Process.OwnId == process ? receiver.Process : null, signal, receiver);
+    }
+
+    public static Answer PidfdSendSignal(ProgramThread thread)
+    {
+        (int fd, int signal, _, int flags) = thread.Arguments;
+        if (flags != 0) return MachineCalls.Lack(thread, "pidfd_send_signal with flags");
+        if (thread.Process.Files[fd] is ProcessFile file) return Send(thread, file.Process, signal);
+
+        // The folder of a process in /proc will do as well.
+        var isFolder = int.TryParse(Path.GetFileName(SandboxFiles.PathOf(thread.Tracee, fd)), out var number);
+        var id = isFolder ? thread.Sandbox.NumberFor(number) : 0;
+        return Send(thread, id > 0 ? ProcessFamily.Find(thread, id)?.Process : null, signal);
     }
 
     /// <summary>Answers <c>pause</c> and <c>rt_sigsuspend</c>.</summary>
-    public static Answer Pause(ProgramThread thread) => Wait(thread, deadline: 0);
+    public static Answer Pause(ProgramThread thread) =>
+        thread.Call == SystemCall.rt_sigsuspend && ErrorOfSet(thread, sizeArgument: 1) is var error and < 0
+            ? error
+            : thread.Wait(RunState.AwaitsSignal);
 
     public static Answer RtSigtimedwait(ProgramThread thread)
     {
         (_, _, ulong timeout) = thread.Arguments;
-        if (thread.State == RunState.TimedOut) return -EAGAIN;
-        if (timeout == 0) return Wait(thread, deadline: 0);
-        var deadline = thread.Clock.After(thread.ReadTime(timeout));
-        return deadline == thread.Machine.Now && !IsWaitedFor(thread) ? -EAGAIN : Wait(thread, deadline);
+        var time = timeout == 0 ? TimeArguments.Never : thread.ReadValidTime(timeout);
+        if (Math.Min(ErrorOfSet(thread, sizeArgument: 3), time) is var error and < 0) return error;
+        if (TryTakeAwaited(thread, SignalMasks.Read(thread.Tracee)) != 0) return Answer.Done;
+        if (time == 0 || thread.State == RunState.TimedOut) return -EAGAIN;
+        return thread.Wait(RunState.AwaitsSignal, time < TimeArguments.Never ? thread.Clock.After(time) : 0);
+    }
+
+    /// <summary>Answers <c>signalfd</c> and <c>signalfd4</c>.</summary>
+    public static Answer Signalfd(ProgramThread thread)
+    {
+        (_, ulong mask, _, ulong flags) = thread.Arguments;
+        var isNonblocking = thread.Call == SystemCall.signalfd4 && FileCalls.IsNonblocking(flags);
+        var (files, fd) = (thread.Process.Files, (int)thread.RunInKernel());
+        if (fd < 0) return Answer.Done;
+        if (files[fd] is not SignalFile file)
+            files[fd] = file = new SignalFile(thread.Machine, thread.Process) { IsNonblocking = isNonblocking };
+        file.Signals = Signals.Blockable & thread.Tracee.Read<ulong>(mask);
+        file.Notify();
+        return Answer.Done;
     }
 
     /// <summary>Sends a signal from outside.</summary>
@@ -39,29 +86,31 @@ internal static class SignalCalls
         // Another process of this machine may have its number by now.
         if (process.HasEnded) return;
         _ = Libc.Kill(process.Id, signal);
-        Deliver([process], signal);
-    }
-
-    /// <summary>Sends the signal of a timer, with its value.</summary>
-    public static unsafe void SendTimer(ProgramProcess process, SignalTimer timer)
-    {
-        const int size = 128;
-        var information = stackalloc int[size / sizeof(int)];
-        new Span<int>(information, size / sizeof(int)).Clear();
-        (information[0], information[2]) = (timer.Signal, SI_TIMER);
-        *(ulong*)(information + 6) = timer.Value;
-        _ = timer.Receiver is { } thread
-            ? Libc.Call(SystemCall.rt_tgsigqueueinfo, process.Id, thread.Tracee.Id, timer.Signal, (long)information)
-            : Libc.Call(SystemCall.rt_sigqueueinfo, process.Id, timer.Signal, (long)information);
         Arrive(process);
     }
 
-    /// <summary>A process may have got a signal: it interrupts one of its waiting threads.</summary>
-    public static void Arrive(ProgramProcess process)
+    /// <summary>A process may have got signals. As in Linux, each is for the first thread that does not block it.</summary>
+    /// <param name="process">The process.</param>
+    /// <param name="receiver">The thread to which they were sent; null for the process.</param>
+    public static void Arrive(ProgramProcess process, ProgramThread? receiver = null)
     {
+        if (process.HasEnded) return;
+        var first = receiver ?? process.Threads[0];
+        var masks = SignalMasks.Read(first.Tracee);
+        if ((masks.Pending & Signals.Bit(SIGKILL)) != 0 || process.Threads.Exists(static one => one.EarlyEnd != null))
+        {
+            ThreadEnds.Reap([.. process.Threads]);
+            return;
+        }
+
+        if (masks.Pending == 0) return;
+        if ((masks.Pending & Signals.Bit(SIGCONT)) != 0) ProcessFamily.Continue(process);
+        var left = masks.Shared & ~Offer(first, masks);
         foreach (var thread in process.Threads)
         {
-            if (thread.IsInterruptible && TryInterrupt(thread)) break;
+            if (left == 0 || receiver is not null) break;
+            if (thread == first) continue;
+            left &= ~Offer(thread, masks with { Own = 0, Shared = left, Blocked = thread.Tracee.Blocked });
         }
 
         for (var i = 0; i < process.Files.Count; i++)
@@ -70,104 +119,54 @@ internal static class SignalCalls
         }
     }
 
-    private static Answer Send(ProgramThread thread, int target, int signal)
-    {
-        if (signal == SIGKILL && target == thread.Process.OwnId) return Answer.MayEndOthers;
-        var processes = thread.Machine.Threads.Select(static other => other.Process).Distinct()
-            .Where(process => process.Host == thread.Process.Host && IsMeant(thread, target, process)).ToArray();
-        if (signal == SIGKILL && processes.Contains(thread.Process))
-        {
-            // The call would never return, so the tracer sends the signal.
-            foreach (var process in processes) _ = Libc.Kill(process.Id, signal);
-        }
-        else if (thread.RunInKernel() != 0 || signal == 0)
-        {
-            return Answer.Done;
-        }
+    /// <returns>The signals that the thread takes.</returns>
+    private static ulong Offer(ProgramThread thread, SignalMasks masks) =>
+        thread is { IsWaiting: true, Call: SystemCall.rt_sigtimedwait } && TryTakeAwaited(thread, masks) is var taken and > 0
+            ? taken
+            : Interruptions.Offer(thread, masks);
 
-        Deliver(processes, signal);
+    /// <summary>Lets the kernel answer <c>rt_sigtimedwait</c>, if it need not wait.</summary>
+    /// <returns>The signals for which the thread waits and that are pending.</returns>
+    private static ulong TryTakeAwaited(ProgramThread thread, SignalMasks masks)
+    {
+        (ulong set, ulong address) = thread.Arguments;
+        var awaited = masks.Pending & Signals.Blockable & thread.Tracee.Read<ulong>(set);
+        if (awaited == 0 || thread.RunInKernel() < 0) return awaited;
+        if (thread.Tracee.TryRead(address, out SignalInformation signal) && signal.HasSender)
+            thread.Tracee.Write(address, signal with { Sender = thread.Sandbox.NumberFor(signal.Sender) });
+        return awaited;
+    }
+
+    /// <summary>Gets what is wrong with the set of signals in the first argument; 0 for nothing.</summary>
+    private static long ErrorOfSet(ProgramThread thread, int sizeArgument) =>
+        thread.Arguments[sizeArgument] != sizeof(ulong) ? -EINVAL
+        : thread.Tracee.TryRead(thread.Arguments[0], out ulong _) ? 0
+        : -EFAULT;
+
+    /// <param name="sender">The thread whose present call sends it.</param>
+    /// <param name="process">The process; null if it has ended or never existed, which the kernel tells apart.</param>
+    /// <param name="signal">The signal.</param>
+    /// <param name="receiver">The thread that is meant; null for any.</param>
+    private static Answer Send(ProgramThread sender, ProgramProcess? process, int signal, ProgramThread? receiver = null)
+    {
+        if (!Run(sender, process is null ? [] : [process], signal) || process is null) return Answer.Done;
+        if (signal == SIGKILL) ThreadEnds.Reap([.. process.Threads]);
+        else Arrive(process, receiver);
         return Answer.Done;
     }
 
-    /// <summary>The kernel has a signal for processes. Those that it kills end in any order.</summary>
-    private static void Deliver(ProgramProcess[] processes, int signal)
+    /// <summary>Lets the kernel send a signal.</summary>
+    /// <returns>Whether it has sent one.</returns>
+    private static bool Run(ProgramThread sender, List<ProgramProcess> processes, int signal)
     {
-        if (signal == SIGKILL) ThreadEnds.Reap([.. processes.SelectMany(static process => process.Threads)]);
-        else Array.ForEach(processes, Arrive);
-    }
+        if (signal == SIGKILL) processes.ForEach(static process => FutexOwners.BeforeEnd(process.Threads));
+        if (signal != SIGKILL || !processes.Contains(sender.Process)) return sender.RunInKernel() == 0 && signal != 0;
 
-    /// <summary>A number means a process, 0 the sender's group, -1 everybody, and less the group with that number.</summary>
-    private static bool IsMeant(ProgramThread sender, int target, ProgramProcess process) =>
-        sender.Call == SystemCall.tkill ? process.Threads.Exists(thread => thread.OwnId == target)
-        : target > 0 ? process.OwnId == target
-        : target == -1 ? process != sender.Process
-        : GroupOf(process) == (target == 0 ? GroupOf(sender.Process) : -target);
-
-    private static int GroupOf(ProgramProcess process) => process.Host.Sandbox.NumberFor(process.Leader!.Tracee.ReadOwnNumber("NSpgid:"));
-
-    private static Answer Wait(ProgramThread thread, long deadline)
-    {
-        thread.Wait(RunState.AwaitsSignal, deadline);
-        return TryInterrupt(thread) ? Answer.Done : Answer.Wait;
-    }
-
-    private static bool IsWaitedFor(ProgramThread thread) =>
-        (SignalMasks.Read(thread.Tracee).Pending & thread.Tracee.Read<ulong>(thread.Arguments[0])) != 0;
-
-    /// <summary>Lets a waiting thread go on if a signal has come for it.</summary>
-    private static bool TryInterrupt(ProgramThread thread)
-    {
-        var masks = SignalMasks.Read(thread.Tracee);
-        if (masks.Pending == 0) return false;
-        if (thread.Call == SystemCall.rt_sigtimedwait)
-        {
-            if (!IsWaitedFor(thread)) return false;
-            thread.GoOn();
-            return true;
-        }
-
-        var ownMask = MaskAddress(thread);
-        if (ownMask != 0) masks = masks with { Blocked = thread.Tracee.Read<ulong>(ownMask) };
-        if (masks.Interrupting == 0) return false;
-
-        // The kernel sees the signal at once, with the mask of the call.
-        if (thread.State == RunState.AwaitsSignal || ownMask != 0)
-        {
-            thread.GoOn();
-            return true;
-        }
-
-        ref var registers = ref thread.Tracee.Registers;
-        if (!ProcessCalls.IsWait(thread.Call))
-        {
-            registers.Call = SystemCall.None;
-            thread.Tracee.WriteRegisters();
-            if (!thread.Tracee.FinishCall()) return false;
-        }
-
-        var isTimed = thread.Call is SystemCall.nanosleep or SystemCall.clock_nanosleep or SystemCall.poll
-            or SystemCall.ppoll or SystemCall.select or SystemCall.pselect6 or SystemCall.epoll_wait
-            or SystemCall.epoll_pwait;
-        if (thread.State == RunState.Sleeps) WriteRest(thread);
-        (registers.Result, registers.Call) = (isTimed ? -ERESTARTNOHAND : -ERESTARTSYS, thread.Call);
-        thread.Tracee.WriteRegisters();
-        thread.GoOn();
+        // The call would never return, so the tracer sends the signal.
+        foreach (var process in processes) _ = Libc.Kill(process.Id, signal);
         return true;
     }
 
-    private static void WriteRest(ProgramThread thread)
-    {
-        var rest = thread.Arguments[thread.Call == SystemCall.nanosleep ? 1 : 3];
-        thread.WriteTime(rest, Math.Max(0, thread.Deadline - thread.Machine.Now));
-    }
-
-    /// <summary>Some calls bring the signals that the thread does not want during their wait.</summary>
-    private static ulong MaskAddress(ProgramThread thread) => thread.Call switch
-    {
-        SystemCall.rt_sigsuspend => thread.Arguments[0],
-        SystemCall.ppoll => thread.Arguments[3],
-        SystemCall.epoll_pwait => thread.Arguments[4],
-        SystemCall.pselect6 => thread.Tracee.Read<ulong>(thread.Arguments[5]),
-        _ => 0,
-    };
+    private static int GroupOf(ProgramProcess process) =>
+        process.Host.Sandbox.NumberFor(process.Leader!.Tracee.ReadOwnNumber("NSpgid:"));
 }

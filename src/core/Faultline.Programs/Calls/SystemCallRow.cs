@@ -29,7 +29,7 @@ internal enum Support
     /// <summary>It succeeds, mostly without doing anything.</summary>
     Pretended,
 
-    /// <summary>It fails: with <c>ENOSYS</c>, unless it has a handler.</summary>
+    /// <summary>It fails, and the result names it: with <c>ENOSYS</c>, unless it has a handler.</summary>
     Missing,
 }
 

@@ -1,16 +1,12 @@
 using Faultline.Programs.Calls.Table;
 using static Faultline.Programs.Calls.Support;
-using static Faultline.Programs.Linux.SystemCall;
 
 namespace Faultline.Programs.Calls;
 
 /// <summary>What happens with each system call. The filter, the dispatch and the manual follow it.</summary>
-/// <remarks>Each call up to <see cref="Newest"/> has a row. Arm64 lacks many old calls.</remarks>
+/// <remarks>Calls without a row are missing. Arm64 lacks many old calls.</remarks>
 internal static class SystemCallTable
 {
-    /// <summary>Later calls fail with <c>ENOSYS</c>, because they could do anything.</summary>
-    public const SystemCall Newest = faccessat2;
-
     /// <summary>The rows, in the order of their numbers on x64.</summary>
     public static readonly SystemCallRow[] Rows =
         [.. DescriptorRows.All.Concat(DiskRows.All).Concat(ProcessRows.All).Concat(SocketRows.All)
@@ -24,7 +20,7 @@ internal static class SystemCallTable
     private static SystemCallRow[] Index()
     {
         var index = new SystemCallRow[Rows.Length + 1];
-        index[(int)SystemCall.None] = new(SystemCall.None, -1, -1, Kernel);
+        index[(int)SystemCall.None] = new(SystemCall.None, -1, -1, Missing);
         foreach (var row in Rows) index[(int)row.Call] = row;
         return index;
     }

@@ -9,142 +9,144 @@ internal static class TimerCalls
 {
     public static Answer Alarm(ProgramThread thread)
     {
-        var seconds = (long)thread.Arguments[0];
-        var left = thread.Process.Alarm.Left(thread.Machine.Now);
-        SetAlarm(thread.Process, seconds * Machine.Second, 0);
-        return (left + Machine.Second - 1) / Machine.Second;
+        var timer = AlarmOf(thread.Process, ITIMER_REAL);
+        var left = timer.Left;
+        timer.Set((uint)thread.Arguments[0] * Machine.Second, isAbsolute: false, interval: 0);
+
+        // Linux rounds, but never says that a running timer is off.
+        return left == 0 ? 0 : Math.Max(1, (left + (Machine.Second / 2)) / Machine.Second);
     }
 
     public static Answer Getitimer(ProgramThread thread)
     {
-        (ulong which, ulong value) = thread.Arguments;
-        if (which == ITIMER_REAL) thread.Tracee.Write(value, AlarmOf(thread.Process));
-        return 0;
+        (uint which, ulong value) = thread.Arguments;
+        if (which > ITIMER_PROF) return -EINVAL;
+        return thread.Tracee.TryWrite(value, InMicroseconds(AlarmOf(thread.Process, (int)which))) ? 0 : -EFAULT;
     }
 
     public static Answer Setitimer(ProgramThread thread)
     {
-        (ulong which, ulong value, ulong oldValue) = thread.Arguments;
-
-        // The other two count processor time, which only profilers use.
-        if (which != ITIMER_REAL) return 0;
-        var old = AlarmOf(thread.Process);
-        var (interval, time) = (thread.ReadMicroseconds(value), thread.ReadMicroseconds(value + TimerValue.ValueAt));
-        if (value != 0) SetAlarm(thread.Process, time, interval);
-        thread.Tracee.Write(oldValue, old);
+        (uint which, ulong value, ulong oldValue) = thread.Arguments;
+        if (which > ITIMER_PROF) return -EINVAL;
+        var (interval, time) = value == 0 ? default : ReadSetting(thread, value, Machine.Microsecond);
+        if (time < 0) return time;
+        var timer = AlarmOf(thread.Process, (int)which);
+        thread.Tracee.Write(oldValue, InMicroseconds(timer));
+        timer.Set(time, isAbsolute: false, time == 0 && which == ITIMER_REAL ? 0 : interval);
         return 0;
     }
 
     public static Answer TimerCreate(ProgramThread thread)
     {
-        (int clock, ulong notification, ulong id) = thread.Arguments;
-        var timers = thread.Process.Timers;
-        timers.Add(notification == 0
-            ? new SignalTimer(clock, SIGALRM, (ulong)timers.Count, null)
-            : Create(thread.Process, clock, thread.Tracee.Read<Notification>(notification)));
-        thread.Tracee.Write(id, timers.Count - 1);
+        (int clockId, ulong notification, ulong id) = thread.Arguments;
+        var (process, number) = (thread.Process, thread.Process.Timers.Count);
+        if (ProgramClock.Find(thread, clockId) is not { } clock) return -EINVAL;
+        if (!ProgramClock.HasTimers(clockId)) return -EOPNOTSUPP;
+        var wish = new Notification((ulong)number, SIGALRM, SIGEV_SIGNAL, 0);
+        if (notification != 0 && !thread.Tracee.TryRead(notification, out wish)) return -EFAULT;
+        var receiver = wish.Kind == SIGEV_THREAD_ID ? process.Threads.Find(other => other.OwnId == wish.Thread) : null;
+        var isValid = wish.Kind == SIGEV_NONE
+            || (wish.Signal is > 0 and <= SIGRTMAX && (wish.Kind is SIGEV_SIGNAL or SIGEV_THREAD || receiver != null));
+        if (!isValid) return -EINVAL;
+        if (!thread.Tracee.TryWrite(id, number)) return -EFAULT;
+        var signal = wish.Kind == SIGEV_NONE ? 0 : wish.Signal;
+        process.Timers.Add(new SignalTimer(process, clock, number, signal, wish.Value) { Receiver = receiver });
         return 0;
     }
 
     public static Answer TimerSettime(ProgramThread thread)
     {
-        (ulong id, int flags, ulong value, ulong oldValue) = thread.Arguments;
-        if (Find(thread, id) is not { } timer) return -EINVAL;
-        var old = ValueOf(timer.Time, thread.Machine.Now);
-        var (interval, time) = (thread.ReadTime(value), thread.ReadTime(value + TimerValue.ValueAt));
-        var due = time == 0 ? 0 : ClockCalls.Due(thread, timer.Clock, time, (flags & TIMER_ABSTIME) != 0);
-        timer.Time.Set(thread.Machine, due, interval, () => Fire(thread.Process, timer));
-        thread.Tracee.Write(oldValue, old);
+        (_, int flags, ulong value, ulong oldValue) = thread.Arguments;
+        if (Find(thread) is not { Time: var timer } || value == 0) return -EINVAL;
+        var (interval, time) = ReadSetting(thread, value);
+        if (time < 0) return time;
+        thread.Tracee.Write(oldValue, InNanoseconds(timer));
+        timer.Set(time, (flags & TIMER_ABSTIME) != 0, time == 0 ? 0 : interval);
         return 0;
     }
 
-    public static Answer TimerGettime(ProgramThread thread)
-    {
-        (ulong id, ulong value) = thread.Arguments;
-        if (Find(thread, id) is not { } timer) return -EINVAL;
-        thread.Tracee.Write(value, ValueOf(timer.Time, thread.Machine.Now));
-        return 0;
-    }
+    public static Answer TimerGettime(ProgramThread thread) =>
+        Find(thread) is not { } timer ? -EINVAL
+        : thread.Tracee.TryWrite(thread.Arguments[1], InNanoseconds(timer.Time)) ? 0
+        : -EFAULT;
 
-    public static Answer TimerGetoverrun(ProgramThread thread)
-    {
-        var id = thread.Arguments[0];
-        return Find(thread, id) is null ? -EINVAL : 0;
-    }
+    public static Answer TimerGetoverrun(ProgramThread thread) => Find(thread)?.Overruns ?? -EINVAL;
 
     public static Answer TimerDelete(ProgramThread thread)
     {
-        var id = thread.Arguments[0];
-        if (Find(thread, id) is not { } timer) return -EINVAL;
-        timer.Time.Set(thread.Machine, 0, 0, static () => { });
-        thread.Process.Timers[(int)id] = null;
+        if (Find(thread) is not { } timer) return -EINVAL;
+        timer.Time.Stop();
+        thread.Process.Timers[thread.Int(0)] = null;
         return 0;
     }
 
+    /// <summary>The kernel refuses wrong clocks and flags.</summary>
     public static Answer TimerfdCreate(ProgramThread thread)
     {
         (int clock, ulong flags) = thread.Arguments;
-        var isNonblocking = FileCalls.IsNonblocking(flags);
-        return thread.Open(() => new TimerFile(thread.Machine, clock) { IsNonblocking = isNonblocking });
+        return thread.Open(() =>
+            new TimerFile(ProgramClock.Find(thread, clock)!.Value) { IsNonblocking = FileCalls.IsNonblocking(flags) });
     }
 
     public static Answer TimerfdSettime(ProgramThread thread)
     {
         (int fd, int flags, ulong value, ulong oldValue) = thread.Arguments;
-        if (thread.Process.Files[fd] is not TimerFile file) return -EBADF;
-        var old = ValueOf(file.Timer, thread.Machine.Now);
-        var (interval, time) = (thread.ReadTime(value), thread.ReadTime(value + TimerValue.ValueAt));
-        file.Set(time > 0 ? ClockCalls.Due(thread, file.Clock, time, (flags & TFD_TIMER_ABSTIME) != 0) : 0, interval);
-        thread.Tracee.Write(oldValue, old);
+
+        // The kernel knows which error another descriptor gets.
+        if (thread.Process.Files[fd] is not TimerFile file) return Answer.Kernel;
+        var (interval, time) = ReadSetting(thread, value);
+        if (time < 0) return time;
+        if ((flags & ~(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET)) != 0) return -EINVAL;
+        thread.Tracee.Write(oldValue, InNanoseconds(file.Timer));
+        file.Set(time, flags, interval);
         return 0;
     }
 
     public static Answer TimerfdGettime(ProgramThread thread)
     {
         (int fd, ulong value) = thread.Arguments;
-        if (thread.Process.Files[fd] is not TimerFile file) return -EBADF;
-        thread.Tracee.Write(value, ValueOf(file.Timer, thread.Machine.Now));
-        return 0;
+        if (thread.Process.Files[fd] is not TimerFile file) return Answer.Kernel;
+        return thread.Tracee.TryWrite(value, InNanoseconds(file.Timer)) ? 0 : -EFAULT;
     }
 
-    private static TimerValue ValueOf(IntervalTimer timer, long now) =>
-        new(TimeValue.Nanoseconds(timer.Interval), TimeValue.Nanoseconds(timer.Left(now)));
-
-    private static TimerValue AlarmOf(ProgramProcess process) => new(
-        TimeValue.Microseconds(process.Alarm.Interval),
-        TimeValue.Microseconds(process.Alarm.Left(process.Machine.Now)));
-
-    private static void SetAlarm(ProgramProcess process, long time, long interval)
+    /// <summary>Deletes what <c>timer_create</c> has made: a new program has none of it.</summary>
+    public static void DeleteAll(ProgramProcess process)
     {
-        var due = time > 0 ? process.Host.Clock.After(time) : 0;
-        process.Alarm.Set(process.Machine, due, interval, () => SignalCalls.Send(process, SIGALRM));
+        foreach (var timer in process.Timers) timer?.Time.Stop();
+        process.Timers.Clear();
     }
 
-    private static SignalTimer? Find(ProgramThread thread, ulong id) =>
-        id < (ulong)thread.Process.Timers.Count ? thread.Process.Timers[(int)id] : null;
-
-    private static SignalTimer Create(ProgramProcess process, int clock, Notification wish)
+    /// <summary>Stops all timers of a process that has ended.</summary>
+    public static void StopAll(ProgramProcess process)
     {
-        var receiver = wish.Kind == SIGEV_THREAD_ID ? process.Threads.Find(other => other.OwnId == wish.Thread) : null;
-        return new SignalTimer(clock, wish.Kind == SIGEV_NONE ? 0 : wish.Signal, wish.Value, receiver);
+        DeleteAll(process);
+        foreach (var alarm in process.Alarms) alarm?.Stop();
     }
 
-    private static void Fire(ProgramProcess process, SignalTimer timer)
+    /// <summary>Reads a <see cref="TimerValue"/>. If it is invalid, the time is a negative error number.</summary>
+    private static (long Interval, long Time) ReadSetting(ProgramThread thread, ulong address, long unit = 1)
     {
-        if (timer.Signal != 0 && !process.HasEnded) SignalCalls.SendTimer(process, timer);
+        var interval = Math.Min(thread.ReadValidTime(address, unit), TimeArguments.Never);
+        return (interval, interval < 0 ? interval : thread.ReadValidTime(address + TimerValue.ValueAt, unit));
     }
+
+    private static TimerValue InNanoseconds(IntervalTimer timer) =>
+        new(TimeValue.Nanoseconds(timer.Interval), TimeValue.Nanoseconds(timer.Left));
+
+    private static TimerValue InMicroseconds(IntervalTimer timer) => new(
+        TimeValue.Microseconds(timer.Interval),
+        TimeValue.Microseconds(timer.Left == 0 ? 0 : Math.Max(timer.Left, Machine.Microsecond)));
+
+    private static IntervalTimer AlarmOf(ProgramProcess process, int which)
+    {
+        var signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_VIRTUAL ? SIGVTALRM : SIGPROF;
+        var clock = new ProgramClock(process.Host, IsDate: false, which == ITIMER_REAL ? null : process.ProcessorTime);
+        return process.Alarms[which] ??= new IntervalTimer(clock, _ => SignalCalls.Send(process, signal));
+    }
+
+    private static SignalTimer? Find(ProgramThread thread) => thread.Process.Timers.ElementAtOrDefault(thread.Int(0));
 
     /// <summary>The kernel's <c>sigevent</c>.</summary>
     [StructLayout(LayoutKind.Sequential)]
     private readonly record struct Notification(ulong Value, int Signal, int Kind, int Thread);
-}
-
-/// <summary>A timer that sends a signal.</summary>
-/// <param name="Clock">The number of its clock.</param>
-/// <param name="Signal">The signal; 0 for none.</param>
-/// <param name="Value">A value that comes with it.</param>
-/// <param name="Receiver">The only thread that gets it; null for any of the process.</param>
-internal sealed record SignalTimer(int Clock, int Signal, ulong Value, ProgramThread? Receiver)
-{
-    public IntervalTimer Time { get; } = new();
 }

@@ -1,4 +1,6 @@
+using Faultline.Programs.Code.X64;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Code;
@@ -12,6 +14,10 @@ internal abstract class InstructionSet
     /// <summary>The simulated counter makes two cycles in a nanosecond.</summary>
     protected const ulong CyclesPerSecond = 2 * Machine.Second;
 
+    /// <summary>Gets that of this machine.</summary>
+    public static InstructionSet Own { get; } =
+        Processor.Own is Arm64Processor ? new Arm64Instructions() : new X64Instructions();
+
     /// <summary>Gets an instruction that reads the cycle counter.</summary>
     public abstract ReadOnlySpan<byte> CounterReading { get; }
 
@@ -24,6 +30,9 @@ internal abstract class InstructionSet
     /// <summary>Changes <see cref="Tracee.Registers"/> as the next instruction would, if it is a reading or its mark.</summary>
     /// <returns>Whether it is.</returns>
     public abstract bool TryAnswer(Tracee thread, Machine machine);
+
+    /// <summary>Reads the memory that the next instruction can change or compare without a register showing it.</summary>
+    public virtual ulong ReadOperand(Tracee thread) => 0;
 
     /// <summary>Gets what the simulated counter shows.</summary>
     protected static ulong Cycles(Machine machine) => (ulong)machine.Now * (CyclesPerSecond / Machine.Second);

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Faultline.Programs.Code.X64;
 using Faultline.Programs.Machines;
-using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
@@ -18,8 +16,6 @@ namespace Faultline.Programs.Code;
 /// <param name="machine">The simulation.</param>
 internal sealed class ProcessorReadings(Machine machine)
 {
-    private static readonly InstructionSet Instructions = Processor.Own is Arm64Processor ? new Arm64Instructions() : new X64Instructions();
-
     /// <summary>Each installed file is searched only once.</summary>
     private static readonly ConcurrentDictionary<FilePart, CodeChanges> Known = [];
 
@@ -31,7 +27,7 @@ internal sealed class ProcessorReadings(Machine machine)
     public static bool ShowsCounter(Tracee process)
     {
         process.Inject(SystemCall.prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
-        process.WriteCode(process.Registers.Next, Instructions.CounterReading);
+        process.WriteCode(process.Registers.Next, InstructionSet.Own.CounterReading);
         return process.RunInstruction().Signal != SIGSEGV;
     }
 
@@ -84,7 +80,7 @@ internal sealed class ProcessorReadings(Machine machine)
     public bool TryAnswer(Tracee thread)
     {
         thread.ReadRegisters();
-        if (!Instructions.TryAnswer(thread, machine)) return false;
+        if (!InstructionSet.Own.TryAnswer(thread, machine)) return false;
         thread.WriteRegisters();
         return true;
     }
@@ -102,7 +98,7 @@ internal sealed class ProcessorReadings(Machine machine)
         {
             var bytes = GC.AllocateUninitializedArray<byte>((int)Math.Min(code.Length, (ulong)Array.MaxLength));
             var length = thread.Tracee.Read(code.Address, bytes);
-            return Instructions.Search(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
+            return InstructionSet.Own.Search(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
         }
     }
 

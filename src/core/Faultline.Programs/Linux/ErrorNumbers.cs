@@ -17,6 +17,9 @@ internal static class ErrorNumbers
     /// <summary>The kernel repeats the call, unless a handler without <c>SA_RESTART</c> ran.</summary>
     public const int ERESTARTSYS = 512;
 
+    /// <summary>The kernel repeats the call in any case.</summary>
+    public const int ERESTARTNOINTR = 513;
+
     /// <summary>The kernel repeats the call, unless a handler ran.</summary>
     public const int ERESTARTNOHAND = 514;
 }

@@ -8,13 +8,17 @@ internal static class ProcessConstants
     public const int CLONE_CHILD_CLEARTID = 0x200000, CLONE_CHILD_SETTID = 0x1000000;
     public const int CLONE_NEWNS = 0x20000, CLONE_NEWUTS = 0x4000000, CLONE_NEWIPC = 0x8000000;
     public const int CLONE_NEWUSER = 0x10000000, CLONE_NEWPID = 0x20000000, CLONE_NEWNET = 0x40000000;
+    public const int CLONE_NEWTIME = 0x80, CLONE_NEWCGROUP = 0x2000000;
+    public const int CLONE_PIDFD = 0x1000, CLONE_PARENT = 0x8000, CLONE_THREAD = 0x10000, CLONE_UNTRACED = 0x800000;
 
-    // wait(2)
-    public const int WNOHANG = 1, WUNTRACED = 2, __WNOTHREAD = 0x20000000, __WALL = 0x40000000;
+    // wait(2), getrusage(2)
+    public const int WNOHANG = 1, WUNTRACED = 2, WNOWAIT = 0x1000000, __WNOTHREAD = 0x20000000, __WALL = 0x40000000;
+    public const int P_PIDFD = 3, RUSAGE_SELF = 0, RUSAGE_CHILDREN = -1, RUSAGE_THREAD = 1;
 
     // prctl(2), personality(2), setrlimit(2)
     public const int PR_CAPBSET_DROP = 24, PR_SET_TSC = 26, PR_SET_CHILD_SUBREAPER = 36, PR_SET_NO_NEW_PRIVS = 38;
-    public const int PR_TSC_ENABLE = 1, PR_TSC_SIGSEGV = 2, ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_DATA = 2;
+    public const int PR_TSC_ENABLE = 1, PR_TSC_SIGSEGV = 2, PR_SET_SYSCALL_USER_DISPATCH = 59;
+    public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2;
 
     // capabilities(7)
     public const int CAP_CHOWN = 0, CAP_DAC_OVERRIDE = 1, CAP_FOWNER = 3, CAP_FSETID = 4, CAP_KILL = 5, CAP_SETGID = 6;

@@ -4,9 +4,10 @@ namespace Faultline.Programs.Linux;
 internal static class SignalConstants
 {
     public const int SIGILL = 4, SIGTRAP = 5, SIGKILL = 9, SIGSEGV = 11, SIGPIPE = 13, SIGALRM = 14, SIGTERM = 15;
-    public const int SIGSTKFLT = 16, SIGCHLD = 17, SIGCONT = 18, SIGURG = 23, SIGWINCH = 28;
+    public const int SIGSTKFLT = 16, SIGCHLD = 17, SIGCONT = 18, SIGSTOP = 19, SIGTSTP = 20, SIGTTIN = 21, SIGTTOU = 22;
+    public const int SIGURG = 23, SIGVTALRM = 26, SIGPROF = 27, SIGWINCH = 28, SIGRTMAX = 64;
 
     public const int SI_USER = 0, SI_TIMER = -2, SI_TKILL = -6;
     public const int SIG_DFL = 0, SIG_IGN = 1, SA_NOCLDSTOP = 1;
-    public const int SIGEV_NONE = 1, SIGEV_THREAD_ID = 4;
+    public const int SIGEV_SIGNAL = 0, SIGEV_NONE = 1, SIGEV_THREAD = 2, SIGEV_THREAD_ID = 4;
 }

@@ -1,3 +1,5 @@
+using Faultline.Programs.Tracing;
+
 namespace Faultline.Programs.Machines;
 
 /// <summary>The threads that wait at futexes.</summary>
@@ -26,12 +28,18 @@ internal sealed class FutexQueues(Machine machine)
         return woken;
     }
 
+    /// <summary>Gets the thread that a futex would wake next; null if none waits.</summary>
+    public ProgramThread? First(FutexKey key) =>
+        _queues.GetValueOrDefault(key)?.Find(static waiter => !waiter.IsOutdated)?.Thread;
+
     /// <summary>Lets threads wait at another futex.</summary>
     /// <returns>Their number.</returns>
     public int Move(FutexKey from, FutexKey to, int count)
     {
+        if (from == to)
+            return Math.Min(count, _queues.GetValueOrDefault(from)?.Count(static waiter => !waiter.IsOutdated) ?? 0);
         var moved = 0;
-        for (; moved < count && from != to && TakeFirst(from, FUTEX_BITSET_MATCH_ANY) is { } waiter; moved++)
+        for (; moved < count && TakeFirst(from, FUTEX_BITSET_MATCH_ANY) is { } waiter; moved++)
             Add(to, waiter);
         return moved;
     }
@@ -66,4 +74,14 @@ internal sealed class FutexQueues(Machine machine)
 /// <summary>Identifies a futex: an address in a process, or a place in a file that processes share.</summary>
 /// <param name="Space">The process's memory, or the file.</param>
 /// <param name="Place">The address or position.</param>
-internal readonly record struct FutexKey(ulong Space, ulong Place);
+internal readonly record struct FutexKey(ulong Space, ulong Place)
+{
+    /// <summary>Gets the futex that a thread means. In shared memory the place in the file counts.</summary>
+    public static FutexKey Of(ProgramThread thread, ulong address, bool isPrivate)
+    {
+        var region = isPrivate ? null : MemoryRegion.Of(thread.Tracee).FirstOrDefault(one => one.Contains(address));
+        return region is { IsShared: true }
+            ? new FutexKey(StableHash.Of(region.File) | (1UL << 63), region.Offset + address - region.Memory.Address)
+            : new FutexKey(thread.Process.Memory, address);
+    }
+}

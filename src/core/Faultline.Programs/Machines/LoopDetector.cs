@@ -1,97 +1,152 @@
-using System.Runtime.InteropServices;
+using Faultline.Programs.Code;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>Finds threads that wait in a loop without system calls, so that others get their turn.</summary>
+/// <summary>Lets virtual time pass, and others run, while a thread is in a loop without system calls.</summary>
 /// <remarks>
-/// Such a thread is interrupted by real time, so anywhere in its loop. If its registers repeat, it has no other state, and it is
-/// taken to the same instruction each time: the moment of the interruption does not matter, and the run stays repeatable. Registers
-/// alone can repeat while a counter in memory moves on, so the thread must be found in the same state twice.
+/// <para>
+/// Such a thread is interrupted by real time, so anywhere in its loop. If a round changes nothing, the thread waits: it
+/// is taken to the same instruction each time and held until something else has happened on its host. The moment of the
+/// interruption does not matter, and the run repeats.
+/// </para>
+/// <para>
+/// Otherwise it computes, and nobody can tell whether that ends. After some seconds it has to give way, and from then on
+/// it computes in slices that take virtual time. If its instructions repeat, each slice ends at the same one. So only the
+/// number of rounds is chance, which most programs never show. The result says that the run may not repeat.
+/// </para>
 /// </remarks>
 internal sealed class LoopDetector(Machine machine)
 {
-    private const int LongestLoop = 600;
-    private const int StackBytes = 4096;
-    private const int BelowStack = 128;
+    /// <summary>The most instructions in a round of a loop that waits, and of one that computes.</summary>
+    private const int LongestWait = 600, LongestComputation = 8_000;
 
-    /// <summary>A thread that is neither computing nor waiting, as far as one can see, gives way after this time.</summary>
-    private static readonly TimeSpan MaxComputing = TimeSpan.FromSeconds(10);
+    /// <summary>The virtual time of a slice, which is about as long in real time.</summary>
+    private const long Slice = 20_000 * Machine.Microsecond;
 
-    private readonly Registers[] _steps = new Registers[LongestLoop];
+    /// <summary>A thread that waits looks again soon after each change, and later the longer it has waited.</summary>
+    private const long MinPause = 100 * Machine.Microsecond, MaxPause = 10_000 * Machine.Microsecond;
 
-    /// <summary>Gets the names of programs that had to be interrupted at a moment which chance decided.</summary>
-    public SortedSet<string> Unrepeatable { get; } = new(StringComparer.Ordinal);
+    /// <summary>It also looks without a change: its loop may ask the kernel with calls that do not stop.</summary>
+    private const long QuietPause = Machine.Second;
 
-    /// <summary>Looks at an interrupted thread.</summary>
+    /// <summary>For how long a thread may compute: in a loop, in any way, and after it has had to give way once.</summary>
+    private static readonly TimeSpan MaxInLoop = TimeSpan.FromSeconds(3), MaxComputing = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxAgain = TimeSpan.FromSeconds(0.1);
+
+    private readonly List<ProgramThread> _waiting = [];
+
+    /// <summary>The instructions at which slices end.</summary>
+    private readonly List<(string Program, ulong Address, int Length)> _places = [];
+
+    /// <summary>Gets the threads that had to be interrupted at a moment which chance decided.</summary>
+    public List<(string Program, string Words)> Interrupted { get; } = [];
+
+    /// <summary>Looks at an interrupted thread, and holds it if it has to give way.</summary>
     /// <param name="thread">The thread.</param>
-    /// <param name="runsFor">For how long it has run without a stop.</param>
-    /// <param name="status">Why it stopped, if it did so meanwhile.</param>
-    public LoopResult Examine(ProgramThread thread, TimeSpan runsFor, out WaitStatus status)
+    /// <param name="computed">Its real processor time since its turn began.</param>
+    /// <returns>Why it stopped, if it did so meanwhile.</returns>
+    public WaitStatus? Examine(ProgramThread thread, TimeSpan computed)
     {
-        status = default;
-        var length = 0;
-        thread.Tracee.ReadRegisters();
-        for (var i = 0; i < LongestLoop && length == 0; i++)
-        {
-            _steps[i] = thread.Tracee.Registers;
-            if (i > 0 && Compare(_steps[i], _steps[0]) == 0) length = i;
-            else if (!TryStep(thread, out status)) return LoopResult.Stopped;
-        }
-
-        if (length == 0) return GiveUp(thread, runsFor);
-        var first = 0;
-        for (var i = 1; i < length; i++)
-        {
-            if (Compare(_steps[i], _steps[first]) < 0) first = i;
-        }
-
-        for (var i = 0; i < first; i++)
-        {
-            if (!TryStep(thread, out status)) return LoopResult.Stopped;
-        }
-
-        Span<byte> stack = stackalloc byte[StackBytes];
-        var read = thread.Tracee.Read(_steps[first].Stack - BelowStack, stack);
-        var state = StableHash.Mix(StableHash.Of(Bytes(ref _steps[first])), StableHash.Of(stack[..read]));
-        if (state != thread.LoopState)
-        {
-            thread.LoopState = state;
-            return GiveUp(thread, runsFor);
-        }
-
-        thread.LoopState = 0;
-        machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, (long)_steps[first].Next);
-        return LoopResult.Waits;
+        var steps = new LoopSteps(thread.Tracee);
+        var places = _places.FindAll(place => place.Program == thread.Process.Name);
+        var limit = places.Select(static place => place.Length).Append(LongestWait).Max();
+        var length = steps.FindReturn(limit, address => places.Exists(place => place.Address == address));
+        if (length == 0) Compute(thread);
+        else if (length > 0 && steps.FindIdleRound(length) is { } round) Wait(thread, new Spin(machine.Now, round));
+        else if (steps.Stop is null && machine.CanOthersRun(thread)) LimitComputation(thread, steps, computed);
+        return steps.Stop;
     }
 
-    private LoopResult GiveUp(ProgramThread thread, TimeSpan runsFor)
+    /// <summary>A thread that has given way has its turn again. If it still waits, it is held once more.</summary>
+    /// <returns>Why it stopped, if it did so meanwhile.</returns>
+    public WaitStatus? LookAgain(ProgramThread thread, Spin spin)
     {
-        if (runsFor < MaxComputing || !machine.CanOthersRun(thread)) return LoopResult.Computes;
-        Unrepeatable.Add(thread.Process.Name);
-        return LoopResult.Waits;
+        thread.Spend(machine.Now - spin.HeldAt);
+        if (spin.Round is not { } round) return null;
+        var steps = new LoopSteps(thread.Tracee);
+        if (steps.Walk(round.Length) == round) Wait(thread, spin);
+        else thread.Spin = null;
+        return steps.Stop;
     }
 
-    private static bool TryStep(ProgramThread thread, out WaitStatus status)
+    /// <summary>A thread has run, and may have changed what others wait for.</summary>
+    public void AfterTurn(ProgramThread thread)
     {
-        status = thread.Tracee.RunInstruction();
-        return status is { HasEnded: false, Event: TraceEvent.None, Signal: SIGTRAP };
+        if (_waiting.Count == 0) return;
+        _waiting.RemoveAll(static other => other.State != RunState.Spins);
+        foreach (var other in _waiting)
+        {
+            if (other == thread || other.Process.Host != thread.Process.Host || other.Spin is not { } spin) continue;
+            ReleaseAt(other, spin, spin.HeldAt + Math.Clamp((spin.HeldAt - spin.Began) / 8, MinPause, MaxPause));
+        }
     }
 
-    private static int Compare(Registers one, Registers other) =>
-        one.Next != other.Next ? one.Next.CompareTo(other.Next) : Bytes(ref one).SequenceCompareTo(Bytes(ref other));
+    private void LimitComputation(ProgramThread thread, LoopSteps steps, TimeSpan computed)
+    {
+        var mustGiveWay = thread.Spin is not null || computed >= (thread.IsKnownToCompute ? MaxAgain : MaxComputing);
+        if (!mustGiveWay && computed < MaxInLoop) return;
 
-    private static ReadOnlySpan<byte> Bytes(ref Registers registers) => MemoryMarshal.AsBytes(new ReadOnlySpan<Registers>(ref registers));
+        // Whoever has just had a slice without a place would only be searched in vain again.
+        var length = thread.Spin is null ? steps.GoToRarestInstruction(LongestComputation) : 0;
+        if (steps.Stop is not null || (length == 0 && !mustGiveWay)) return;
+        if (length > 0) _places.Add((thread.Process.Name, thread.Tracee.Registers.Next, length));
+        Compute(thread);
+    }
+
+    private void Compute(ProgramThread thread)
+    {
+        if (!thread.IsKnownToCompute) Interrupted.Add((thread.Process.Name, Describe(thread)));
+        thread.IsKnownToCompute = true;
+        Hold(thread, new Spin(machine.Now, Round: null), Slice);
+        machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, 0);
+    }
+
+    private void Wait(ProgramThread thread, Spin spin)
+    {
+        var untilTimer = Math.Min(thread.ProcessorTime.UntilDue, thread.Process.ProcessorTime.UntilDue);
+        Hold(thread, spin, Math.Min(QuietPause, untilTimer));
+        if (!_waiting.Contains(thread)) _waiting.Add(thread);
+        machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, (long)thread.Tracee.Registers.Next);
+    }
+
+    private void Hold(ProgramThread thread, Spin spin, long time)
+    {
+        (thread.Spin, spin.HeldAt, spin.Until) = (spin, machine.Now, long.MaxValue);
+        thread.Hold(RunState.Spins);
+        ReleaseAt(thread, spin, machine.Now + time);
+    }
+
+    private void ReleaseAt(ProgramThread thread, Spin spin, long time)
+    {
+        if (time >= spin.Until) return;
+        spin.Until = time;
+        machine.At(time, () =>
+        {
+            if (ReferenceEquals(thread.Spin, spin) && spin.Until == time) thread.Release(RunState.Spins);
+        });
+    }
+
+    private static string Describe(ProgramThread thread)
+    {
+        var (process, address) = (thread.Process, thread.Tracee.Registers.Next);
+        var name = File.ReadAllText(thread.Tracee.ProcessFile("comm")).TrimEnd();
+        var place = MemoryRegion.Of(thread.Tracee).FirstOrDefault(one => one.Contains(address)) is { Path: ['/', ..] } code
+            ? $"{Path.GetFileName(code.Path)}+0x{address - code.Memory.Address + code.Offset:x}"
+            : $"0x{address:x}";
+        return FormattableString.Invariant(
+            $"{process.Name} on {process.Host.Host.Id} (thread {thread.OwnId}, \"{name}\", at {place})");
+    }
 }
 
-/// <summary>What an interrupted thread does.</summary>
-internal enum LoopResult
+/// <summary>A loop in which a thread has given way.</summary>
+/// <param name="Began">When it first did.</param>
+/// <param name="Round">Each round of a loop that waits; null for one that computes.</param>
+internal sealed record Spin(long Began, LoopRound? Round)
 {
-    Computes,
+    /// <summary>Gets or sets when the thread last gave way.</summary>
+    public long HeldAt { get; set; }
 
-    /// <summary>It waits for another thread.</summary>
-    Waits,
-
-    /// <summary>It stopped by itself meanwhile.</summary>
-    Stopped,
+    /// <summary>Gets or sets when it goes on.</summary>
+    public long Until { get; set; }
 }

@@ -13,7 +13,6 @@ internal sealed class ProgramHost : IDisposable
     private const int FirstPort = 32_768;
     private const int LastPort = 60_999;
 
-    private readonly Machine _machine;
     private int _port = FirstPort;
 
     /// <summary>Adds a host to a simulation.</summary>
@@ -26,7 +25,7 @@ internal sealed class ProgramHost : IDisposable
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
     public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesWrites, int fileSpace)
     {
-        (_machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
+        (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         Address = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(id).GetAddressBytes());
         Clock = new HostClock(machine, Host);
         var (name, hasTemporaryFiles) = (program.HostName ?? id.ToString(), program.NeedsTemporaryFiles(ProgramFile));
@@ -34,8 +33,19 @@ internal sealed class ProgramHost : IDisposable
             ? new KernelSandbox(name, names, fileSpace, hasTemporaryFiles, program.LikelyFolders)
             : new EmulatedSandbox(name, names, hasTemporaryFiles);
         Unsynced = losesWrites ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
+        var (fewest, most) = (program.Processors.Min, program.Processors.Max);
+        Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
         machine.Hosts.Add(this);
+        DateJumps = new DateJumps(this);
     }
+
+    public Machine Machine { get; }
+
+    /// <summary>Gets the number of processors that its programs believe to have.</summary>
+    public int Processors { get; }
+
+    /// <summary>Gets a bit for each of them.</summary>
+    public ulong AllProcessors => ulong.MaxValue >> (ProcessorCount.Limit - Processors);
 
     /// <summary>Gets the host in the simulated world.</summary>
     public Host Host { get; }
@@ -52,6 +62,11 @@ internal sealed class ProgramHost : IDisposable
 
     public HostClock Clock { get; }
 
+    public DateJumps DateJumps { get; }
+
+    /// <summary>Gets or sets its thread that runs or ran last, or whose call is being answered.</summary>
+    public ProgramThread? Running { get; set; }
+
     /// <summary>Gets what a power loss or a failed sync takes back; null if neither is planned.</summary>
     public UnsyncedFiles? Unsynced { get; }
 
@@ -59,7 +74,7 @@ internal sealed class ProgramHost : IDisposable
     public FaultEffect? DiskError { get; set; }
 
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
-    public bool IsPaused => Host.PausedUntil > _machine.Now / Machine.Tick;
+    public bool IsPaused => Host.PausedUntil > Machine.Now / Machine.Tick;
 
     /// <summary>Gets the next port for a program that does not care.</summary>
     public int DrawPort() => _port = _port == LastPort ? FirstPort : _port + 1;

@@ -21,7 +21,17 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets its number as programs see it.</summary>
     public int OwnId { get; set; }
 
-    public ProgramProcess? Parent { get; } = parent;
+    /// <summary>Gets or sets the process that can wait for it; null if that is none of the programs.</summary>
+    public ProgramProcess? Parent { get; set; } = parent;
+
+    /// <summary>Gets or sets whether it becomes the parent of its descendants when their own parents end.</summary>
+    public bool AdoptsOrphans { get; set; }
+
+    /// <summary>Gets or sets whether it has been continued after a stop, and the kernel has yet to tell its parent.</summary>
+    public bool IsContinuing { get; set; }
+
+    /// <summary>Gets the descriptors that become readable when it ends.</summary>
+    public List<ProcessFile> Handles { get; } = [];
 
     /// <summary>Gets when it was created, in nanoseconds since its host was switched on.</summary>
     public long Started { get; } = host.Clock.SinceBoot;
@@ -52,11 +62,17 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets the parent's thread that waits because this process uses its memory.</summary>
     public ProgramThread? Lender { get; set; }
 
-    /// <summary>Gets or sets the virtual time for which its threads have run.</summary>
-    public long ProcessorTime { get; set; }
+    /// <summary>Gets the virtual time for which its threads have run.</summary>
+    public ProcessorClock ProcessorTime { get; } = new(machine);
 
-    /// <summary>Gets the timer that sends the process a signal.</summary>
-    public IntervalTimer Alarm { get; } = new();
+    /// <summary>Gets or sets the processor time of the descendants for which it has waited.</summary>
+    public long ChildrenTime { get; set; }
+
+    /// <summary>Gets the processor time of each child that has ended and not been waited for, by its number.</summary>
+    public Dictionary<int, long> EndedChildren { get; } = [];
+
+    /// <summary>Gets the timers of <c>setitimer</c>, by their kind; null for one that has never been used.</summary>
+    public IntervalTimer?[] Alarms { get; } = new IntervalTimer?[ITIMER_PROF + 1];
 
     /// <summary>Gets the timers that send it signals, by number; null for deleted ones.</summary>
     public List<SignalTimer?> Timers { get; } = [];
@@ -74,45 +90,13 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets the name of the program, for messages.</summary>
     public string Name { get; set; } = "";
 
+    /// <summary>Gets or sets the name of the program that it has last tried to start.</summary>
+    public string? NextName { get; set; }
+
     /// <summary>Lets the <see cref="Lender"/> go on, unless it has been killed meanwhile.</summary>
     public void ReturnMemory()
     {
         if (Lender is { State: RunState.LendsMemory }) Lender.GoOn();
         Lender = null;
-    }
-}
-
-/// <summary>A timer that can repeat.</summary>
-internal sealed class IntervalTimer
-{
-    /// <summary>Gets when it is due; 0 if it is off.</summary>
-    public long Due { get; private set; }
-
-    /// <summary>Gets the time between repetitions; 0 for none.</summary>
-    public long Interval { get; private set; }
-
-    private int _settings;
-
-    /// <summary>Gets the time until it is due.</summary>
-    public long Left(long now) => Math.Max(0, Due - now);
-
-    /// <summary>Sets or stops the timer.</summary>
-    /// <param name="machine">The machine whose time counts.</param>
-    /// <param name="due">When it is due; 0 stops it.</param>
-    /// <param name="interval">The time between repetitions; 0 for none.</param>
-    /// <param name="action">What happens each time.</param>
-    public void Set(Machine machine, long due, long interval, Action action)
-    {
-        (Due, Interval) = (due, interval);
-        var setting = ++_settings;
-        if (due > 0) machine.At(due, Fire);
-
-        void Fire()
-        {
-            if (setting != _settings) return;
-            Due = Interval > 0 ? Due + Interval : 0;
-            if (Due > 0) machine.At(Due, Fire);
-            action();
-        }
     }
 }

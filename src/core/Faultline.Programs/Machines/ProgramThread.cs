@@ -1,3 +1,4 @@
+using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
@@ -28,8 +29,14 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
 
     public Sandbox Sandbox => Process.Host.Sandbox;
 
-    /// <summary>Gets its number as programs see it.</summary>
-    public int OwnId => Sandbox.NumberFor(Tracee.ReadOwnNumber("NSpid:"));
+    /// <summary>Gets or sets its number as programs see it.</summary>
+    public int OwnId { get; set; }
+
+    /// <summary>Gets the virtual time for which it has run.</summary>
+    public ProcessorClock ProcessorTime { get; } = new(process.Machine);
+
+    /// <summary>Gets or sets the processors on which it believes that it may run, one bit for each.</summary>
+    public ulong Affinity { get; set; } = process.Host.AllProcessors;
 
     public RunState State { get; private set; }
 
@@ -40,7 +47,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     public bool IsRunnable => State <= RunState.TimedOut;
 
     /// <summary>Gets whether it is in a call that could not be answered yet.</summary>
-    public bool IsWaiting => State is >= RunState.Woken and < RunState.Zombie;
+    public bool IsWaiting => State is >= RunState.Woken and <= RunState.LendsMemory;
 
     /// <summary>Gets whether a signal can end its wait.</summary>
     public bool IsInterruptible => State is >= RunState.Woken and < RunState.AwaitsDisk;
@@ -54,11 +61,26 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets when the present call gives up; 0 for never.</summary>
     public long Deadline { get; private set; }
 
+    /// <summary>Gets or sets whether the <see cref="Deadline"/> is a date, which comes sooner if the clock jumps ahead.</summary>
+    public bool FollowsDate { get; set; }
+
+    /// <summary>Gets or sets the deadline of a call that a stop has broken off, for its repetition; 0 for none.</summary>
+    public long KeptDeadline { get; set; }
+
+    /// <summary>Gets or sets how much the present call has moved in its tries so far: its result if a signal ends it.</summary>
+    public long Transferred { get; set; }
+
     /// <summary>Gets the number of waits that have ended, which tells an outdated timer.</summary>
     public int Waits { get; private set; }
 
     /// <summary>Gets or sets the signal that the thread gets when it goes on.</summary>
     public int Signal { get; set; }
+
+    /// <summary>Gets or sets whether a signal is meant for it, which must keep it from waiting.</summary>
+    public bool IsSignalled { get; set; }
+
+    /// <summary>Gets or sets its end, if the kernel has told that while the tracer was waiting for another one.</summary>
+    public WaitStatus? EarlyEnd { get; set; }
 
     /// <summary>Gets or sets the address that the kernel clears when the thread ends, for those that join it.</summary>
     public ulong ClearedAddress { get; set; }
@@ -75,14 +97,24 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets how many short sleeps the thread has begun since its last other call.</summary>
     public int ShortSleeps { get; set; }
 
-    /// <summary>Gets or sets a hash of the thread's state where it was last found in a loop.</summary>
-    public ulong LoopState { get; set; }
+    /// <summary>Gets or sets the loop in which it has given way since its last call; null for none.</summary>
+    public Spin? Spin { get; set; }
+
+    /// <summary>Gets or sets whether it has ever had to be interrupted in a computation.</summary>
+    public bool IsKnownToCompute { get; set; }
 
     /// <summary>Gets an argument as a number of 32 bits with a sign, as most calls take it.</summary>
     public int Int(int argument) => (int)Arguments[argument];
 
     /// <inheritdoc cref="Differences.Add"/>
     public void Differs(string what, string outcome) => Machine.Differences.Add(Process, what, outcome);
+
+    /// <summary>Counts virtual time as processor time of the thread and of its process.</summary>
+    public void Spend(long time)
+    {
+        ProcessorTime.Add(time);
+        Process.ProcessorTime.Add(time);
+    }
 
     /// <summary>The thread could run, but its host is paused.</summary>
     public void HoldUp()
@@ -96,6 +128,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     {
         Invariant.Holds(State == RunState.Ready, $"only a running thread begins a call: {this}");
         (Call, Arguments, Deadline) = (Tracee.Registers.Call, Tracee.Registers.Arguments, 0);
+        (Transferred, FollowsDate, Spin) = (0, false, null);
     }
 
     /// <summary>Lets the thread wait.</summary>
@@ -105,13 +138,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     public Answer Wait(RunState state, long deadline = 0, params ReadOnlySpan<OpenFile> files)
     {
         Invariant.Holds(IsRunnable, $"a thread begins to wait only in its own turn: {this}, then {state}");
-        if (IsFirstTry && deadline != 0)
-        {
-            Deadline = deadline;
-            var wait = Waits;
-            Machine.At(Math.Max(deadline, Machine.Now), () => TimeOut(wait));
-        }
-
+        if (IsFirstTry && deadline != 0) SetDeadline(KeptDeadline != 0 ? KeptDeadline : deadline);
         MoveTo(state);
         foreach (var file in files)
         {
@@ -119,6 +146,27 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         }
 
         return Answer.Wait;
+    }
+
+    /// <summary>Sets or moves the time at which the present wait ends.</summary>
+    public void SetDeadline(long deadline)
+    {
+        Deadline = deadline;
+        var wait = Waits;
+        if (deadline < TimeArguments.Never) Machine.At(Math.Max(deadline, Machine.Now), () => TimeOut(wait, deadline));
+    }
+
+    /// <summary>Keeps a thread that is in no call from running.</summary>
+    public void Hold(RunState state)
+    {
+        Invariant.Holds(IsReady, $"only a running thread spins or stops: {this}, then {state}");
+        MoveTo(state);
+    }
+
+    /// <summary>Lets the thread run again, if it is held in a certain state.</summary>
+    public void Release(RunState from)
+    {
+        if (State == from) MoveTo(RunState.Ready);
     }
 
     /// <summary>Gets whether the thread is still in the wait that began at a value of <see cref="Waits"/>.</summary>
@@ -157,7 +205,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         Invariant.Holds(IsReady, $"a thread runs only when its call has been answered: {this}");
         MoveTo(RunState.Ready);
         Tracee.Resume(Signal);
-        Signal = 0;
+        (Signal, IsSignalled) = (0, false);
     }
 
     public void BecomeZombie() => MoveTo(RunState.Zombie);
@@ -166,9 +214,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
 
     public override string ToString() => $"thread {Index} of {Process.Name} is {State} at {Call}";
 
-    private void TimeOut(int wait)
+    private void TimeOut(int wait, long deadline)
     {
-        if (!IsStillIn(wait)) return;
+        if (!IsStillIn(wait) || deadline != Deadline) return;
         if (State is RunState.Sleeps or RunState.AwaitsDisk) Complete(0);
         else if (State == RunState.AwaitsFutex) Complete(-ETIMEDOUT);
         else MoveTo(RunState.TimedOut);
@@ -178,7 +226,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     {
         Invariant.Holds(State == RunState.Ready || IsWaiting, $"only a call in progress is answered: {this}");
         MoveTo(state);
-        Waits++;
+        (Waits, KeptDeadline) = (Waits + 1, 0);
     }
 
     private void MoveTo(RunState state)

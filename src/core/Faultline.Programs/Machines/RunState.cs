@@ -7,6 +7,7 @@ namespace Faultline.Programs.Machines;
 /// Ready --Wait--> AwaitsFile ... LendsMemory --GoOn, Complete--> Ready
 ///                 AwaitsFile ... AwaitsSignal --Wake, time limit--> Woken, TimedOut
 /// Woken, TimedOut --the call is tried again--> Ready, or the same wait
+/// Ready --Hold--> Spins, Stopped --Release--> Ready
 /// Ready --BecomeZombie--> Zombie
 /// any --End--> Ended
 /// </code>
@@ -42,6 +43,12 @@ internal enum RunState
 
     /// <summary>It waits for a child that uses its memory until it starts a program (<c>vfork</c>).</summary>
     LendsMemory,
+
+    /// <summary>It is in a loop without calls, and lets time pass (<see cref="LoopDetector"/>).</summary>
+    Spins,
+
+    /// <summary>A signal has stopped its process, until <c>SIGCONT</c> comes.</summary>
+    Stopped,
 
     /// <summary>It is the first thread of a process, and has ended before others.</summary>
     Zombie,

@@ -14,17 +14,17 @@ internal static class ThreadEnds
     /// <summary>Waits until threads that have been killed have ended.</summary>
     public static void Reap(IReadOnlyList<ProgramThread> threads)
     {
-        var ended = new List<(ProgramThread Thread, WaitStatus Status)>();
-        while (!threads.All(thread => ended.Exists(pair => pair.Thread == thread)))
+        while (threads.Any(static thread => thread.EarlyEnd is null))
         {
             var id = Tracee.WaitAny(out var status);
             if (id < 0) break;
-            if (threads.FirstOrDefault(thread => thread.Tracee.Id == id) is not { } found) continue;
-            if (status.HasEnded) ended.Add((found, status));
+            if (threads[0].Machine.Threads.Find(thread => thread.Tracee.Id == id) is not { } found) continue;
+            if (status.HasEnded) found.EarlyEnd = status;
             else found.Tracee.Resume();
         }
 
-        End(ended);
+        End([.. threads.Where(static thread => thread.EarlyEnd is not null)
+            .Select(static thread => (thread, thread.EarlyEnd!.Value))]);
     }
 
     /// <summary>A process that ends has ended when all of its threads have.</summary>
@@ -41,7 +41,12 @@ internal static class ThreadEnds
     public static void End(List<(ProgramThread Thread, WaitStatus Status)> ended)
     {
         if (ended.Count == 0) return;
-        foreach (var (thread, status) in ended.OrderBy(static pair => pair.Thread.Index)) End(thread, status);
+        var ordered = ended.Where(static pair => pair.Thread.State != RunState.Ended)
+            .OrderBy(static pair => pair.Thread.Index).ToList();
+        foreach (var (thread, status) in ordered) End(thread, status);
+        foreach (var (thread, _) in ordered) FutexOwners.AfterEnd(thread);
+        foreach (var process in ordered.Select(static pair => pair.Thread.Process).Distinct())
+            ProcessFamily.AfterEndOfThreads(process);
     }
 
     private static void End(ProgramThread thread, WaitStatus status)
@@ -65,11 +70,9 @@ internal static class ThreadEnds
         (process.HasEnded, process.ExitCode, process.EndedAt) = (true, status.ExitCode, thread.Machine.Now);
         thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Exit, status.ExitCode);
         process.Files.Release();
+        TimerCalls.StopAll(process);
         process.Ended?.Invoke();
         process.ReturnMemory();
-        if (process.Parent is not { HasEnded: false } parent) return;
-        foreach (var waiting in parent.Threads) waiting.Wake(RunState.AwaitsChild);
-        SignalCalls.Arrive(parent);
     }
 
     /// <summary>The first thread of a process ends before others. The kernel says so only at their end.</summary>
@@ -87,5 +90,7 @@ internal static class ThreadEnds
         }
 
         thread.Machine.Futexes.Wake(new FutexKey(thread.Process.Memory, thread.ClearedAddress));
+        FutexOwners.AfterEnd(thread);
+        SignalCalls.Arrive(thread.Process);
     }
 }

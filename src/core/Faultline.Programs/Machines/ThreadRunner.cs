@@ -1,6 +1,7 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
+using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
@@ -20,9 +21,6 @@ namespace Faultline.Programs.Machines;
 /// </remarks>
 internal sealed class ThreadRunner : IDisposable
 {
-    /// <summary>The virtual time that a thread spins before it gives way.</summary>
-    private const long SpinTime = 100 * Machine.Microsecond;
-
     private readonly Machine _machine;
     private readonly Watchdog _watchdog;
     private readonly TracerProcessor? _processor;
@@ -42,13 +40,14 @@ internal sealed class ThreadRunner : IDisposable
     }
 
     /// <summary>Gets the names of programs whose run may not repeat.</summary>
-    public IReadOnlyCollection<string> Unrepeatable => _loops.Unrepeatable;
+    public IReadOnlyCollection<string> Unrepeatable =>
+        [.. _loops.Interrupted.Select(static thread => thread.Program).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Gets a sentence that says why the run may not repeat, and what to do; null if it does.</summary>
     public string? Warning =>
-        Unrepeatable.Count > 0
-            ? $"this run may not repeat: {string.Join(", ", Unrepeatable)} had to be interrupted during a long computation; "
-                + "let it make a system call now and then, such as a short sleep"
+        _loops.Interrupted is [var (_, first), ..] all
+            ? $"this run may not repeat: {first}{(all.Count > 1 ? $" and {all.Count - 1} more" : "")} had to be "
+                + "interrupted during a long computation; let it make a system call now and then, such as a short sleep"
         : _machine.Readings.Trapped.Count > 0 && MachineCheck.Result.ShowsCycleCounter
             ? $"this run may not repeat: {string.Join(", ", _machine.Readings.Trapped)} "
                 + "could read this machine's real cycle counter; "
@@ -58,51 +57,19 @@ internal sealed class ThreadRunner : IDisposable
     /// <summary>Lets a thread run until it stops.</summary>
     public void Run(ProgramThread thread)
     {
+        thread.Process.Host.Running = thread;
         _times.BeforeTurn(thread);
         thread.Sandbox.BeforeTurn(thread);
-        var (now, clock) = (_machine.Now, thread.Clock);
-        thread.Process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
+        var (now, clock, process) = (_machine.Now, thread.Clock, thread.Process);
+        process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
         GoShortcuts.BeforeTurn(thread);
-        var mayEndOthers = thread.State == RunState.MayEndOthers || thread.Signal != 0;
-        thread.Resume();
-        if (EndsBeforeOthers(thread))
-        {
-            ThreadEnds.BecomeZombie(thread);
-            return;
-        }
-
-        while (AwaitStop(thread, mayEndOthers) is { } status)
-        {
-            mayEndOthers = false;
-            ReadClock(thread);
-            if (status.Event == PTRACE_EVENT_STOP)
-            {
-                // The tracer's own interruption leaves no trace, unless the thread waits in a loop. A second one can come meanwhile.
-                switch (_loops.Examine(thread, _watchdog.RunsFor, out status))
-                {
-                    case LoopResult.Computes:
-                    case LoopResult.Stopped when status.Event == PTRACE_EVENT_STOP:
-                        thread.Tracee.Resume();
-                        continue;
-                    case LoopResult.Waits:
-                        GoShortcuts.Settle(thread);
-                        _machine.HasYielded = true;
-                        _machine.Now += SpinTime;
-                        return;
-                    case LoopResult.Stopped when status.HasEnded:
-                        ThreadEnds.End([(thread, status)]);
-                        return;
-                    case LoopResult.Stopped:
-                        // It may have read the clock meanwhile.
-                        ReadClock(thread);
-                        break;
-                }
-            }
-
-            GoShortcuts.Settle(thread);
-            if (HandleStop(thread, status)) return;
-            thread.Tracee.Resume();
-        }
+        var stop = thread.Spin is { } spin ? _loops.LookAgain(thread, spin) : null;
+        if (!thread.IsReady) return;
+        RunToStop(thread, stop);
+        _loops.AfterTurn(thread);
+        if (!process.IsContinuing) return;
+        process.IsContinuing = false;
+        ProcessFamily.TellParent(process);
     }
 
     /// <summary>Ends all programs of a host.</summary>
@@ -128,6 +95,60 @@ internal sealed class ThreadRunner : IDisposable
     private static bool EndsBeforeOthers(ProgramThread thread) =>
         thread.Call == SystemCall.exit && thread.Process.Leader == thread && thread.Process.Threads.Count > 1;
 
+    /// <summary>Gets the threads that end when a thread goes on.</summary>
+    private static List<ProgramThread> EndingWith(ProgramThread thread) =>
+        thread.Call == SystemCall.exit ? [thread]
+        : thread.Call == SystemCall.exit_group
+            || (thread.Signal != 0 && thread.Sandbox is EmulatedSandbox && SignalMasks.Read(thread.Tracee).IsFatal(thread.Signal))
+            ? thread.Process.Threads
+        : [];
+
+    /// <param name="thread">The thread.</param>
+    /// <param name="stop">Why it has stopped, if it has done so in this turn already.</param>
+    private void RunToStop(ProgramThread thread, WaitStatus? stop)
+    {
+        var mayEndOthers = thread.State == RunState.MayEndOthers || thread.Signal != 0;
+        if (mayEndOthers || thread.Call == SystemCall.exit) FutexOwners.BeforeEnd(EndingWith(thread));
+        _watchdog.Begin(thread);
+        if (stop is null) thread.Resume();
+        if (EndsBeforeOthers(thread))
+        {
+            ThreadEnds.BecomeZombie(thread);
+            return;
+        }
+
+        while ((stop ?? AwaitStop(thread, mayEndOthers)) is { } status)
+        {
+            (stop, mayEndOthers) = (null, false);
+            if (status.HasEnded)
+            {
+                ThreadEnds.End([(thread, status)]);
+                return;
+            }
+
+            ReadClock(thread);
+            if (status is { Event: PTRACE_EVENT_STOP, Signal: SIGTRAP })
+            {
+                // The tracer's own interruption leaves no trace, unless the thread has to give way.
+                stop = _watchdog.Computed is { } computed ? _loops.Examine(thread, computed) : null;
+                if (stop is not null) continue;
+                if (thread.IsReady)
+                {
+                    thread.Tracee.Resume();
+                    continue;
+                }
+
+                ReadClock(thread);
+                GoShortcuts.Settle(thread);
+                return;
+            }
+
+            GoShortcuts.Settle(thread);
+            if (HandleStop(thread, status)) return;
+            thread.Tracee.Resume();
+        }
+    }
+
     /// <summary>Deals with a stop.</summary>
     /// <returns>Whether the thread's turn may end here.</returns>
     private bool HandleStop(ProgramThread thread, WaitStatus status)
@@ -152,15 +173,16 @@ internal sealed class ThreadRunner : IDisposable
                 thread.Tracee.FinishCall();
                 ThreadStarts.Begin(thread);
                 return true;
+            case PTRACE_EVENT_STOP:
+                ProcessFamily.Stop(thread);
+                return true;
             case not TraceEvent.None:
                 return true;
         }
 
-        if (status.Signal == Signals.Wake) return false;
+        thread.Spin = null;
         if (status.Signal is SIGILL or SIGSEGV && _machine.Readings.TryAnswer(thread.Tracee)) return true;
-        _machine.Log.Add(_machine.Now, thread.Index, LogEvent.Signal, status.Signal);
-        thread.Sandbox.OnSignal(thread.Tracee);
-        thread.Signal = status.Signal;
+        Interruptions.Receive(thread, status.Signal);
         return true;
     }
 
@@ -169,7 +191,7 @@ internal sealed class ThreadRunner : IDisposable
     private WaitStatus? AwaitStop(ProgramThread thread, bool mayEndOthers)
     {
         var ended = new List<(ProgramThread Thread, WaitStatus Status)>();
-        using var watch = _watchdog.Watch(thread);
+        using var watch = _watchdog.Watch();
         while (true)
         {
             var id = mayEndOthers ? Tracee.WaitAny(out var status) : thread.Tracee.Wait(out status);
@@ -188,6 +210,12 @@ internal sealed class ThreadRunner : IDisposable
             }
             else if ((id == thread.Tracee.Id ? thread : Find(id)) is not { } found)
             {
+                continue;
+            }
+            else if (status.HasEnded && found.Process != thread.Process)
+            {
+                // It has asked to be killed when its parent ends.
+                found.EarlyEnd = status;
                 continue;
             }
             else if (status.HasEnded)
@@ -215,8 +243,9 @@ internal sealed class ThreadRunner : IDisposable
     {
         var reading = thread.Process.ClockPage!.Reading;
         if (reading.Now <= _machine.Now) return;
-        thread.Process.ProcessorTime += reading.Now - _machine.Now;
+        var time = reading.Now - _machine.Now;
         _machine.Now = reading.Now;
+        thread.Spend(time);
         thread.Clock.WasRead(reading.Now + reading.Boot);
     }
 }

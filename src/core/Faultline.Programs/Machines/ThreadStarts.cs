@@ -1,3 +1,4 @@
+using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
@@ -20,7 +21,7 @@ internal static class ThreadStarts
             Name = Path.GetFileName(host.ProgramFile),
         };
         process.Leader = machine.AddThread(tracee, process);
-        process.OwnId = process.Leader.OwnId;
+        process.OwnId = process.Leader.OwnId = ReadNumber(process.Leader);
         Begin(process.Leader);
         return process;
     }
@@ -37,7 +38,8 @@ internal static class ThreadStarts
         if (isProcess)
         {
             var files = (flags & CLONE_FILES) != 0 ? process.Files.Share() : process.Files.Copy();
-            process = new ProgramProcess(machine, process.Host, tracee.Id, process, files)
+            var parent = (flags & CLONE_PARENT) != 0 ? process.Parent : process;
+            process = new ProgramProcess(machine, process.Host, tracee.Id, parent, files)
             {
                 Name = process.Name,
                 ClockPage = process.ClockPage,
@@ -50,7 +52,10 @@ internal static class ThreadStarts
         var thread = machine.AddThread(tracee, process);
         tracee.HasTrap = creator.Tracee.HasTrap;
         creator.Sandbox.OnCreated(creator, thread, flags);
+        (thread.OwnId, thread.Affinity) = (ReadNumber(thread), creator.Affinity);
         if (isProcess) (process.Leader, process.OwnId) = (thread, thread.OwnId);
+        if ((flags & CLONE_PIDFD) != 0)
+            creator.Process.Files[creator.Tracee.Read<int>(creator.Arguments[2])] = new ProcessFile(machine, process);
         if ((flags & CLONE_CHILD_CLEARTID) != 0)
             thread.ClearedAddress = creator.Arguments[Processor.Own.Layout.ThreadAddress];
         machine.Log.Add(machine.Now, creator.Index, LogEvent.Thread, process.OwnId);
@@ -65,7 +70,10 @@ internal static class ThreadStarts
     public static void Begin(ProgramThread thread)
     {
         var (machine, process) = (thread.Machine, thread.Process);
-        process.Memory = machine.CountMemory();
+        FutexOwners.AfterEnd(thread);
+        (process.Memory, process.Name) = (machine.CountMemory(), process.NextName ?? process.Name);
+        thread.OwnId = process.OwnId;
+        TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
         machine.Readings.Begin(thread);
         var start = StartVector.Read(thread.Tracee);
@@ -83,4 +91,7 @@ internal static class ThreadStarts
         process.ReturnMemory();
         machine.Log.Add(machine.Now, thread.Index, LogEvent.Program, process.OwnId);
     }
+
+    private static int ReadNumber(ProgramThread thread) =>
+        thread.Sandbox.NumberFor(thread.Tracee.ReadOwnNumber("NSpid:"));
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using Faultline.Programs.Processors;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
@@ -23,6 +24,7 @@ internal sealed unsafe class Watchdog : IDisposable
     private volatile bool _isWatching;
     private TimeSpan _resumed;
     private TimeSpan _next;
+    private TimeSpan? _turnBegan;
     private TimeSpan? _begun;
     private ProgramThread? _watched;
 
@@ -36,15 +38,21 @@ internal sealed unsafe class Watchdog : IDisposable
         _thread.Start();
     }
 
-    /// <summary>Gets for how long the present thread has run without a stop, in real time.</summary>
-    public TimeSpan RunsFor => RealClock.SinceBoot - _resumed;
+    /// <summary>Gets the real processor time of the present turn when it was last interrupted; null if it was not.</summary>
+    public TimeSpan? Computed { get; private set; }
 
-    /// <summary>Watches a thread until the result is disposed.</summary>
-    public Turn Watch(ProgramThread thread)
+    /// <summary>A thread's turn begins.</summary>
+    public void Begin(ProgramThread thread)
     {
-        _watched = thread;
-        (_next, _begun) = (FirstInterruption, null);
+        (_watched, _turnBegan, _begun, Computed) = (thread, null, null, null);
+        _next = thread.Spin is null ? FirstInterruption : TimeSpan.Zero;
+    }
+
+    /// <summary>Watches the thread until the result is disposed.</summary>
+    public Turn Watch()
+    {
         _resumed = RealClock.SinceBoot;
+        _turnBegan ??= _resumed;
         _isWatching = true;
         return new Turn(this);
     }
@@ -76,7 +84,8 @@ internal sealed unsafe class Watchdog : IDisposable
     private void Examine()
     {
         _cancellation.ThrowIfCancellationRequested();
-        if (RunsFor < FirstInterruption || _watched is not { } thread) return;
+        var now = RealClock.SinceBoot;
+        if (now - _turnBegan < FirstInterruption || _watched is not { } thread) return;
         char state;
         TimeSpan runs;
         try
@@ -94,15 +103,17 @@ internal sealed unsafe class Watchdog : IDisposable
         _begun ??= runs;
         if (state == 'R' && runs - _begun >= _next)
         {
-            _next += _next < LongestInterval ? _next : LongestInterval;
+            Computed = runs - _begun;
+            _next += TimeSpan.FromTicks(Math.Clamp(_next.Ticks, FirstInterruption.Ticks, LongestInterval.Ticks));
             thread.Tracee.Interrupt();
         }
 
-        if (state != 'S' || RunsFor < MaxInCall) return;
-        var call = File.ReadAllText(thread.Tracee.ProcessFile("syscall")).Split(' ')[0];
-        throw new ProgramException(string.Create(
-            CultureInfo.InvariantCulture,
-            $"{thread.Process.Name} waits in the system call {call}, which is not simulated yet: virtual time cannot go on"));
+        if (state != 'S' || now - _resumed < MaxInCall) return;
+        var number = File.ReadAllText(thread.Tracee.ProcessFile("syscall")).Split(' ')[0];
+        if (!int.TryParse(number, CultureInfo.InvariantCulture, out var call)) return;
+        throw new ProgramException(
+            $"{thread.Process.Name} waits in the real kernel, in {Processor.Own.CallOf(call)}: "
+            + "this wait is not simulated, so virtual time cannot go on");
     }
 
     /// <summary>The time for which a thread runs.</summary>

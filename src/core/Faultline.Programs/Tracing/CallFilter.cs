@@ -18,32 +18,29 @@ internal static class CallFilter
     private const uint CallNumber = 0, Architecture = 4, ThirdArgument = 32;
 
     /// <summary>Gets the instructions of the filter that the simulation needs.</summary>
-    public static byte[] Code { get; } = Create(static _ => false, static _ => false);
+    public static byte[] Code { get; } = Create(static _ => false);
 
-    /// <summary>Gets whether a call is one that the simulation has to answer.</summary>
+    /// <summary>Gets whether a call at which a thread has stopped is one that the simulation has to answer.</summary>
     public static bool Selects(in Registers call) => call.Call == SystemCall.mmap
         ? (call.Arguments[2] & PROT_EXEC) != 0
-        : AlwaysStops(SystemCallTable.Of(call.Call));
+        : SystemCallTable.Of(call.Call) is var row && (AlwaysStops(row) || row.Emulated == Emulated.Refused);
 
     /// <summary>Gets the instructions of a filter with further calls.</summary>
     /// <param name="stops">Selects those at which a program stops too.</param>
-    /// <param name="fails">Selects those that are missing too.</param>
-    public static byte[] Create(Func<SystemCallRow, bool> stops, Func<SystemCallRow, bool> fails)
+    public static byte[] Create(Func<SystemCallRow, bool> stops)
     {
-        // Calls for 32 bits have other numbers.
+        // Calls for 32 bits have other numbers. Those that are newer than the table could do anything.
         List<Instruction> code =
         [
-            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 2, Processor.Own.Layout.Architecture),
-            new(Load, 0, 0, CallNumber), new(JumpIfAbove, 0, 1, NumberOf(SystemCallTable.Newest)),
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 1, 0, Processor.Own.Layout.Architecture),
             new(BPF_RET, 0, 0, NotImplemented),
+            new(Load, 0, 0, CallNumber), new(JumpIfAbove, 0, 1, NumberOf(SystemCallTable.Rows[^1].Call)),
+            new(BPF_RET, 0, 0, SECCOMP_RET_TRACE),
         ];
-        foreach (var row in SystemCallTable.Rows.Where(static row => Processor.Own.NumberOf(row.Call) is not null))
+        foreach (var row in SystemCallTable.Rows.Where(row => AlwaysStops(row) || stops(row)))
         {
-            var action = AlwaysStops(row) || stops(row) ? SECCOMP_RET_TRACE
-                : row.Support == Support.Missing || fails(row) ? NotImplemented
-                : SECCOMP_RET_ALLOW;
-            if (action == SECCOMP_RET_ALLOW) continue;
-            code.AddRange([new(JumpIfEqual, 0, 1, NumberOf(row.Call)), new(BPF_RET, 0, 0, action)]);
+            if (Processor.Own.NumberOf(row.Call) is null) continue;
+            code.AddRange([new(JumpIfEqual, 0, 1, NumberOf(row.Call)), new(BPF_RET, 0, 0, SECCOMP_RET_TRACE)]);
         }
 
         // New code can read the processor's cycle counter.
@@ -56,7 +53,8 @@ internal static class CallFilter
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }
 
-    private static bool AlwaysStops(SystemCallRow row) => row is { Handler: not null, Call: not SystemCall.mmap };
+    private static bool AlwaysStops(SystemCallRow row) =>
+        row is { Handler: not null, Call: not SystemCall.mmap } or { Support: Support.Missing };
 
     private static uint NumberOf(SystemCall call) => (uint)Processor.Own.NumberOf(call)!.Value;
 

@@ -5,8 +5,14 @@ namespace Faultline.Programs.Tracing;
 /// <summary>Signals as the tracer uses them.</summary>
 internal static class Signals
 {
-    /// <summary>No program uses it: it wakes the tracer.</summary>
+    /// <summary>It wakes the tracer, in which nothing else uses it.</summary>
     public const int Wake = SIGSTKFLT;
+
+    /// <summary>The size of <see cref="SignalInformation"/> and <see cref="SignalRecord"/>.</summary>
+    public const int InformationSize = 128;
+
+    /// <summary>The signals that a thread can block or wait for.</summary>
+    public const ulong Blockable = ~((1UL << (SIGKILL - 1)) | (1UL << (SIGSTOP - 1)));
 
     /// <summary>Gets the bit of a signal in a mask.</summary>
     public static ulong Bit(int signal) => 1UL << (signal - 1);

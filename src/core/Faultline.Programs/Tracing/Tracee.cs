@@ -22,6 +22,9 @@ internal sealed unsafe class Tracee(int id)
 
     private bool _isInterrupted;
 
+    /// <summary>Whether the tracer has skipped the one signal that it cannot hold back.</summary>
+    private bool _hasMissedStop;
+
     /// <summary>Gets the thread's number. It changes where a thread other than the first one starts a new program.</summary>
     public int Id { get; set; } = id;
 
@@ -30,6 +33,19 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Gets or sets whether its readings of the cycle counter fail (<c>PR_SET_TSC</c>).</summary>
     public bool HasTrap { get; set; }
+
+    /// <summary>Gets or sets the signals that it does not want now.</summary>
+    public ulong Blocked
+    {
+        get
+        {
+            var mask = 0UL;
+            Order(PTRACE_GETSIGMASK, (void*)sizeof(ulong), &mask);
+            return mask;
+        }
+
+        set => Order(PTRACE_SETSIGMASK, (void*)sizeof(ulong), &value);
+    }
 
     /// <summary>Waits until any thread that this thread traces stops or ends.</summary>
     /// <returns>Its number; 0 if a signal woke the tracer, and -1 if nothing is traced any more.</returns>
@@ -115,6 +131,24 @@ internal sealed unsafe class Tracee(int id)
         WriteRegisters();
     }
 
+    /// <summary>Takes the thread from the end of a call to its stop at the beginning of one. It gets no signal on the way.</summary>
+    public void ReturnToCall(SystemCall call, in CallArguments arguments)
+    {
+        var blocked = HoldSignals();
+        PrepareRepeat(call, arguments);
+        WaitStatus status;
+        do
+        {
+            Resume();
+            status = WaitOut();
+            if (status.HasEnded) throw new ProgramException($"thread {Id} of a traced program has disappeared");
+            _hasMissedStop |= status is { Event: TraceEvent.None, Signal: SIGSTOP };
+        }
+        while (status.Event != PTRACE_EVENT_SECCOMP);
+        ReadRegisters();
+        ReleaseSignals(blocked);
+    }
+
     /// <summary>Gets the number of the thread or process that this one has created.</summary>
     public int ReadMessage()
     {
@@ -142,6 +176,7 @@ internal sealed unsafe class Tracee(int id)
             Order(PTRACE_SYSCALL);
             status = WaitOut();
             if (status.HasEnded) return false;
+            _hasMissedStop |= status is { Event: TraceEvent.None, Signal: SIGSTOP };
             if (status.Event is PTRACE_EVENT_FORK or PTRACE_EVENT_VFORK or PTRACE_EVENT_CLONE) Created = ReadMessage();
         }
         while (!status.IsAtCall);
@@ -174,7 +209,11 @@ internal sealed unsafe class Tracee(int id)
 
         Registers.Prepare(call, CallArguments.Of(arguments));
         WriteRegisters();
+
+        // A pending signal would be lost on the way. But a new process or program would keep the mask.
+        ulong? blocked = call is SystemCall.clone or SystemCall.execve ? null : HoldSignals();
         if (!FinishCall() || !FinishCall()) throw new ProgramException("a program ended while it was being set up");
+        if (blocked is { } mask) ReleaseSignals(mask);
         var result = Registers.Result;
 
         // A new program has its own code and registers.
@@ -210,6 +249,15 @@ internal sealed unsafe class Tracee(int id)
         return value;
     }
 
+    /// <summary>Reads a value.</summary>
+    /// <returns>Whether there is such memory.</returns>
+    public bool TryRead<T>(ulong address, out T value)
+        where T : unmanaged
+    {
+        value = default;
+        return address != 0 && Read(address, MemoryMarshal.AsBytes(new Span<T>(ref value))) == sizeof(T);
+    }
+
     /// <summary>Reads text that ends with a zero byte.</summary>
     /// <param name="address">The first byte.</param>
     /// <param name="limit">The maximum number of bytes.</param>
@@ -236,10 +284,12 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Writes a value, unless the address is zero.</summary>
     public void Write<T>(ulong address, T value)
-        where T : unmanaged
-    {
-        if (address != 0) Write(address, MemoryMarshal.AsBytes(new ReadOnlySpan<T>(ref value)));
-    }
+        where T : unmanaged => TryWrite(address, value);
+
+    /// <summary>Writes a value.</summary>
+    /// <returns>Whether there is such memory.</returns>
+    public bool TryWrite<T>(ulong address, T value)
+        where T : unmanaged => address != 0 && Write(address, MemoryMarshal.AsBytes(new ReadOnlySpan<T>(ref value)));
 
     /// <summary>Reads bytes from several blocks of memory.</summary>
     /// <returns>The number of bytes; -1 if there is no such memory.</returns>
@@ -309,6 +359,19 @@ internal sealed unsafe class Tracee(int id)
         // It is being killed, which the next wait tells.
         if (error == ESRCH) return;
         throw new ProgramException($"a program cannot be traced: {Marshal.GetPInvokeErrorMessage(error)}");
+    }
+
+    /// <returns>What <see cref="Blocked"/> was.</returns>
+    private ulong HoldSignals()
+    {
+        (var blocked, Blocked, _hasMissedStop) = (Blocked, ulong.MaxValue, false);
+        return blocked;
+    }
+
+    private void ReleaseSignals(ulong blocked)
+    {
+        Blocked = blocked;
+        if (_hasMissedStop) _ = Libc.Kill(Id, SIGSTOP);
     }
 
     private static int Wait(int thread, out WaitStatus status)

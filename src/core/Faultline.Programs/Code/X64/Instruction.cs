@@ -1,3 +1,6 @@
+using Faultline.Programs.Tracing;
+using static Faultline.Programs.Processors.X64Processor;
+
 namespace Faultline.Programs.Code.X64;
 
 /// <summary>The outline of an instruction of x64: enough to find the next one.</summary>
@@ -53,6 +56,27 @@ internal readonly record struct Instruction(int Prefixes, int Length)
         return length <= Math.Min(code.Length, MaxLength) ? new Instruction(count, length) : null;
     }
 
+    /// <summary>Gets the address of the operand in memory; null if there is none, or if the instruction is for vectors.</summary>
+    /// <param name="code">The instruction, followed by <see cref="MaxLength"/> bytes.</param>
+    /// <param name="registers">The registers before it is executed.</param>
+    public static ulong? AddressOf(ReadOnlySpan<byte> code, in Registers registers)
+    {
+        const int threadBase = 21, otherBase = 22;
+        if (Read(code) is not { } instruction || code[instruction.Prefixes] is 0xc4 or 0xc5 or 0x62) return null;
+        var prefixes = code[..instruction.Prefixes];
+        var (size, form) = Operation(code[prefixes.Length..]);
+        var operand = code[(prefixes.Length + size)..];
+        if (form is not ('m' or 'B' or 'Z') || operand[0] >> 6 == 3) return null;
+        var extension = new Prefixes(prefixes);
+        var isScaled = (operand[0] & 7) == 4;
+        var distance = operand[(isScaled ? 2 : 1)..Operand(operand)];
+        var address = (ulong)(distance.Length == 4 ? BitConverter.ToInt32(distance) : distance is [var near] ? (sbyte)near : 0);
+        if (operand[0] >> 6 != 0 || distance.IsEmpty) address += registers[Numbered[extension.RegisterOf(operand[isScaled ? 1 : 0])]];
+        else if (!isScaled) address += registers.Next + (ulong)instruction.Length;
+        if (isScaled && extension.IndexOf(operand[1]) is var index and not 4) address += registers[Numbered[index]] << (operand[1] >> 6);
+        return address + (prefixes.Contains((byte)0x64) ? registers[threadBase] : prefixes.Contains((byte)0x65) ? registers[otherBase] : 0);
+    }
+
     /// <summary>Gets the number of bytes that name the operation, and the form of what follows.</summary>
     private static (int Size, char Form) Operation(ReadOnlySpan<byte> bytes) => bytes switch
     {
@@ -106,6 +130,9 @@ internal readonly ref struct Prefixes(ReadOnlySpan<byte> bytes)
 
     /// <summary>Gets the number of the register that the last three bits of a byte name.</summary>
     public int RegisterOf(byte operand) => ((Extension & 1) << 3) | (operand & 7);
+
+    /// <summary>Gets the number of the register that the byte of a scaled address multiplies.</summary>
+    public int IndexOf(byte scaled) => ((Extension & 2) << 2) | ((scaled >> 3) & 7);
 
     private int Extension => _bytes is [.., >= 0x40 and <= 0x4f and var last] ? last : 0;
 }

@@ -49,6 +49,16 @@ internal sealed class X64Instructions : InstructionSet
         return true;
     }
 
+    public override ulong ReadOperand(Tracee thread)
+    {
+        Span<byte> code = stackalloc byte[2 * Instruction.MaxLength];
+        thread.Read(thread.Registers.Next, code[..Instruction.MaxLength]);
+        var value = 0UL;
+        if (Instruction.AddressOf(code, thread.Registers) is { } address)
+            thread.Read(address, MemoryMarshal.AsBytes(new Span<ulong>(ref value)));
+        return value;
+    }
+
     /// <summary>Sets the lowest bytes of a register as an instruction does: four clear the rest of it, and two leave it.</summary>
     private static void Set(ref ulong register, ReadOnlySpan<byte> value)
     {

@@ -16,10 +16,8 @@ internal sealed class EmulatedSandbox : Sandbox
     /// <summary>Where <c>uname</c> has the name of the host, and the room for it.</summary>
     private const int NameSize = 65;
 
-    private static readonly byte[] Filter = CallFilter.Create(
-        stops: static row => row.Emulated is not (Emulated.Unchanged or Emulated.Refused)
-            && (row.Emulated != Emulated.Identity || Identity.IsNeeded),
-        fails: static row => row.Emulated == Emulated.Refused);
+    private static readonly byte[] Filter = CallFilter.Create(static row =>
+        row.Emulated != Emulated.Unchanged && (row.Emulated != Emulated.Identity || Identity.IsNeeded));
 
     private readonly byte[] _hostName;
     private readonly Launcher _launcher = new();

@@ -31,6 +31,8 @@ internal sealed class ProcessNumbers
         [SystemCall.tgkill] = ([0, 1], false),
         [SystemCall.rt_sigqueueinfo] = ([0], false),
         [SystemCall.rt_tgsigqueueinfo] = ([0, 1], false),
+        [SystemCall.pidfd_open] = ([0], false),
+        [SystemCall.get_robust_list] = ([0], false),
         [SystemCall.prlimit64] = ([0], false),
         [SystemCall.sched_getscheduler] = ([0], false),
         [SystemCall.sched_setscheduler] = ([0], false),
@@ -101,7 +103,7 @@ internal sealed class ProcessNumbers
                 call.Tracee.Write(place, asked);
                 return result;
             case var name when Uses.TryGetValue(name, out var use):
-                result = Run(call, use.Arguments);
+                result = Run(call, name == SystemCall.waitid && call.Int(0) == P_PIDFD ? [] : use.Arguments);
                 if (name == SystemCall.waitid && result == 0) TranslateChild(call.Tracee, call.Arguments[2]);
                 return use.Returns && result > 0 ? Own((int)result) : result;
             default:
