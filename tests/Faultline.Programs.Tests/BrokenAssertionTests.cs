@@ -1,4 +1,3 @@
-using System.Net;
 using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
 using Faultline.Programs.Guests;
@@ -41,11 +40,10 @@ public sealed class BrokenAssertionTests
             CreateNode = static _ => new ProgramNode(static () => { }),
             Codec = MessageCodec.Combine(),
         });
-        using var programs = new GuestPrograms(world, new NoNetwork(), static _ => Break());
+        using var programs = new GuestPrograms(world, static _ => Break(), static (_, _, _) => { });
         programs.Start(NodeId.Node(1), Echo, names: "", static _ => { });
 
         AssertError(() => world.RunUntil(Second));
-        AssertError(() => programs.Change(Break));
         Assert.Null(world.Finding);
     }
 
@@ -71,20 +69,5 @@ public sealed class BrokenAssertionTests
     private sealed class BreaksAtCrash : WorldObserver
     {
         public override void OnDown(TimeSpan time, NodeId node) => Break();
-    }
-
-    private sealed class NoNetwork : GuestNetwork
-    {
-        public override void Run(NodeId host, TimeSpan time, Action action) => throw new NotSupportedException();
-
-        public override void Connect(NodeId host, IPEndPoint address, GuestRequest request) =>
-            throw new NotSupportedException();
-
-        public override void Send(NodeId host, int port, IPEndPoint address, ReadOnlyMemory<byte> content) =>
-            throw new NotSupportedException();
-
-        public override void Open(NodeId host, int port, bool isStream) => throw new NotSupportedException();
-
-        public override void Close(NodeId host, int port, bool isStream) => throw new NotSupportedException();
     }
 }

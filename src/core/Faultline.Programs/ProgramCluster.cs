@@ -1,6 +1,7 @@
 using System.Net;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
+using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs;
@@ -45,7 +46,7 @@ public sealed record ProgramCluster
     /// <param name="host">The host.</param>
     /// <returns>The address.</returns>
     public static IPAddress AddressOf(NodeId host) =>
-        new([10, (byte)(host.IsClient ? 1 : 0), (byte)(Math.Abs(host.Number) >> 8), (byte)Math.Abs(host.Number)]);
+        Endpoint.OfV4(NetworkStack.FirstAddressOf(host), 0).ToIPEndPoint().Address;
 
     /// <summary>Gets a writer that takes a line for each system call, to compare two runs; null for none.</summary>
     public TextWriter? Calls { get; init; }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs;
 
@@ -9,26 +10,20 @@ public sealed class ProgramMessage
     private const int MaxShown = 400;
     private const int LongestName = 30;
 
+    private static readonly ProgramMessage Connect = new("connect", isControl: true);
+    private static readonly ProgramMessage Accept = new("accept", isControl: true);
+    private static readonly ProgramMessage Close = new("close", isControl: true);
+    private static readonly ProgramMessage Refuse = new("refuse the connection", isControl: false);
+    private static readonly ProgramMessage Reset = new("reset the connection", isControl: false);
+
     private readonly byte[] _start;
     private readonly int _length;
 
-    internal ProgramMessage(byte[] content) =>
-        (_start, _length) = (content.Length > MaxShown ? content[..MaxShown] : content, content.Length);
+    private ProgramMessage(ReadOnlySpan<byte> content) =>
+        (_start, _length) = (content[..Math.Min(content.Length, MaxShown)].ToArray(), content.Length);
 
     private ProgramMessage(string words, bool isControl)
         : this(Encoding.UTF8.GetBytes(words)) => IsControl = isControl;
-
-    /// <summary>Gets the beginning of a connection.</summary>
-    internal static ProgramMessage Connect { get; } = new("connect", isControl: true);
-
-    /// <summary>Gets the answer that a connection exists.</summary>
-    internal static ProgramMessage Accept { get; } = new("accept", isControl: true);
-
-    /// <summary>Gets the answer that nobody listens.</summary>
-    internal static ProgramMessage Refuse { get; } = new("refuse the connection", isControl: false);
-
-    /// <summary>Gets the end of a connection.</summary>
-    internal static ProgramMessage Close { get; } = new("close", isControl: true);
 
     /// <summary>Gets a short name: the beginning of a text, such as <c>POST /copy</c>, or the number of bytes.</summary>
     public string Name
@@ -43,8 +38,17 @@ public sealed class ProgramMessage
     /// <summary>Gets whether it only serves the connection. Traces show it if it is lost.</summary>
     internal bool IsControl { get; }
 
-    /// <summary>Gets the length without headers, in bytes.</summary>
-    internal int Bytes => IsControl ? 0 : _length;
+    /// <summary>Gets what a packet shows; null for an acknowledgement or a probe.</summary>
+    internal static ProgramMessage? Of(IpPacket packet) => packet is not Segment { Bytes.IsEmpty: true } segment
+        ? new ProgramMessage(packet.Bytes.Span)
+        : segment.Kind switch
+        {
+            SegmentKind.Open => Connect,
+            SegmentKind.Accept => Accept,
+            SegmentKind.End => Close,
+            SegmentKind.Reset => segment is { Sequence: 0, Window: 0 } ? Refuse : Reset,
+            _ => null,
+        };
 
     /// <summary>Returns the beginning of a text, or the number of bytes.</summary>
     public override string ToString()

@@ -1,6 +1,7 @@
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Searches;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Hosts;
 
 namespace Faultline.Testing;
@@ -8,8 +9,12 @@ namespace Faultline.Testing;
 /// <summary>The faults that the seed draws.</summary>
 public sealed partial class Simulation
 {
+    /// <summary>10.2.0.1.</summary>
+    private const uint FirstNewAddress = 0x0A02_0001;
+
     private SimulatedHost[]? _mayBeLost;
     private SimulatedHost[]? _mayMove;
+    private uint _moves;
 
     /// <summary>Whether the test wants faults that it does not inject itself.</summary>
     internal bool AsksForFaults => Options.Plan is { } plan
@@ -101,7 +106,9 @@ public sealed partial class Simulation
     /// <summary>Gives a host another address, and lets its names lead there.</summary>
     private void Move(NodeId host)
     {
-        _moves.Move(_hosts[host]);
+        var stack = NetworkStack.Of(World, host);
+        stack.Move(FirstNewAddress + _moves++);
+        _hosts[host].Address = Endpoint.OfV4(stack.Address, 0).ToIPEndPoint().Address;
         RenameForPrograms();
     }
 

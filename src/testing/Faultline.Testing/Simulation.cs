@@ -1,9 +1,9 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Faultline.Checking.Recording;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Searches;
+using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
@@ -26,7 +26,6 @@ public sealed partial class Simulation
     private readonly Launch _launch;
     private readonly ReadyOrder _order = new();
     private readonly Driver _driver;
-    private readonly HostMoves _moves;
     private RealTimers? _timers;
     private World? _world;
     private Exception? _failure;
@@ -37,7 +36,6 @@ public sealed partial class Simulation
     internal Simulation(Launch launch)
     {
         _launch = launch;
-        _moves = new HostMoves(this);
         Log = new SimulationLog(this);
         Options = new SimulationOptions();
         _driver = new Driver(Advance, _order)
@@ -165,20 +163,10 @@ public sealed partial class Simulation
         return passed.Task;
     }
 
-    /// <summary>The hosts with a name or an address, in the order in which to try them.</summary>
-    /// <exception cref="SocketException">There is none.</exception>
-    internal SimulatedHost[] Resolve(string name)
-    {
-        if (Names.Find(name) is { Length: > 0 } hosts) return hosts;
-        return IPAddress.TryParse(name, out var address) && Find(address) is { } host ? [host] : throw HostNames.Unknown(name);
-    }
-
     /// <summary>The host with an address; null if there is none.</summary>
-    internal SimulatedHost? Find(IPAddress address) =>
-        _hosts.Values.Concat(_moves.Vacant).FirstOrDefault(one => one.Address.Equals(address));
+    internal SimulatedHost? Find(IPAddress address) => _hosts.Values.FirstOrDefault(one => one.Address.Equals(address));
 
-    internal SimulatedHost HostOf(NodeId id) =>
-        HostMoves.IsVacant(id) ? _moves.Vacant.First(one => one.Id == id) : _hosts[id];
+    internal SimulatedHost HostOf(NodeId id) => _hosts[id];
 
     /// <summary>Words of the world, which knows hosts by their numbers, with their names.</summary>
     internal string WithNames(string words) => HostNumber().Replace(
@@ -268,7 +256,7 @@ public sealed partial class Simulation
             Seed = Seed,
             Cluster = cluster,
             CreateNode = id => new HostProcess(this, _hosts[id]),
-            Codec = Networks.Packet.Codec,
+            Codec = IpPacket.Codec,
             Kernel = new MachineKernel(),
             Move = Move,
             Plan = Plan,

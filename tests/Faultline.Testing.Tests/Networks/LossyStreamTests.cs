@@ -161,7 +161,7 @@ public sealed class LossyStreamTests
             var gone = await Assert.ThrowsAsync<IOException>(() => late.WriteAsync(new byte[10]).AsTask());
 
             Assert.Equal(SocketError.ConnectionReset, ((SocketException)reset.InnerException!).SocketErrorCode);
-            Assert.Equal(SocketError.ConnectionReset, ((SocketException)gone.InnerException!).SocketErrorCode);
+            Assert.Equal(SocketError.Shutdown, ((SocketException)gone.InnerException!).SocketErrorCode);
         },
         seeds: 4);
 

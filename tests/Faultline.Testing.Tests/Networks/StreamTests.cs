@@ -73,8 +73,8 @@ public sealed class StreamTests
             await writing;
             await simulation.Delay(TimeSpan.FromSeconds(200));
 
-            // One buffer at each end, and the data of the last write, which still waits.
-            Assert.InRange(before, 2 * 64 * 1024 - 1000, 2 * 64 * 1024 + 1000);
+            // One buffer at each end, of which the writer's may be up to a third empty.
+            Assert.InRange(before, (2 * 64 - 22) * 1024, 2 * 64 * 1024 + 1000);
             Assert.Equal(1_000_000, read);
 
             async Task WriteAsync()
@@ -101,7 +101,7 @@ public sealed class StreamTests
         seeds: 4);
 
     [Fact]
-    public Task A_crash_resets_streams_and_refuses_new_ones_until_the_restart() => Simulation.CheckAsync(
+    public Task A_crash_closes_streams_and_refuses_new_ones_until_the_restart() => Simulation.CheckAsync(
         static async simulation =>
         {
             var echo = simulation.AddHost("echo", EchoAsync);
@@ -112,13 +112,13 @@ public sealed class StreamTests
             await simulation.Delay(TimeSpan.FromSeconds(1));
 
             simulation.Crash(echo);
-            var reset = await Assert.ThrowsAsync<IOException>(() => stream.ReadExactlyAsync(new byte[1]).AsTask());
+            var read = await stream.ReadAsync(new byte[1]);
             var refused = await Assert.ThrowsAsync<SocketException>(() => client.ConnectAsync("echo", 7));
             simulation.Restart(echo);
             await simulation.Delay(TimeSpan.FromMilliseconds(1));
             await using var again = await client.ConnectAsync("echo", 7);
 
-            Assert.Equal(SocketError.ConnectionReset, ((SocketException)reset.InnerException!).SocketErrorCode);
+            Assert.Equal(0, read);
             Assert.Equal(SocketError.ConnectionRefused, refused.SocketErrorCode);
             Assert.Equal(2, echo.Starts);
         },

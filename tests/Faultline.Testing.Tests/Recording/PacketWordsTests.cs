@@ -1,5 +1,5 @@
 using System.Text;
-using Faultline.Testing.Networks;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Recording;
 
 namespace Faultline.Testing.Tests.Recording;

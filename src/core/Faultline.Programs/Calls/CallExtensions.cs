@@ -34,12 +34,6 @@ internal static class CallExtensions
         return Answer.Done;
     }
 
-    /// <summary>Waits for a file if there was nothing to do and the program wants to wait.</summary>
-    public static Answer OrWait(this ProgramThread thread, OpenFile file, long result, MessageFlags flags = MessageFlags.None) =>
-        result == -EAGAIN && !file.IsNonblocking && !flags.HasFlag(MSG_DONTWAIT)
-            ? thread.Wait(RunState.AwaitsFile, files: file)
-            : result;
-
     /// <summary>Reads the addresses and lengths of blocks of memory.</summary>
     public static Block[] ReadBlocks(this ProgramThread thread, ulong address, ulong count)
     {

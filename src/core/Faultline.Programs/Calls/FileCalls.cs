@@ -24,7 +24,7 @@ internal static class FileCalls
         // The kernel has the signals.
         if (file is SignalFile && file.Readiness != Readiness.Nothing) return Answer.Kernel;
         if (file is SignalFile) return thread.OrWait(file, -EAGAIN);
-        return thread.OrWait(file, file.Read(thread, Buffers(thread), MessageFlags.None));
+        return Transfers.Read(thread, file, Buffers(thread), MessageFlags.None);
     }
 
     /// <summary>Answers <c>write</c> and <c>writev</c>.</summary>
@@ -33,8 +33,7 @@ internal static class FileCalls
         var fd = thread.Int(0);
         if (!DiskCalls.TryGrow(thread)) return -ENOSPC;
         var memory = Buffers(thread);
-        if (thread.Process.Files[fd] is { } file)
-            return thread.OrWait(file, file.Write(thread, memory, MessageFlags.None));
+        if (thread.Process.Files[fd] is { } file) return Transfers.Write(thread, file, memory, MessageFlags.None);
         if (memory.Length == 0) return Answer.Kernel;
         Span<byte> written = stackalloc byte[(int)Math.Min(MaxLogged, memory[0].Length)];
         thread.Machine.Log.Add(written[..thread.Tracee.Read(memory[0].Address, written)]);
@@ -48,6 +47,9 @@ internal static class FileCalls
     public static Answer Close(ProgramThread thread)
     {
         var fd = thread.Int(0);
+        if (thread.Process.Files[fd] is { HasOneReference: true } file && thread.State != RunState.TimedOut
+            && file.Linger() is > 0 and var time)
+            return thread.Wait(RunState.AwaitsFile, thread.Machine.Now + time, file);
         thread.Process.Files[fd] = null;
         return Answer.Kernel;
     }
@@ -103,7 +105,7 @@ internal static class FileCalls
         (ulong ends, ulong flags) = thread.Arguments;
         var isNonblocking = thread.Call == SystemCall.pipe2 && IsNonblocking(flags);
         if (thread.RunInKernel() != 0) return Answer.Done;
-        var bytes = new ByteQueue(thread.Machine);
+        var bytes = new ByteQueue();
         var (reader, writer) = thread.Tracee.Read<(int, int)>(ends);
         thread.Process.Files[reader] = new PipeReader(thread.Machine, bytes) { IsNonblocking = isNonblocking };
         thread.Process.Files[writer] = new PipeWriter(thread.Machine, bytes) { IsNonblocking = isNonblocking };

@@ -24,7 +24,7 @@ internal sealed class NamedPipes(Machine machine)
         var full = files.FullPath(thread.Tracee, path, SandboxFiles.LinkOf(folder));
         if (files.StateAt(full) is not { IsNamedPipe: true, Id: var pipe }) return null;
         if (!_pipes.TryGetValue(pipe, out var bytes) || (bytes.Reader is null && bytes.Writer is null))
-            _pipes[pipe] = bytes = new ByteQueue(machine);
+            _pipes[pipe] = bytes = new ByteQueue();
 
         var flags = thread.Arguments[flagsArgument];
         var access = (int)(flags & O_ACCMODE);

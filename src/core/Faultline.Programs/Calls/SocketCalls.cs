@@ -19,14 +19,15 @@ internal static class SocketCalls
         var (machine, host) = (thread.Machine, thread.Process.Host);
         return thread.Open(() => isRoute ? new RouteSocket(machine, host) { IsNonblocking = isNonblocking }
             : kind == SOCK_DGRAM ? new DatagramSocket(machine, host, family) { IsNonblocking = isNonblocking }
-            : new StreamSocket(machine, host, family, kind) { IsNonblocking = isNonblocking });
+            : family == AF_UNIX ? new UnixSocket(machine, host, kind) { IsNonblocking = isNonblocking }
+            : new InternetStream(machine, host, family) { IsNonblocking = isNonblocking });
     }
 
     public static Answer Socketpair(ProgramThread thread)
     {
         (_, int type, _, ulong ends) = thread.Arguments;
         if (thread.RunInKernel() != 0) return Answer.Done;
-        var (first, second) = StreamSocket.CreatePair(thread.Machine, thread.Process.Host, type & SOCK_TYPE_MASK);
+        var (first, second) = UnixSocket.CreatePair(thread.Machine, thread.Process.Host, type & SOCK_TYPE_MASK);
         first.IsNonblocking = second.IsNonblocking = FileCalls.IsNonblocking((ulong)type);
         thread.Process.Files[thread.Tracee.Read<int>(ends)] = first;
         thread.Process.Files[thread.Tracee.Read<int>(ends + sizeof(int))] = second;
@@ -52,12 +53,8 @@ internal static class SocketCalls
         return Answer.Done;
     }
 
-    public static Answer Listen(ProgramThread _, SimulatedSocket socket)
-    {
-        if (socket is not StreamSocket stream) return -EINVAL;
-        stream.Listen();
-        return 0;
-    }
+    public static Answer Listen(ProgramThread thread, SimulatedSocket socket) =>
+        socket is ConnectionSocket stream ? stream.Listen(backlog: thread.Int(1)) : -EOPNOTSUPP;
 
     public static Answer Connect(ProgramThread thread, SimulatedSocket socket)
     {
@@ -65,13 +62,14 @@ internal static class SocketCalls
         if (socket is RouteSocket) return 0;
         var address = SocketAddress.Read(thread, name, length);
         if (socket is DatagramSocket datagram) return datagram.Connect(address);
-        var stream = (StreamSocket)socket;
-        var result = thread.IsFirstTry ? stream.Connect(address)
-            : stream.IsConnected ? 0
-            : stream.IsConnecting ? -EINPROGRESS
-            : -stream.TakeError();
-        var waits = result == -EINPROGRESS && !stream.IsNonblocking;
-        return waits ? thread.Wait(RunState.AwaitsFile, files: stream) : result;
+        var stream = (ConnectionSocket)socket;
+        var result = stream.Connect(address);
+        if (result is not (-EINPROGRESS or -EALREADY) || stream.IsNonblocking) return result;
+
+        // Over loopback the answer is there at once.
+        if (stream.Connect(address) is var outcome and not -EALREADY) return outcome;
+        var answer = thread.OrWait(stream, -EAGAIN, writes: true);
+        return answer.Kind == AnswerKind.Wait ? answer : -EINPROGRESS;
     }
 
     /// <summary>Answers <c>accept</c> and <c>accept4</c>.</summary>
@@ -79,7 +77,7 @@ internal static class SocketCalls
     {
         (_, ulong name, ulong length, ulong flags) = thread.Arguments;
         if (thread.Call == SystemCall.accept) flags = 0;
-        if (socket is not StreamSocket { IsReachable: true } listener) return -EINVAL;
+        if (socket is not ConnectionSocket { IsReachable: true } listener) return -EINVAL;
         if (listener.Accept() is not { } accepted) return thread.OrWait(listener, -EAGAIN);
         accepted.IsNonblocking = FileCalls.IsNonblocking(flags);
         ref var registers = ref thread.Tracee.Registers;
@@ -109,7 +107,8 @@ internal static class SocketCalls
 
     public static Answer Shutdown(ProgramThread thread, SimulatedSocket socket)
     {
-        (_, ulong how) = thread.Arguments;
-        return socket is StreamSocket stream ? stream.Shutdown(reading: how != SHUT_WR, writing: how != SHUT_RD) : 0;
+        (_, uint how) = thread.Arguments;
+        if (how > SHUT_RDWR) return -EINVAL;
+        return socket is ConnectionSocket stream ? stream.Shutdown(reading: how != SHUT_WR, writing: how != SHUT_RD) : 0;
     }
 }

@@ -19,9 +19,11 @@ internal static class SocketMessageCalls
     public static Answer Recvfrom(ProgramThread thread, SimulatedSocket socket)
     {
         (_, ulong buffer, ulong length, MessageFlags flags, ulong address, ulong addressLength) = thread.Arguments;
-        var received = socket.Read(thread, [new Block(buffer, length)], flags);
-        if (received >= 0) socket.LastSender?.Write(thread.Tracee, address, addressLength);
-        return thread.OrWait(socket, received, flags);
+        var answer = Transfers.Read(thread, socket, [new Block(buffer, length)], flags);
+        if (answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
+        if (socket.LastSender is { } sender) sender.Write(thread.Tracee, address, addressLength);
+        else if (address != 0) thread.Tracee.Write(addressLength, 0);
+        return answer;
     }
 
     public static Answer Sendmsg(ProgramThread thread, SimulatedSocket socket)
@@ -30,7 +32,7 @@ internal static class SocketMessageCalls
         var header = thread.Tracee.Read<MessageHeader>(message);
 
         // Descriptors go over the real pair, and what is behind them over the simulated one.
-        if (socket is StreamSocket { IsRealPair: true } pair
+        if (socket is UnixSocket { IsRealPair: true } pair
             && Descriptors(thread, header) is { Length: > 0 } descriptors)
         {
             var sent = thread.RunInKernel();
@@ -48,7 +50,7 @@ internal static class SocketMessageCalls
     public static Answer Recvmsg(ProgramThread thread, SimulatedSocket socket)
     {
         (_, ulong message, MessageFlags flags) = thread.Arguments;
-        if (socket is StreamSocket { Passed: { } files } pair)
+        if (socket is UnixSocket { Passed: { } files } pair)
         {
             var received = thread.RunInKernel();
             if (received < 0) return Answer.Done;
@@ -64,8 +66,8 @@ internal static class SocketMessageCalls
         }
 
         var header = thread.Tracee.Read<MessageHeader>(message);
-        var result = socket.Read(thread, thread.ReadBlocks(header.Blocks, header.BlockCount), flags);
-        if (result < 0) return thread.OrWait(socket, result, flags);
+        var result = Transfers.Read(thread, socket, thread.ReadBlocks(header.Blocks, header.BlockCount), flags);
+        if (result is not { Kind: AnswerKind.Value, Value: >= 0 }) return result;
         var nameLength = message + MessageHeader.NameLengthAt;
         if (socket.LastSender is { } sender) sender.Write(thread.Tracee, header.Name, nameLength);
         else thread.Tracee.Write(nameLength, 0);
@@ -75,13 +77,10 @@ internal static class SocketMessageCalls
     }
 
     private static Answer Send(
-        ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, ulong address, ulong length)
-    {
-        var result = address != 0 && socket is DatagramSocket datagram
+        ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, ulong address, ulong length) =>
+        address != 0 && socket is DatagramSocket datagram
             ? datagram.Send(thread, memory, SocketAddress.Read(thread, address, length))
-            : socket.Write(thread, memory, flags);
-        return thread.OrWait(socket, result, flags);
-    }
+            : Transfers.Write(thread, socket, memory, flags);
 
     /// <summary>Reads the descriptors that a message passes to another process.</summary>
     private static int[] Descriptors(ProgramThread thread, MessageHeader header)

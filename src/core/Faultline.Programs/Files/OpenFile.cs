@@ -28,6 +28,12 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets the number of bytes that can be read.</summary>
     public virtual int Available => 0;
 
+    /// <summary>Gets whether its bytes have no borders, so that a call can go on where its last try has ended.</summary>
+    public virtual bool IsStream => false;
+
+    /// <summary>Gets whether only one descriptor refers to it.</summary>
+    public bool HasOneReference => _references == 1;
+
     protected Machine Machine { get; } = machine;
 
     private int _references;
@@ -65,6 +71,20 @@ internal abstract class OpenFile(Machine machine)
     /// <returns>The number of bytes, or a negative error number.</returns>
     public virtual long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => -EINVAL;
 
+    /// <summary>Gets for how many nanoseconds a read or a write waits; 0 for no limit.</summary>
+    public virtual long TimeoutOf(bool writes) => 0;
+
+    /// <summary>Begins to close the file, if <c>close</c> has to wait for that (<c>SO_LINGER</c>).</summary>
+    /// <returns>For how many nanoseconds at most; 0 if it need not wait any more.</returns>
+    public virtual long Linger() => 0;
+
+    /// <summary>Fails a write that nobody will read, with the signal that ends most programs.</summary>
+    protected static long BreakPipe(ProgramThread thread, MessageFlags flags)
+    {
+        if (!flags.HasFlag(MSG_NOSIGNAL)) _ = Libc.Call(SystemCall.tkill, thread.Tracee.Id, SIGPIPE);
+        return -EPIPE;
+    }
+
     /// <summary>Called when no descriptor refers to the file any more.</summary>
     protected virtual void Close()
     {
@@ -80,7 +100,7 @@ internal abstract class OpenFile(Machine machine)
     }
 
     /// <summary>Gets the number of bytes in blocks of memory.</summary>
-    protected static long Length(ReadOnlySpan<Block> memory)
+    public static long Length(ReadOnlySpan<Block> memory)
     {
         var length = 0L;
         foreach (var block in memory) length += (long)block.Length;

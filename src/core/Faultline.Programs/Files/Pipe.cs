@@ -54,6 +54,8 @@ internal sealed class PipeWriter : OpenFile
         bytes.Writer = this;
     }
 
+    public override bool IsStream => true;
+
     public override Readiness Readiness =>
         _bytes.IsBroken ? POLLOUT | POLLERR : _bytes.HasSpace ? POLLOUT : Readiness.Nothing;
 
@@ -63,12 +65,7 @@ internal sealed class PipeWriter : OpenFile
     /// <summary>Writes to a pipe or connection. Without a reader, the program gets the signal that ends most programs.</summary>
     public static long Write(ByteQueue bytes, ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {
-        if (bytes.IsBroken)
-        {
-            if (!flags.HasFlag(MSG_NOSIGNAL)) thread.Signal = SIGPIPE;
-            return -EPIPE;
-        }
-
+        if (bytes.IsBroken) return BreakPipe(thread, flags);
         if (Length(memory) == 0) return 0;
         if (!bytes.HasSpace) return -EAGAIN;
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];

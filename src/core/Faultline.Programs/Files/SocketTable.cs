@@ -24,20 +24,20 @@ internal static class SocketTable
     /// <summary>Gets a line for each socket that listens or is connected.</summary>
     public static string Lines(ProgramProcess reader, AddressFamily family)
     {
-        var (lines, listed) = (new StringBuilder(), new HashSet<StreamSocket>());
+        var (lines, listed) = (new StringBuilder(), new HashSet<InternetStream>());
         var threads = reader.Machine.Threads.Where(thread => thread.Process.Host == reader.Host)
             .Where(static thread => thread.State != RunState.Zombie);
         foreach (var thread in threads.DistinctBy(static thread => thread.Process))
         {
             for (var i = 0; i < thread.Process.Files.Count; i++)
             {
-                if (thread.Process.Files[i] is not StreamSocket socket || socket.Family != family) continue;
+                if (thread.Process.Files[i] is not InternetStream socket || socket.Family != family) continue;
                 if (!(socket.IsReachable || socket.IsConnected) || !listed.Add(socket)) continue;
 
                 // By the number of the real socket behind it, readers find its process. All lines have the same length in each run.
                 var link = SandboxFiles.PathOf(thread.Tracee, i) ?? "";
                 var number = string.Concat(link.Where(char.IsAsciiDigit));
-                var state = socket.IsReachable ? TCP_LISTEN : TCP_ESTABLISHED;
+                var state = (int)socket.Tcp.State;
                 lines.Append(CultureInfo.InvariantCulture, $"{listed.Count - 1,4}: {Text(socket.Own)} {Text(socket.Peer)} {state:X2} ");
                 lines.Append(CultureInfo.InvariantCulture, $"00000000:00000000 00:00000000 00000000 0 0 {number,10} 1 0 100 0 0 10 0\n");
             }

@@ -6,6 +6,7 @@ namespace Faultline.Programs.Guests;
 /// The network of a simulation that has programs among its hosts. Each call of it is a step of virtual time, and belongs to the program's
 /// host.
 /// </summary>
+[Obsolete(GuestPrograms.Advice)]
 public abstract class GuestNetwork
 {
     /// <summary>Runs code that belongs to a host, as a step of its own. If the host is down by then, nothing happens.</summary>

@@ -1,21 +1,20 @@
-using Faultline.Programs.Sockets;
+using Faultline.Programs.Machines;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Guests;
 
 /// <summary>The other end of a program's connection: what the program writes is read here, and what is written here it reads.</summary>
 /// <remarks>Only for code that runs in steps of the same simulation. Disposing it closes the connection.</remarks>
+[Obsolete(GuestPrograms.Advice)]
 public sealed class GuestStream : Stream
 {
     private readonly GuestPrograms _programs;
-    private readonly StreamSocket _socket;
+    private readonly ProgramHost _host;
+    private readonly TcpSocket _socket;
     private TaskCompletionSource? _change;
 
-    internal GuestStream(GuestPrograms programs, StreamSocket socket)
-    {
-        (_programs, _socket) = (programs, socket);
-        socket.AddReference();
-        socket.Changed = Tell;
-    }
+    internal GuestStream(GuestPrograms programs, ProgramHost host, TcpSocket socket) =>
+        (_programs, _host, _socket, socket.Changed) = (programs, host, socket, Tell);
 
     public override bool CanRead => true;
 
@@ -35,9 +34,7 @@ public sealed class GuestStream : Stream
     {
         while (true)
         {
-            if (_socket.Error != 0) throw Reset();
-            if (_socket.Available > 0) return _programs.Change(() => _socket.Take(buffer.Span));
-            if (_socket.HasEnded) return 0;
+            if (IsDone(_socket.Receive(buffer.Span, peeks: false, out var count))) return count;
             await NextChange().WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
@@ -47,20 +44,21 @@ public sealed class GuestStream : Stream
 
     public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        while (!_socket.HasSpace && !_socket.IsBroken) await NextChange().WaitAsync(cancellationToken).ConfigureAwait(false);
-        if (_socket.IsBroken) throw Reset();
-        var content = buffer.ToArray();
-        _programs.Change(() => _socket.Put(content));
+        while (!buffer.IsEmpty)
+        {
+            if (IsDone(_socket.Send(buffer.Span, out var count))) buffer = buffer[count..];
+            else await NextChange().WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
     }
 
     public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         WriteAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
 
     /// <summary>Tells the program that nothing more comes. What it writes can still be read.</summary>
-    public void CompleteWriting() => _programs.Change(() => _socket.Shutdown(reading: false, writing: true));
+    public void CompleteWriting() => Do(() => _socket.Shutdown(reading: false, writing: true));
 
     /// <summary>Resets the connection.</summary>
-    public void Abort() => _programs.Change(_socket.Abort);
+    public void Abort() => Do(() => _socket.Connection!.Abort(TcpError.ECONNABORTED));
 
     public override void Flush()
     {
@@ -78,16 +76,25 @@ public sealed class GuestStream : Stream
 
     protected override void Dispose(bool disposing)
     {
-        if (disposing && _socket.Changed is not null)
-        {
-            _socket.Changed = null;
-            _programs.Change(_socket.RemoveReference);
-        }
-
+        if (disposing) Do(_socket.Close);
         base.Dispose(disposing);
     }
 
-    private static IOException Reset() => new("the program has closed the connection");
+    private void Do(Action call)
+    {
+        call();
+        _host.Stack.Flush();
+    }
+
+    /// <summary>Ends a read or a write.</summary>
+    /// <returns>False if it has to wait.</returns>
+    private bool IsDone(TcpError error)
+    {
+        _host.Stack.Flush();
+        return error is TcpError.None or TcpError.EAGAIN
+            ? error == TcpError.None
+            : throw new IOException("the program has closed the connection");
+    }
 
     private Task NextChange() => (_change ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
 
@@ -96,6 +103,6 @@ public sealed class GuestStream : Stream
     {
         if (_change is not { } change) return;
         _change = null;
-        _programs.RunLater(_socket.Host, change.SetResult);
+        _programs.RunLater(_host, change.SetResult);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class SimulatedLineRun : LineRun
         : base(world)
     {
         _cancellation = cancellation;
-        _hosts = new ProgramHosts(world, output, calls: null, guests: null, cancellation);
+        _hosts = new ProgramHosts(world, output, calls: null, cancellation);
         try
         {
             foreach (var id in cluster.Nodes) _hosts.Add(id, system.ProgramOf(cluster, id), names: "", FileSpace);
@@ -47,7 +47,7 @@ internal sealed class SimulatedLineRun : LineRun
 
     private protected override void Start(NodeId id, LineNode node)
     {
-        var (input, output) = (new ByteQueue(Machine), new LineBuffer());
+        var (input, output) = (new ByteQueue(), new LineBuffer());
         node.Connect(line => input.Send(Encoding.UTF8.GetBytes(line + "\n")), output);
         Machine.After(0, () => Start(id, node, input, output));
     }

@@ -5,15 +5,19 @@ internal static class SocketConstants
 {
     // socket(2), shutdown(2)
     public const int SOCK_STREAM = 1, SOCK_DGRAM = 2, SOCK_RAW = 3, SOCK_TYPE_MASK = 15, SOCK_CLOEXEC = 0x80000;
-    public const int SHUT_RD = 0, SHUT_WR = 1;
+    public const int SHUT_RD = 0, SHUT_WR = 1, SHUT_RDWR = 2;
 
     // socket(7), unix(7)
-    public const int SOL_SOCKET = 1, SO_TYPE = 3, SO_ERROR = 4, SO_SNDBUF = 7, SO_RCVBUF = 8, SO_LINGER = 13;
-    public const int SO_PEERCRED = 17, SO_ACCEPTCONN = 30, SO_PROTOCOL = 38, SO_DOMAIN = 39, SCM_RIGHTS = 1;
+    public const int SOL_SOCKET = 1, SO_REUSEADDR = 2, SO_TYPE = 3, SO_ERROR = 4, SO_BROADCAST = 6, SO_SNDBUF = 7;
+    public const int SO_RCVBUF = 8, SO_KEEPALIVE = 9, SO_PRIORITY = 12, SO_LINGER = 13, SO_REUSEPORT = 15;
+    public const int SO_PEERCRED = 17, SO_RCVTIMEO = 20, SO_SNDTIMEO = 21, SO_ACCEPTCONN = 30, SO_PROTOCOL = 38;
+    public const int SO_DOMAIN = 39, SCM_RIGHTS = 1;
 
-    // tcp(7), ipv6(7)
-    public const int IPPROTO_TCP = 6, IPPROTO_UDP = 17, IPPROTO_IPV6 = 41, IPV6_V6ONLY = 26;
-    public const int TCP_INFO = 11, TCP_ESTABLISHED = 1, TCP_LISTEN = 10;
+    // ip(7), ipv6(7), tcp(7)
+    public const int IPPROTO_IP = 0, IPPROTO_TCP = 6, IPPROTO_UDP = 17, IPPROTO_IPV6 = 41;
+    public const int IP_TOS = 1, IPV6_V6ONLY = 26, IPV6_TCLASS = 67;
+    public const int TCP_NODELAY = 1, TCP_MAXSEG = 2, TCP_KEEPIDLE = 4, TCP_KEEPINTVL = 5, TCP_KEEPCNT = 6;
+    public const int TCP_INFO = 11, TCP_QUICKACK = 12, TCP_USER_TIMEOUT = 18;
 
     // rtnetlink(7), netdevice(7)
     public const int NETLINK_ROUTE = 0, NLMSG_DONE = 3, NLM_F_MULTI = 2;
@@ -45,5 +49,6 @@ internal enum MessageFlags
     MSG_PEEK = 0x2,
     MSG_TRUNC = 0x20,
     MSG_DONTWAIT = 0x40,
+    MSG_WAITALL = 0x100,
     MSG_NOSIGNAL = 0x4000,
 }

@@ -1,3 +1,4 @@
+using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
@@ -25,11 +26,12 @@ internal sealed class ClusterRun : IDisposable
             Seed = cluster.Seed,
             Cluster = cluster.Hosts,
             CreateNode = id => new ProgramNode(() => _hosts!.Machine.After(0, () => Boot(id))),
-            Codec = MessageCodec.Combine(),
+            Codec = IpPacket.Codec,
             Plan = cluster.Plan,
             Latency = cluster.Latency,
         });
-        _hosts = new ProgramHosts(_world, cluster.Output, cluster.Calls, guests: null, cancellation);
+        _hosts = new ProgramHosts(_world, cluster.Output, cluster.Calls, cancellation);
+        _world.Observers.Translator = new ProgramTraffic(_world.Observers).Translate;
         if (cluster.Observer is { } observer) _world.Observe(observer);
     }
 

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
-using Faultline.Programs.Guests;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Worlds;
@@ -39,7 +38,6 @@ internal sealed class Machine(World world, CallLog log)
     private const int StopsPerTurn = 16;
 
     private readonly Prng _choices = world.Random("threads");
-    private readonly Prng _latencies = world.Random("loopback");
     private readonly Prng _random = world.Random("random");
     private readonly List<ProgramThread> _candidates = [];
     private int _threads;
@@ -58,13 +56,13 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets when the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
     public long RealStart { get; } = RealClock.Date - 1;
 
-    /// <summary>Gets what connects the programs with the other code of their world; null if there is none.</summary>
-    public GuestPrograms? Guests { get; init; }
+    /// <summary>Gets or sets what gives the programs their turns, if other code drives the world.</summary>
+    public WorldTurns? Turns { get; set; }
 
     /// <summary>Gets a hash of all that programs did and of all faults.</summary>
     public ulong Hash => StableHash.Mix(Log.Hash, World.Trace.Hash);
 
-    public LocalNetwork Network => field ??= new LocalNetwork(Guests);
+    public LocalNetwork Network { get; } = new();
 
     public FutexQueues Futexes => field ??= new FutexQueues(this);
 
@@ -100,13 +98,10 @@ internal sealed class Machine(World world, CallLog log)
 
     /// <summary>Does something at a time.</summary>
     public void At(long time, Action action) =>
-        World.Events.At(Math.Max((time + Tick - 1) / Tick, World.Events.Now), new WorldAction("program", Guests?.Step(action) ?? action));
+        World.Events.At(Math.Max((time + Tick - 1) / Tick, World.Events.Now), new WorldAction("program", Turns?.Step(action) ?? action));
 
     /// <summary>Does something after a time.</summary>
     public void After(long time, Action action) => At(Now + time, action);
-
-    /// <summary>Draws how long data takes from a host to itself.</summary>
-    public long DrawLoopback() => (5 + _latencies.Below(20)) * Microsecond;
 
     /// <summary>Draws random bytes.</summary>
     public byte[] RandomBytes(int count)
@@ -115,10 +110,6 @@ internal sealed class Machine(World world, CallLog log)
         for (var i = 0; i < bytes.Length; i += 8) BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(i), _random.NextUInt64());
         return bytes[..count];
     }
-
-    /// <summary>Finds the host with an address, as seen from another one.</summary>
-    public ProgramHost? FindHost(ProgramHost from, uint address) =>
-        address == 0 || address >> 24 == 127 ? from : Hosts.Find(host => host.Address == address);
 
     /// <summary>Runs programs until a condition holds.</summary>
     /// <param name="runner">Lets a thread run.</param>

@@ -1,8 +1,9 @@
-using System.Buffers.Binary;
 using Faultline.Programs.Files;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Sockets;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
@@ -13,6 +14,7 @@ internal sealed class ProgramHost : IDisposable
     private const int FirstPort = 32_768;
     private const int LastPort = 60_999;
 
+    private string _names;
     private int _port = FirstPort;
 
     /// <summary>Adds a host to a simulation.</summary>
@@ -26,7 +28,7 @@ internal sealed class ProgramHost : IDisposable
     public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesWrites, int fileSpace)
     {
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
-        Address = BinaryPrimitives.ReadUInt32BigEndian(ProgramCluster.AddressOf(id).GetAddressBytes());
+        (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
         var (name, hasTemporaryFiles) = (program.HostName ?? id.ToString(), program.NeedsTemporaryFiles(ProgramFile));
         Sandbox = MachineCheck.Result.RemedyForNamespaces is null
@@ -35,6 +37,9 @@ internal sealed class ProgramHost : IDisposable
         Unsynced = losesWrites ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
         Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
+        Stack.LoopsBackAtOnce = true;
+        Stack.Datagrams += (_, datagram) => machine.Network.Deliver(this, datagram);
+        machine.Network.Gateway?.Attach(this);
         machine.Hosts.Add(this);
         DateJumps = new DateJumps(this);
     }
@@ -55,8 +60,11 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets the full path of the program.</summary>
     public string ProgramFile { get; }
 
-    /// <summary>Gets or sets its IPv4 address, the first byte highest. It changes only between two programs.</summary>
-    public uint Address { get; set; }
+    /// <summary>Gets the network code of its kernel.</summary>
+    public NetworkStack Stack { get; }
+
+    /// <inheritdoc cref="NetworkStack.Address"/>
+    public uint Address => Stack.Address;
 
     public Sandbox Sandbox { get; }
 
@@ -79,10 +87,29 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets the next port for a program that does not care.</summary>
     public int DrawPort() => _port = _port == LastPort ? FirstPort : _port + 1;
 
-    /// <summary>A packet finds nobody, because a fault has ended the programs.</summary>
-    public void CountMiss()
+    /// <summary>Gets whether an IPv4 address is one of its own.</summary>
+    public bool Has(uint address) => address == 0 || address >> 24 == 127 || address == Address;
+
+    /// <summary>Finds the host that takes its packets for an IPv4 address; null if there is no route.</summary>
+    public NodeId? RouteTo(uint address) =>
+        Has(address) || Machine.Network.Gateway is not null ? Host.Id : Stack.FindHost(address);
+
+    /// <summary>Gets its own address in packets to another one.</summary>
+    public SocketAddress SourceFor(SocketAddress peer) =>
+        peer with { Ip = peer.IsLoopback || peer.Ip == 0 ? SocketAddress.Loopback : Address, Port = 0 };
+
+    /// <summary>Brings its kernel to the time of the programs, before a call uses the network.</summary>
+    public void CatchUp() => Stack.CatchUp(Machine.Now / Machine.Tick);
+
+    /// <summary>Writes the names that its programs can resolve now.</summary>
+    /// <param name="names">The names of hosts, as lines of <c>/etc/hosts</c>; null if they have not changed.</param>
+    public void WriteNames(string? names = null)
     {
-        if (Host.OutageEffects is [var effect, ..]) effect.Add(EffectUnit.MessagesDropped, 1);
+        _names = names ?? _names;
+        var own = $"{Endpoint.OfV4(Address, 0).ToIPEndPoint().Address} ";
+        var lines = _names.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Where(line => Stack.DnsOutages.Count == 0 || line.StartsWith(own, StringComparison.Ordinal));
+        Sandbox.WriteNames(string.Concat(lines.Select(static line => line + '\n')));
     }
 
     /// <summary>A thread that could run has to wait for the end of a pause.</summary>

@@ -1,6 +1,4 @@
-using Faultline.Programs.Guests;
 using Faultline.Programs.Tracing;
-using Faultline.Simulation.Clocks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Worlds;
 
@@ -24,17 +22,16 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="world">The world.</param>
     /// <param name="output">Takes what programs write to their logs.</param>
     /// <param name="calls">Takes a line for each system call; null for nobody.</param>
-    /// <param name="guests">Connects the programs with other code, whose date they then share; null for none.</param>
     /// <param name="cancellation">Ends the programs.</param>
+    /// <param name="epoch">The date on which the run begins, if other code in the world has one.</param>
     public ProgramHosts(
-        World world, Action<ProgramOutput> output, TextWriter? calls, GuestPrograms? guests,
-        CancellationToken cancellation)
+        World world, Action<ProgramOutput> output, TextWriter? calls, CancellationToken cancellation,
+        DateTimeOffset? epoch = null)
     {
         _output = output;
         Machine = new Machine(world, new CallLog(calls))
         {
-            Guests = guests,
-            Epoch = ((guests is null ? OwnEpoch : SimulatedClock.Epoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
+            Epoch = ((epoch ?? OwnEpoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
         };
         Runner = Do(() => new ThreadRunner(Machine, cancellation));
         world.Observe(this);
@@ -57,6 +54,8 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     {
         var host = new ProgramHost(Machine, id, program, names, MayLoseWrites(id), fileSpace);
         host.Host.HasRealFiles = true;
+        host.Stack.DnsChanged = () => Do(() => host.WriteNames());
+        if (host.Stack.DnsOutages.Count > 0) host.WriteNames();
         _programs.Add(id, new HostProgram(Machine, Runner, host, _output));
         return _programs[id];
     });
@@ -98,6 +97,6 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     }
 
     /// <summary>To follow unsynced writes costs time. Only other code can begin a fault that is not planned.</summary>
-    private bool MayLoseWrites(NodeId id) => Machine.Guests is not null || Machine.World.Plan.Faults.OfType<HostFault>()
+    private bool MayLoseWrites(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.OfType<HostFault>()
         .Any(fault => fault is PowerLossFault or IoErrorFault && fault.Nodes.Contains(id));
 }

@@ -24,11 +24,17 @@ internal sealed class WorldTurns(ProgramHosts hosts, Action changed)
     {
         hosts.Do(action);
         changed();
-        Arrange(Present);
+        Arrange();
     }
 
+    /// <summary>Turns what happens to programs at a time into a step of the world.</summary>
+    public Action Step(Action action) => () => Do(action);
+
+    /// <summary>Lets programs run as soon as the world's present step is over.</summary>
+    public void Arrange() => Arrange(Present);
+
     /// <summary>Lets programs run at a time, if nothing lets them run before.</summary>
-    public void Arrange(long time)
+    private void Arrange(long time)
     {
         if (time >= _nextTurn || _machine.Runnable.Count == 0) return;
         _nextTurn = time;

@@ -1,5 +1,6 @@
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
@@ -31,7 +32,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     {
         var isUnix = address.Family == AF_UNIX;
         if (isUnix && Machine.Network.Find<DatagramSocket>(Host, address) is null) return -address.Refusal;
-        if (!isUnix && Machine.Guests is null && Machine.FindHost(Host, address.Ip) is null) return -ENETUNREACH;
+        if (!isUnix && Host.RouteTo(address.Ip) is null) return -ENETUNREACH;
         Peer = address;
         BindFor(address);
         Machine.Network.Add(this);
@@ -53,29 +54,36 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
     public long Send(ProgramThread thread, ReadOnlySpan<Block> memory, SocketAddress to)
     {
         var isUnix = to.Family == AF_UNIX;
-        var host = isUnix ? Host : Machine.FindHost(Host, to.Ip);
-        if (host is null && Machine.Guests is null) return -ENETUNREACH;
+        if ((isUnix ? Host.Host.Id : Host.RouteTo(to.Ip)) is not { } peer) return -ENETUNREACH;
         if (isUnix && Machine.Network.Find<DatagramSocket>(Host, to) is null) return -to.Refusal;
         if (!isUnix) BindFor(to);
         Machine.Network.Add(this);
         var content = new byte[Math.Min(Length(memory), MaxBytes)];
         if (thread.Tracee.Gather(memory, content) < 0) return -EFAULT;
         Machine.Log.Add(content);
-        var from = Own;
-        if (isUnix) Arrive();
-        else if (Machine.Guests is { } guests && host != Host) guests.Send(Host, Own.Port, to, content);
-        else new Route(Machine, Host, host!).SendOnce(new ProgramMessage(content), Arrive);
-        return content.Length;
+        if (isUnix)
+        {
+            Machine.Network.Find<DatagramSocket>(Host, to)?.Arrive(content, Own);
+            return content.Length;
+        }
 
-        void Arrive() => Machine.Network.Find<DatagramSocket>(host!, to)?.Arrive(content, from);
+        Host.CatchUp();
+        var addresses = (From: Host.SourceFor(to).ToEndpoint().Address, To: to.ToEndpoint().Address);
+        Host.Stack.Send(peer, new Datagram(Own.Port, to.Port, content) { FromAddress = addresses.From, ToAddress = addresses.To });
+        Host.Stack.Flush();
+        return content.Length;
     }
 
     /// <summary>A message has arrived.</summary>
     public void Arrive(byte[] content, SocketAddress from)
     {
         _arrived.Enqueue((content, from));
-        Notify();
+        NotifyFromOutside();
     }
 
     protected override void Close() => Machine.Network.Remove(this);
+
+    /// <summary>Gives the socket an address if the program has not chosen one.</summary>
+    private void BindFor(SocketAddress peer) =>
+        Own = (Own.Ip != 0 ? Own : Host.SourceFor(peer).As(Family)) with { Port = Own.Port != 0 ? Own.Port : Host.DrawPort() };
 }

@@ -1,13 +1,22 @@
-using Faultline.Programs.Guests;
 using Faultline.Programs.Machines;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>The network between the programs of a simulation.</summary>
-/// <param name="guests">The way to other code of the simulation; null if there is none.</param>
-internal sealed class LocalNetwork(GuestPrograms? guests)
+/// <summary>The sockets of programs that others can reach.</summary>
+internal sealed class LocalNetwork
 {
     private readonly List<SimulatedSocket> _bound = [];
+
+    /// <summary>Gets or sets what carries the packets that leave a host; null if the world's links do.</summary>
+    public IGateway? Gateway { get; set; }
+
+    /// <summary>Gives a datagram to the socket at its address, if there is one.</summary>
+    public void Deliver(ProgramHost host, Datagram datagram)
+    {
+        if (SocketAddress.Of(datagram.To(), AF_INET) is var to && host.Has(to.Ip))
+            Find<DatagramSocket>(host, to)?.Arrive(datagram.Bytes.ToArray(), SocketAddress.Of(datagram.From(), AF_INET));
+    }
 
     /// <summary>Finds who listens at an address.</summary>
     /// <typeparam name="T">The kind of socket.</typeparam>
@@ -22,7 +31,7 @@ internal sealed class LocalNetwork(GuestPrograms? guests)
     /// <param name="host">Its host.</param>
     /// <param name="port">The port; null for any.</param>
     public bool IsListening(ProgramHost host, int? port) => _bound.Exists(socket =>
-        socket is StreamSocket { IsReachable: true, Own: { Port: > 0, IsLoopback: false } own } && socket.Host == host
+        socket is InternetStream { IsReachable: true, Own: { Port: > 0, IsLoopback: false } own } && socket.Host == host
         && (port is null || own.Port == port));
 
     /// <summary>Gets whether a socket of the same kind has an address.</summary>
@@ -34,14 +43,14 @@ internal sealed class LocalNetwork(GuestPrograms? guests)
     public void Add(SimulatedSocket socket)
     {
         if (_bound.Contains(socket)) return;
-        if (IsFirst(socket)) guests?.Open(socket);
+        if (IsFirst(socket)) Gateway?.Change(socket, isOpen: true);
         _bound.Add(socket);
     }
 
     /// <summary>Removes a socket that has been closed.</summary>
     public void Remove(SimulatedSocket socket)
     {
-        if (_bound.Remove(socket) && IsFirst(socket)) guests?.Close(socket);
+        if (_bound.Remove(socket) && IsFirst(socket)) Gateway?.Change(socket, isOpen: false);
     }
 
     /// <summary>Gets whether others reach a port only through this socket.</summary>

@@ -14,13 +14,15 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
     public AddressFamily Family { get; } = family;
 
     /// <summary>Gets or sets the socket's own address.</summary>
-    public SocketAddress Own { get; set; } = new(family, 0, 0);
+    public virtual SocketAddress Own { get; set; } = new(family, 0, 0);
 
     /// <summary>Gets or sets the address of the other end.</summary>
-    public SocketAddress Peer { get; set; } = new(family, 0, 0);
+    public virtual SocketAddress Peer { get; set; } = new(family, 0, 0);
 
     /// <summary>Gets or sets whether an IPv6 socket refuses IPv4.</summary>
     public bool IsSixOnly { get; set; }
+
+    public SocketOptions Options { get; init; } = new();
 
     /// <summary>Gets its type, such as <c>SOCK_STREAM</c>.</summary>
     public abstract int Kind { get; }
@@ -37,22 +39,22 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
     /// <summary>Gets the last error, once.</summary>
     public virtual int TakeError() => 0;
 
+    public override long TimeoutOf(bool writes) => writes ? Options.SendTimeout : Options.ReceiveTimeout;
+
     /// <summary>Gives the socket an address of its own.</summary>
     /// <returns>Zero, or a negative error number.</returns>
-    public long Bind(SocketAddress address)
+    public virtual long Bind(SocketAddress address)
     {
-        if (address.Ip != 0 && Machine.FindHost(Host, address.Ip) != Host) return -EADDRNOTAVAIL;
+        if (address.Ip != 0 && !Host.Has(address.Ip)) return -EADDRNOTAVAIL;
         if (address.Port != 0 && Machine.Network.IsTaken(this, address)) return -EADDRINUSE;
         Own = address.As(Family) with { Port = address.Port == 0 ? Host.DrawPort() : address.Port };
         return 0;
     }
 
-    /// <summary>Gives the socket an address if the program has not chosen one.</summary>
-    /// <param name="peer">With whom it speaks.</param>
-    protected void BindFor(SocketAddress peer) => Own = Own with
+    /// <summary>A packet or a timer has changed the socket, perhaps while no program runs.</summary>
+    protected void NotifyFromOutside()
     {
-        Ip = Own.Ip != 0 ? Own.Ip : peer.IsLoopback ? peer.Ip : Host.Address,
-        IsSixLoopback = Own.IsSixLoopback || (Own.Ip == 0 && peer.IsSixLoopback),
-        Port = Own.Port != 0 ? Own.Port : Host.DrawPort(),
-    };
+        Notify();
+        Machine.Turns?.Arrange();
+    }
 }

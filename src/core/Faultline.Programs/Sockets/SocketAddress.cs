@@ -3,6 +3,7 @@ using System.Text;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
@@ -31,6 +32,15 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
 
     /// <summary>Whether the address is this host's own, which no other host can reach.</summary>
     public bool IsLoopback => Ip >> 24 == 127;
+
+    /// <summary>Gets an address of the network as a socket of a family shows it.</summary>
+    public static SocketAddress Of(Endpoint endpoint, AddressFamily family) => endpoint.Address == UInt128.One
+        ? new(family, Loopback, endpoint.Port, IsSixLoopback: true)
+        : new(family, endpoint.V4, endpoint.Port);
+
+    /// <summary>Gets it as an address of the network.</summary>
+    public Endpoint ToEndpoint() =>
+        IsSixLoopback ? new(1, Port) : Ip == 0 && Family == AF_INET6 ? new(0, Port) : Endpoint.OfV4(Ip, Port);
 
     /// <summary>Reads an address from a program's memory, and finds the file that it names.</summary>
     public static SocketAddress Read(ProgramThread thread, ulong address, ulong length)

@@ -88,6 +88,12 @@ public enum EffectUnit
 
     /// <summary>Downtime, summed over all hosts, in ticks of 100 ns.</summary>
     TicksDown,
+
+    /// <summary>Connections that were reset.</summary>
+    ConnectionsReset,
+
+    /// <summary>Lookups of names that failed.</summary>
+    LookupsFailed,
 }
 
 /// <summary>The measured effect of a fault.</summary>
@@ -101,6 +107,8 @@ public sealed class FaultEffect
         (EffectUnit.MessagesDelayed, "message(s) delayed"),
         (EffectUnit.MessagesCorrupted, "message(s) corrupted"),
         (EffectUnit.MessagesMisrouted, "hop(s) the wrong way"),
+        (EffectUnit.ConnectionsReset, "connection(s) reset"),
+        (EffectUnit.LookupsFailed, "lookup(s) of names failed"),
         (EffectUnit.BytesLost, "byte(s) of unsynced writes lost"),
         (EffectUnit.Restarts, "restart(s)"),
         (EffectUnit.Joins, "joined"),

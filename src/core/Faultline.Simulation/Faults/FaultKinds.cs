@@ -118,6 +118,9 @@ public static class FaultKinds
         {
             Needs = HostFeatures.Routers,
         },
+        Connection(ConnectionResetFault.Name, "connections are reset while they carry data", ConnectionResetFault.Draw),
+        Connection(IdleTimeoutFault.Name, "a firewall forgets idle connections and drops their packets", IdleTimeoutFault.Draw),
+        Connection(DnsOutageFault.Name, "names do not resolve", DnsOutageFault.Draw),
         new(CrashFault.Name, "node", "a process crashes and restarts", CrashFault.Draw)
         {
             MeanPause = TimeSpan.FromSeconds(25),
@@ -235,6 +238,10 @@ public static class FaultKinds
         var guess = Spelling.Nearest(name, names) is { } nearest ? $" did you mean {nearest}?" : "";
         return $"there are no faults \"{name}\":{guess} there are {string.Join(", ", names)}";
     }
+
+    /// <summary>These are in no older profile, so that a seed keeps its faults.</summary>
+    private static FaultKind Connection(string name, string summary, Func<FaultDraw, Fault?> draw) =>
+        new(name, "connections", summary, draw) { Longest = TimeSpan.FromSeconds(20), InAll = static _ => false };
 
     private static FaultKind Byzantine(string name, string summary, Func<FaultDraw, Fault?> draw) => Lie(name, Lies, summary, draw);
 

@@ -23,6 +23,12 @@ internal sealed class Link(LatencyDistribution latency, Prng random)
     /// <summary>Whether a fault blocks the link.</summary>
     public bool IsCut => CutBy() is not null;
 
+    /// <summary>Whether a fault can lose, delay or change messages.</summary>
+    public bool IsImpaired => _impairments is { Count: > 0 };
+
+    /// <summary>Whether its bandwidth is limited.</summary>
+    public bool HasQueues => _queues is { Count: > 0 };
+
     /// <summary>Decides a message's fate on this link.</summary>
     /// <param name="now">The time at which the link gets it, in ticks.</param>
     /// <param name="bytes">The message's size.</param>
@@ -30,7 +36,7 @@ internal sealed class Link(LatencyDistribution latency, Prng random)
     /// <param name="message">The message, for faults that look at its type.</param>
     /// <returns>The fate.</returns>
     public Passage Carry(long now, int bytes, bool mayCopy = true, Message? message = null) =>
-        _queues is not { Count: > 0 } && _impairments is not { Count: > 0 }
+        !HasQueues && !IsImpaired
             ? new Passage(latency.Draw(Random), CopyDelay: -1)
             : CarryPastObstacles(now, bytes, mayCopy, message);
 

@@ -2,6 +2,7 @@ using Faultline.Simulation.Clocks;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Lies;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Simulation.Worlds;
 
@@ -24,6 +25,9 @@ internal sealed class Host(NodeId id, int index, SimulatedDisk disk)
     public bool HasRealFiles { get; set; }
 
     public SimulatedClock Clock { get; } = new();
+
+    /// <summary>The network code of its kernel; null until something needs it.</summary>
+    public NetworkStack? Stack { get; set; }
 
     /// <summary>The node, or null while the host is down.</summary>
     public Node? Node { get; set; }

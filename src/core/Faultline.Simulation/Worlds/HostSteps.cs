@@ -3,6 +3,7 @@ using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Tracing;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Simulation.Worlds;
 
@@ -15,6 +16,7 @@ internal sealed class HostSteps
     private readonly EventQueue _events;
     private readonly Trace _trace;
     private readonly MessagePath _messages;
+    private readonly bool _carriesPackets;
     private long _timerSettings;
     private long _floodRequests;
 
@@ -22,6 +24,7 @@ internal sealed class HostSteps
     {
         (_world, _options, _observers) = (world, options, observers);
         (_events, _trace, _messages) = (world.Events, world.Trace, world.Messages);
+        _carriesPackets = options.Codec == IpPacket.Codec;
         if (options.Service is null) return;
         foreach (var place in world.Hosts.NodePlaces) ProcessorOf(world.Hosts[place]);
     }
@@ -62,6 +65,7 @@ internal sealed class HostSteps
     /// <summary>Handles an event of a host; false if it was put off and nothing has happened.</summary>
     public bool Handle(Host host, in WorldEvent item)
     {
+        if (_carriesPackets && item.Kind == WorldEventKind.Message) return TakePacket(host, item);
         if (host.PausedUntil > _events.Now)
         {
             Invariant.Holds(host.IsUp, $"a pause ends with its process: {host.Id} is down and paused");
@@ -73,6 +77,33 @@ internal sealed class HostSteps
 
         if (host.Processor is { } processor && host.IsUp) return Process(host, processor, item);
         return Take(host, item);
+    }
+
+    /// <summary>Gives a packet to the host's kernel, which needs power and no process.</summary>
+    private bool TakePacket(Host host, in WorldEvent item)
+    {
+        _trace.BeginEvent(_events.Now, item, item.Digest);
+        if (host.BlackOuts > 0)
+        {
+            _world.Outages.Miss(host, item);
+        }
+        else if (Arrive(host, item) is IpPacket packet)
+        {
+            if (host.OutageEffects is [var outage, ..] && packet is not Segment { IsBare: true })
+                outage.Add(EffectUnit.MessagesDropped, 1);
+            NetworkStack.Of(_world, host.Id).Receive(_world.Hosts[item.Source].Id, packet);
+        }
+
+        return true;
+    }
+
+    /// <summary>Counts and reports the message of an event; null if its receiver drops it.</summary>
+    private Message? Arrive(Host host, in WorldEvent item)
+    {
+        if (_messages.Read(item) is not { } message) return null;
+        _messages.Counters.Delivered++;
+        _observers.Tell(TraceKind.Arrived, host.Id, _world.Hosts[item.Source].Id, item.Number, message);
+        return message;
     }
 
     /// <summary>
@@ -182,15 +213,13 @@ internal sealed class HostSteps
                 node.OnStart(context);
                 break;
             case WorldEventKind.Message:
-                if (_messages.Read(item) is not { } message) break;
-                _messages.Counters.Delivered++;
-                _observers.Tell(TraceKind.Arrived, host.Id, _world.Hosts[item.Source].Id, item.Number, message);
-                node.OnMessage(context, _world.Hosts[item.Source].Id, message);
+                if (Arrive(host, item) is { } message) node.OnMessage(context, _world.Hosts[item.Source].Id, message);
                 break;
             case WorldEventKind.Leave:
                 node.OnLeave(context);
                 break;
             case WorldEventKind.Wake:
+                host.Stack?.Flush();
                 break;
             case WorldEventKind.Timer:
                 if (!host.HasSet(item)) break;

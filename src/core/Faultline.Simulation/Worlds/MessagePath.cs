@@ -17,6 +17,10 @@ internal sealed class MessagePath(
     private ulong _digest;
     private long _sent;
     private bool _someLied;
+    private Middlebox[] _middleboxes = [];
+
+    /// <summary>The earliest arrival of the message that is being sent, and then its arrival.</summary>
+    private long _arrival;
 
     public NetworkCounters Counters => network.Counters;
 
@@ -42,6 +46,28 @@ internal sealed class MessagePath(
         var honest = new Sending(host.Id, to, message);
         if (!host.HasLies || to == host.Id) Send(host, honest);
         else SendLies(host, honest);
+    }
+
+    /// <summary>Sends a message that does not arrive before a time, unless a fault or a router reorders it.</summary>
+    /// <returns>That time for the next message of the same connection.</returns>
+    public long SayInOrder(Host host, NodeId to, Message message, long notBefore)
+    {
+        var keepsOrder = network.Routing is null && !network.Carrier(host.Index, hosts.PlaceOf(to)).IsImpaired;
+        _arrival = keepsOrder ? Math.Max(notBefore, 1) : 0;
+        Say(host, to, message);
+        (notBefore, _arrival) = (Math.Max(notBefore, _arrival), 0);
+        return notBefore;
+    }
+
+    /// <summary>Whether the path between two hosts neither loses messages nor takes longer for a large one.</summary>
+    public bool IsClear(Host host, NodeId to) => network.Routing is null
+        && network.Carrier(host.Index, hosts.PlaceOf(to)) is { IsImpaired: false, HasQueues: false };
+
+    /// <summary>Puts a middlebox on all paths. The returned action removes it.</summary>
+    public Action Install(Middlebox middlebox)
+    {
+        _middleboxes = [.. _middleboxes, middlebox];
+        return () => _middleboxes = [.. _middleboxes.Where(other => !ReferenceEquals(other, middlebox))];
     }
 
     public void Send(Host host, in Sending sending)
@@ -70,6 +96,13 @@ internal sealed class MessagePath(
         {
             // The signature is not that of the name.
             Lose(host.Index, to, number, LossReason.Forged, to);
+            return;
+        }
+
+        foreach (var middlebox in _middleboxes)
+        {
+            if (!middlebox(host, hosts[to], message)) continue;
+            Lose(host.Index, to, number, LossReason.BlackHole, host.Index);
             return;
         }
 
@@ -220,7 +253,9 @@ internal sealed class MessagePath(
 
     private void Deliver(int from, int to, long delay, long number, ulong digest, object payload)
     {
-        ref var item = ref events.Push(events.Now + delay);
+        var time = events.Now + delay;
+        if (_arrival > 0) time = _arrival = Math.Max(time, _arrival);
+        ref var item = ref events.Push(time);
         item.Kind = WorldEventKind.Message;
         item.Source = from;
         item.Target = to;

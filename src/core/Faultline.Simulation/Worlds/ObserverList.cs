@@ -13,6 +13,9 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
 
     public IReadOnlyList<WorldObserver> All => _all;
 
+    /// <summary>Gets or sets what turns each step into those that observers get; null to leave them as they are.</summary>
+    public Action<TraceEntry>? Translator { get; set; }
+
     /// <summary>Whether any observer wants steps of a kind. If none does, nothing is prepared for <see cref="Tell"/>.</summary>
     public bool Want(TraceKind kind) => _tracers[(int)kind].Length > 0;
 
@@ -47,8 +50,13 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
     /// <summary>Notifies observers that subscribe to every step.</summary>
     public void Tell(TraceKind kind, NodeId host, NodeId peer = default, long number = 0, object? what = null)
     {
-        var tracers = _tracers[(int)kind];
-        if (tracers.Length > 0) TellTracers(tracers, kind, host, peer, number, what);
+        if (Want(kind)) TellTracers(kind, host, peer, number, what);
+    }
+
+    /// <summary>Gives a step to the observers that want it, past the <see cref="Translator"/>.</summary>
+    public void Show(in TraceEntry entry)
+    {
+        foreach (var tracer in _tracers[(int)entry.Kind]) tracer.OnTrace(entry);
     }
 
     /// <summary>Reports a step that a host takes by itself. For a twin, only messages are reported.</summary>
@@ -58,10 +66,11 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
     }
 
     /// <summary>A separate method, so that the code that runs for every step is short enough to be inlined.</summary>
-    private void TellTracers(WorldObserver[] tracers, TraceKind kind, NodeId host, NodeId peer, long number, object? what)
+    private void TellTracers(TraceKind kind, NodeId host, NodeId peer, long number, object? what)
     {
         var entry = new TraceEntry(trace.Events, new TimeSpan(events.Now), kind, host, peer, number, what);
-        foreach (var tracer in tracers) tracer.OnTrace(entry);
+        if (Translator is { } translate) translate(entry);
+        else Show(entry);
     }
 
     public void Said(NodeId node, in NodeEvent nodeEvent)

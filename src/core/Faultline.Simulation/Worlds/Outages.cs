@@ -18,6 +18,7 @@ internal sealed class Outages(HostKernel? kernel, EventQueue events, HostTable h
         var outage = new Outage(effect, events.Now, losesPower);
         _present.Add(outage);
         if (losesPower) host.BlackOuts++;
+        if (losesPower) host.Stack?.LosePower();
         host.OutageEffects.Add(effect);
         if (host.Node is { } node) End(host, node, outage);
         return () =>

@@ -12,8 +12,8 @@ namespace Faultline.Testing.Hosts;
 /// </remarks>
 internal sealed class HostProcess : Node
 {
-    /// <summary>A connection waits for an acknowledgement; the id is its number.</summary>
-    public static readonly TimerKind Retransmission = new("retransmission");
+    /// <summary>Sockets have changed while the process was paused or busy.</summary>
+    public static readonly TimerKind NetworkNews = new("network");
 
     /// <summary>A timer of the host's code; the id is its number.</summary>
     public static readonly TimerKind Alarm = new("alarm");
@@ -27,7 +27,7 @@ internal sealed class HostProcess : Node
     {
         (Simulation, Host) = (simulation, host);
         Time = new HostTimeProvider(this);
-        Network = new NetworkStack(this, simulation.Options.Streams);
+        Network = new ProcessNetwork(this, simulation.Options.Streams);
         Files = new HostFiles(this);
         Applications = new Applications(this);
     }
@@ -38,7 +38,7 @@ internal sealed class HostProcess : Node
 
     public HostTimeProvider Time { get; }
 
-    public NetworkStack Network { get; }
+    public ProcessNetwork Network { get; }
 
     public HostFiles Files { get; }
 
@@ -83,16 +83,10 @@ internal sealed class HostProcess : Node
         Host.Begin(this);
     }
 
-    public override void OnMessage(NodeContext context, NodeId from, Message message)
-    {
-        Simulation.Turn = this;
-        Network.Receive(from, (Packet)message);
-    }
-
     public override void OnTimer(NodeContext context, TimerKey timer)
     {
         Simulation.Turn = this;
-        if (timer.Kind == Retransmission) Network.Ring(timer.Id);
+        if (timer.Kind == NetworkNews) Network.CatchUp();
         else if (_timers.TryGetValue(timer.Id, out var alarm)) alarm.Ring();
     }
 
@@ -129,7 +123,6 @@ internal sealed class HostProcess : Node
     /// <summary>Performs all recorded effects.</summary>
     public void Flush()
     {
-        Network.Settle();
         _isTouched = false;
         if (IsRunning) Simulation.World.Wake(Host.Id);
     }
@@ -157,6 +150,7 @@ internal sealed class HostProcess : Node
         if (Applications.AreStopping && Main is { IsCompleted: false })
             Simulation.Log.AddError(Host.Name, "killed: the process had not ended in the time that it has to shut down", null);
         IsRunning = false;
+        Network.CloseAll();
         Host.End(this);
     }
 

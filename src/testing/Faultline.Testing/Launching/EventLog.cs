@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
+using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
-using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Launching;
 
@@ -87,7 +87,7 @@ internal sealed class EventLog(Action<string>? print = null) : WorldObserver
     /// <summary>Describes the subject of a step.</summary>
     public static string What(in TraceEntry entry) => entry.What switch
     {
-        Packet { Bytes.Length: > 0 } packet => $"{packet}: {Shown(packet.Bytes.Span)}",
+        IpPacket { Bytes.Length: > 0 } packet => $"{packet}: {Shown(packet.Bytes.Span)}",
         StorageCompletion done => $"{done.Request} of {done.File}: {done.Status}",
         Fault fault => $"{fault.Kind} {fault.Where}",
         { } what => what.ToString() ?? "",

@@ -1,3 +1,4 @@
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
 
@@ -38,14 +39,15 @@ public sealed class DatagramSocket : IDisposable
     public void Send(string host, int port, ReadOnlySpan<byte> bytes)
     {
         Driver.MustBeHere();
-        Send(_process.Simulation.Resolve(host)[0].Id, port, bytes);
+        var (peer, address) = _process.Network.Resolve(host)[0];
+        Send(peer, address with { Port = port }, bytes);
     }
 
-    internal void Send(NodeId host, int port, ReadOnlySpan<byte> bytes)
+    internal void Send(NodeId host, Endpoint address, ReadOnlySpan<byte> bytes)
     {
         ObjectDisposedException.ThrowIf(_isClosed, this);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(bytes.Length, MaxBytes);
-        _process.Network.Send(host, new Datagram(Port, port, bytes.ToArray()));
+        _process.Network.Send(host, address, Port, bytes);
     }
 
     /// <summary>Receives the next datagram. Only one call at a time.</summary>

@@ -3,15 +3,12 @@ using Faultline.Testing.Hosts;
 
 namespace Faultline.Testing.Networks;
 
-/// <summary>The operating system's behavior for dead processes: it resets their connections and refuses new ones.</summary>
+/// <summary>Gives a process its time to end. What a machine sends without one is up to its TCP.</summary>
 internal sealed class MachineKernel : HostKernel
 {
-    public override IEnumerable<(NodeId To, Message Message)> OnDied(Node node) => ((HostProcess)node).Network.Connections
-        .Where(static connection => !connection.IsClosing)
-        .Select(static connection => (connection.Key.Peer, (Message)connection.Farewell()));
+    public override IEnumerable<(NodeId To, Message Message)> OnDied(Node node) => [];
 
     public override TimeSpan PatienceFor(Node node) => ((HostProcess)node).Applications.Patience;
 
-    public override Message? OnMissed(Message message) =>
-        message is Segment segment && !segment.Kind.HasFlag(SegmentKind.Reset) ? segment.Refusal() : null;
+    public override Message? OnMissed(Message message) => null;
 }

@@ -1,4 +1,7 @@
 using System.Net;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
 
@@ -12,18 +15,26 @@ namespace Faultline.Testing.Networks;
 public sealed class SimulatedStream : Stream
 {
     private readonly HostProcess _process;
-    private readonly SimulatedConnection _connection;
+    private readonly TcpSocket _socket;
+    private readonly Signal _readable = new();
+    private readonly Signal _writable = new();
+    private Action? _gone;
+    private bool _isClosed;
 
-    internal SimulatedStream(HostProcess process, SimulatedConnection connection) => (_process, _connection) = (process, connection);
+    /// <summary>The error that has broken it. The kernel tells it once, and a stream with each call.</summary>
+    private TcpError _error;
 
-    /// <summary>The connection of this stream.</summary>
-    internal SimulatedConnection Connection => _connection;
+    internal SimulatedStream(HostProcess process, TcpSocket socket)
+    {
+        (_process, _socket, socket.Options.NoDelay) = (process, socket, true);
+        process.Network.Add(socket, Change, DescribeWait);
+    }
 
     /// <summary>This end.</summary>
-    public IPEndPoint LocalEndPoint => new(_process.Host.Address, _connection.Key.Port);
+    public IPEndPoint LocalEndPoint => Connection.Key.Local.ToIPEndPoint();
 
     /// <summary>The other end.</summary>
-    public IPEndPoint RemoteEndPoint => new(_process.Network.AddressOf(_connection.Key.Peer), _connection.Key.PeerPort);
+    public IPEndPoint RemoteEndPoint => Connection.Key.Remote.ToIPEndPoint();
 
     public override bool CanRead => true;
 
@@ -39,10 +50,14 @@ public sealed class SimulatedStream : Stream
         set => throw new NotSupportedException();
     }
 
+    private TcpConnection Connection => _socket.Connection!;
+
+    private string Peer => $"{_process.Network.NameOf(Connection.Peer)}:{Connection.Key.Remote.Port}";
+
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         Driver.MustBeHere();
-        return _connection.ReadAsync(buffer, cancellationToken);
+        return ReadCoreAsync(buffer, cancellationToken);
     }
 
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
@@ -51,7 +66,7 @@ public sealed class SimulatedStream : Stream
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
         Driver.MustBeHere();
-        return _connection.WriteAsync(buffer, cancellationToken);
+        return WriteCoreAsync(buffer, cancellationToken);
     }
 
     public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
@@ -61,14 +76,17 @@ public sealed class SimulatedStream : Stream
     public void CompleteWriting()
     {
         Driver.MustBeHere();
-        _connection.End();
+        _socket.Shutdown(reading: false, writing: true);
+        _process.Touch();
     }
 
     /// <summary>Resets the stream.</summary>
     public void Abort()
     {
         Driver.MustBeHere();
-        _connection.Abort();
+        Connection.Abort(TcpError.ECONNABORTED);
+        _process.Touch();
+        Change();
     }
 
     public override void Flush()
@@ -91,14 +109,96 @@ public sealed class SimulatedStream : Stream
         if (disposing && _process.IsRunning)
         {
             Driver.MustBeHere();
-            _connection.Close();
+            _isClosed = true;
+            _process.Network.Close(_socket);
+            _readable.Raise();
+            _writable.Raise();
         }
 
         base.Dispose(disposing);
     }
 
     /// <summary>Calls an action once when the other end has finished, even if some of its data is unread.</summary>
-    internal void WhenGone(Action gone) => _connection.WhenGone(gone);
+    internal void WhenGone(Action gone)
+    {
+        if (_socket.IsReadShut) gone();
+        else _gone = gone;
+    }
+
+    /// <summary>Connects a new stream. Unless that succeeds, it is closed.</summary>
+    internal async Task<TcpError> ConnectAsync(NodeId peer, Endpoint address, CancellationToken cancellation)
+    {
+        var error = TcpError.EINPROGRESS;
+        try
+        {
+            while ((error = _process.Network.Connect(_socket, peer, address)) is TcpError.EINPROGRESS or TcpError.EALREADY)
+                await _writable.WaitAsync(cancellation).ConfigureAwait(false);
+            return error;
+        }
+        finally
+        {
+            if (error != TcpError.None) _process.Network.Close(_socket);
+        }
+    }
+
+    /// <remarks>A read of nothing waits as well: that is how servers and handlers wait without a buffer.</remarks>
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    private async ValueTask<int> ReadCoreAsync(Memory<byte> target, CancellationToken cancellation)
+    {
+        ObjectDisposedException.ThrowIf(_isClosed, this);
+        while (true)
+        {
+            var isOver = _socket.Available == 0 && !Connection.Inbound.IsComplete;
+            if (IsDone(_socket.Receive(target.Span, peeks: false, out var count), isOver)) return count;
+            await _readable.WaitAsync(cancellation).ConfigureAwait(false);
+            if (_isClosed) throw Broken(TcpError.ECONNABORTED);
+        }
+    }
+
+    private async ValueTask WriteCoreAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
+    {
+        ObjectDisposedException.ThrowIf(_isClosed, this);
+        while (true)
+        {
+            IsDone(_socket.Send(bytes.Span, out var count), repeatsError: true);
+            bytes = bytes[count..];
+            if (bytes.IsEmpty) return;
+            await _writable.WaitAsync(cancellation).ConfigureAwait(false);
+            if (_isClosed) throw Broken(TcpError.ECONNABORTED);
+        }
+    }
+
+    /// <summary>Ends a read or a write.</summary>
+    /// <returns>False if it has to wait.</returns>
+    private bool IsDone(TcpError error, bool repeatsError)
+    {
+        if (_process.Network.Kernel.HasPackets) _process.Touch();
+        if (repeatsError && _error != TcpError.None) throw Broken(_error);
+        if (error is TcpError.None or TcpError.EAGAIN) return error == TcpError.None;
+        if (error != TcpError.EPIPE) _error = error;
+        throw Broken(error);
+    }
+
+    private void Change()
+    {
+        if (_socket.IsReadable) _readable.Raise();
+        if (_socket.IsWritable) _writable.Raise();
+        if (!_socket.IsReadShut || _gone is not { } gone) return;
+        _gone = null;
+        gone();
+    }
+
+    private string? DescribeWait()
+    {
+        var wait = _readable.IsWaiting ? "to read from"
+            : !_writable.IsWaiting ? null
+            : _socket.State == TcpState.SynSent ? "to be connected with"
+            : "for room to write to";
+        return wait is null ? null : $"waits {wait} {Peer}, from its port {_socket.Local.Port}";
+    }
+
+    private IOException Broken(TcpError error) =>
+        new($"the stream to {Peer} has ended", new SocketException((int)SocketErrors.Of(error)));
 
     private static NotSupportedException Blocking(string instead) =>
         new($"synchronous calls would block the simulation's only thread: use {instead}");

@@ -1,28 +1,25 @@
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Driving;
+using Faultline.Testing.Hosts;
 
 namespace Faultline.Testing.Networks;
 
 /// <summary>Accepts connections to a port of a host.</summary>
 public sealed class StreamListener : IDisposable
 {
-    private readonly NetworkStack _stack;
-    private readonly Queue<SimulatedStream> _waiting = new();
+    private readonly HostProcess _process;
+    private readonly TcpSocket _socket;
     private readonly Signal _came = new();
     private bool _isClosed;
 
-    internal StreamListener(NetworkStack stack, int port) => (_stack, Port) = (stack, port);
+    internal StreamListener(HostProcess process, TcpSocket socket)
+    {
+        (_process, _socket) = (process, socket);
+        process.Network.Add(socket, _came.Raise, () => _came.IsWaiting ? $"waits for connections at port {Port}" : null);
+    }
 
     /// <summary>The port.</summary>
-    public int Port { get; }
-
-    internal bool IsWaiting => _came.IsWaiting;
-
-    /// <summary>Called whenever a connection has arrived.</summary>
-    internal Action? Changed { get; set; }
-
-    internal bool HasConnections => _waiting.Count > 0;
-
-    internal bool IsFull => _waiting.Count >= _stack.Options.Backlog;
+    public int Port => _socket.Local.Port;
 
     /// <summary>Accepts the next connection. Only one call at a time.</summary>
     /// <param name="cancellation">Ends the wait.</param>
@@ -30,8 +27,8 @@ public sealed class StreamListener : IDisposable
     public async ValueTask<SimulatedStream?> AcceptAsync(CancellationToken cancellation = default)
     {
         Driver.MustBeHere();
-        while (_waiting.Count == 0 && !_isClosed) await _came.WaitAsync(cancellation).ConfigureAwait(false);
-        return _isClosed ? null : _waiting.Dequeue();
+        while (_socket.Waiting == 0 && !_isClosed) await _came.WaitAsync(cancellation).ConfigureAwait(false);
+        return _isClosed ? null : new SimulatedStream(_process, _socket.Accept()!);
     }
 
     /// <summary>Stops listening. Connections that were not accepted are reset.</summary>
@@ -40,18 +37,7 @@ public sealed class StreamListener : IDisposable
         if (_isClosed) return;
         Driver.MustBeHere();
         _isClosed = true;
-        _stack.Forget(this);
-        foreach (var stream in _waiting) stream.Abort();
+        _process.Network.Close(_socket);
         _came.Raise();
-    }
-
-    /// <summary>Accepts a connection if there is one.</summary>
-    internal SimulatedConnection? TryAccept() => _waiting.TryDequeue(out var stream) ? stream.Connection : null;
-
-    internal void Add(SimulatedStream stream)
-    {
-        _waiting.Enqueue(stream);
-        _came.Raise();
-        Changed?.Invoke();
     }
 }

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
-using Faultline.Testing.Networks;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Testing.Recording;
 
@@ -16,7 +16,7 @@ internal static class PacketWords
     private static readonly string[] Frames =
         ["data", "headers", "priority", "reset", "settings", "push", "ping", "go away", "window", "headers"];
 
-    public static string NameOf(Packet packet)
+    public static string NameOf(IpPacket packet)
     {
         var bytes = packet.Bytes.Span;
         if (bytes.IsEmpty && packet is Segment segment) return segment.Kind.ToString().ToLowerInvariant();

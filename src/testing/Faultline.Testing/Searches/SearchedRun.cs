@@ -5,8 +5,8 @@ using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Tracing;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Launching;
-using Faultline.Testing.Networks;
 
 namespace Faultline.Testing.Searches;
 
@@ -43,7 +43,7 @@ internal sealed record SearchedRun
     public required IReadOnlyList<SeenMoment> Moments { get; init; }
 
     /// <summary>Creates the observer of a run.</summary>
-    public static RunFeatures Observe() => new(static type => typeof(Packet).IsAssignableFrom(type)
+    public static RunFeatures Observe() => new(static type => typeof(IpPacket).IsAssignableFrom(type)
         ? new MessageShape(type.Name) { Fields = type == typeof(Segment) ? [Length, Port, Kind] : [Length, Port], Read = Read }
         : new MessageShape(type.Name) { Key = static operation => (operation as KvOperation)?.Key ?? "" });
 
@@ -85,7 +85,7 @@ internal sealed record SearchedRun
 
     private static void Read(object message, long[] fields)
     {
-        var packet = (Packet)message;
+        var packet = (IpPacket)message;
         (fields[0], fields[1]) = (packet.Bytes.Length, packet.ToPort);
         if (packet is Segment segment) fields[2] = (long)segment.Kind;
     }

@@ -61,7 +61,7 @@ internal sealed class DatagramEnd(HostProcess process, bool isV6) : MachineSocke
         if ((to ?? _remote) is not { } address) return NativeError.NoDestination;
         if (SocketTable.Find(Process, address) is not { } peer) return NativeError.Unreachable;
         if (_socket is null && Bind(Local) is not NativeError.Success and var error) return error;
-        _socket!.Send(peer, address.Port, bytes);
+        _socket!.Send(peer, SocketTable.EndpointOf(address), bytes);
         count = bytes.Length;
         return NativeError.Success;
     }

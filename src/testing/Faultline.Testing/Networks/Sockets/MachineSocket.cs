@@ -33,7 +33,7 @@ internal abstract class MachineSocket(HostProcess process, bool isV6)
     /// <summary>Whether closing resets the connection.</summary>
     public bool IsAbortive => Linger is { IsOn: not 0, Seconds: 0 };
 
-    /// <summary>The socket options that were set but have no effect in a simulation.</summary>
+    /// <summary>The socket options that were set, as they read back.</summary>
     public Dictionary<(int Level, int Name), byte[]> Options { get; } = [];
 
     /// <summary>The number by which the framework identifies it in readiness events; null if it does not want any.</summary>
@@ -75,10 +75,10 @@ internal abstract class MachineSocket(HostProcess process, bool isV6)
     public abstract void Close();
 
     /// <summary>Begins to accept connections.</summary>
-    public virtual NativeError Listen() => NativeError.NotSupported;
+    public virtual NativeError Listen(int backlog) => NativeError.NotSupported;
 
     /// <summary>Accepts a connection.</summary>
-    public virtual NativeError Accept(out MachineSocket? accepted)
+    public virtual NativeError Accept(out StreamSocket? accepted)
     {
         accepted = null;
         return NativeError.NotSupported;
@@ -92,11 +92,14 @@ internal abstract class MachineSocket(HostProcess process, bool isV6)
     {
     }
 
+    /// <summary>Sets an option of TCP.</summary>
+    public virtual NativeError SetOption(TcpOption option, int value) => NativeError.Success;
+
     /// <summary>Returns the last error and clears it.</summary>
     public virtual NativeError TakeError() => NativeError.Success;
 
     /// <summary>A host's address as this one sees it.</summary>
-    protected IPAddress AddressOf(NodeId host) => host == process.Host.Id ? IPAddress.Loopback : process.Network.AddressOf(host);
+    protected IPAddress AddressOf(NodeId host) => host == process.Host.Id ? IPAddress.Loopback : process.Simulation.HostOf(host).Address;
 
     /// <summary>Reports that an operation may have become possible.</summary>
     protected void Change() => SocketTable.Change(this);

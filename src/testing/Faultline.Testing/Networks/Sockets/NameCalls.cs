@@ -12,6 +12,7 @@ internal static unsafe class NameCalls
 {
     private const string Local = "localhost";
     private const int InterNetworkV6 = 23;
+    private const int TryAgain = 1;
     private const int NoSuchName = 5;
 
     /// <summary>Takes them over.</summary>
@@ -27,6 +28,7 @@ internal static unsafe class NameCalls
         return BlockingCalls.Do((Name: Marshal.PtrToStringUTF8((nint)name)!, family, Entry: (nint)entry), static (_, call) =>
         {
             if (SocketTable.Process() is not { } process) return Refuse(call.Name);
+            if (call.Name is not (Local or "") && process.Network.FailsToResolve(call.Name)) return TryAgain;
             if (Find(process, call.Name) is not { Length: > 0 } addresses) return Refuse(call.Name);
             if (call.family == InterNetworkV6) return NoSuchName;
             var entry = (Entry*)call.Entry;

@@ -1,4 +1,4 @@
-using System.Net.Sockets;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Testing.Networks.Sockets;
 
@@ -7,7 +7,10 @@ internal enum NativeError
 {
     Success = 0,
     AddressInUse = 0x10003,
+    AddressNotAvailable = 0x10004,
     WouldBlock = 0x10006,
+    Already = 0x10007,
+    Aborted = 0x1000D,
     Refused = 0x1000E,
     Reset = 0x1000F,
     NoDestination = 0x10011,
@@ -25,13 +28,22 @@ internal enum NativeError
 internal static class NativeErrors
 {
     /// <summary>The runtime's number of an error.</summary>
-    public static NativeError Of(SocketError error) => error switch
+    public static NativeError Of(TcpError error) => error switch
     {
-        SocketError.Success => NativeError.Success,
-        SocketError.WouldBlock => NativeError.WouldBlock,
-        SocketError.ConnectionRefused => NativeError.Refused,
-        SocketError.TimedOut => NativeError.TimedOut,
-        SocketError.Shutdown => NativeError.Ended,
+        TcpError.None => NativeError.Success,
+        TcpError.EAGAIN => NativeError.WouldBlock,
+        TcpError.EINVAL => NativeError.Invalid,
+        TcpError.EPIPE => NativeError.Ended,
+        TcpError.EADDRINUSE => NativeError.AddressInUse,
+        TcpError.EADDRNOTAVAIL => NativeError.AddressNotAvailable,
+        TcpError.ENETUNREACH => NativeError.Unreachable,
+        TcpError.ECONNABORTED => NativeError.Aborted,
+        TcpError.EISCONN => NativeError.IsConnected,
+        TcpError.ENOTCONN => NativeError.NotConnected,
+        TcpError.ETIMEDOUT => NativeError.TimedOut,
+        TcpError.ECONNREFUSED => NativeError.Refused,
+        TcpError.EALREADY => NativeError.Already,
+        TcpError.EINPROGRESS => NativeError.InProgress,
         _ => NativeError.Reset,
     };
 }

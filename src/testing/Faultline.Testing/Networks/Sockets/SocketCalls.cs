@@ -49,9 +49,9 @@ internal static unsafe class SocketCalls
             & Interception.Put("GetSocketErrorOption", (delegate* unmanaged<nint, int*, long>)&GetError)
             & Interception.Put("GetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
             & Interception.Put("SetSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
-            & Interception.Put("SetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetOption)
+            & Interception.Put("SetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int, long>)&SetRawOption)
             & Interception.Put("GetLingerOption", (delegate* unmanaged<nint, int*, long>)&GetLinger)
-            & Interception.Put("GetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetOption)
+            & Interception.Put("GetRawSockOpt", (delegate* unmanaged<nint, int, int, byte*, int*, long>)&GetRawOption)
             & Interception.Put("SetLingerOption", (delegate* unmanaged<nint, int*, long>)&SetLinger)
             & Interception.Put("SetReceiveTimeout", (delegate* unmanaged<nint, int, long>)&SetReceiveTimeout)
             & Interception.Put("SetSendTimeout", (delegate* unmanaged<nint, int, long>)&SetSendTimeout)
@@ -109,7 +109,7 @@ internal static unsafe class SocketCalls
         });
 
     [UnmanagedCallersOnly]
-    private static long Listen(nint number, int backlog) => On(number, 0, static (_, socket, _) => socket.Listen());
+    private static long Listen(nint number, int backlog) => On(number, backlog, static (_, socket, backlog) => socket.Listen(backlog));
 
     [UnmanagedCallersOnly]
     private static long Accept(nint number, byte* address, int* length, nint* accepted) => On(
@@ -119,7 +119,7 @@ internal static unsafe class SocketCalls
             while (error == NativeError.WouldBlock && Waits(me, socket, receives: true)) error = socket.Accept(out one);
             if (one is null) return error;
             *(nint*)call.Accepted = SocketTable.Add(one);
-            Write(one, one.Remote!, call.Address, call.Length);
+            Write(one, one.Origin, call.Address, call.Length);
             return NativeError.Success;
         });
 
@@ -251,24 +251,45 @@ internal static unsafe class SocketCalls
     });
 
     [UnmanagedCallersOnly]
-    private static long GetOption(nint number, int level, int name, byte* value, int* length) => On(
-        number, (level, name, Value: (nint)value, Length: (nint)length), static (_, socket, call) =>
+    private static long GetOption(nint number, int level, int name, byte* value, int* length) =>
+        ReadOption(number, level, name, value, length, isRaw: false);
+
+    [UnmanagedCallersOnly]
+    private static long GetRawOption(nint number, int level, int name, byte* value, int* length) =>
+        ReadOption(number, level, name, value, length, isRaw: true);
+
+    [UnmanagedCallersOnly]
+    private static long SetOption(nint number, int level, int name, byte* value, int length) =>
+        WriteOption(number, level, name, value, length, isRaw: false);
+
+    [UnmanagedCallersOnly]
+    private static long SetRawOption(nint number, int level, int name, byte* value, int length) =>
+        WriteOption(number, level, name, value, length, isRaw: true);
+
+    private static long ReadOption(nint number, int level, int name, byte* value, int* length, bool isRaw) => On(
+        number, (level, name, Value: (nint)value, Length: (nint)length, isRaw), static (_, socket, call) =>
         {
+            var known = TcpOptionCalls.Find(call.level, call.name, call.isRaw);
             var value = call is { level: SocketLevel, name: TypeOption }
                 ? BitConverter.GetBytes((int)socket.Type)
-                : socket.Options.GetValueOrDefault((call.level, call.name), new byte[sizeof(int)]);
+                : socket.Options.GetValueOrDefault(known?.Key ?? (call.level, call.name))
+                    ?? BitConverter.GetBytes(known?.Default ?? 0);
             var count = Math.Min(value.Length, *(int*)call.Length);
             value.AsSpan(0, count).CopyTo(new Span<byte>((void*)call.Value, count));
             *(int*)call.Length = count;
             return NativeError.Success;
         });
 
-    [UnmanagedCallersOnly]
-    private static long SetOption(nint number, int level, int name, byte* value, int length) => On(
-        number, (level, name, Value: (nint)value, length), static (_, socket, call) =>
+    private static long WriteOption(nint number, int level, int name, byte* value, int length, bool isRaw) => On(
+        number, (level, name, Value: (nint)value, length, isRaw), static (_, socket, call) =>
         {
-            socket.Options[(call.level, call.name)] = new ReadOnlySpan<byte>((void*)call.Value, call.length).ToArray();
-            return NativeError.Success;
+            var (value, known) = (new ReadOnlySpan<byte>((void*)call.Value, call.length).ToArray(),
+                TcpOptionCalls.Find(call.level, call.name, call.isRaw));
+            var error = known is not { Option: var option } ? NativeError.Success
+                : value.Length < sizeof(int) ? NativeError.Invalid
+                : socket.SetOption(option, BitConverter.ToInt32(value));
+            if (error == NativeError.Success) socket.Options[known?.Key ?? (call.level, call.name)] = value;
+            return error;
         });
 
     [UnmanagedCallersOnly]

@@ -1,4 +1,5 @@
 using System.Net;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
 
@@ -51,12 +52,15 @@ internal static class SocketTable
     /// <returns>The host; null if there is none, which makes the run fail.</returns>
     public static NodeId? Find(HostProcess process, IPEndPoint address)
     {
-        if (IPAddress.IsLoopback(address.Address) || address.Address.Equals(IPAddress.Any) || address.Address.Equals(IPAddress.IPv6Any))
-            return process.Host.Id;
-        if (process.Simulation.Find(address.Address) is { } host) return host.Id;
+        if (IsOwn(address.Address)) return process.Host.Id;
+        if (process.Network.Find(EndpointOf(address)) is { } host) return host;
         RealNetwork.Find($"a connection to {address}");
         return null;
     }
+
+    /// <summary>An address as the kernel has it. All that mean the host itself are one.</summary>
+    public static Endpoint EndpointOf(IPEndPoint address) =>
+        Endpoint.Of(IsOwn(address.Address) ? IPAddress.Loopback : address.Address, address.Port);
 
     /// <summary>Remembers that something may have become possible on a socket.</summary>
     public static void Change(MachineSocket socket)
@@ -72,4 +76,7 @@ internal static class SocketTable
         Changed.RemoveAt(0);
         return socket;
     }
+
+    private static bool IsOwn(IPAddress address) =>
+        IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
 }

@@ -1,118 +1,116 @@
 using System.Net;
 using System.Net.Sockets;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Hosts;
 
 namespace Faultline.Testing.Networks.Sockets;
 
-/// <summary>A socket for a stream, or for a listener.</summary>
-internal class StreamSocket(HostProcess process, bool isV6) : MachineSocket(process, isV6)
+/// <summary>A <see cref="TcpSocket"/> in the terms of the runtime.</summary>
+internal class StreamSocket : MachineSocket
 {
-    private SimulatedConnection? _connection;
-    private StreamListener? _listener;
-    private bool _isTold;
-    private bool _isDeaf;
+    private readonly TcpSocket _tcp;
+
+    public StreamSocket(HostProcess process, bool isV6, TcpSocket? accepted = null)
+        : base(process, isV6)
+    {
+        _tcp = accepted ?? process.Network.CreateSocket();
+        process.Network.Add(_tcp, Change);
+        if (accepted is not null) Local = accepted.Local.ToIPEndPoint();
+    }
 
     public override SocketType Type => SocketType.Stream;
 
-    public override IPEndPoint? Remote =>
-        _connection is { IsOpen: true, Key: var key } ? new IPEndPoint(AddressOf(key.Peer), key.PeerPort) : null;
+    public override IPEndPoint? Remote => _tcp.Remote?.ToIPEndPoint();
 
-    public override bool IsReadable => _isDeaf || (_listener?.HasConnections ?? _connection?.IsReadable == true);
+    /// <summary>The other end of an accepted socket, even if it has been reset since.</summary>
+    public IPEndPoint Origin => _tcp.Connection!.Key.Remote.ToIPEndPoint();
 
-    public override bool IsWritable => _connection?.IsWritable == true;
+    public override bool IsReadable => _tcp.IsReadable || _tcp.IsHungUp;
 
-    public override bool IsEnded => _connection?.IsEnded == true;
+    public override bool IsWritable => _tcp.IsWritable;
 
-    public override bool IsBroken => _connection is { Error: not SocketError.Success };
+    public override bool IsEnded => _tcp.IsReadShut;
 
-    public override int Available => _connection?.Unread ?? 0;
+    public override bool IsBroken => _tcp.HasError;
+
+    public override int Available => _tcp.Available;
+
+    /// <summary>The options that TCP follows.</summary>
+    protected TcpOptions Tcp => _tcp.Options;
 
     public override NativeError Bind(IPEndPoint address)
     {
-        var port = Process.Network.TryReserve(address.Port);
-        if (port == 0) return NativeError.AddressInUse;
-        Local = new IPEndPoint(address.Address, port);
-        return NativeError.Success;
+        var error = ProcessNetwork.Bind(_tcp, address.Port);
+        if (error == TcpError.None) Local = new IPEndPoint(address.Address, _tcp.Local.Port);
+        return NativeErrors.Of(error);
     }
 
-    public override NativeError Listen()
-    {
-        if (_listener is not null) return NativeError.Success;
-        if (Process.Network.TryReserve(Local.Port) is var port && port == 0) return NativeError.AddressInUse;
-        Local = new IPEndPoint(Local.Address, port);
-        _listener = Process.Network.Listen(port);
-        _listener.Changed = Change;
-        return NativeError.Success;
-    }
+    public override NativeError Listen(int backlog) =>
+        Local.Port == 0 && Bind(Local) is not NativeError.Success and var error
+            ? error
+            : NativeErrors.Of(_tcp.Listen(Math.Min(backlog, Process.Network.Backlog)));
 
-    public override NativeError Accept(out MachineSocket? accepted)
+    public override NativeError Accept(out StreamSocket? accepted)
     {
-        accepted = null;
-        if (_listener is null || _isDeaf) return NativeError.Invalid;
-        if (_listener.TryAccept() is not { } connection) return NativeError.WouldBlock;
-        var socket = CreateAccepted();
-        socket.Take(connection);
-        accepted = socket;
+        accepted = _tcp.Accept() is { } connection ? CreateAccepted(connection) : null;
+        if (accepted is null) return _tcp.State == TcpState.Listen ? NativeError.WouldBlock : NativeError.Invalid;
+        foreach (var (option, value) in Options) accepted.Options[option] = value;
         return NativeError.Success;
     }
 
     public override NativeError Connect(NodeId peer, IPEndPoint address)
     {
-        if (_connection is not null) return _connection.IsOpen ? NativeError.IsConnected : NativeError.InProgress;
-        Take(Process.Network.Connect(peer, address.Port));
-        return NativeError.InProgress;
+        var error = Process.Network.Connect(_tcp, peer, SocketTable.EndpointOf(address));
+        if (error == TcpError.EINPROGRESS) Local = _tcp.Local.ToIPEndPoint();
+        return NativeErrors.Of(error);
     }
 
     public override NativeError Receive(Span<byte> target, bool peeks, out int count, out IPEndPoint? from)
     {
-        (count, from) = (0, null);
-        if (_isDeaf) return NativeError.Success;
-        return _connection is null ? NativeError.NotConnected : NativeErrors.Of(_connection.TryRead(target, peeks, out count));
+        from = null;
+        return Finish(_tcp.Receive(target, peeks, out count));
     }
 
-    public override NativeError Send(ReadOnlySpan<byte> bytes, IPEndPoint? to, out int count)
-    {
-        count = 0;
-        return _connection is null ? NativeError.NotConnected : NativeErrors.Of(_connection.TryWrite(bytes, out count));
-    }
+    public override NativeError Send(ReadOnlySpan<byte> bytes, IPEndPoint? to, out int count) =>
+        Finish(_tcp.Send(bytes, out count));
 
     public override NativeError Shutdown(SocketShutdown how)
     {
-        if (_connection is null && _listener is null) return NativeError.NotConnected;
-        if (how is SocketShutdown.Receive or SocketShutdown.Both) _isDeaf = true;
-        if (how is SocketShutdown.Send or SocketShutdown.Both) _connection?.End();
         Change();
-        return NativeError.Success;
+        return Finish(_tcp.Shutdown(reading: how != SocketShutdown.Send, writing: how != SocketShutdown.Receive));
     }
 
-    public override NativeError TakeError()
-    {
-        if (_isTold || _connection is null) return NativeError.Success;
-        _isTold = _connection.Error != SocketError.Success;
-        return NativeErrors.Of(_connection.Error);
-    }
+    public override NativeError TakeError() => NativeErrors.Of(_tcp.TakeError());
 
     public override void Disconnect()
     {
-        _isDeaf = true;
-        _connection?.Abort();
+        _tcp.Connection?.Abort(TcpError.ECONNRESET);
+        if (_tcp.State == TcpState.Listen) _tcp.Disconnect();
+        Process.Touch();
         Change();
+    }
+
+    public override NativeError SetOption(TcpOption option, int value)
+    {
+        if (value <= 0 && option is TcpOption.KeepIdle or TcpOption.KeepInterval or TcpOption.KeepCount) return NativeError.Invalid;
+        TcpOptionCalls.Apply(_tcp.Options, option, value);
+        _tcp.Connection?.Proceed();
+        return Finish(TcpError.None);
     }
 
     public override void Close()
     {
-        _listener?.Dispose();
-        if (IsAbortive) _connection?.Abort();
-        else _connection?.Close();
+        if (IsAbortive) _tcp.Options.Linger = TimeSpan.Zero;
+        Process.Network.Close(_tcp);
     }
 
     /// <summary>Creates the socket of an accepted connection.</summary>
-    protected virtual StreamSocket CreateAccepted() => new(Process, IsV6);
+    protected virtual StreamSocket CreateAccepted(TcpSocket accepted) => new(Process, IsV6, accepted);
 
-    private void Take(SimulatedConnection connection)
+    /// <summary>Ends a call that may have sent something.</summary>
+    private NativeError Finish(TcpError error)
     {
-        _connection = connection;
-        Local = new IPEndPoint(connection.Key.Peer == Process.Host.Id ? IPAddress.Loopback : Process.Host.Address, connection.Key.Port);
-        connection.Changed = Change;
+        if (Process.Network.Kernel.HasPackets) Process.Touch();
+        return NativeErrors.Of(error);
     }
 }

@@ -1,12 +1,16 @@
 using System.Net;
+using Faultline.Simulation.Transport;
 using Faultline.Testing.Driving;
 using Faultline.Testing.Hosts;
 
 namespace Faultline.Testing.Networks.Sockets;
 
 /// <summary>A socket between processes of one machine, whose address is a path: a stream over the host's loopback.</summary>
-internal sealed class UnixSocket(HostProcess process) : StreamSocket(process, isV6: false)
+internal sealed class UnixSocket : StreamSocket
 {
+    public UnixSocket(HostProcess process, TcpSocket? accepted = null)
+        : base(process, isV6: false, accepted) => Tcp.NoDelay = true;
+
     /// <summary>The path that it was bound to or connected with; empty if there is none.</summary>
     public string Path { get; private set; } = "";
 
@@ -35,5 +39,5 @@ internal sealed class UnixSocket(HostProcess process) : StreamSocket(process, is
         base.Close();
     }
 
-    protected override StreamSocket CreateAccepted() => new UnixSocket(Process);
+    protected override StreamSocket CreateAccepted(TcpSocket accepted) => new UnixSocket(Process, accepted);
 }

@@ -1,0 +1,27 @@
+using Faultline.Simulation.Tracing;
+using Faultline.Simulation.Transport;
+using Faultline.Simulation.Worlds;
+
+namespace Faultline.Programs.Machines;
+
+/// <summary>Shows observers what programs send as <see cref="ProgramMessage"/>, without the packets of TCP itself.</summary>
+/// <param name="observers">The observers.</param>
+internal sealed class ProgramTraffic(ObserverList observers)
+{
+    /// <summary>The last packet that opens or closes a connection. It is shown if it turns out to be lost.</summary>
+    private TraceEntry? _hidden;
+
+    public void Translate(TraceEntry entry)
+    {
+        if (entry.Kind == TraceKind.Lost && _hidden is { } sent && sent.Number == entry.Number) observers.Show(sent);
+        if (entry.What is not IpPacket packet)
+        {
+            observers.Show(entry);
+        }
+        else if (ProgramMessage.Of(packet) is { } message)
+        {
+            if (!message.IsControl) observers.Show(entry with { What = message });
+            else if (entry.Kind == TraceKind.Sent) _hidden = entry with { What = message };
+        }
+    }
+}

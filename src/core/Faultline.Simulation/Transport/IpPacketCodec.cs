@@ -1,0 +1,57 @@
+using System.Buffers;
+using System.Diagnostics.CodeAnalysis;
+using static System.Buffers.Binary.BinaryPrimitives;
+
+namespace Faultline.Simulation.Transport;
+
+/// <summary>Encodes a packet: its kind, ports and addresses, the other fields of a segment, and the payload.</summary>
+internal sealed class IpPacketCodec : MessageCodec
+{
+    private const byte DatagramKind = 0xFF;
+    private const int DatagramHead = 37;
+    private const int SegmentHead = 65;
+
+    public override bool Knows(Message message) => message is IpPacket;
+
+    public override void Encode(Message message, ArrayBufferWriter<byte> output)
+    {
+        var packet = (IpPacket)message;
+        var segment = packet as Segment;
+        var length = segment is null ? DatagramHead : SegmentHead;
+        var head = output.GetSpan(length);
+        head[0] = segment is null ? DatagramKind : (byte)segment.Kind;
+        WriteUInt16LittleEndian(head[1..], (ushort)(packet.FromPort & ushort.MaxValue));
+        WriteUInt16LittleEndian(head[3..], (ushort)(packet.ToPort & ushort.MaxValue));
+        WriteUInt128LittleEndian(head[5..], packet.FromAddress);
+        WriteUInt128LittleEndian(head[21..], packet.ToAddress);
+        if (segment is not null)
+        {
+            WriteUInt64LittleEndian(head[37..], segment.Connection);
+            WriteInt64LittleEndian(head[45..], segment.Sequence);
+            WriteInt64LittleEndian(head[53..], segment.Acknowledged);
+            WriteInt32LittleEndian(head[61..], segment.Window);
+        }
+
+        output.Advance(length);
+        output.Write(packet.Bytes.Span);
+    }
+
+    public override bool TryDecode(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out Message? message)
+    {
+        message = null;
+        if (bytes.IsEmpty || bytes.Length < (bytes[0] == DatagramKind ? DatagramHead : SegmentHead)) return false;
+        var (fromPort, toPort) = (ReadUInt16LittleEndian(bytes[1..]), ReadUInt16LittleEndian(bytes[3..]));
+        IpPacket packet = bytes[0] == DatagramKind
+            ? new Datagram(fromPort, toPort, bytes[DatagramHead..].ToArray())
+            : new Segment(
+                fromPort, toPort, ReadUInt64LittleEndian(bytes[37..]), (SegmentKind)bytes[0],
+                ReadInt64LittleEndian(bytes[45..]), ReadInt64LittleEndian(bytes[53..]),
+                ReadInt32LittleEndian(bytes[61..]), bytes[SegmentHead..].ToArray());
+        message = packet with
+        {
+            FromAddress = ReadUInt128LittleEndian(bytes[5..]),
+            ToAddress = ReadUInt128LittleEndian(bytes[21..]),
+        };
+        return true;
+    }
+}
