@@ -25,15 +25,18 @@ public sealed class FormReaderTests
         Assert.Equal(forms, Read(text, isJson: true).Select(static form => form.ToString()));
 
     [Theory]
-    [InlineData("{:a", false, 1, 4, "a } is missing")]
+    [InlineData("{:a 1}\n{:a 1\n{:a 1}\n{:a 1}", false, 2, 1, "a } is missing")]
     [InlineData("{:a 1\n :b}", false, 2, 5, "a map has a key without a value")]
     [InlineData("[1\n2)", false, 2, 2, "expected `]`, but found `)`")]
-    [InlineData("\"abc", false, 1, 5, "a quotation mark is missing")]
+    [InlineData("\"abc\n\n", false, 1, 1, "a quotation mark is missing")]
     [InlineData("{:a \"\\q\"}", false, 1, 8, "`q` is not a valid escape character")]
     [InlineData("[1] 2", false, 1, 5, "unexpected text after the end")]
     [InlineData("{:a : }", false, 1, 6, "a keyword has no name")]
     [InlineData("""{"a" 1}""", true, 1, 6, "expected `:`, but found")]
     [InlineData("""{"a":1 "b":2}""", true, 1, 8, "expected `,`, but found")]
+    [InlineData("{\"a\":1\n\n{\"a\":2}", true, 1, 6, "expected `,` after this, but found `{` in line 3")]
+    [InlineData("{\"a\":\"x}\n{\"a\":2}", true, 1, 6, "expected `,` after this, but found `a` in line 2")]
+    [InlineData("[{:a 1\n{:a 2} {:a 3}\n]", false, 3, 1, "the bracket in line 1 is still open")]
     [InlineData("""{"a":yes}""", true, 1, 6, "`yes` is not a valid value")]
     [InlineData("""{"a":12kg}""", true, 1, 6, "`12kg` is not a valid number")]
     public void What_cannot_be_read_is_named_with_its_place(string text, bool isJson, int line, int column, string message)

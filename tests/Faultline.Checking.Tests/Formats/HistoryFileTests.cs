@@ -189,6 +189,61 @@ public sealed class HistoryFileTests
         Assert.Equal((TimeSpan.FromSeconds(1.25), TimeSpan.FromSeconds(1.75)), (entry.Invoked.Time, entry.Completed.Time));
     }
 
+    [Theory]
+    [InlineData("\"2026-03-01T08:00:05Z\"")]
+    [InlineData("\"2026-03-01 08:00:05Z\"")]
+    [InlineData("\"2026-03-01 08:00:05,000\"")]
+    [InlineData("\"2026-03-01 10:00:05+02\"")]
+    [InlineData("\"2026-03-01 02:30:05.0 -0530 IST\"")]
+    [InlineData("\"2026-03-01 08:00:05 UTC\"")]
+    [InlineData("1772352005000000000")]
+    public void Dates_count_from_the_first_one(string begun)
+    {
+        var file = Read($$"""
+            {"process":1,"type":"invoke","f":"put","key":"a","value":1,"time":{{begun}}}
+            {"process":1,"type":"ok","f":"put","key":"a","value":1,"time":"2026-03-01T08:00:06.5Z"}
+            """);
+
+        var entry = Assert.Single(file.History.Entries);
+        Assert.Equal(new DateTimeOffset(2026, 3, 1, 8, 0, 5, TimeSpan.Zero), file.Start);
+        Assert.Equal((TimeSpan.Zero, TimeSpan.FromSeconds(1.5)), (entry.Invoked.Time, entry.Completed.Time));
+    }
+
+    [Theory]
+    [InlineData(":f :put :key x :value 1", ":ok :f :put :key y :value 1", "the key `y`, but its invocation in line 1 has `x`")]
+    [InlineData(":f :put :key x :value 1", ":fail :f :put :key y", "the key `y`, but its invocation in line 1 has `x`")]
+    [InlineData(":f :put :key x :value 1", ":ok :f :get :key x", "the f `get`, but its invocation in line 1 has `put`")]
+    [InlineData(":f :read :value [1 nil]", ":ok :f :read :value [2 5]", "the key `2`, but its invocation in line 1 has `1`")]
+    [InlineData(":f :send :value [[:send 1 5]]", ":ok :f :send :value [[:send 2 [0 5]]]", "another log than its invocation in line 1")]
+    [InlineData(":f :put :key 1 :value 1", ":ok :f :put :key \"1\" :value true", null)]
+    [InlineData(":f :put :key x :value 1", ":ok :key nil", null)]
+    [InlineData(":f :read :value [1 nil]", ":info :f :read :value [:timeout 5]", null)]
+    public void A_completion_must_not_contradict_its_invocation(string invoked, string completed, string? complaint)
+    {
+        var error = Record.Exception(() => Read($"{{:process 0 :type :invoke {invoked}}}\n{{:process 0 :type {completed}}}"));
+
+        Assert.Equal(complaint is null ? null : 2, (error as HistoryFormatException)?.Line);
+        Assert.Contains(complaint ?? "", error?.Message ?? "", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_completion_in_a_log_of_etcd_has_the_function_of_its_invocation() => Assert.StartsWith(
+        "line 2: this completion has the f `:read`",
+        Assert.Throws<HistoryFormatException>(
+            () => Read("INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:read\t1")).Message,
+        StringComparison.Ordinal);
+
+    [Fact, Slow]
+    public void The_limits_of_an_operation_are_not_those_of_a_file()
+    {
+        var transaction = $$"""{"events":[["r",0,null]],"note":[{{string.Join(',', Enumerable.Repeat('0', 999))}}]}""";
+        var transactions = (Faultline.Model.Text.InputLimits.OperationValues / 1_000) + 1;
+
+        var file = Read($$"""{"data":[[{{string.Join(',', Enumerable.Repeat(transaction, transactions))}}]]}""");
+
+        Assert.Equal(transactions, file.History.Entries.Count);
+    }
+
     [Fact]
     public void A_file_may_have_comments_and_come_from_a_web_page() => Assert.Equal(
         ["process 3: get a -> 1"],

@@ -160,6 +160,21 @@ public sealed class AnomalyTests
         Assert.Contains(IsolationLevel.Serializable, result.Strongest);
     }
 
+    /// <summary>The unanswered transaction may have aborted. Only a cycle that remains without it is a cycle of writes.</summary>
+    [Theory]
+    [InlineData("ax1 rx21", "ax2 ax3", Verdict.Held)]
+    [InlineData("ax1 ay2|rx12 ry12", "ax2 ay1", Verdict.Held)]
+    [InlineData("ax1 ay2|ax3 ay1|rx123 ry12", "ax2", Verdict.Broken)]
+    public void Read_uncommitted_may_read_a_transaction_without_an_answer(string answered, string open, Verdict verdict)
+    {
+        var history = new Transactions().Unknown(1, open).Together(answered.Split('|'));
+
+        var result = history.Check(new TransactionOptions { Level = IsolationLevel.ReadUncommitted });
+
+        Assert.Equal(verdict, result.Result.Verdict);
+        Assert.Equal(Verdict.Broken, history.Check(new TransactionOptions { Level = IsolationLevel.ReadCommitted }).Result.Verdict);
+    }
+
     [Theory]
     [InlineData("ax1|ax1", "line 2: it appended 1 to x for the second time")]
     [InlineData("wx1|wx1", "line 2: it wrote x = 1 for the second time")]

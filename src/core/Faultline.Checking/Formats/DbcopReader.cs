@@ -9,11 +9,14 @@ namespace Faultline.Checking.Formats;
 /// </remarks>
 internal static class DbcopReader
 {
+    /// <summary>The whole file may be one object, with a list of sessions, each a list of transactions.</summary>
+    private const int TransactionDepth = 4;
+
     public static HistoryFile Read(TextScanner input)
     {
         var transactions = new List<(long Session, long Id, int Line, List<TransactionStep> Steps)>();
         var session = 0L;
-        foreach (var form in new FormReader(input, isJson: true).ReadAll())
+        foreach (var form in new FormReader(input, isJson: true, TransactionDepth).ReadAll())
         {
             var sessions = form.IsSequence ? [form]
                 : Field(form, "data")?.Items ?? throw form.Wrong("a dbcop history must have its sessions in \"data\"");

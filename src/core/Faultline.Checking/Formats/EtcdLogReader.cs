@@ -38,6 +38,13 @@ internal static class EtcdLogReader
                 continue;
             }
 
+            if (assembler.OpenOf(process) is { } open && !kind.SequenceEqual(KindOf(open.Operation)))
+            {
+                throw new HistoryFormatException(
+                    line, $"this completion has the f {Quote.Of(kind)}, but its invocation in line {open.Line} has "
+                    + $"{Quote.Of(KindOf(open.Operation))}: give each client a process of its own");
+            }
+
             var failedCas = type is ":fail" && kind is ":cas";
             var outcome = type switch
             {
@@ -56,6 +63,9 @@ internal static class EtcdLogReader
 
         return new HistoryFile(assembler.Build(), "porcupine-etcd", HasTimes: false, "cas-register");
     }
+
+    private static string KindOf(Operation operation) =>
+        operation is RegisterRead ? ":read" : operation is RegisterWrite ? ":write" : ":cas";
 
     private static Operation? OperationOf(ReadOnlySpan<char> kind, ReadOnlySpan<char> value, RecentStrings strings)
     {

@@ -8,16 +8,22 @@ namespace Faultline.Checking.Formats;
 /// Supports all EDN that Clojure prints. JSON must have its commas and colons, but may have comments that begin with <c>//</c> or <c>#</c>.
 /// Single quotes and <c>None</c> are Python's way to print the same. Lines that begin with a backtick come from a code block in Markdown.
 /// </remarks>
-internal sealed class FormReader(TextScanner input, bool isJson)
+/// <param name="input">The text.</param>
+/// <param name="isJson">Whether it is JSON.</param>
+/// <param name="operationDepth">The depth of the forms that <see cref="InputLimits"/> count as operations.</param>
+internal sealed class FormReader(TextScanner input, bool isJson, int operationDepth = 1)
 {
-    /// <summary>More than real histories need, and well within the stack size.</summary>
-    private const int MaxNested = 200;
-
     private const int End = -1;
 
     private readonly RecentStrings _strings = new();
     private readonly StringBuilder _text = new();
     private int _depth;
+
+    /// <summary>Where the current operation begins, and how much of it has been read.</summary>
+    private (int Line, int Values, int Characters) _operation;
+
+    /// <summary>Where the latest value begins, or the bracket that ends it. What is missing after it belongs there.</summary>
+    private (int Line, int Column) _latest;
 
     /// <summary>Reads all forms of the text or, if the text is a single collection, its items.</summary>
     public IEnumerable<Form> ReadAll()
@@ -25,8 +31,9 @@ internal sealed class FormReader(TextScanner input, bool isJson)
         if (!SkipBlanks()) yield break;
         if (input.Peek() is '[' or '(')
         {
+            var open = (input.Line, input.Column);
             var close = input.Read() == '[' ? ']' : ')';
-            for (var count = 0; !AtEnd(close, count); count++)
+            for (var count = 0; !AtEnd(open, close, count); count++)
                 if (TryRead() is { } form) yield return form;
             if (SkipBlanks()) throw Unreadable("unexpected text after the end of the collection: put all operations inside it");
             yield break;
@@ -40,7 +47,16 @@ internal sealed class FormReader(TextScanner input, bool isJson)
     public void Expect(char expected)
     {
         SkipBlanks();
-        if (input.Peek() != expected) throw Unreadable($"expected {Shown(expected)}, but found {Shown(input.Peek())}");
+        if (input.Peek() != expected)
+        {
+            var found = Shown(input.Peek());
+            throw input.Line == _latest.Line
+                ? Unreadable($"expected {Shown(expected)}, but found {found}")
+                : new HistoryFormatException(
+                    _latest.Line, _latest.Column, $"expected {Shown(expected)} after this, but found {found} in line "
+                    + $"{input.Line}: look for a missing comma, bracket or quotation mark");
+        }
+
         input.Read();
     }
 
@@ -69,8 +85,17 @@ internal sealed class FormReader(TextScanner input, bool isJson)
     private Form? TryRead()
     {
         if (!SkipBlanks()) throw Unreadable("unexpected end of the text: a value is missing");
-        if (++_depth > MaxNested) throw Unreadable($"values are nested more than {MaxNested} levels deep, which no valid operation is");
-        var (line, column) = (input.Line, input.Column);
+        var (line, column) = _latest = (input.Line, input.Column);
+        if (++_depth <= operationDepth) _operation = (line, 0, 0);
+        if (_depth > InputLimits.ValueDepth)
+            throw Unreadable($"values are nested more than {InputLimits.ValueDepth} levels deep, which no valid operation is");
+        if (++_operation.Values > InputLimits.OperationValues)
+        {
+            throw new HistoryFormatException(
+                _operation.Line, $"this operation has more than the limit of {Figures.Count(InputLimits.OperationValues)} "
+                + "values: look for a missing bracket, or record smaller values");
+        }
+
         var next = input.Peek();
         var form = next switch
         {
@@ -92,7 +117,7 @@ internal sealed class FormReader(TextScanner input, bool isJson)
     {
         input.Read();
         var items = new List<Form>();
-        while (!AtEnd(close, kind == FormKind.Map ? items.Count / 2 : items.Count))
+        while (!AtEnd((line, column), close, kind == FormKind.Map ? items.Count / 2 : items.Count))
         {
             if (TryRead() is not { } item) continue;
             items.Add(item);
@@ -103,7 +128,7 @@ internal sealed class FormReader(TextScanner input, bool isJson)
                 Expect(':');
             }
 
-            if (!isJson && AtEnd(close, 0)) throw Unreadable("a map has a key without a value");
+            if (!isJson && AtEnd((line, column), close, 0)) throw Unreadable("a map has a key without a value");
             items.Add(Read());
         }
 
@@ -111,11 +136,13 @@ internal sealed class FormReader(TextScanner input, bool isJson)
     }
 
     /// <summary>Checks for the end of the collection. In JSON, also reads the comma before the next item.</summary>
-    private bool AtEnd(char close, int count)
+    private bool AtEnd((int Line, int Column) open, char close, int count)
     {
-        if (!SkipBlanks()) throw Unreadable($"unexpected end of the text: a {close} is missing");
+        if (!SkipBlanks())
+            throw new HistoryFormatException(open.Line, open.Column, $"this bracket is never closed: a {close} is missing");
         if (input.Peek() == close)
         {
+            _latest = (input.Line, input.Column);
             input.Read();
             return true;
         }
@@ -127,8 +154,9 @@ internal sealed class FormReader(TextScanner input, bool isJson)
             if (input.Peek() == close) throw Unreadable($"JSON does not allow a comma before {Shown(close)}: remove it");
         }
 
-        if (input.Peek() is ']' or '}' or ')') throw Unreadable($"expected {Shown(close)}, but found {Shown(input.Peek())}");
-        return false;
+        if (input.Peek() is not (']' or '}' or ')')) return false;
+        throw Unreadable($"expected {Shown(close)}, but found {Shown(input.Peek())}"
+            + (open.Line == input.Line ? "" : $": the bracket in line {open.Line} is still open"));
     }
 
     private Form? Dispatched(int line, int column)
@@ -233,7 +261,7 @@ internal sealed class FormReader(TextScanner input, bool isJson)
     {
         _text.Clear();
         while (input.Peek() is var next && next != End && !char.IsWhiteSpace((char)next) && !IsDelimiter((char)next))
-            _text.Append((char)input.Read());
+            Append((char)input.Read());
         return Taken();
     }
 
@@ -242,6 +270,7 @@ internal sealed class FormReader(TextScanner input, bool isJson)
 
     private string Quoted()
     {
+        var (line, column) = (input.Line, input.Column);
         var quote = input.Read();
         _text.Clear();
         while (true)
@@ -249,14 +278,14 @@ internal sealed class FormReader(TextScanner input, bool isJson)
             switch (input.Read())
             {
                 case End:
-                    throw Unreadable("unexpected end of the text: a quotation mark is missing");
+                    throw new HistoryFormatException(line, column, "this text never ends: a quotation mark is missing");
                 case var unit when unit == quote:
                     return Taken();
                 case '\\':
-                    _text.Append(Escaped());
+                    Append(Escaped());
                     break;
                 case var unit:
-                    _text.Append((char)unit);
+                    Append((char)unit);
                     break;
             }
         }
@@ -292,6 +321,12 @@ internal sealed class FormReader(TextScanner input, bool isJson)
                 ? (char)unit
                 : throw Unreadable("\\u must be followed by four hexadecimal digits");
         }
+    }
+
+    private void Append(char unit)
+    {
+        if (++_operation.Characters > InputLimits.OperationBytes) throw InputLimits.LongLine(_operation.Line);
+        _text.Append(unit);
     }
 
     private string Taken()

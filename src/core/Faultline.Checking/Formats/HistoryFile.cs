@@ -10,6 +10,9 @@ public sealed record HistoryFile(History History, string Format, bool HasTimes, 
     /// <summary>Whether the initial values of registers are unknown. A read that returns nothing then proves nothing.</summary>
     public bool IsStartUnknown { get; init; }
 
+    /// <summary>The moment from which the times of the history count; null if the file has no dates.</summary>
+    public DateTimeOffset? Start { get; init; }
+
     /// <summary>Writes a value, such as <c>1.0</c> or <c>(1 2)</c>, in the form that equal values in this file have.</summary>
     /// <param name="value">The value as users write it.</param>
     /// <returns>The value as operations of the history have it.</returns>

@@ -1,9 +1,10 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Faultline.Checking.Formats;
 
 /// <summary>Reads timestamps as in RFC 3339, which may end after any part, as in Clojure's <c>#inst "2026-03"</c>.</summary>
-internal static class InstantText
+internal static partial class InstantText
 {
     private const int MaxDigits = 18;
 
@@ -20,11 +21,25 @@ internal static class InstantText
         : null;
 
     /// <summary>Reads a timestamp as nanoseconds since 1970; null if the text is not one.</summary>
-    public static decimal? NanosecondsOf(string text) => TryParse(text, out var second, out var fraction)
+    public static decimal? NanosecondsOf(string text) => TryParse(Standard(text), out var second, out var fraction)
         ? (1_000_000_000m * second.ToUnixTimeSeconds()) + (fraction.Length == 0
             ? 0
             : decimal.Parse($"0.{fraction}", CultureInfo.InvariantCulture) * 1_000_000_000m)
         : null;
+
+    /// <summary>Rewrites what Python, Go and SQL print, such as <c>2026-03-01 08:00:05,25 +0000 UTC</c>.</summary>
+    private static string Standard(string text)
+    {
+        if (Printed().Match(text) is not { Success: true, Groups: var parts }) return text;
+        var (hours, minutes) = (parts["hours"], parts["minutes"]);
+        var offset = hours.Success ? $"{hours.Value}:{(minutes.Success ? minutes.Value : "00")}" : "Z";
+        return $"{parts["date"].Value}T{parts["time"].Value.Replace(',', '.')}{offset}";
+    }
+
+    [GeneratedRegex(
+        @"^(?<date>[\d-]{10})[Tt ](?<time>[\d:.,]+) ?([Zz]|UTC|(?<hours>[+-]\d\d):?(?<minutes>\d\d)?( [A-Z]+)?)?$",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex Printed();
 
     /// <summary>Reads the whole seconds and the digits after them, which may be more than .NET's types hold.</summary>
     private static bool TryParse(string text, out DateTimeOffset second, out ReadOnlySpan<char> fraction)

@@ -27,11 +27,15 @@ internal static class LogWords
             StepsOf(call).Any(static step => step.Items[0].Name is "poll"));
     }
 
-    public static OperationResult ResultOf(OperationCall call, Operation asked)
+    public static OperationResult ResultOf(OperationCall call, Operation asked, int line)
     {
-        if (asked is LogAssign) return Done.Instance;
+        if (asked is not LogAccess access) return Done.Instance;
         var (sent, polled) = RecordsOf(call);
-        return new LogRecords(sent, polled);
+        var logs = access.Sends.Select(static record => record.Log).ToHashSet();
+        return sent.TrueForAll(record => logs.Contains(record.Log))
+            ? new LogRecords(sent, polled)
+            : throw call.Wrong($"this completion sends to another log than its invocation in line {line}: "
+                + "give each client a process of its own");
     }
 
     private static (List<LogRecord> Sent, List<LogRecord> Polled) RecordsOf(OperationCall call)

@@ -21,6 +21,12 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
 
     private const long NanosecondsPerTick = 100;
 
+    /// <summary>The fields of a line of Jepsen's text format: process, type, function, value and error.</summary>
+    private const int TextFields = 5;
+
+    /// <summary>Times from here to ten times as much count from 1970: they are dates from 2001 to 2286.</summary>
+    private static readonly TimeSpan EarliestDate = TimeSpan.FromSeconds(1_000_000_000);
+
     private readonly HistoryAssembler _assembler = new();
     private readonly Workload _workload = new();
     private readonly Recent<Operation> _operations = new();
@@ -29,7 +35,11 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
     /// <summary>The open operations without a process, by what their completions repeat. Those that are alike keep their order.</summary>
     private readonly Dictionary<Operation, Queue<HistoryEntry>> _withoutProcess = new(AskedOperation.Comparer);
 
+    /// <summary>The function and key of each process's latest invocation, which its completion must repeat.</summary>
+    private readonly Dictionary<int, (string? Name, Form? Key)> _invoked = [];
+
     private OperationWords _words = null!;
+    private TimeSpan _origin;
     private bool? _hasTimes;
     private TimeSpan _time;
     private (long Index, int Line)? _lastIndex;
@@ -47,7 +57,7 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         foreach (var form in new FormReader(input, isJson: false).ReadAll())
         {
             if (line.Count > 0 && line[0].Line != form.Line) yield return Complete();
-            line.Add(form);
+            if (line.Count < TextFields) line.Add(form);
         }
 
         if (line.Count > 0) yield return Complete();
@@ -82,6 +92,7 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         return new HistoryFile(_assembler.Build(), format, _hasTimes == true, model ?? _workload.Model)
         {
             IsStartUnknown = !_words!.SawAbsence,
+            Start = _origin > TimeSpan.Zero ? DateTimeOffset.UnixEpoch + _origin : null,
         };
 
         void Begin()
@@ -113,10 +124,34 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         var number = process.Kind == FormKind.Integer ? (int)process.Integer
             : int.TryParse(process.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var written) ? written
             : _assembler.NumberOf(process.Text);
-        if (map.TypeName == "invoke") _assembler.Invoke(map.Map.Line, number, at, Shared(_words.OperationOf(map.Call)));
+        if (map.TypeName == "invoke") Invoke(map, number, at);
         else if (_assembler.OpenOf(number) is { } open) Complete(map, open, at);
         else if (_words.MayLackInvocations && map.Call.IsTransaction) CompleteAlone(map, number, at);
         else _assembler.Complete(map.Map.Line, number, at, OutcomeOf(map), null);
+    }
+
+    private void Invoke(in OperationMap map, int process, HistoryMoment at)
+    {
+        var call = map.Call;
+        _assembler.Invoke(map.Map.Line, process, at, Shared(_words.OperationOf(call)));
+        _invoked[process] = (call.Name, _words.Unwrapped(call).Key);
+    }
+
+    /// <summary>A completion may leave out its function and key. Other ones show that the recorder mixes up clients.</summary>
+    private void CheckSame(in OperationMap map, HistoryEntry open)
+    {
+        if (!_invoked.Remove(open.Process, out var invoked)) return;
+
+        // Other completions may have an error in place of [key value].
+        var call = map.TypeName == "ok" ? _words.Unwrapped(map.Call) : map.Call;
+        if (call.Name is { } name && invoked.Name is { } asked && name != asked)
+            throw Mismatch(call, "f", name, asked);
+        if (call.Key is { IsNil: false } key && invoked.Key is { IsNil: false } own && key.ToString() != own.ToString())
+            throw Mismatch(call, "key", key.ToString(), own.ToString());
+
+        HistoryFormatException Mismatch(OperationCall call, string field, string got, string expected) => call.Wrong(
+            $"this completion has the {field} {Quote.Of(got)}, but its invocation in line {open.Line} has "
+            + $"{Quote.Of(expected)}: give each client a process of its own");
     }
 
     /// <summary>Without process numbers, a completion belongs to the first matching open operation.</summary>
@@ -151,7 +186,9 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
 
     private void Complete(in OperationMap map, HistoryEntry open, HistoryMoment at)
     {
+        CheckSame(map, open);
         var (line, outcome) = (map.Map.Line, OutcomeOf(map));
+
         // Records keep their offsets even if the client does not know whether its transaction was committed.
         var isKnown = outcome == OperationOutcome.Ok || (open.Operation is LogAccess && map.Value is { IsSequence: true });
         var result = isKnown ? _words.ResultOf(map.Call, open.Operation, open.Line) : null;
@@ -183,8 +220,9 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
 
         // Clocks of different threads may step back a little. Times in the history never do.
         var written = TimeOf(map.Time);
+        if (_hasTimes is null && written >= EarliestDate && written < 10 * EarliestDate) _origin = written.Value;
         _hasTimes ??= written is not null;
-        var time = _hasTimes == false ? TimeSpan.FromSeconds(_forms) : written ?? _time;
+        var time = _hasTimes == false ? TimeSpan.FromSeconds(_forms) : written - _origin ?? _time;
         if (time > _time) _time = time;
         return _assembler.Pass(map.Map.Line, IndicesPerForm * _forms, _time);
     }

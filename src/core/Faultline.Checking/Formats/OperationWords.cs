@@ -20,9 +20,12 @@ internal sealed class OperationWords(string? model, bool isKeyed)
     /// <summary>Whether completions without an invocation are allowed.</summary>
     public bool MayLackInvocations => model is "list-append" or "rw-register";
 
+    /// <summary>The call with its key, wherever the history writes keys.</summary>
+    public OperationCall Unwrapped(OperationCall call) => isKeyed ? call.Unwrapped : call;
+
     public Operation OperationOf(OperationCall call)
     {
-        if (isKeyed) call = call.Unwrapped;
+        call = Unwrapped(call);
         if (model == ScriptName) return Keyed(
             call, new ScriptOperation(call.F?.Name ?? throw call.Wrong("the operation needs an :f"), call.Value?.ToJson()));
         if (IsOfLog(call)) return LogWords.OperationOf(call);
@@ -43,7 +46,7 @@ internal sealed class OperationWords(string? model, bool isKeyed)
     /// <summary>The result of a completed operation; null if the completion does not contain it.</summary>
     public OperationResult? ResultOf(OperationCall call, Operation operation, int line)
     {
-        if (isKeyed) call = call.Unwrapped;
+        call = Unwrapped(call);
         if (operation is Transaction asked)
         {
             var result = _transactions.ResultOf(call);
@@ -55,7 +58,7 @@ internal sealed class OperationWords(string? model, bool isKeyed)
         var value = call.Value;
         return operation switch
         {
-            LogAccess or LogAssign => LogWords.ResultOf(call, operation),
+            LogAccess or LogAssign => LogWords.ResultOf(call, operation, line),
             ScriptOperation => new ScriptResult(value?.ToJson()),
             GenerateId => new GeneratedId(Needed(call)),
             Acquire when Field(value, "fence") is { Kind: FormKind.Integer } fence => new FencingToken(fence.Integer),

@@ -14,6 +14,9 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
     private readonly CycleSearch _search = new(graph, findings.Table, cancellation);
     private readonly HashSet<(LevelBase Base, SideOrder Order)> _broken = [];
 
+    /// <summary>Checks the history as if no transaction with an unknown outcome had committed; null if none was read.</summary>
+    public Lazy<LevelCheck>? Acknowledged { get; init; }
+
     /// <summary>Whether the cycles forbid a level.</summary>
     public bool Forbids(LevelBase level, SideOrder order) => _broken.Contains((level, order));
 
@@ -22,15 +25,15 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
 
     public void Check(SideOrder order)
     {
-        var side = EdgeKinds.Through | EdgeKinds.Key | order.Edges();
+        var side = SideOf(order);
         var (derivedWw, derivedRw) = (order.DerivedEdges() & EdgeKinds.AnyWw, order.DerivedEdges() & EdgeKinds.AnyRw);
-        var (ww, wr) = (EdgeKinds.Ww | side, EdgeKinds.Ww | EdgeKinds.Wr | side);
+        var wr = EdgeKinds.Ww | EdgeKinds.Wr | side;
         var (forward, rw) = (wr | derivedWw, EdgeKinds.Rw | derivedRw);
         var all = Components.Find(new PlainArcs(graph, forward | rw));
         if (order == SideOrder.None) Data = all;
         if (!all.AnyCyclic) return;
-        CheckPlain(AnomalyKind.G0, LevelBase.ReadUncommitted, order, EdgeKinds.Ww, ww);
-        CheckPlain(AnomalyKind.G1c, LevelBase.ReadCommitted, order, EdgeKinds.Wr, wr);
+        CheckWrites(order);
+        CheckCircularFlow(order, wr);
         if (order != SideOrder.RealTime)
         {
             CheckCausal(order, EdgeKinds.Wr | side, rw);
@@ -51,11 +54,34 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
                 fractures.Check(graph.Original[node]);
     }
 
-    private void CheckPlain(AnomalyKind kind, LevelBase level, SideOrder order, EdgeKinds first, EdgeKinds rest)
+    private static EdgeKinds SideOf(SideOrder order) => EdgeKinds.Through | EdgeKinds.Key | order.Edges();
+
+    /// <summary>
+    /// Looks for cycles of writes. Read uncommitted allows reads of aborted transactions, so a cycle that needs a
+    /// transaction with an unknown outcome breaks only read committed.
+    /// </summary>
+    private void CheckWrites(SideOrder order)
     {
-        var components = Components.Find(new PlainArcs(graph, rest));
-        if (!components.AnyCyclic || !Breaks(level, order)) return;
-        Tell(kind, new WantedCycle(CycleShape.Any, first, rest, order), components);
+        var ww = EdgeKinds.Ww | SideOf(order);
+        var components = Components.Find(new PlainArcs(graph, ww));
+        if (!components.AnyCyclic) return;
+        var wanted = new WantedCycle(CycleShape.Any, EdgeKinds.Ww, ww, order);
+        if (Acknowledged?.Value is not { } acknowledged)
+        {
+            if (Breaks(LevelBase.ReadUncommitted, order)) Tell(AnomalyKind.G0, wanted, components);
+            return;
+        }
+
+        acknowledged.CheckWrites(order);
+        if (acknowledged.Forbids(LevelBase.ReadUncommitted, order)) _broken.Add((LevelBase.ReadUncommitted, order));
+        else if (Breaks(LevelBase.ReadCommitted, order)) Tell(AnomalyKind.G0, wanted, components, LevelBase.ReadCommitted);
+    }
+
+    private void CheckCircularFlow(SideOrder order, EdgeKinds wr)
+    {
+        var components = Components.Find(new PlainArcs(graph, wr));
+        if (!components.AnyCyclic || !Breaks(LevelBase.ReadCommitted, order)) return;
+        Tell(AnomalyKind.G1c, new WantedCycle(CycleShape.Any, EdgeKinds.Wr, wr, order), components);
     }
 
     /// <summary>A transaction must not miss a write that it has seen, directly or through another transaction.</summary>

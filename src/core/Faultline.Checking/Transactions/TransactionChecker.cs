@@ -41,7 +41,7 @@ public static class TransactionChecker
         var findings = new Findings(new TransactionTable(history));
         try
         {
-            return FindLevels(new InferredHistory(findings, options, cancellation), options, cancellation);
+            return FindLevels(history, new InferredHistory(findings, options, cancellation), options, cancellation);
         }
         catch (OperationCanceledException)
         {
@@ -51,7 +51,8 @@ public static class TransactionChecker
         }
     }
 
-    private static IsolationResult FindLevels(InferredHistory inferred, TransactionOptions options, CancellationToken cancellation)
+    private static IsolationResult FindLevels(
+        History history, InferredHistory inferred, TransactionOptions options, CancellationToken cancellation)
     {
         var (table, graph) = (inferred.Table, inferred.Graph);
 
@@ -63,7 +64,12 @@ public static class TransactionChecker
         if (components.AnyCyclic)
         {
             var words = new EdgeWords(table, inferred.Lists);
-            cycles = new LevelCheck(graph.Within(components), inferred.Findings, words, options.Steps, cancellation);
+            cycles = new LevelCheck(graph.Within(components), inferred.Findings, words, options.Steps, cancellation)
+            {
+                Acknowledged = Enumerable.Range(0, table.Count).Any(one => table.Committed[one] && !table.IsOk(one))
+                    ? new(() => CheckAcknowledged(history, inferred.Findings, options, cancellation))
+                    : null,
+            };
             foreach (var order in inferred.Orders)
             {
                 cancellation.ThrowIfCancellationRequested();
@@ -77,6 +83,16 @@ public static class TransactionChecker
         var levels = new LevelVerdicts(inferred.Findings, cycles, inferred.Orders);
         registers.Decide(inferred.Keys, graph, inferred.Orders, (level, order) => !levels.Allows(level, order));
         return levels.ToResult(options.Level, inferred.DataCount, SerialOrder(levels, inferred, components));
+    }
+
+    /// <summary>Prepares the check of cycles among only the transactions that were acknowledged.</summary>
+    private static LevelCheck CheckAcknowledged(
+        History history, Findings findings, TransactionOptions options, CancellationToken cancellation)
+    {
+        var table = new TransactionTable(history) { HasDirtyReads = true };
+        var inferred = new InferredHistory(new Findings(table), options, cancellation);
+        var cyclic = inferred.Graph.Within(Components.Find(new PlainArcs(inferred.Graph, EdgeKinds.All)));
+        return new LevelCheck(cyclic, findings, new EdgeWords(table, inferred.Lists), options.Steps, cancellation);
     }
 
     /// <summary>The transactions in the order of their dependencies, if that order is a proof.</summary>

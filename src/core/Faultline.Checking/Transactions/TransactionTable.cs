@@ -61,6 +61,9 @@ internal sealed class TransactionTable
 
     public int Count => Entries.Count;
 
+    /// <summary>Whether transactions with an unknown outcome stay uncommitted even if their writes were read.</summary>
+    public bool HasDirtyReads { get; init; }
+
     /// <summary>The committed transactions: those with outcome ok, and those with an unknown outcome whose writes were read.</summary>
     public bool[] Committed { get; }
 
@@ -123,7 +126,7 @@ internal sealed class TransactionTable
     public void WasRead(int write)
     {
         var writer = TransactionOf[write];
-        if (!IsAborted(writer)) Committed[writer] = true;
+        if (!IsAborted(writer) && !HasDirtyReads) Committed[writer] = true;
     }
 
     /// <summary>The transaction of a write if it committed; otherwise -1.</summary>

@@ -3,6 +3,7 @@ using Faultline.Checking.Formats;
 using Faultline.Checking.Linearizability;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
+using Faultline.Workbench.Files;
 
 namespace Faultline.Workbench.Checks;
 
@@ -24,6 +25,11 @@ public static class FileCheck
     public static CheckReport Run(CheckRequest request, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(request);
+        return InputFile.WithinMemory(request.File, () => Check(request, cancellation));
+    }
+
+    private static CheckReport Check(CheckRequest request, CancellationToken cancellation)
+    {
         var watch = Stopwatch.StartNew();
         var named = request.Model is null ? null : CheckedModel.Named(request.Model);
         if (request.Format is { } format && !HistoryFormat.All.Any(known => known.Name == format))
@@ -115,6 +121,10 @@ public static class FileCheck
         catch (HistoryFormatException error)
         {
             throw new BadInputException($"{request.File} is not a history that can be checked: {error.Message}", error);
+        }
+        catch (InvalidDataException error)
+        {
+            throw HistorySource.Damaged(request.File, error);
         }
         catch (OperationCanceledException error)
         {

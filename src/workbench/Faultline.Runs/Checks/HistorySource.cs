@@ -32,4 +32,8 @@ internal static class HistorySource
         file.Position = 0;
         return isCompressed ? new GZipStream(file, CompressionMode.Decompress) : file;
     }
+
+    /// <summary>Creates the error for a history that cannot be decompressed.</summary>
+    public static BadInputException Damaged(string path, InvalidDataException error) =>
+        new($"{path} cannot be read: its gzip data is damaged; copy or compress it again", error);
 }

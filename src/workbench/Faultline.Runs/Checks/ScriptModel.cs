@@ -50,7 +50,8 @@ internal sealed class ScriptModel : SequentialModel<string>
             Initial = step.Engine.Evaluate("JSON.stringify(initial)").ToString();
             _idle.Add(step);
         }
-        catch (Exception error) when (error is JintException or Acornima.ParseErrorException)
+        catch (Exception error) when (error is JintException or Acornima.ParseErrorException
+            or InsufficientExecutionStackException or OutOfMemoryException)
         {
             throw new BadInputException($"{path} is not a valid model: {Words(error)}", error);
         }
@@ -98,6 +99,8 @@ internal sealed class ScriptModel : SequentialModel<string>
     {
         JavaScriptException thrown => $"{thrown.Message.TrimEnd('.')} (line {thrown.Location.Start.Line})",
         StatementsCountOverflowException => $"it took more than {MaxStatements} steps for one operation",
+        InsufficientExecutionStackException => "its expressions are nested too deeply",
+        OutOfMemoryException => "it needs more memory than is available",
         _ => error.Message.TrimEnd('.'),
     };
 

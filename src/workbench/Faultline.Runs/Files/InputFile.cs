@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Unicode;
 
@@ -6,21 +7,62 @@ namespace Faultline.Workbench.Files;
 /// <summary>Reads text files named by users, in UTF-8 or, with a byte-order mark, UTF-16.</summary>
 public static class InputFile
 {
-    /// <summary>Reads a text file.</summary>
+    /// <summary>Reads a text file of at most <see cref="InputLimits.WrittenBytes"/>.</summary>
     /// <param name="path">The file.</param>
     /// <returns>The text.</returns>
-    /// <exception cref="BadInputException">The file cannot be read or has another encoding.</exception>
-    public static string ReadText(string path) => Try(path, static path =>
+    /// <exception cref="BadInputException">The file cannot be read, is too large or has another encoding.</exception>
+    public static string ReadText(string path) => ReadText(path, InputLimits.WrittenBytes);
+
+    /// <summary>Reads a file that Faultline has written, of at most <see cref="InputLimits.RecordedBytes"/>.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="parse">Parses its text.</param>
+    /// <returns>Its content.</returns>
+    /// <exception cref="BadInputException">The file cannot be read, is too large or has another encoding.</exception>
+    public static T ReadRecorded<T>(string path, Func<string, T> parse) =>
+        WithinMemory(path, () => parse(ReadText(path, InputLimits.RecordedBytes)));
+
+    /// <summary>Does work whose memory grows with a file, which may be within its limits and still not fit.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="work">The work. It must leave nothing half changed that outlives it.</param>
+    /// <returns>Its result.</returns>
+    /// <exception cref="BadInputException">There is not enough memory.</exception>
+    public static T WithinMemory<T>(string path, Func<T> work)
     {
-        using var text = Decode(path);
-        return text.ReadToEnd();
-    });
+        ArgumentNullException.ThrowIfNull(work);
+        try
+        {
+            return work();
+        }
+        catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
+        {
+            var memory = Figures.Bytes(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+            throw new BadInputException(
+                $"{path} needs more than the {memory} of memory that are available: give a smaller file, or more memory",
+                error);
+        }
+    }
+
+    /// <summary>Reads a binary file of 16-bit numbers.</summary>
+    internal static ushort[] ReadNumbers(string path, int maxBytes) => WithinMemory(path, () => Try(path, path =>
+    {
+        using var file = File.OpenRead(path);
+        InputLimits.CheckSize(file.Length, maxBytes);
+        var numbers = new ushort[file.Length / sizeof(ushort)];
+        file.ReadExactly(MemoryMarshal.AsBytes(numbers.AsSpan()));
+        return numbers;
+    }));
 
     /// <summary>Opens a text file of any size.</summary>
     /// <param name="path">The file.</param>
     /// <returns>The reader; dispose it after use. Reading throws <see cref="BadInputException"/> if the encoding is invalid.</returns>
     /// <exception cref="BadInputException">The file cannot be read or has another encoding.</exception>
     public static StreamReader OpenText(string path) => Try(path, Decode);
+
+    private static string ReadText(string path, int maxBytes) => Try(path, path =>
+    {
+        using var text = Decode(path);
+        return InputLimits.ReadToEnd(text, maxBytes);
+    });
 
     private static StreamReader Decode(string path)
     {

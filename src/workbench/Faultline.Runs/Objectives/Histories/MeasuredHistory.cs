@@ -2,6 +2,7 @@ using System.IO.Pipelines;
 using Faultline.Checking.Formats;
 using Faultline.Measurement.Objectives;
 using Faultline.Workbench.Checks;
+using Faultline.Workbench.Files;
 
 namespace Faultline.Workbench.Objectives.Histories;
 
@@ -51,14 +52,19 @@ public sealed class MeasuredHistory
         {
             var lines = needsData ? null : TimedLines.From(reader, format);
             using var input = reader.AsStream();
-            var last = lines?.Read(input, history.Take, cancellation) ?? history.ReadWhole(path, input, format, needsData, cancellation);
+            var last = InputFile.WithinMemory(path, () => lines?.Read(input, history.Take, cancellation)
+                ?? history.ReadWhole(path, input, format, needsData, cancellation));
             history.End = last - (history._origin ?? TimeSpan.Zero);
         }
         catch (HistoryFormatException error)
         {
             throw new BadInputException($"{path} is not a history that can be measured: {error.Message}", error);
         }
-        catch (Exception error) when (error is ArgumentException or InvalidDataException)
+        catch (InvalidDataException error)
+        {
+            throw HistorySource.Damaged(path, error);
+        }
+        catch (ArgumentException error)
         {
             throw new BadInputException($"{path} cannot be read: {error.Message.TrimEnd('.')}", error);
         }
@@ -73,6 +79,7 @@ public sealed class MeasuredHistory
         var file = HistoryFile.Read(text, format, cancellation: cancellation);
         if (!file.HasTimes || !file.History.HasRealTime)
             throw new BadInputException($"{path} has no times, and objectives need them: record a history with times");
+        Date = file.Start;
         var entries = file.History.Entries;
         var ages = needsData ? DataAge.OfReads(file.History) : null;
         var last = TimeSpan.Zero;

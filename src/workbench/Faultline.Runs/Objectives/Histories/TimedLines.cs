@@ -74,6 +74,7 @@ internal sealed class TimedLines
         while (!isOver || start < end)
         {
             var length = block.AsSpan(start, end - start).IndexOf((byte)'\n');
+            if ((length < 0 ? end - start : length) > InputLimits.OperationBytes) throw InputLimits.LongLine(_line + 1);
             if (length < 0 && !isOver)
             {
                 cancellation.ThrowIfCancellationRequested();
