@@ -49,10 +49,22 @@ public sealed class MaelstromTests : IDisposable
         Assert.Contains("came back as", replay.Output + replay.Errors, StringComparison.Ordinal);
     }
 
-    private void Test(string options)
+    [Theory, Slow]
+    [InlineData("-w lin-kv", "1000")]
+    [InlineData("-w lin-kv --latency 300", "3000")]
+    [InlineData("-w echo --latency 300 --nemesis-interval 5", "5000")]
+    public void Clients_wait_as_long_as_in_the_original(string options, string milliseconds)
+    {
+        Test($"--time-limit 2 {options}", workload: "");
+
+        var settings = JsonNode.Parse(File.ReadAllText(_faultline.PathOf("out", "run.json")))!["settings"]!;
+        Assert.Equal(milliseconds, (string?)settings["options"]!["timeout"]);
+    }
+
+    private void Test(string options, string workload = " -w echo")
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        var words = $"maelstrom test -w echo --node-count 2 --out out {options} --bin /bin/sh --".Split(' ');
+        var words = $"maelstrom test{workload} --node-count 2 --out out {options} --bin /bin/sh --".Split(' ');
 
         var outcome = _faultline.RunAlone([.. words, _faultline.Write("node.sh", Node)]);
 

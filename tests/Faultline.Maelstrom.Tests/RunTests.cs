@@ -143,7 +143,7 @@ public sealed class RunTests
     [InlineData("list", "n1 wrote a line that is no JSON object: [1]")]
     [InlineData("no-receiver", "n1 wrote a message without a field \"dest\": {")]
     [InlineData("no-body", "n1 wrote a message whose \"body\" is no object: {")]
-    [InlineData("other-sender", "n1 wrote a message with \"src\": \"n7\", which is not its own name: {")]
+    [InlineData("other-sender", "n1 sent a message from \"n7\", and there is no such node or client: {")]
     [InlineData("half-a-character", "n1 wrote a text with half of a character: escapes from \\ud800 to \\udfff come in pairs: {")]
     [InlineData("nobody", "n1 sent a message to \"n99\", and there is no such node or client: {")]
     [InlineData("no-reply", "n1 answered c1, and the answer needs a field \"in_reply_to\" with the \"msg_id\" of the request: {")]

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using MemoryPack;
@@ -20,11 +21,17 @@ public sealed partial record Envelope(
     internal static Envelope Create(string from, string to, JsonObject body) => new(from, to, body.ToJsonString(Json.Options));
 
     /// <summary>Reads the line that a program has written.</summary>
-    /// <param name="from">The program's name.</param>
+    /// <param name="from">The program's name, which is the sender unless the line names another.</param>
     /// <param name="line">The line.</param>
     /// <exception cref="FormatException">It is no message; the text says what the program did.</exception>
     internal static Envelope Read(string from, string line)
     {
+        if (Encoding.UTF8.GetByteCount(line) > InputLimits.MessageBytes)
+        {
+            throw new FormatException($"wrote a line of more than {Figures.Bytes(InputLimits.MessageBytes)}: "
+                + "send smaller messages, and a newline after each");
+        }
+
         try
         {
             using var document = Json.Parse(line);
@@ -32,7 +39,11 @@ public sealed partial record Envelope(
         }
         catch (JsonException error)
         {
-            throw new FormatException("wrote a line that is no JSON: write logs to the standard error", error);
+            throw new FormatException(
+                Json.IsTooDeep(Encoding.UTF8.GetBytes(line))
+                    ? $"wrote values that are nested more than {InputLimits.ValueDepth} levels deep: send flatter ones"
+                    : "wrote a line that is no JSON: write logs to the standard error",
+                error);
         }
         catch (InvalidOperationException error)
         {
@@ -45,7 +56,7 @@ public sealed partial record Envelope(
     internal string Line(long id) => $$"""{"id":{{id}},"src":"{{Json.Escape(From)}}","dest":"{{Json.Escape(To)}}","body":{{Content}}}""";
 
     /// <summary>Gets the body.</summary>
-    internal JsonObject Body() => (JsonObject)JsonNode.Parse(Content)!;
+    internal JsonObject Body() => (JsonObject)Json.Node(Content)!;
 
     private static Envelope Read(string from, JsonElement message)
     {
@@ -54,8 +65,9 @@ public sealed partial record Envelope(
             throw new FormatException("wrote a message without a field \"dest\"");
         if (!message.TryGetProperty("body"u8, out var body) || body.ValueKind != JsonValueKind.Object)
             throw new FormatException("wrote a message whose \"body\" is no object");
-        if (message.TryGetProperty("src"u8, out var sender) && sender.ValueKind != JsonValueKind.Null && sender.ToString() != from)
-            throw new FormatException($"wrote a message with \"src\": {sender.GetRawText()}, which is not its own name");
+
+        // The original's Raft passes a request on to its leader with the client as the sender.
+        if (message.TryGetProperty("src"u8, out var sender) && sender.ValueKind != JsonValueKind.Null) from = sender.ToString();
 
         // Receivers get it without spaces, as from the original. Most programs write it so.
         var content = body.GetRawText();

@@ -7,9 +7,35 @@ namespace Faultline.Maelstrom;
 /// <summary>How values are written and read.</summary>
 internal static class Json
 {
-    private static readonly JsonDocumentOptions EachFieldOnce = new() { AllowDuplicateProperties = false };
+    private static readonly JsonDocumentOptions Limited = new() { MaxDepth = InputLimits.ValueDepth };
+    private static readonly JsonDocumentOptions EachFieldOnce = Limited with { AllowDuplicateProperties = false };
 
-    public static JsonSerializerOptions Options { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    public static JsonSerializerOptions Options { get; } = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        MaxDepth = InputLimits.ValueDepth,
+    };
+
+    /// <summary>Reads a part of a text that <see cref="Parse"/> has accepted.</summary>
+    public static JsonNode? Node(string text) => JsonNode.Parse(text, documentOptions: Limited);
+
+    /// <summary>Gets whether a text is JSON up to a value that is nested past the limit.</summary>
+    public static bool IsTooDeep(ReadOnlySpan<byte> text)
+    {
+        var reader = new Utf8JsonReader(text, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        try
+        {
+            while (reader.Read())
+                if (reader.CurrentDepth >= InputLimits.ValueDepth)
+                    return true;
+        }
+        catch (JsonException)
+        {
+            // It has another mistake first.
+        }
+
+        return false;
+    }
 
     /// <summary>Reads a text. Of two fields with one name the last counts, as in the original.</summary>
     /// <exception cref="JsonException">It is no JSON.</exception>
@@ -21,7 +47,7 @@ internal static class Json
         }
         catch (JsonException)
         {
-            return JsonDocument.Parse(Text(WithLastFields(JsonElement.Parse(text))));
+            return JsonDocument.Parse(Text(WithLastFields(JsonElement.Parse(text, Limited))), Limited);
         }
     }
 

@@ -9,9 +9,11 @@ namespace Faultline.Maelstrom;
 /// <param name="workload">What it asks.</param>
 /// <param name="talk">How it asks.</param>
 /// <param name="server">The node.</param>
-internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workload, ClientTalk talk, NodeId server) : Node
+/// <param name="shared">What it shares with the nodes.</param>
+/// <param name="patience">How long it waits for an answer.</param>
+internal sealed class MaelstromClient(
+    HostNames names, MaelstromWorkload workload, ClientTalk talk, NodeId server, Surroundings shared, TimeSpan patience) : Node
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
     private static readonly TimerKind Timeout = new("no answer");
 
     private ClientRequest? _open;
@@ -19,6 +21,9 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
 
     /// <summary>The type that the answer to the last request must have.</summary>
     private string _expected = "";
+
+    /// <summary>Gets whether an operation is open.</summary>
+    public bool IsWaiting => _open is not null;
 
     public override void OnRequest(NodeContext context, in ClientRequest request)
     {
@@ -29,7 +34,7 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
     public override void OnTimer(NodeContext context, TimerKey timer)
     {
         if (_open is not { } open || timer.Id != _message) return;
-        context.Abandon(open.Id, OperationOutcome.Info, "no answer within 5 s");
+        context.Abandon(open.Id, OperationOutcome.Info, $"no answer within {Figures.Duration(patience)}");
         _open = null;
     }
 
@@ -88,7 +93,10 @@ internal sealed class MaelstromClient(HostNames names, MaelstromWorkload workloa
         body["msg_id"] = ++_message;
         _expected = Json.Plain(body["type"]) + "_ok";
         context.Send(server, Envelope.Create(names.Of(context.Self), names.Of(server), body));
-        context.SetTimer(Timeout, Patience, _message);
+
+        // The original's clients begin when the nodes are ready, so the time of a start does not count.
+        var start = _message == 1 && !shared.Started.Contains(server) ? MaelstromNode.PatienceAtStart : TimeSpan.Zero;
+        context.SetTimer(Timeout, start + patience, _message);
     }
 
     private void Complain(NodeContext context, string what, Envelope envelope) => context.Emit(

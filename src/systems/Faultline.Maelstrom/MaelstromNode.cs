@@ -1,24 +1,25 @@
 using System.Text.Json.Nodes;
 using Faultline.Maelstrom.Measures;
-using Faultline.Maelstrom.Services;
 using Faultline.Programs.Lines;
 
 namespace Faultline.Maelstrom;
 
 /// <summary>A program that is a node: it gets messages as lines, and sends each line that it writes.</summary>
 /// <param name="names">The names of all hosts.</param>
-/// <param name="services">What programs can ask besides each other.</param>
+/// <param name="shared">What it shares with the other nodes and the clients.</param>
 /// <param name="topology">The neighbours of each node; null if the workload has none.</param>
 /// <param name="latency">How long a message to or from a service takes.</param>
 /// <param name="arrivals">The messages behind which reads of clients queue; null if they do not.</param>
 internal sealed class MaelstromNode(
-    HostNames names, IReadOnlyDictionary<string, Service> services, JsonObject? topology, TimeSpan latency, Arrivals? arrivals) : LineNode
+    HostNames names, Surroundings shared, JsonObject? topology, TimeSpan latency, Arrivals? arrivals) : LineNode
 {
+    /// <summary>The time in which a program must answer <c>init</c>.</summary>
+    public static readonly TimeSpan PatienceAtStart = TimeSpan.FromSeconds(10);
+
     /// <summary>The client that says who is who. It only speaks at the start of a program.</summary>
     private const string Starter = "c0";
 
     private static readonly TimeSpan UsualStart = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan PatienceAtStart = TimeSpan.FromSeconds(10);
 
     private static readonly TimerKind SlowStart = new("slow start");
     private static readonly TimerKind NoStart = new("no answer at the start");
@@ -33,6 +34,7 @@ internal sealed class MaelstromNode(
     private long _requests;
     private long _delivered;
     private long _queues;
+    private long _started;
 
     /// <summary>What went wrong by the last stack trace, unless the program has sent a message since.</summary>
     private string? _error;
@@ -53,6 +55,7 @@ internal sealed class MaelstromNode(
 
     public override void OnStart(NodeContext context)
     {
+        _started = context.Clock.GetTimestamp();
         var init = new JsonObject
         {
             ["type"] = "init",
@@ -67,7 +70,8 @@ internal sealed class MaelstromNode(
     public override void OnMessage(NodeContext context, NodeId from, Message message)
     {
         if (message is not Envelope envelope || _state == State.HasEnded) return;
-        if (!from.IsClient) arrivals?.Remove(context.Self);
+        if (from.IsClient) shared.Storm.AddRequest();
+        else arrivals?.Remove(context.Self);
         if (_state != State.IsReady)
         {
             _waiting.Enqueue(envelope);
@@ -120,7 +124,11 @@ internal sealed class MaelstromNode(
         {
             GoOn(context, envelope.Body());
         }
-        else if (services.ContainsKey(envelope.To))
+        else if (envelope.From != names.Of(context.Self) && names.Find(envelope.From) is null)
+        {
+            Complain(context, $"sent a message from \"{Problem.Shorten(envelope.From)}\", and there is no such node or client", line);
+        }
+        else if (shared.Services.ContainsKey(envelope.To))
         {
             context.Emit(Traffic.Count(2));
             _toServices[++_requests] = envelope;
@@ -132,10 +140,11 @@ internal sealed class MaelstromNode(
             if (receiver.IsClient) return;
             context.Emit(Traffic.Count(1));
             arrivals?.Add(receiver);
+            if (shared.Storm.Add(envelope, context.Clock.GetElapsedTime(_started)) is { } storm) context.Emit(Problem.Urgent(storm));
         }
         else
         {
-            Complain(context, $"sent a message to \"{envelope.To}\", and there is no such node or client", line);
+            Complain(context, $"sent a message to \"{Problem.Shorten(envelope.To)}\", and there is no such node or client", line);
         }
     }
 
@@ -167,6 +176,7 @@ internal sealed class MaelstromNode(
         else if ((_state == State.AwaitsInit && type == "init_ok") || (_state == State.AwaitsTopology && type == "topology_ok"))
         {
             _state = State.IsReady;
+            shared.Started.Add(context.Self);
             DeliverWaiting();
         }
         else if (IsStarting)
@@ -194,7 +204,7 @@ internal sealed class MaelstromNode(
         JsonObject? answer;
         try
         {
-            answer = services[request.To].Answer(request.From, body, context.Random);
+            answer = shared.Services[request.To].Answer(request.From, body, context.Random);
         }
         catch (FormatException error)
         {

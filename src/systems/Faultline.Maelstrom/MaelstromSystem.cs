@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Faultline.Checking.Transactions;
 using Faultline.Maelstrom.Measures;
-using Faultline.Maelstrom.Services;
 using Faultline.Maelstrom.Workloads;
 using Faultline.Programs;
 using Faultline.Programs.Lines;
@@ -38,6 +37,9 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     /// <summary>The option with the time that a message to or from a service takes.</summary>
     public const string ServiceLatency = "service-latency";
 
+    /// <summary>The option with the time that a client waits for an answer.</summary>
+    public const string Timeout = "timeout";
+
     /// <summary>The option that says whether reads of <c>broadcast</c> and <c>g-set</c> reach a node at once, or queue.</summary>
     public const string Reads = "reads";
 
@@ -71,8 +73,7 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     /// <summary>The value of <see cref="Time"/> for real time.</summary>
     public const string RealTime = "real";
 
-    private static readonly ConditionalWeakTable<Cluster, IReadOnlyDictionary<string, Service>> Services = [];
-    private static readonly ConditionalWeakTable<Cluster, Arrivals> Arrivals = [];
+    private static readonly ConditionalWeakTable<Cluster, Surroundings> Shared = [];
 
     /// <summary>The names of the workloads.</summary>
     public static IReadOnlyList<string> Workloads { get; } = [.. MaelstromWorkload.All.Select(static workload => workload.Name)];
@@ -118,6 +119,7 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
         new(MaxLatency, "0", "the longest time until a value has reached everybody, in milliseconds; 0 for any"),
         new(Time, VirtualTime, "the time in which programs run; in real time, a run does not repeat", VirtualTime, RealTime),
         new(ServiceLatency, "1", "how long a message to or from a service takes, in milliseconds"),
+        new(Timeout, "5000", "how long a client waits for an answer, in milliseconds"),
         new(Reads, "at-once", "whether reads of sets wait for a node's next message, up to service-latency", "at-once", QueuedReads),
     ];
 
@@ -131,18 +133,20 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
 
     public override Node CreateNode(Cluster cluster, NodeId self)
     {
-        var names = NamesOf(cluster);
+        var (names, shared) = (NamesOf(cluster), SharedIn(cluster));
         return new MaelstromNode(
-            names, Services.GetValue(cluster, static _ => Service.CreateAll()),
+            names, shared,
             WorkloadOf(cluster).Name == "broadcast" ? names.Neighbours(cluster.Options[Topology]) : null,
             cluster.Options.Milliseconds(ServiceLatency),
-            cluster.Options[Reads] == QueuedReads && WorkloadOf(cluster) is SetWorkload ? Arrivals.GetOrCreateValue(cluster) : null);
+            cluster.Options[Reads] == QueuedReads && WorkloadOf(cluster) is SetWorkload ? shared.Arrivals : null);
     }
 
     public override Node CreateClient(Cluster cluster, NodeId self)
     {
         var workload = WorkloadOf(cluster);
-        return new MaelstromClient(NamesOf(cluster), workload, workload.Talk(cluster.Options), ServerOf(cluster, self));
+        return new MaelstromClient(
+            NamesOf(cluster), workload, workload.Talk(cluster.Options), ServerOf(cluster, self), SharedIn(cluster),
+            TimeSpan.FromMilliseconds(cluster.Options.Number(Timeout, 1)));
     }
 
     public override Workload CreateWorkload(Cluster cluster) => WorkloadOf(cluster).Create(cluster.Options);
@@ -192,6 +196,9 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
             throw new ProgramException($"program cannot be {program}: {error.Message}");
         }
     }
+
+    private static Surroundings SharedIn(Cluster cluster) =>
+        Shared.GetValue(cluster, static cluster => new Surroundings(cluster.Nodes.Count));
 
     private static HostNames NamesOf(Cluster cluster) => new(cluster, cluster.Options[Names]);
 

@@ -14,6 +14,9 @@ internal static class Problem
     /// <summary>The same for what only deserves a look.</summary>
     private const ulong RemarkMark = Mark + 1;
 
+    /// <summary>The same for a remark that users need while the run goes on.</summary>
+    private const ulong UrgentMark = Mark + 2;
+
     /// <summary>The guarantee that there is none.</summary>
     public static CheckedPromise Protocol { get; } = new(
         "protocol", "every program keeps running, and every line that it writes is a message that somebody expects",
@@ -25,6 +28,12 @@ internal static class Problem
     /// <summary>Creates the event for something that breaks no rule, but often explains a failure.</summary>
     public static NodeEvent Remark(string sentence) => new(NodeEventKind.Note, Digest: RemarkMark, Text: sentence);
 
+    /// <summary>Creates the event for a remark that explains why the run does not get on.</summary>
+    public static NodeEvent Urgent(string sentence) => new(NodeEventKind.Note, Digest: UrgentMark, Text: sentence);
+
+    /// <summary>Gets whether an event is <see cref="Urgent"/>.</summary>
+    public static bool IsUrgent(in NodeEvent nodeEvent) => nodeEvent is { Kind: NodeEventKind.Note, Digest: UrgentMark };
+
     /// <summary>Gets the beginning of a line.</summary>
     public static string Shorten(string line) => line.Length <= MaxShown ? line : line[..MaxShown] + "...";
 
@@ -35,7 +44,7 @@ internal static class Problem
 
         public void Observe(NodeId node, TimeSpan time, in NodeEvent nodeEvent)
         {
-            if (nodeEvent is { Kind: NodeEventKind.Note, Digest: Mark or RemarkMark })
+            if (nodeEvent is { Kind: NodeEventKind.Note, Digest: Mark or RemarkMark or UrgentMark })
                 (nodeEvent.Digest == Mark ? _problems : _remarks).Add(time, nodeEvent.Text);
         }
 

@@ -10,8 +10,10 @@ internal readonly record struct StoreContent(ImmutableSortedDictionary<string, s
     public static StoreContent Empty { get; } = new(ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal));
 
     /// <summary>Executes a request.</summary>
+    /// <param name="request">The body of the request.</param>
+    /// <param name="mayCreate">Whether the store knows <c>create_if_not_exists</c>.</param>
     /// <returns>The answer, and the content afterwards; no answer if this is no request to a store.</returns>
-    public (JsonObject? Answer, StoreContent After) Execute(JsonObject request)
+    public (JsonObject? Answer, StoreContent After) Execute(JsonObject request, bool mayCreate = true)
     {
         var type = Json.Plain(request["type"]);
         if (type is not ("read" or "write" or "cas")) return (null, this);
@@ -20,7 +22,7 @@ internal readonly record struct StoreContent(ImmutableSortedDictionary<string, s
         switch (type)
         {
             case "read":
-                return (found is null ? Missing(key) : new JsonObject { ["type"] = "read_ok", ["value"] = JsonNode.Parse(found) }, this);
+                return (found is null ? Missing(key) : new JsonObject { ["type"] = "read_ok", ["value"] = Json.Node(found) }, this);
             case "write":
                 return (new JsonObject { ["type"] = "write_ok" }, new StoreContent(Values.SetItem(key, Get(request, "value"))));
             default:
@@ -28,7 +30,7 @@ internal readonly record struct StoreContent(ImmutableSortedDictionary<string, s
 
                 // Programs that create a key have no old value, and many leave the field out.
                 var (from, to) = (request.ContainsKey("from") ? Get(request, "from") : "null", Get(request, "to"));
-                if (found is null && !creates) return (Missing(key), this);
+                if (found is null && !(creates && mayCreate)) return (Missing(key), this);
                 return found is null || found == from
                     ? (new JsonObject { ["type"] = "cas_ok" }, new StoreContent(Values.SetItem(key, to)))
                     : (Error(ErrorCode.PreconditionFailed, $"expected {from}, but had {found}"), this);

@@ -76,7 +76,8 @@ internal sealed class LastWriteStore : Service
 
         public JsonObject? Execute(JsonObject request)
         {
-            var (answer, after) = _content.Execute(request);
+            // As in the original, only a write creates a key.
+            var (answer, after) = _content.Execute(request, mayCreate: false);
             if (Json.Plain(answer?["type"]) is "write_ok" or "cas_ok")
                 foreach (var (key, value) in after.Values)
                     if (_content.Values.GetValueOrDefault(key) != value || IsKey(request, key))

@@ -34,7 +34,7 @@ internal sealed class KeyWorkload : MaelstromWorkload
     }
 
     protected internal override OperationResult Read(Operation operation, JsonObject body) =>
-        operation is KvGet ? new KvResult(true, Json.Plain(Field(body, "value"))) : KvResult.Done;
+        operation is KvGet && Field(body, "value") is { } value ? new KvResult(true, Json.Plain(value)) : KvResult.Done;
 
     protected internal override OperationResult? ReadError(Operation operation, long code) => (operation, code) switch
     {

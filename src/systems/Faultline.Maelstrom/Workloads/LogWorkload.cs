@@ -126,9 +126,10 @@ internal sealed class LogWorkload : MaelstromWorkload
         private bool TakeRecords(JsonObject body)
         {
             var before = _next.ToArray();
-            foreach (var (log, records) in Map(body, "msgs"))
+            var logs = Map(body, "msgs");
+            foreach (var (log, _) in logs)
             {
-                foreach (var item in records as JsonArray ?? throw new FormatException($"the messages of {log} must be a list"))
+                foreach (var item in List(logs, log))
                 {
                     if (item is not JsonArray { Count: 2 } pair || Json.Number(pair[0]) is not { } offset)
                         throw new FormatException($"{Json.Text(item)} must be an offset and a message");

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
+using Faultline.Simulation.Clients;
 
 namespace Faultline.Maelstrom.Workloads;
 
@@ -60,8 +61,12 @@ internal abstract class MaelstromWorkload
         new(name, statement, TimeToSettle, times => CheckedPromise.Create(name, statement, history =>
         {
             var changes = history.Entries.Where(entry => entry.Operation != Last && entry.Outcome != OperationOutcome.Fail);
-            var settled = changes.Select(static entry => entry.Invoked.Time).Append(times.Healed).Max() + (TimeToSettle / 2);
-            var reads = history.Entries.Where(entry => entry.Outcome == OperationOutcome.Ok && entry.Invoked.Time > settled).ToList();
+            var changed = changes.Select(static entry => entry.Invoked.Time).Append(times.Healed).Max();
+            List<HistoryEntry> After(TimeSpan time) =>
+                [.. history.Entries.Where(entry => entry.Outcome == OperationOutcome.Ok && entry.Invoked.Time > changed + time)];
+
+            // Earlier reads count only in a run that has no later ones, such as a shrunk run.
+            var reads = After(TimeToSettle) is [_, ..] late ? late : After(TimeToSettle / 2);
             return reads.Count > 0
                 ? check(history, reads)
                 : new CheckResult(Verdict.Undecided, "nobody has read long enough after the last addition and the last fault");
@@ -76,9 +81,9 @@ internal abstract class MaelstromWorkload
         ? value
         : throw new FormatException($"it has no field \"{name}\"");
 
-    /// <summary>Gets a field that must be a list.</summary>
+    /// <summary>Gets a field that must be a list. As in the original, null is an empty one: Go writes it so.</summary>
     protected static JsonArray List(JsonObject body, string name) =>
-        Field(body, name) as JsonArray ?? throw new FormatException($"its field \"{name}\" must be a list");
+        (Field(body, name) ?? new JsonArray()) as JsonArray ?? throw new FormatException($"its field \"{name}\" must be a list");
 
     /// <summary>Gets a field that must be an object.</summary>
     protected static JsonObject Map(JsonObject body, string name) =>
@@ -88,7 +93,7 @@ internal abstract class MaelstromWorkload
     protected static long Number(JsonObject body, string name) =>
         Json.Number(Field(body, name)) ?? throw new FormatException($"its field \"{name}\" must be a whole number");
 
-    private sealed class Drawn(MaelstromWorkload workload, Func<Prng, Operation> next) : Workload
+    private sealed class Drawn(MaelstromWorkload workload, Func<Prng, Operation> next) : ClosedWorkload
     {
         public override TimeSpan Settling => workload.Settling;
 

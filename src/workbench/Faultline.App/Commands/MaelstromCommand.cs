@@ -130,6 +130,8 @@ internal sealed class MaelstromCommand
         {
             foreach (var option in _ignored.Where(option => parsed.GetResult(option) is { Implicit: false }))
                 Words.Note($"{option.Name} has no effect here");
+            if (parsed.GetValue(_interval) is not null && parsed.GetValue(_nemesis) is null)
+                Words.Note($"{_interval.Name} has no effect without {_nemesis.Name}");
             try
             {
                 var code = await RunCommand.RunAsync(Read(parsed), cancellation).ConfigureAwait(false);
@@ -159,6 +161,8 @@ internal sealed class MaelstromCommand
             throw new BadInputException("--real-time and --shrink cannot be combined: a run in real time does not repeat");
         var clients = ClientsOf(parsed.GetValue(_clients)!, nodes);
         var latency = parsed.GetValue(_latency);
+        if (latency is < 0 or > 3_600_000)
+            throw new BadInputException($"--latency cannot be {latency}: write milliseconds, up to an hour");
         var words = NodeProgram.Read(parsed, _program, _arguments);
         var time = TimeSpan.FromSeconds((double)parsed.GetValue(_time));
         var settings = MaelstromSettings.Create(workload, words, nodes, clients, time, new Dictionary<string, string>
@@ -172,6 +176,7 @@ internal sealed class MaelstromCommand
             [MaelstromSystem.WritesPerKey] = Number(parsed.GetValue(_writes)),
             [MaelstromSystem.Time] = isInRealTime ? MaelstromSystem.RealTime : MaelstromSystem.VirtualTime,
             [MaelstromSystem.ServiceLatency] = Number((int)latency),
+            [MaelstromSystem.Timeout] = Number(TimeoutOf(workload, latency)),
             [MaelstromSystem.Reads] = MaelstromSystem.QueuedReads,
         }) with
         {
@@ -220,19 +225,22 @@ internal sealed class MaelstromCommand
                 $"--concurrency cannot be \"{text}\": write a number of clients such as 10, or 2n for two at each node");
     }
 
+    /// <summary>The milliseconds that the original's clients wait for an answer.</summary>
+    private static int TimeoutOf(string workload, decimal latency) =>
+        workload == "lin-kv" ? Math.Max(1_000, (int)(10 * latency)) : 5_000;
+
     private static string FaultsOf(string? kinds) => kinds is null ? "none"
         : string.Join(',', kinds.Split(',', StringSplitOptions.TrimEntries).Select(static kind => kind == "kill" ? "crash" : kind));
 
     /// <summary>The original begins and ends its faults in turn, each after the interval.</summary>
     private static FaultProfile? ProfileOf(string? kinds, decimal? interval, TimeSpan time)
     {
-        if (kinds is null && interval is not null) throw new BadInputException("--nemesis-interval needs faults: add --nemesis partition");
         if (interval is < 0.01m or > 3_600)
             throw new BadInputException($"--nemesis-interval cannot be {interval}: write seconds, up to an hour");
         if (KindsOf(kinds) is not [_, ..] all) return null;
         var mean = TimeSpan.FromSeconds((double)(interval ?? DefaultInterval));
 
-        // Whoever asks for faults gets one, also in a short run.
+        // With the usual interval, most short runs would have no fault.
         var pause = TimeSpan.FromSeconds(Math.Min(mean.TotalSeconds, Math.Max(0.01, time.TotalSeconds / 5)));
         var rate = new FaultRate { Pause = pause, Shortest = pause / 2, Longest = mean * 1.5 };
         return new FaultProfile
@@ -263,8 +271,6 @@ internal sealed class MaelstromCommand
 
     private static LatencyDistribution LatencyOf(decimal milliseconds, string distribution)
     {
-        if (milliseconds is < 0 or > 3_600_000)
-            throw new BadInputException($"--latency cannot be {milliseconds}: write milliseconds, up to an hour");
         var mean = MaelstromSettings.MeanLatencyOf(milliseconds);
         return distribution switch
         {

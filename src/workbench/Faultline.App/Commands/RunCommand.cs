@@ -109,7 +109,7 @@ internal static class RunCommand
         int finished;
         using (var line = new ProgressLine())
         {
-            seeds = seeds with { Objectives = request.Objectives };
+            seeds = seeds with { Objectives = request.Objectives, Notice = line.Note };
             void Show(SeedReport seed) => line.Show(seed, seeds.Count);
             try
             {

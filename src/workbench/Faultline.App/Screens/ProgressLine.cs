@@ -20,6 +20,7 @@ public sealed class ProgressLine : IDisposable
     private readonly List<ulong> _notHeld = [];
     private TimeSpan _shownAt = TimeSpan.MinValue;
     private int _width;
+    private bool _hasNote;
 
     /// <summary>The number of seeds of a campaign that have ended.</summary>
     internal int Seeds { get; private set; }
@@ -40,7 +41,15 @@ public sealed class ProgressLine : IDisposable
 
     /// <summary>Runs a simulation with options that show its progress, and let the user stop it.</summary>
     internal static T DuringRun<T>(Func<RunOptions, T> run, CancellationToken cancellation) =>
-        During(line => run(new RunOptions { Progress = line.Show, Cancellation = cancellation }));
+        During(line => run(new RunOptions { Progress = line.Show, Notice = line.Note, Cancellation = cancellation }));
+
+    /// <summary>Prints why the work is slow. Other seeds would say the same, so only the first sentence counts.</summary>
+    internal void Note(string sentence)
+    {
+        if (Interlocked.Exchange(ref _hasNote, true)) return;
+        Dispose();
+        Words.Note(sentence);
+    }
 
     /// <summary>Shows how far a run is.</summary>
     public void Show(RunProgress progress)

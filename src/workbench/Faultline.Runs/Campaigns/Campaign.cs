@@ -51,7 +51,7 @@ public static class Campaign
             {
                 var seed = seeds.First + (ulong)index;
                 var setup = RunSetup.Create(system, seeds.SettingsOf(system, settings, seed));
-                var run = Runner.Run(setup, new RunOptions { Cancellation = cancellation });
+                var run = Runner.Run(setup, new RunOptions { Notice = seeds.Notice, Cancellation = cancellation });
                 var report = SeedReport.From(run.Report, seeds.Objectives);
                 reports[index] = report;
                 lock (gate)
@@ -79,6 +79,9 @@ public sealed record CampaignSeeds(ulong First, ulong Last)
 
     /// <summary>The objectives that are measured in each run. Default: none.</summary>
     public ObjectiveChoice Objectives { get; init; } = ObjectiveChoice.None;
+
+    /// <inheritdoc cref="RunOptions.Notice"/>
+    public Action<string>? Notice { get; init; }
 
     /// <summary>The number of threads. Default: one per core.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;

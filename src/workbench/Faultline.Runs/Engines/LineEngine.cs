@@ -1,3 +1,4 @@
+using Faultline.Maelstrom;
 using Faultline.Programs.Lines;
 using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
@@ -10,6 +11,11 @@ namespace Faultline.Workbench.Engines;
 /// <summary>Runs a system whose nodes each pass lines to and from a program, as those of Maelstrom do.</summary>
 internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) : NodeEngine(system)
 {
+    /// <summary>How long a run goes on for its last answers. Nodes can keep a client polling for ever.</summary>
+    private static readonly TimeSpan MaxOvertime = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan OvertimeStep = TimeSpan.FromMilliseconds(10);
+
     public override bool IsRecorded => true;
 
     public override CompletedRun Run(RunSetup setup, RunOptions options)
@@ -36,7 +42,16 @@ internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) :
         {
             var log = new ClientLog(clients: 0);
             using var programs = LineRun.Create(world, lines, setup.Cluster, log.Add, options.Cancellation);
+            var watch = new MaelstromWatch(world, setup.Cluster, options.Notice);
+            world.Observe(watch);
             RunInSlices(setup, options, world, until, programs.RunUntil);
+            var limit = until ?? setup.Settings.Duration + MaxOvertime;
+            while (world is { Finding: null, IsStopped: false } && world.Now < limit && watch.IsWaiting)
+            {
+                options.Cancellation.ThrowIfCancellationRequested();
+                programs.RunUntil(world.Now + OvertimeStep);
+            }
+
             return new ProgramNotes(log.Logs.Texts, programs.Warning, programs.IsInRealTime);
         });
 }

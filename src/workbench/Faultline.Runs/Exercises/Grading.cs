@@ -42,9 +42,11 @@ public static class Grading
         };
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(conditions.Limit);
+        string? slowness = null;
         try
         {
-            var report = Campaign.Run(settings, part.Seeds, seed => progress?.Invoke(part, seed), limit.Token);
+            var seeds = part.Seeds with { Notice = sentence => slowness ??= $": {sentence}" };
+            var report = Campaign.Run(settings, seeds, seed => progress?.Invoke(part, seed), limit.Token);
             if (report.Runs.FirstOrDefault(static run => run.Verdict != Verdict.Held) is not { } failed)
                 return new PartResult(part, part.Points, null, null);
 
@@ -57,7 +59,7 @@ public static class Grading
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return new PartResult(part, 0, $"not done within {Duration.Format(conditions.Limit)}", null);
+            return new PartResult(part, 0, $"not done within {Duration.Format(conditions.Limit)}{slowness}", null);
         }
         catch (BadInputException error) when (error.IsPastLimit)
         {

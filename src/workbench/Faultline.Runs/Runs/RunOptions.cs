@@ -25,6 +25,9 @@ public sealed record RunOptions
     /// <summary>Called about 400 times with the progress; null for none.</summary>
     public Action<RunProgress>? Progress { get; init; }
 
+    /// <summary>Called with a sentence that says why the run does not get on; null for none.</summary>
+    public Action<string>? Notice { get; init; }
+
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;
 

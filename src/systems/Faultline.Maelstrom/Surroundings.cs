@@ -1,0 +1,19 @@
+using Faultline.Maelstrom.Measures;
+using Faultline.Maelstrom.Services;
+
+namespace Faultline.Maelstrom;
+
+/// <summary>What the nodes and clients of one run share.</summary>
+/// <param name="nodes">The number of nodes.</param>
+internal sealed class Surroundings(int nodes)
+{
+    /// <summary>What programs can ask besides each other.</summary>
+    public IReadOnlyDictionary<string, Service> Services { get; } = Service.CreateAll();
+
+    /// <summary>The nodes whose program has finished its first start.</summary>
+    public HashSet<NodeId> Started { get; } = [];
+
+    public Arrivals Arrivals { get; } = new();
+
+    public Storm Storm { get; } = new(nodes);
+}
