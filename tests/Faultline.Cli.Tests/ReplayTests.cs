@@ -36,6 +36,19 @@ public sealed class ReplayTests : IDisposable
     }
 
     [Fact]
+    public void A_report_is_written_on_request_and_the_recording_stays()
+    {
+        var (report, written) = (_faultline.PathOf("run", "report.html"), File.GetLastWriteTimeUtc(RunFile));
+        File.Delete(report);
+
+        var replay = _faultline.Run("replay", "run", "--out", "run");
+
+        Assert.Equal((0, written), (replay.ExitCode, File.GetLastWriteTimeUtc(RunFile)));
+        Assert.Contains(Path.Combine("run", "report.html"), replay.Output, StringComparison.Ordinal);
+        Assert.Contains("kv-paxos", File.ReadAllText(report), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_event_that_differs_is_named()
     {
         // As if the recorded run had diverged at event 1000.

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Faultline.Programs;
 
 namespace Faultline.Cli.Tests;
 
@@ -7,6 +8,24 @@ public sealed class SearchTests : IDisposable
     private readonly Faultline _faultline = new();
 
     public void Dispose() => _faultline.Dispose();
+
+    [Fact, Slow]
+    public void Programs_whose_file_is_in_a_folder_have_a_corpus_of_their_own()
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
+        foreach (var folder in (string[])["one", _faultline.PathOf("other")])
+        {
+            Directory.CreateDirectory(_faultline.PathOf(folder));
+            var file = Path.Combine(folder, "idle.yaml");
+            _faultline.Write(file, "nodes: {command: sh -c \"echo up; sleep 100\", ready: output up}\nclients: {command: sleep 1}\ncheck: none\nfor: 2s");
+
+            var outcome = _faultline.RunAlone("search", file, "--runs", "1", "--corpus", "corpus");
+
+            Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Errors);
+        }
+
+        Assert.Equal(2, Directory.GetFiles(_faultline.PathOf("corpus")).Length);
+    }
 
     [Fact, Slow]
     public void A_finding_is_an_ordinary_run_that_replays_and_the_next_search_starts_with_the_corpus()

@@ -13,19 +13,26 @@ internal static class ReplayCommand
     {
         var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, or their folder");
         var (verbose, json) = (VerboseOption.Create(), JsonOutput.Option());
-        var command = new Command("replay", Help) { path, verbose, json };
-        command.SetAction((parsed, cancellation) =>
-            Task.FromResult(
-                Replay(parsed.GetValue(path)!, parsed.GetValue(verbose), parsed.GetValue(json), cancellation)));
+        var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for a report of the run (default: no report)");
+        var command = new Command("replay", Help) { path, folder, verbose, json };
+        command.SetAction((parsed, cancellation) => ReplayAsync(
+            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(verbose), parsed.GetValue(json), cancellation));
         return command;
     }
 
-    private static int Replay(string path, bool isVerbose, bool json, CancellationToken cancellation)
+    private static async Task<int> ReplayAsync(
+        string path, string? folder, bool isVerbose, bool json, CancellationToken cancellation)
     {
         var result = ProgressLine.DuringRun(options => Workbench.Replays.Replay.Run(path, options), cancellation);
-        var screen = new RunScreen(result.Run, folder: null, isVerbose);
-        if (json) JsonOutput.Write(RunSummary.From(result.Run.Report));
+
+        // Only the report is written: the folder may be that of the recording.
+        var run = folder is null
+            ? result.Run
+            : await RunFiles.WriteReportAsync(result.Run, new RunFolder(folder), cancellation).ConfigureAwait(false);
+        var screen = new RunScreen(run, folder: null, isVerbose);
+        if (json) JsonOutput.Write(RunSummary.From(run.Report));
         else screen.Show();
+        if (folder is not null && !json) Terminal.Line($"The report is {Path.Combine(folder, RunFiles.ReportName)}");
         ReplayScreen.Show(result);
         RunScreen.Warn(result.Run);
         if (!json) screen.ShowNext(path);

@@ -18,18 +18,23 @@ internal static class RunFiles
     {
         // A long history takes as long to write as its decisive moments to record.
         var files = Task.Run(() => folder.Write(run), CancellationToken.None);
-        using var html = new StringWriter();
-        CompletedRun explained;
         try
         {
-            explained = Explain(run, cancellation);
-            await HtmlReport.RenderAsync(explained.Report, html, cancellation).ConfigureAwait(false);
+            return await WriteReportAsync(run, folder, cancellation).ConfigureAwait(false);
         }
         finally
         {
             await files.ConfigureAwait(false);
         }
+    }
 
+    /// <returns>The run with the cause of its failure, as the report explains it.</returns>
+    public static async Task<CompletedRun> WriteReportAsync(
+        CompletedRun run, RunFolder folder, CancellationToken cancellation)
+    {
+        using var html = new StringWriter();
+        var explained = Explain(run, cancellation);
+        await HtmlReport.RenderAsync(explained.Report, html, cancellation).ConfigureAwait(false);
         folder.WriteText(ReportName, output => output.Write(html.ToString()));
         return explained with { Report = explained.Report with { WallTime = run.Report.WallTime } };
     }

@@ -61,7 +61,7 @@ internal static class SearchCommand
     private static async Task<int> SearchAsync(RunRequest request, SearchOptions options, string corpus, FarmChoice? farm)
     {
         var system = SystemRegistry.Find(request.Settings.System);
-        var file = system.Name + ".json";
+        var file = CorpusFile.NameOf(system.Name);
         var (settings, first) = StartOf(request);
         var all = options with { Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))] };
         var report = ProgressLine.During(line => farm is null

@@ -15,6 +15,13 @@ public sealed record CorpusFile
     /// <summary>The runs.</summary>
     public required IReadOnlyList<Trial> Runs { get; init; }
 
+    /// <summary>Gets the name of the file with a system's runs.</summary>
+    /// <param name="system">The name of the system; for programs, the path of their file.</param>
+    /// <returns>A name without folders. Files with one name in different folders get different ones.</returns>
+    public static string NameOf(string system) => Path.GetFileName(system) is var name && name == system
+        ? $"{name}.json"
+        : $"{name}-{StableHash.Of(system):x16}.json";
+
     /// <summary>Reads the runs of earlier searches.</summary>
     /// <param name="path">The file.</param>
     /// <returns>The runs; empty if the file does not exist.</returns>
@@ -24,7 +31,7 @@ public sealed record CorpusFile
         if (!File.Exists(path)) return [];
         try
         {
-            var file = JsonSerializer.Deserialize(InputFile.ReadText(path), RunJson.Default.CorpusFile);
+            var file = InputFile.ReadRecorded(path, static text => JsonSerializer.Deserialize(text, RunJson.Default.CorpusFile));
             if (file?.Format == CurrentFormat) return file.Runs;
         }
         catch (JsonException)
