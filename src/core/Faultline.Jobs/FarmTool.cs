@@ -5,9 +5,9 @@ public static class FarmTool
 {
     /// <summary>The sentence for a user who has not installed the tool.</summary>
     public const string Missing =
-        "campaigns on many machines need the tool faultline-farm: "
-        + "install it with `dotnet tool install --global Faultline.Farm`, "
-        + "or in a checkout run `dotnet build -c Release src/workbench/Faultline.Farm`";
+        "campaigns on many machines need the tool faultline-farm, whose package is not published: in a checkout, run "
+        + "`dotnet pack src/workbench/Faultline.Farm -c Release -o packages`, then "
+        + "`dotnet tool install --global Faultline.Farm --source packages`";
 
     private const string Name = "faultline-farm";
 

@@ -29,7 +29,7 @@ internal static class ClusterScreen
         node.Address,
         Cell.Number(node.Process?.ToString(CultureInfo.InvariantCulture) ?? ""),
         Cell.Number(node.Status is { } up
-            ? new TimeSpan(up.UpTicks).ToString(@"d\.hh\:mm\:ss", CultureInfo.InvariantCulture) : ""),
+            ? Figures.Duration(TimeSpan.FromSeconds(Math.Max(1, up.UpTicks / TimeSpan.TicksPerSecond))) : ""),
         node.Status is { } status ? string.Join(" ", status.Reached) : "",
         Cell.Number(node.Details is { CommitIndex: > 0 } details ? Figures.Count(details.CommitIndex) : ""),
         Cell.Number(node.Status is { } disk

@@ -30,6 +30,9 @@ public sealed record ProofSummary
     /// </summary>
     public required IReadOnlyList<string> Bounded { get; init; }
 
+    /// <summary>Whether every run of the case was explored and held. Within bounds, <c>held</c> is no proof.</summary>
+    public bool Proved => Verdict == "held" && Bounded.Count == 0;
+
     /// <summary>The case.</summary>
     public required ProofCase Case { get; init; }
 
