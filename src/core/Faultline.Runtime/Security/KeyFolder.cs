@@ -195,17 +195,23 @@ public sealed class KeyFolder(string path)
             throw new SetupException($"{key} is readable by others ({others}): run `chmod 600 {key}`");
         return SetupException.Guard(key, () =>
         {
-            var text = File.ReadAllText(key);
+            var text = ReadText(key);
             var all = ReadAll(certificate);
             return all.SkipLast(1).Select(one => TryJoin(one, text)).FirstOrDefault(static joined => joined is not null)
                 ?? Join(all[^1], text);
         });
     }
 
+    private static string ReadText(string file)
+    {
+        using var reader = new StreamReader(file);
+        return InputLimits.ReadToEnd(reader, InputLimits.WrittenBytes);
+    }
+
     private static X509Certificate2Collection ReadAll(string file)
     {
         var all = new X509Certificate2Collection();
-        all.ImportFromPemFile(file);
+        all.ImportFromPem(ReadText(file));
         return all.Count > 0 ? all : throw new SetupException($"{file} holds no certificate in PEM");
     }
 

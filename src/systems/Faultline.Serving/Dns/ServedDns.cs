@@ -13,8 +13,6 @@ namespace Faultline.Serving.Dns;
 /// </summary>
 internal sealed class ServedDns : ServedSystem
 {
-    private const int MaxFileBytes = 64 << 20;
-
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     public override string Name => "dns";
@@ -55,7 +53,7 @@ internal sealed class ServedDns : ServedSystem
     {
         var (text, encoding) = SetupException.Guard(path, () =>
         {
-            if (new FileInfo(path).Length > MaxFileBytes) throw new IOException($"a zone file has at most {MaxFileBytes >> 20} MB");
+            InputLimits.CheckSize(new FileInfo(path).Length, InputLimits.ZoneBytes);
             try
             {
                 return (File.ReadAllText(path, Strict), Encoding.UTF8);

@@ -9,8 +9,6 @@ namespace Faultline.Serving.Mail;
 /// <summary>Reads the file that maps domains to servers, in the format of Postfix: <c>example.org smtp:[127.0.0.1]:2526</c>.</summary>
 internal static class TransportFile
 {
-    private const int MaxBytes = 1 << 20;
-
     private const int SmtpPort = 25;
 
     /// <summary>Reads a file.</summary>
@@ -19,8 +17,8 @@ internal static class TransportFile
     {
         var text = SetupException.Guard(path, () =>
         {
-            if (new FileInfo(path).Length > MaxBytes) throw new IOException($"it has more than {MaxBytes >> 20} MB");
-            return File.ReadAllText(path, Encoding.UTF8);
+            using var reader = new StreamReader(path, Encoding.UTF8);
+            return InputLimits.ReadToEnd(reader, InputLimits.WrittenBytes);
         });
         var transports = new Dictionary<string, IPEndPoint>();
         foreach (var (place, line) in text.ReplaceLineEndings("\n").Split('\n').Index())

@@ -26,7 +26,7 @@ internal sealed class KvValue
     }
 
     /// <summary>Gets the text.</summary>
-    /// <exception cref="BadInputException">Standard input is not UTF-8.</exception>
+    /// <exception cref="BadInputException">Standard input is too large, or not UTF-8.</exception>
     public string Of(ParseResult parsed)
     {
         if (parsed.GetValue(_argument) is { } text) return text;
@@ -34,7 +34,11 @@ internal sealed class KvValue
         {
             using var reader = new StreamReader(
                 Console.OpenStandardInput(), new UTF8Encoding(false, throwOnInvalidBytes: true), detectEncodingFromByteOrderMarks: false);
-            return reader.ReadToEnd();
+            return InputLimits.ReadToEnd(reader, InputLimits.WrittenBytes);
+        }
+        catch (IOException error)
+        {
+            throw new BadInputException($"standard input cannot be read: {error.Message}", error);
         }
         catch (DecoderFallbackException error)
         {

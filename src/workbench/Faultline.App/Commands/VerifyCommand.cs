@@ -23,8 +23,8 @@ internal static class VerifyCommand
 
     private static int Verify(string path)
     {
-        var lines = InputFile.ReadText(path).TrimEnd().Split('\n');
-        var all = lines.Select((line, index) => Parse(path, line, index + 1)).ToArray();
+        var all = InputFile.ReadRecorded(
+            path, text => text.TrimEnd().Split('\n').Select((line, index) => Parse(path, line, index + 1)).ToArray());
         var code = ExitCode.Held;
         foreach (var (index, evidence) in all.Index())
         {

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Faultline.Runtime.Storage;
+using Faultline.Workbench.Files;
 
 namespace Faultline.Workbench.Backups;
 
@@ -15,13 +16,19 @@ public sealed record Backup(BackupManifest Manifest, SystemDefinition System, Sa
     /// <param name="path">The file.</param>
     /// <returns>The backup.</returns>
     /// <exception cref="BadInputException">The file is missing, damaged or from a later version; the message says which.</exception>
-    public static Backup Read(string path)
+    public static Backup Read(string path) => File.Exists(path)
+        ? InputFile.WithinMemory(path, () => Unpack(path))
+        : throw new BadInputException($"there is no file {path}");
+
+    private static Backup Unpack(string path)
     {
-        if (!File.Exists(path)) throw new BadInputException($"there is no file {path}");
         try
         {
             using var archive = ZipFile.OpenRead(path);
-            using var entry = (archive.GetEntry(BackupWriter.ManifestName) ?? throw new InvalidDataException("it has no manifest")).Open();
+            var packed = archive.GetEntry(BackupWriter.ManifestName) ?? throw new InvalidDataException("it has no manifest");
+            if (packed.Length > InputLimits.WrittenBytes)
+                throw new InvalidDataException($"its manifest is larger than the limit of {Figures.Bytes(InputLimits.WrittenBytes)}");
+            using var entry = packed.Open();
             var manifest = JsonSerializer.Deserialize(entry, BackupJson.Default.BackupManifest)
                 ?? throw new InvalidDataException("its manifest is empty");
             if (manifest.Format != BackupManifest.CurrentFormat)
@@ -56,7 +63,10 @@ public sealed record Backup(BackupManifest Manifest, SystemDefinition System, Sa
 
     private static StoredContent ReadFile(ZipArchive archive, BackedUpFile file)
     {
-        using var stream = (archive.GetEntry(file.Name) ?? throw new InvalidDataException($"{file.Name} is missing")).Open();
+        // An entry expands to no more than its stated length.
+        var entry = archive.GetEntry(file.Name) ?? throw new InvalidDataException($"{file.Name} is missing");
+        if (entry.Length != file.Bytes) throw new InvalidDataException($"{file.Name} has another length than the manifest says");
+        using var stream = entry.Open();
         if (file.Bytes >= MappedFile.MinBytes && OperatingSystem.IsLinux()) return ReadLongFile(stream, file);
         var bytes = new byte[file.Bytes];
         stream.ReadExactly(bytes);

@@ -199,7 +199,7 @@ public sealed record ClusterFile
         try
         {
             using var reader = InputFile.OpenText(file);
-            var text = reader.ReadToEnd();
+            var text = InputLimits.ReadToEnd(reader, InputLimits.WrittenBytes);
             var wanted = nodes.ToDictionary(static node => node.Key.ToString(), static node => NodeAddress.Write(node.Value));
             var edited = NodeListEdit.Apply(text, wanted) ?? throw Unwritten("it cannot be edited safely");
             if (edited == text) return;

@@ -1,3 +1,4 @@
+using Faultline.Workbench.Scenarios;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Tokens;
 using YamlDotNet.RepresentationModel;
@@ -28,7 +29,7 @@ internal static class NodeListEdit
                     edited = Remove(edited, name);
             return IsOnlyChange(text, edited, nodes) ? edited : null;
         }
-        catch (YamlException)
+        catch (Exception error) when (error is YamlException or BadInputException)
         {
             return null;
         }
@@ -101,12 +102,7 @@ internal static class NodeListEdit
             && CommentsIn(before).All(comment => comments.Any(kept => kept.EndsWith(comment, StringComparison.Ordinal)));
     }
 
-    private static YamlMappingNode RootOf(string text)
-    {
-        var stream = new YamlStream();
-        stream.Load(new StringReader(text));
-        return (YamlMappingNode)stream.Documents[0].RootNode;
-    }
+    private static YamlMappingNode RootOf(string text) => YamlMap.Parse("the edited file", text, "a mapping").Node;
 
     private static YamlMappingNode ListIn(string text) => (YamlMappingNode)RootOf(text).Children[Entry];
 

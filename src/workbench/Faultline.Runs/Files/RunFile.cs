@@ -82,7 +82,7 @@ public sealed record RunFile
     /// <param name="path">The file.</param>
     /// <returns>The content.</returns>
     /// <exception cref="BadInputException">The file cannot be read or is not a run file.</exception>
-    public static RunFile Read(string path) => Parse(InputFile.ReadText(path), path);
+    public static RunFile Read(string path) => InputFile.ReadRecorded(path, text => Parse(text, path));
 
     /// <summary>Parses a run file of this or another build.</summary>
     /// <param name="text">The content.</param>

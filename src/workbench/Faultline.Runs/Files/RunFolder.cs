@@ -71,10 +71,11 @@ public sealed class RunFolder(string path)
     /// <summary>Reads the event fingerprints next to a run file.</summary>
     /// <param name="runFile">The run file.</param>
     /// <returns>One fingerprint per event; null if there are none.</returns>
+    /// <exception cref="BadInputException">They cannot be read, or are too many.</exception>
     public static ushort[]? ReadFingerprints(string runFile)
     {
         var path = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(runFile))!, TraceName);
-        return File.Exists(path) ? MemoryMarshal.Cast<byte, ushort>(File.ReadAllBytes(path)).ToArray() : null;
+        return File.Exists(path) ? InputFile.ReadNumbers(path, InputLimits.TraceBytes) : null;
     }
 
     private string Write(string name, Action<Stream> write)

@@ -9,6 +9,14 @@ namespace Faultline.Workbench.Programs;
 /// <param name="clients">The number of clients.</param>
 internal sealed class PrintedHistory(int clients)
 {
+    /// <summary>Longer lines come from <see cref="Faultline.Programs.OutputLines"/> in parts.</summary>
+    private const int WholeLine = 4_000_000;
+
+    private const int MaxShown = 200;
+
+    private static readonly JsonDocumentOptions Limited =
+        new() { AllowDuplicateProperties = false, MaxDepth = InputLimits.ValueDepth };
+
     private readonly StringBuilder _history = new();
     private readonly List<ScriptedOperation> _invocations = [];
 
@@ -27,16 +35,25 @@ internal sealed class PrintedHistory(int clients)
     public static bool IsOperation(string line)
     {
         if (!line.StartsWith('{')) return false;
+
+        // An operation past a limit must be refused. In the log, it would be missing from the history without a word.
+        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(line), new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var (hasType, hasFunction) = (false, false);
         try
         {
-            using var document = JsonDocument.Parse(line);
-            return document.RootElement.TryGetProperty("type", out _)
-                && document.RootElement.TryGetProperty("f", out _);
+            while (reader.Read())
+            {
+                if (reader is not { TokenType: JsonTokenType.PropertyName, CurrentDepth: 1 }) continue;
+                hasType |= reader.ValueTextEquals("type"u8);
+                hasFunction |= reader.ValueTextEquals("f"u8);
+            }
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            return false;
+            if (!MayBeCut(line)) return false;
         }
+
+        return hasType && hasFunction;
     }
 
     /// <summary>Adds an operation.</summary>
@@ -81,15 +98,17 @@ internal sealed class PrintedHistory(int clients)
         try
         {
             // Only writing shows half a character.
-            var operation = JsonNode.Parse(line, documentOptions: new() { AllowDuplicateProperties = false })!
-                .AsObject();
+            var operation = JsonNode.Parse(line, documentOptions: Limited)!.AsObject();
             _ = operation.ToJsonString();
             return operation["type"] is not null ? operation : throw new JsonException("Its type is null.");
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            throw new BadInputException(
-                $"{client} prints an operation that cannot be read ({error.Message.TrimEnd('.')}): {line}", error);
+            var reason = MayBeCut(line) ? $"it is longer than {Figures.Bytes(WholeLine)}" : error.Message.TrimEnd('.');
+            var shown = line.Length > MaxShown ? line[..MaxShown] + "..." : line;
+            throw new BadInputException($"{client} prints an operation that cannot be read ({reason}): {shown}", error);
         }
     }
+
+    private static bool MayBeCut(string line) => Encoding.UTF8.GetByteCount(line) > WholeLine;
 }

@@ -223,6 +223,14 @@ public sealed class RunSetup
     {
         if (settings.Profile?.Validate() is { } objection) throw new BadInputException($"profile {settings.Faults}: {objection}");
         var kinds = Engine.KindsOf(settings, cluster);
+        var faults = kinds.Sum(kind => settings.Duration / (kind.MeanPause + ((kind.Shortest + kind.Longest) / 2)));
+        if (faults > InputLimits.DrawnFaults)
+        {
+            throw new BadInputException(
+                $"the faults {settings.Faults} would come more than {Figures.Count(InputLimits.DrawnFaults)} times in "
+                + $"{Duration.Format(settings.Duration)}: give longer pauses, fewer kinds or a shorter time");
+        }
+
         return settings.Swarm ? Simulation.Faults.Swarm.Of(kinds, settings.Seed) : kinds;
     }
 

@@ -57,8 +57,7 @@ internal static class YamlEntries
     private static T Read<T>(YamlMap scenario, YamlNode entry, string what, JsonTypeInfo<T> type)
     {
         if (entry is not YamlMappingNode) throw scenario.Error(entry, $"a {what} must be a mapping of names to values");
-        var places = new Dictionary<string, YamlNode> { ["$"] = entry };
-        var json = Convert(entry, "$", places);
+        var json = Convert(entry);
         try
         {
             return json.Deserialize(type)!;
@@ -66,26 +65,34 @@ internal static class YamlEntries
         catch (JsonException error)
         {
             // The framework names the entry by its path; the path has a line and a column in the file.
-            var at = error.Path is { } path && places.TryGetValue(path, out var node) ? node : entry;
+            var at = Find(entry, error.Path?.TrimStart('$') ?? "") ?? entry;
             throw scenario.Error(at, $"this is not a valid {what}: {JsonWords.Of(error)}");
         }
     }
 
-    private static JsonNode? Convert(YamlNode node, string path, Dictionary<string, YamlNode> places)
+    /// <summary>Finds a node by a path such as <c>.side[2]</c>; null if there is none.</summary>
+    private static YamlNode? Find(YamlNode node, string path) => path.Length == 0 ? node : StepsFrom(node)
+        .Where(step => path.StartsWith(step.Name, StringComparison.Ordinal))
+        .Select(step => Find(step.Node, path[step.Name.Length..])).FirstOrDefault(static found => found is not null);
+
+    private static IEnumerable<(string Name, YamlNode Node)> StepsFrom(YamlNode node) => node switch
     {
-        places[path] = node;
+        YamlMappingNode mapping => mapping.Children.Select(static entry => ($".{entry.Key}", entry.Value)),
+        YamlSequenceNode sequence => sequence.Children.Select(static (item, index) => ($"[{index}]", item)),
+        _ => [],
+    };
+
+    private static JsonNode? Convert(YamlNode node)
+    {
         switch (node)
         {
             case YamlMappingNode mapping:
                 var entries = new JsonObject();
                 foreach (var (key, value) in mapping.Children)
-                    entries[key.ToString()] = Convert(value, $"{path}.{key}", places);
+                    entries[key.ToString()] = Convert(value);
                 return entries;
             case YamlSequenceNode sequence:
-                var items = new JsonArray();
-                for (var i = 0; i < sequence.Children.Count; i++)
-                    items.Add(Convert(sequence.Children[i], $"{path}[{i}]", places));
-                return items;
+                return new JsonArray([.. sequence.Children.Select(Convert)]);
             default:
                 var scalar = (YamlScalarNode)node;
                 return scalar.Style == ScalarStyle.Plain && bool.TryParse(scalar.Value, out var truth) ? truth : scalar.Value;

@@ -7,6 +7,9 @@ namespace Faultline.Workbench.Scenarios;
 /// <summary>A mapping in a YAML file whose entries are read one by one; every error names the file, the line and the column.</summary>
 public sealed class YamlMap
 {
+    /// <summary>Errors quote values, which may be as long as the file. So much of their beginning and end is kept.</summary>
+    private const int KeptStart = 200, KeptEnd = 1_000;
+
     private YamlMap(string path, YamlMappingNode node) => (Path, Node) = (path, node);
 
     /// <summary>The file.</summary>
@@ -41,17 +44,18 @@ public sealed class YamlMap
     private static YamlStream Load(string path, string text)
     {
         var stream = new YamlStream();
+        var parser = new LimitedParser(text, (mark, what) => Bad(path, mark, what));
         try
         {
-            stream.Load(new StringReader(text));
+            stream.Load(parser);
         }
         catch (YamlException error) when (error.Message.StartsWith("Duplicate key", StringComparison.Ordinal))
         {
             throw Bad(path, error.Start, $"{text[(int)error.Start.Index..(int)error.End.Index]} is listed twice");
         }
-        catch (YamlException error)
+        catch (Exception error) when (error is YamlException or InvalidOperationException or ArgumentException)
         {
-            throw ObjectionToCopied(path, text) ?? Bad(path, error.Start, "is not YAML: " + error.Message.TrimEnd('.'));
+            throw ObjectionToCopied(path, text) ?? SyntaxError(path, text, parser.Reached, error);
         }
 
         return stream;
@@ -144,6 +148,22 @@ public sealed class YamlMap
         }
     }
 
+    /// <summary>The library places some errors at the start of the file. None is before what it has read well.</summary>
+    private static BadInputException SyntaxError(string path, string text, Mark reached, Exception error)
+    {
+        var found = error as YamlException;
+        var mark = found?.Start.Index >= reached.Index ? found.Start : reached;
+        var last = Math.Max(mark.Line, found?.End.Line ?? 0) + 1;
+        foreach (var (number, line) in text.Split('\n').Index().Take((int)last).Skip((int)reached.Line - 1))
+        {
+            var indent = line.AsSpan(0, line.Length - line.AsSpan().TrimStart(" \t").Length);
+            if (indent.IndexOf('\t') is >= 0 and var column && !string.IsNullOrWhiteSpace(line))
+                return Bad(path, new Mark(0, number + 1, column + 1), "this is a tab, and YAML is indented with spaces");
+        }
+
+        return Bad(path, mark, "is not YAML: " + (found?.Message.TrimEnd('.') ?? "look for a bracket that is not closed"));
+    }
+
     /// <summary>Detects invisible or lookalike characters from copied web pages; null if there are none.</summary>
     private static BadInputException? ObjectionToCopied(string path, string text)
     {
@@ -155,6 +175,9 @@ public sealed class YamlMap
         return Bad(path, new Mark(place, line, column), "this is a no-break space, as in text copied from a page: type a space");
     }
 
-    private static BadInputException Bad(string path, Mark mark, string what) =>
-        new($"{path}, line {mark.Line}, column {mark.Column}: {what}");
+    private static BadInputException Bad(string path, Mark mark, string what)
+    {
+        if (what.Length > 2 * KeptEnd) what = $"{what[..KeptStart]}...{what[^KeptEnd..]}";
+        return new BadInputException($"{path}, line {mark.Line}, column {mark.Column}: {what}");
+    }
 }
