@@ -25,6 +25,9 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     /// </summary>
     public string? RemedyForNamespaces { get; init; }
 
+    /// <summary>Gets whether programs can only read in the present folder, because the kernel allows no layer for changes there.</summary>
+    public bool IsFolderReadOnly { get; init; }
+
     private static MachineCheck Examine()
     {
         if (!OperatingSystem.IsLinux()) return new("unmodified programs run on Linux only: use a Linux machine, WSL2 or Docker", false);
@@ -61,6 +64,12 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     private static MachineCheck Try(Func<Sandbox> create) => TracerThread.Run(() =>
     {
         using var sandbox = create();
-        return new MachineCheck(null, ProcessorReadings.ShowsCounter(sandbox.Start("/bin/sh", new ProgramOptions("sh") { Folder = "/" })));
+        var kernel = sandbox as KernelSandbox;
+        if (kernel?.IsReadOnly("/var/tmp") == true) throw new ProgramException("the kernel allows no layers for changes");
+        var shell = sandbox.Start("/bin/sh", new ProgramOptions("sh") { Folder = "/" });
+        return new MachineCheck(null, ProcessorReadings.ShowsCounter(shell))
+        {
+            IsFolderReadOnly = kernel?.IsReadOnly(Environment.CurrentDirectory) == true,
+        };
     });
 }

@@ -3,6 +3,9 @@ namespace Faultline.Programs;
 /// <summary>Puts what programs have missed in the simulator into few words.</summary>
 public static class ProgramDifferences
 {
+    /// <summary>The limit of lines that keeps a result on one screen.</summary>
+    public const int OnScreen = 5;
+
     /// <summary>Gets one line for each item with its programs, and one for all that programs only probe for.</summary>
     /// <param name="differences">The differences.</param>
     /// <param name="limit">The most lines besides that for probes. The last one then says how many are left out.</param>
@@ -15,7 +18,7 @@ public static class ProgramDifferences
         if (lines.Count > limit)
             lines = [.. lines[..(limit - 1)], FormattableString.Invariant($"{lines.Count - limit + 1} more: see --json")];
         var probes = differences.Where(static one => one.IsProbe).Select(static one => one.What).Distinct().ToList();
-        if (probes.Count > 0) lines.Add($"{string.Join(", ", probes)} (harmless: programs do without)");
+        if (probes.Count > 0) lines.Add($"no {string.Join(", no ", probes)} (harmless)");
         return lines;
     }
 

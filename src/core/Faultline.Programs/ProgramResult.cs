@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 
@@ -51,6 +52,7 @@ public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time);
 public sealed record ProgramDifference(string Program, string What, string Outcome)
 {
     /// <summary>Gets whether runtimes only try it, and lose nothing but speed without it.</summary>
+    [JsonIgnore]
     public bool IsProbe => What is "rseq" or "clone3";
 }
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Faultline.Programs.Tests.Processes;
 
 /// <summary>The cases in the C files beside this one. The real kernel must agree with each.</summary>
@@ -19,30 +17,17 @@ public sealed class ProcessCaseTests : IDisposable
         var program = _compiler.Compile(File.ReadAllText(Path.Combine(Folder, subject + ".c")), "-I", Folder);
         var expected = Compiler.RunNatively(program);
         Assert.True(expected.Length > 0 && !expected.Contains("FAILED", StringComparison.Ordinal), expected);
+        var options = new ProgramOptions(program) { Environment = new Dictionary<string, string> { ["SIMULATED"] = "1" } };
 
         foreach (var seed in (ulong[])[1, 2, 3])
         {
-            var (result, output) = Run(program, seed);
+            var (result, output) = Simulated.Run(options, seed);
 
             Assert.True(expected == output, $"seed {seed}, {result.End}:\n{output}");
             Assert.All(result.Differences, static difference => Assert.True(difference.IsProbe, $"{difference}"));
-            if (seed == 1) Assert.Equal(result.TraceHash, Run(program, seed).Result.TraceHash);
+            if (seed == 1) Assert.Equal(result.TraceHash, Simulated.Run(options, seed).Result.TraceHash);
         }
     }
 
     public void Dispose() => _compiler.Dispose();
-
-    private static (ProgramResult Result, string Output) Run(string program, ulong seed)
-    {
-        var output = new StringBuilder();
-        var variables = new Dictionary<string, string> { ["SIMULATED"] = "1" };
-        var cluster = new ProgramCluster
-        {
-            Clients = [new ProgramOptions(program) { Environment = variables }],
-            Seed = seed,
-            Limit = TimeSpan.FromSeconds(20),
-            Output = written => output.Append(Encoding.UTF8.GetString(written.Content.Span)),
-        };
-        return (ProgramRunner.Run(cluster, TestContext.Current.CancellationToken), output.ToString());
-    }
 }

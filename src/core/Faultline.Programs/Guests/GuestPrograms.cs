@@ -43,6 +43,9 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     /// <summary>Gets a sentence that says why this run may not repeat; null if it does.</summary>
     public string? Warning => _hosts.Runner.Warning;
 
+    /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
+    public IReadOnlyList<ProgramDifference> Differences => _hosts.Machine.Differences.All;
+
     /// <summary>Starts the program of a host. A host keeps its files until the run ends.</summary>
     /// <param name="host">The host, which is up.</param>
     /// <param name="program">The program; the same each time.</param>

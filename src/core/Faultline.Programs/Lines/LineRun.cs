@@ -13,6 +13,9 @@ public abstract class LineRun : WorldObserver, IDisposable
     /// <summary>Gets a sentence that says why the run may not repeat; null if it does.</summary>
     public abstract string? Warning { get; }
 
+    /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
+    public virtual IReadOnlyList<ProgramDifference> Differences => [];
+
     /// <summary>Gets whether the programs run in real time.</summary>
     public bool IsInRealTime => this is RealTimeLineRun;
 

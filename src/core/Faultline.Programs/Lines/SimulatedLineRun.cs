@@ -33,6 +33,8 @@ internal sealed class SimulatedLineRun : LineRun
 
     public override string? Warning => _hosts.Runner.Warning;
 
+    public override IReadOnlyList<ProgramDifference> Differences => Machine.Differences.All;
+
     private Machine Machine => _hosts.Machine;
 
     public override void RunUntil(TimeSpan time) => _hosts.Do(() =>

@@ -22,6 +22,8 @@ internal static class ThreadStarts
         };
         process.Leader = machine.AddThread(tracee, process);
         process.OwnId = process.Leader.OwnId = ReadNumber(process.Leader);
+        if (host.Sandbox is KernelSandbox sandbox && sandbox.IsReadOnly(host.Program.Folder))
+            process.Leader.Differs(host.Program.Folder, "is read-only");
         Begin(process.Leader);
         return process;
     }

@@ -44,6 +44,9 @@ internal sealed class KernelSandbox : Sandbox
     private readonly Launcher _outer = new();
     private readonly Launcher _first;
 
+    /// <summary>Where files of users begin, parents first, and whether the kernel has allowed a layer for changes.</summary>
+    private readonly List<(string Place, bool HasLayer)> _places = [];
+
     /// <summary>Creates the sandbox.</summary>
     /// <param name="hostName">The name of its machine.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
@@ -60,7 +63,10 @@ internal sealed class KernelSandbox : Sandbox
         CheckPermission(_outer.Call(SystemCall.unshare, parts));
         if (!asRoot) MapUser(_outer.Process);
         _first = _outer.Fork();
-        SetUpFiles(memory, hasTemporaryFiles, names, asRoot, asRoot ? [] : [.. folders.SelectMany(WayTo)]);
+
+        // The root of a user namespace has no more rights to this machine's files and mounts than an ordinary user.
+        var ownsMachine = asRoot && !IsInUserNamespace();
+        SetUpFiles(memory, hasTemporaryFiles, names, ownsMachine, ownsMachine ? [] : [.. folders.SelectMany(WayTo)]);
         if (asRoot) DropRights();
         _first.Call(SystemCall.sethostname, _first.Text(hostName), hostName.Length);
         _first.IgnoreChildren();
@@ -70,6 +76,11 @@ internal sealed class KernelSandbox : Sandbox
     public override SandboxFiles Files { get; }
 
     public override Tracee Start(string path, ProgramOptions program) => _first.Start(path, program, CallFilter.Code);
+
+    /// <summary>Gets whether programs can only read in a folder, because the kernel allows no layer for changes there.</summary>
+    public bool IsReadOnly(string folder) =>
+        _places.FindLast(one => (folder + "/").StartsWith(one.Place.TrimEnd('/') + "/", StringComparison.Ordinal))
+            is { Place: not null, HasLayer: false };
 
     public override void WriteNames(string names) => WriteFile(NamesFile, OwnNames + names);
 
@@ -89,6 +100,11 @@ internal sealed class KernelSandbox : Sandbox
             if (status.HasEnded) left.Remove(ended);
         }
     }
+
+    /// <summary>Only outside any such namespace do all users have their own numbers.</summary>
+    private static bool IsInUserNamespace() => File.Exists("/proc/self/uid_map")
+        && File.ReadAllText("/proc/self/uid_map").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            is not ["0", "0", "4294967295\n"];
 
     /// <summary>Lets an ordinary user set up a sandbox. Inside, programs run as the same user.</summary>
     private static void MapUser(Tracee process)
@@ -116,7 +132,8 @@ internal sealed class KernelSandbox : Sandbox
             foreach (var way in ways.Where(way => way.StartsWith(place + "/", StringComparison.Ordinal)))
                 MakeFolder($"{layer}/changes{way[place.Length..]}", (int)new DirectoryInfo(way).UnixFileMode);
             var options = $"lowerdir={place},upperdir={layer}/changes,workdir={layer}/work,userxattr";
-            if (TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) < 0)
+            _places.Add((place, TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) >= 0));
+            if (!_places[^1].HasLayer)
             {
                 MountAt(Root + place, place, null, MS_BIND | MS_REC, null);
                 TryMountAt(Root + place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);

@@ -44,6 +44,8 @@ internal sealed class LinuxHosts : IDisposable
     public void Dispose()
     {
         if (_programs.Warning is { } warning) _simulation.Log.Add("simulation", warning);
+        foreach (var line in ProgramDifferences.Describe(_programs.Differences))
+            _simulation.Log.Add("simulation", $"unlike Linux: {line}");
         _programs.Dispose();
     }
 

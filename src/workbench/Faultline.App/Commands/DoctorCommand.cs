@@ -25,6 +25,12 @@ internal static class DoctorCommand
             return ExitCode.Broken;
         }
 
+        if (found.IsFolderReadOnly)
+        {
+            Terminal.Line("no: programs cannot write in this folder, because its file system allows no overlay: use another one");
+            return ExitCode.Broken;
+        }
+
         Terminal.Line(
             Words.Text("yes: this machine can run any Linux program in the simulator, as in `faultline run -- date`"));
         if (found.RemedyForNamespaces is { } remedy)

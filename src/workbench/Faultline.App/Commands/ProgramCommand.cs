@@ -22,11 +22,13 @@ internal static class ProgramCommand
             "--seeds", "FIRST..LAST", "Run a range of seeds in parallel, and show the first one whose exit code is not 0");
         var duration = CommandOption.Create<string?>("--for", "TIME", "Virtual time after which the program is ended (default: none)");
         var calls = CommandOption.Create<string?>("--calls", "FILE", "Write each system call to a file, to compare two runs");
+        var processors = CommandOption.Create<string?>(
+            "--processors", "N", "Number of processors that the program sees, or a range such as 1..8 (default: 1)");
         var json = JsonOutput.Option();
         var arguments = CommandArgument.OneOrMore("PROGRAM", "The program and its arguments, after --");
         var command = new Command("run", "Run a Linux program in virtual time: the same run from the same seed.")
         {
-            seed, seeds, duration, calls, json, arguments,
+            seed, seeds, duration, processors, calls, json, arguments,
         };
         command.SetAction((parsed, cancellation) =>
         {
@@ -35,6 +37,7 @@ internal static class ProgramCommand
             {
                 Arguments = words[1..],
                 Environment = ProgramOptions.ShellVariables,
+                Processors = Processors(parsed.GetValue(processors) ?? "1"),
                 Input = Console.IsInputRedirected ? Console.OpenStandardInput() : Stream.Null,
             };
             var options = new ProgramCluster
@@ -53,6 +56,10 @@ internal static class ProgramCommand
         return command;
     }
 
+    private static ProcessorCount Processors(string text) => ProcessorCount.TryParse(text, out var count)
+        ? count
+        : throw new BadInputException($"--processors cannot be \"{text}\": write {ProcessorCount.Form}");
+
     /// <summary>Runs seeds until the program fails with one.</summary>
     /// <returns>The lowest seed that fails; null if none does.</returns>
     private static ulong? FindFailure(ProgramCluster options, CampaignSeeds seeds, CancellationToken cancellation)
@@ -60,14 +67,21 @@ internal static class ProgramCommand
         options = options with { Clients = [options.Clients[0] with { Input = Stream.Null }] };
         using var line = new ProgressLine();
         var done = 0;
+        var differences = new SortedDictionary<long, IReadOnlyList<ProgramDifference>>();
         var threads = new ParallelOptions { CancellationToken = cancellation, MaxDegreeOfParallelism = seeds.Threads };
         var result = Parallel.For((long)seeds.First, (long)seeds.Last + 1, threads, (seed, loop) =>
         {
-            if (HasFailed(Simulate(options with { Seed = (ulong)seed }, cancellation))) loop.Break();
-            lock (line) line.Show(++done, seeds.Count);
+            var run = Simulate(options with { Seed = (ulong)seed }, cancellation);
+            if (HasFailed(run)) loop.Break();
+            lock (line)
+            {
+                differences.Add(seed, run.Differences);
+                line.Show(++done, seeds.Count);
+            }
         });
         if (result.LowestBreakIteration is { } failed) return (ulong)failed;
-        Terminal.Error($"no failure in {seeds.Count:#,0} seeds ({seeds})");
+        Terminal.Error($"no failure in {seeds.Count:#,0} seeds ({seeds})"
+            + Lines([.. differences.Values.SelectMany(static some => some).Distinct()]));
         return null;
     }
 
@@ -122,6 +136,8 @@ internal static class ProgramCommand
         ["virtualSeconds"] = result.VirtualTime.TotalSeconds,
         ["end"] = result.End.ToString().ToLowerInvariant(),
         ["repeatable"] = result.Unrepeatable.Count == 0,
+        ["differences"] = new JsonArray([.. result.Differences.Select(static one =>
+            new JsonObject { ["program"] = one.Program, ["what"] = one.What, ["outcome"] = one.Outcome })]),
     }.ToJsonString();
 
     private static string Summary(ProgramCluster options, ProgramResult result, TimeSpan time)
@@ -134,7 +150,11 @@ internal static class ProgramCommand
         };
         var times = string.Create(
             CultureInfo.InvariantCulture, $"{result.VirtualTime.TotalSeconds:#,0.###} s of virtual time in {time.TotalSeconds:0.0} s");
-        var summary = $"\n{end} after {times}, hash {result.TraceHash:x16}, seed {options.Seed}";
+        var summary = $"\n{end} after {times}, hash {result.TraceHash:x16}, seed {options.Seed}"
+            + Lines(result.Differences);
         return result.Warning is { } warning ? $"{summary}\n{warning}" : summary;
     }
+
+    private static string Lines(IReadOnlyList<ProgramDifference> differences) => string.Concat(
+        ProgramDifferences.Describe(differences, ProgramDifferences.OnScreen).Select(static line => $"\nunlike Linux: {line}"));
 }

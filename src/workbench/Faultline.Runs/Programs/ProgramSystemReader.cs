@@ -125,8 +125,8 @@ internal static partial class ProgramSystemReader
         {
             var map = file.Within(kind, $"each of {entry} must be a mapping with a command");
             map.AllowOnly(entry == "nodes"
-                ? ["name", "count", "command", "environment", "ready"]
-                : ["name", "count", "command", "environment"]);
+                ? ["name", "count", "command", "environment", "processors", "ready"]
+                : ["name", "count", "command", "environment", "processors"]);
             var count = map.Value("count", 1, Parsers.Whole(1, MaxPrograms), $"a number from 1 to {MaxPrograms}");
             if (wanted is { } all && ReferenceEquals(kind, kinds[^1])) count = Math.Max(count, all - hosts.Count);
             for (var i = 1; i <= count; i++) hosts.Add((map, count == 1 ? "" : $"{i}"));
@@ -168,6 +168,7 @@ internal static partial class ProgramSystemReader
             Environment = environment,
             Folder = Path.GetDirectoryName(Path.GetFullPath(map.Path))!,
             HostName = name,
+            Processors = map.Value("processors", ProcessorCount.One, ProcessorCount.TryParse, ProcessorCount.Form),
             ReadyPort = port,
             ReadyText = text,
         };

@@ -1,0 +1,90 @@
+namespace Faultline.Programs.Tests.Processes;
+
+/// <summary>Threads in loops without system calls must not hold virtual time.</summary>
+[Slow]
+public sealed class LoopTests : IDisposable
+{
+    private readonly Compiler _compiler = new();
+
+    [Fact]
+    public void A_timeout_on_an_endless_loop_fires_in_the_same_way_in_each_run()
+    {
+        var program = Simulated.Python("""
+            import subprocess, time
+            try:
+                subprocess.call(["/usr/bin/python3", "-Sc", "while True: pass"], timeout=10)
+            except subprocess.TimeoutExpired:
+                print(time.time_ns())
+            """);
+
+        var (result, output) = Simulated.Run(program);
+
+        Assert.StartsWith("1767225610", output, StringComparison.Ordinal);
+        Assert.Null(result.Warning);
+        Assert.Equal(result.TraceHash, Simulated.Run(program).Result.TraceHash);
+    }
+
+    [Fact]
+    public void A_thread_that_waits_in_a_loop_for_an_hour_sees_a_change_soon()
+    {
+        var program = _compiler.Compile("""
+            #include <pthread.h>
+            #include <unistd.h>
+            static volatile int isSet;
+            static void *set(void *unused) { usleep(3600500000); isSet = 1; return 0; }
+            int main(void) { pthread_t other; pthread_create(&other, 0, set, 0); while (!isSet) {} }
+            """);
+
+        var (result, _) = Simulated.Run(new ProgramOptions(program));
+
+        Assert.Equal((0, null), (result.ExitCode, result.Warning));
+        Assert.InRange(result.VirtualTime.TotalSeconds, 3600.5, 3600.52);
+    }
+
+    /// <summary>The ordinary registers of these loops repeat, but they do not wait.</summary>
+    [Fact]
+    public void A_computation_that_counts_only_in_memory_or_with_fractions_takes_no_time()
+    {
+        var program = _compiler.Compile("""
+            static struct { long first, count[3]; } state = { .count[2] = 2e8 };
+            static __thread long own = 2e8;
+            int main(void) {
+              for (double x = 1; x < 2e8; x += 1.5) {}
+            #ifdef __x86_64__
+              asm volatile("1: subq $256, %0; jg 1b" : "+m"(*({ state.first = 5e10; &state.first; })));
+              asm volatile("1: subq $256, 8(%0, %1, 8); jg 1b" :: "r"(({ state.count[2] = 5e10; &state; })), "r"(2L) : "memory");
+              asm volatile("1: subq $256, %0; jg 1b" : "+m"(*({ own = 5e10; &own; })));
+            #endif
+            }
+            """);
+
+        var (result, _) = Simulated.Run(new ProgramOptions(program));
+
+        Assert.Equal((0, null), (result.ExitCode, result.Warning));
+        Assert.InRange(result.VirtualTime.TotalSeconds, 0, 0.01);
+    }
+
+    [Fact]
+    public void A_computing_thread_hands_over_Pythons_lock_and_the_result_names_it()
+    {
+        var (result, output) = Simulated.Run(Simulated.Python("""
+            import threading, time
+            def count():
+                rounds = 0
+                while not done: rounds += 1
+            done = False
+            thread = threading.Thread(target=count)
+            thread.start()
+            for _ in range(3): time.sleep(0.05)
+            done = True
+            thread.join()
+            print("joined")
+            """));
+
+        Assert.Equal("joined\n", output);
+        Assert.Equal(["python3"], result.Unrepeatable);
+        Assert.Matches("""may not repeat: python3 on c1 \(thread \d+, "python3", at \S+\+0x[0-9a-f]+\)""", result.Warning);
+    }
+
+    public void Dispose() => _compiler.Dispose();
+}

@@ -1,0 +1,105 @@
+using Faultline.Model.Nodes;
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Programs.Tests.Processes;
+
+/// <summary>What programs learn of their machine, and what the result says where that is not as on Linux.</summary>
+public sealed class MachineTests : IDisposable
+{
+    private readonly Compiler _compiler = new();
+
+    [Fact, Slow]
+    public void What_is_missing_or_refused_is_named_once()
+    {
+        var program = _compiler.Compile("""
+            #include <errno.h>
+            #include <stdio.h>
+            #include <sys/syscall.h>
+            #include <unistd.h>
+            int main(void) {
+              int calls[] = { SYS_userfaultfd, SYS_sethostname, SYS_userfaultfd, 462, 999 };
+              for (int i = 0; i < 5; i++) printf("%d ", syscall(calls[i], 0, -1, 0) < 0 ? errno : 0);
+            }
+            """);
+
+        var (result, output) = Simulated.Run(new ProgramOptions(program));
+
+        Assert.Equal("38 1 38 38 38 ", output);
+        Assert.Equal(
+            [
+                "userfaultfd fails with ENOSYS (program)", "sethostname fails with EPERM (program)",
+                "mseal fails with ENOSYS (program)", "system call 999 fails with ENOSYS (program)",
+            ],
+            ProgramDifferences.Describe([.. result.Differences.Where(static one => !one.IsProbe)]));
+    }
+
+    [Fact]
+    public void Many_differences_take_few_lines()
+    {
+        ProgramDifference[] all =
+        [
+            .. "abcd".SelectMany(static program => ((string[])["rseq", "mount", "clone3"])
+                .Select(what => new ProgramDifference($"{program}", what, "fails"))),
+            new("a", "bpf", "fails"), new("a", "acct", "fails"),
+        ];
+
+        Assert.Equal(
+            ["mount fails (a, b and 2 more)", "2 more: see --json", "no rseq, no clone3 (harmless)"],
+            ProgramDifferences.Describe(all, limit: 2));
+    }
+
+    [Fact, Slow]
+    public void Whoever_waits_for_a_date_follows_a_jump_of_the_clock()
+    {
+        var program = _compiler.Compile("""
+            #include <errno.h>
+            #include <semaphore.h>
+            #include <stdio.h>
+            #include <sys/timerfd.h>
+            #include <sys/wait.h>
+            #include <unistd.h>
+            int main(void) {
+              struct timespec began, ended;
+              struct itimerspec date = { .it_value.tv_sec = time(0) + 100 };
+              long count;
+              sem_t never;
+              sem_init(&never, 0, 0);
+              clock_gettime(CLOCK_MONOTONIC, &began);
+              for (int way = 0; way < 5; way++) {
+                if (fork()) continue;
+                int file = timerfd_create(CLOCK_REALTIME, 0);
+                timerfd_settime(file, TFD_TIMER_ABSTIME | (way ? 0 : TFD_TIMER_CANCEL_ON_SET), &date, 0);
+                if (way < 2 && read(file, &count, 8) < 0) printf("%s", errno == ECANCELED ? "cancelled " : "failed ");
+                if (way == 2) sem_timedwait(&never, &date.it_value);
+                if (way == 3) clock_nanosleep(CLOCK_REALTIME, TIMER_ABSTIME, &date.it_value, 0);
+                if (way == 4) sleep(100);
+                clock_gettime(CLOCK_MONOTONIC, &ended);
+                return !printf("%ld ", ended.tv_sec - began.tv_sec);
+              }
+              while (wait(0) > 0) {}
+            }
+            """);
+        var jump = new ClockJumpFault
+        {
+            Start = TimeSpan.FromSeconds(10),
+            End = TimeSpan.FromSeconds(200),
+            Jump = TimeSpan.FromSeconds(60),
+            Nodes = [NodeId.Client(1)],
+        };
+
+        Assert.Equal("cancelled 10 40 40 40 100 ", Simulated.Run(new ProgramOptions(program), faults: jump).Output);
+    }
+
+    [Theory]
+    [InlineData("4", 4, 4)]
+    [InlineData("1..64", 1, 64)]
+    [InlineData("0", 0, 0)]
+    [InlineData("65", 0, 0)]
+    [InlineData("4..2", 0, 0)]
+    [InlineData("1..", 0, 0)]
+    [InlineData("1..2..3", 0, 0)]
+    public void Processors_are_a_number_or_a_range(string text, int min, int max) =>
+        Assert.Equal((min, max), ProcessorCount.TryParse(text, out var count) ? (count.Min, count.Max) : (0, 0));
+
+    public void Dispose() => _compiler.Dispose();
+}
