@@ -5,6 +5,7 @@ internal static class SocketConstants
 {
     // socket(2), shutdown(2)
     public const int SOCK_STREAM = 1, SOCK_DGRAM = 2, SOCK_RAW = 3, SOCK_TYPE_MASK = 15, SOCK_CLOEXEC = 0x80000;
+    public const int SOCK_SEQPACKET = 5, SOCK_NONBLOCK = 0x800;
     public const int SHUT_RD = 0, SHUT_WR = 1, SHUT_RDWR = 2;
 
     // socket(7), unix(7)
@@ -15,7 +16,7 @@ internal static class SocketConstants
 
     // ip(7), ipv6(7), tcp(7)
     public const int IPPROTO_IP = 0, IPPROTO_TCP = 6, IPPROTO_UDP = 17, IPPROTO_IPV6 = 41;
-    public const int IP_TOS = 1, IPV6_V6ONLY = 26, IPV6_TCLASS = 67;
+    public const int IP_TOS = 1, IP_RECVERR = 11, IPV6_V6ONLY = 26, IPV6_TCLASS = 67;
     public const int TCP_NODELAY = 1, TCP_MAXSEG = 2, TCP_KEEPIDLE = 4, TCP_KEEPINTVL = 5, TCP_KEEPCNT = 6;
     public const int TCP_INFO = 11, TCP_QUICKACK = 12, TCP_USER_TIMEOUT = 18;
 
@@ -46,9 +47,13 @@ internal enum AddressFamily
 internal enum MessageFlags
 {
     None = 0,
+    MSG_OOB = 0x1,
     MSG_PEEK = 0x2,
     MSG_TRUNC = 0x20,
     MSG_DONTWAIT = 0x40,
     MSG_WAITALL = 0x100,
+    MSG_ERRQUEUE = 0x2000,
     MSG_NOSIGNAL = 0x4000,
+    MSG_WAITFORONE = 0x10000,
+    MSG_FASTOPEN = 0x20000000,
 }

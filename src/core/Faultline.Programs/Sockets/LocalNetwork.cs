@@ -7,6 +7,7 @@ namespace Faultline.Programs.Sockets;
 internal sealed class LocalNetwork
 {
     private readonly List<SimulatedSocket> _bound = [];
+    private int _names;
 
     /// <summary>Gets or sets what carries the packets that leave a host; null if the world's links do.</summary>
     public IGateway? Gateway { get; set; }
@@ -14,8 +15,10 @@ internal sealed class LocalNetwork
     /// <summary>Gives a datagram to the socket at its address, if there is one.</summary>
     public void Deliver(ProgramHost host, Datagram datagram)
     {
-        if (SocketAddress.Of(datagram.To(), AF_INET) is var to && host.Has(to.Ip))
-            Find<DatagramSocket>(host, to)?.Arrive(datagram.Bytes.ToArray(), SocketAddress.Of(datagram.From(), AF_INET));
+        var (to, from) = (SocketAddress.Of(datagram.To(), AF_INET), SocketAddress.Of(datagram.From(), AF_INET));
+        if (!host.Has(to.Ip)) return;
+        if (FindReceiver(host, to, from) is { } receiver) receiver.Arrive(datagram.Bytes.ToArray(), from);
+        else if (host.Has(from.Ip)) FindReceiver(host, from, to)?.Refuse();
     }
 
     /// <summary>Finds who listens at an address.</summary>
@@ -34,10 +37,19 @@ internal sealed class LocalNetwork
         socket is InternetStream { IsReachable: true, Own: { Port: > 0, IsLoopback: false } own } && socket.Host == host
         && (port is null || own.Port == port));
 
-    /// <summary>Gets whether a socket of the same kind has an address.</summary>
-    public bool IsTaken(SimulatedSocket other, SocketAddress address) =>
-        _bound.Exists(socket => socket.GetType() == other.GetType() && socket.Host == other.Host && socket != other
-            && socket.IsReachable && socket.Own.Port == address.Port && Overlap(socket, other, address));
+    /// <summary>Gets whether another socket of UDP has an address, and does not share it.</summary>
+    public bool IsTaken(DatagramSocket other, SocketAddress address, bool mayShare = true) => _bound.Exists(socket =>
+        socket is DatagramSocket && socket.Host == other.Host && socket != other && socket.Own.Port == address.Port
+        && Overlap(socket, other, address)
+        && !(mayShare && (socket.Option(SO_REUSEADDR) & other.Option(SO_REUSEADDR)) != 0)
+        && !(mayShare && (socket.Option(SO_REUSEPORT) & other.Option(SO_REUSEPORT)) != 0));
+
+    /// <summary>Gets a name for a Unix socket whose program does not care.</summary>
+    public string DrawName() => FormattableString.Invariant($"\0{++_names:x5}");
+
+    /// <summary>Gets whether a Unix socket of the same type has an abstract name.</summary>
+    public bool IsTaken(SimulatedSocket other, string name) =>
+        _bound.Exists(socket => socket.Host == other.Host && socket.Kind == other.Kind && socket.Own.Path == name);
 
     /// <summary>Lets others find a socket.</summary>
     public void Add(SimulatedSocket socket)
@@ -51,6 +63,21 @@ internal sealed class LocalNetwork
     public void Remove(SimulatedSocket socket)
     {
         if (_bound.Remove(socket) && IsFirst(socket)) Gateway?.Change(socket, isOpen: false);
+    }
+
+    /// <summary>Finds the socket with the most exact addresses. Those of <c>SO_REUSEPORT</c> share the senders.</summary>
+    private DatagramSocket? FindReceiver(ProgramHost host, SocketAddress to, SocketAddress from)
+    {
+        var sockets = _bound.OfType<DatagramSocket>()
+            .Where(socket => socket.Host == host && Matches(socket, to) && socket.Hears(from)).ToList();
+        if (sockets.Count <= 1) return sockets.FirstOrDefault();
+        var best = sockets.Max(Exactness);
+        sockets.RemoveAll(socket => Exactness(socket) < best);
+        return sockets[^1].Option(SO_REUSEPORT) == 0
+            ? sockets[^1]
+            : sockets[(int)(StableHash.Mix(from.Ip, (ulong)from.Port) % (ulong)sockets.Count)];
+
+        static int Exactness(DatagramSocket socket) => (socket.IsConnected ? 2 : 0) + (socket.Own.Ip != 0 ? 1 : 0);
     }
 
     /// <summary>Gets whether others reach a port only through this socket.</summary>

@@ -32,8 +32,7 @@ internal sealed class RouteSocket : SimulatedSocket
     {
         if (!_answers.TryPeek(out var answer)) return -EAGAIN;
         if (!flags.HasFlag(MSG_PEEK)) _answers.Dequeue();
-        var given = Give(thread, memory, answer);
-        return flags.HasFlag(MSG_TRUNC) ? answer.Length : given;
+        return GiveMessage(thread, memory, answer, flags);
     }
 
     public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)

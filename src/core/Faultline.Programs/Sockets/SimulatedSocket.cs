@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sockets;
 
@@ -36,6 +37,9 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
     /// <summary>Gets who sent the message that was read last; null for a connection.</summary>
     public virtual SocketAddress? LastSender => null;
 
+    /// <summary>Gets whether the message that was read last had no room.</summary>
+    public bool WasCut { get; private set; }
+
     /// <summary>Gets the last error, once.</summary>
     public virtual int TakeError() => 0;
 
@@ -43,12 +47,23 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
 
     /// <summary>Gives the socket an address of its own.</summary>
     /// <returns>Zero, or a negative error number.</returns>
-    public virtual long Bind(SocketAddress address)
+    public virtual long Bind(SocketAddress address) => -EINVAL;
+
+    /// <summary>Gets about how much of a buffer a message takes, with the kernel's bookkeeping.</summary>
+    public static int CostOf(int length) => Math.Max(768, length + 576);
+
+    /// <summary>Gets an option of <c>SOL_SOCKET</c> that is a number.</summary>
+    public int Option(int name) =>
+        Options[SOL_SOCKET, name] is { } value ? BitConverter.ToInt32(value) : SocketOption.Find(SOL_SOCKET, name)!.Default;
+
+    /// <summary>Writes as much of a message to the program's memory as there is room for.</summary>
+    /// <returns>The result of the call.</returns>
+    protected long GiveMessage(ProgramThread thread, ReadOnlySpan<Block> memory, ReadOnlySpan<byte> content, MessageFlags flags)
     {
-        if (address.Ip != 0 && !Host.Has(address.Ip)) return -EADDRNOTAVAIL;
-        if (address.Port != 0 && Machine.Network.IsTaken(this, address)) return -EADDRINUSE;
-        Own = address.As(Family) with { Port = address.Port == 0 ? Host.DrawPort() : address.Port };
-        return 0;
+        var count = (int)Math.Min(content.Length, Length(memory));
+        WasCut = count < content.Length;
+        if (!thread.Tracee.Scatter(memory, content[..count])) return -EFAULT;
+        return flags.HasFlag(MSG_TRUNC) ? content.Length : count;
     }
 
     /// <summary>A packet or a timer has changed the socket, perhaps while no program runs.</summary>

@@ -19,7 +19,9 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
 {
     public const uint Loopback = 0x7f000001;
 
-    private const int MaxBytes = 128;
+    /// <summary>The sizes of <c>sockaddr_storage</c> and <c>sockaddr_un</c>.</summary>
+    public const int MaxBytes = 128, MaxUnixBytes = 110;
+
     private const int FourSize = 16;
     private const int SixSize = 28;
     private const int RouteSize = 12;
@@ -71,7 +73,8 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
                 return new SocketAddress(family, ip, BinaryPrimitives.ReadUInt16BigEndian(rest), IsSixLoopback: isLoopback);
             case AF_UNIX:
                 var end = rest.IsEmpty || rest[0] == 0 ? -1 : rest.IndexOf((byte)0);
-                return new SocketAddress(family, 0, 0, Encoding.Latin1.GetString(end < 0 ? rest : rest[..end]));
+                var path = rest.IsEmpty ? null : Encoding.Latin1.GetString(end < 0 ? rest : rest[..end]);
+                return new SocketAddress(family, 0, 0, path);
             default:
                 return new SocketAddress(family, 0, 0);
         }
@@ -111,7 +114,8 @@ internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int
                 BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], Ip);
                 return RouteSize;
             default:
-                return 2 + (string.IsNullOrEmpty(Path) ? 0 : Encoding.Latin1.GetBytes(Path, bytes[2..]) + 1);
+                // Only a path ends with a zero.
+                return 2 + Encoding.Latin1.GetBytes(Path ?? "", bytes[2..]) + (Path is [not '\0', ..] ? 1 : 0);
         }
     }
 }

@@ -57,6 +57,7 @@ internal sealed record SocketOption(string Name, int Default = 0)
         },
         [(IPPROTO_TCP, TCP_INFO)] = new(nameof(TCP_INFO)) { Read = static socket => TcpInformation.Of(TcpOf(socket)!) },
         [(IPPROTO_IP, IP_TOS)] = new(nameof(IP_TOS)),
+        [(IPPROTO_IP, IP_RECVERR)] = Flag(nameof(IP_RECVERR)),
         [(IPPROTO_IPV6, IPV6_TCLASS)] = new(nameof(IPV6_TCLASS)),
         [(IPPROTO_IPV6, IPV6_V6ONLY)] = new(nameof(IPV6_V6ONLY)) { Write = SetV6Only },
     };
