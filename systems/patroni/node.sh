@@ -21,7 +21,7 @@ bootstrap:
     synchronous_mode: $4
     synchronous_mode_strict: $4
     postgresql: { use_pg_rewind: true }
-  initdb: [{ encoding: UTF8 }, { locale: C }, { wal-segsize: "1" }, no-sync]
+  initdb: [{ encoding: UTF8 }, { locale: C }, { wal-segsize: "1" }]
 postgresql:
   listen: 0.0.0.0:5432
   connect_address: $3:5432

@@ -24,6 +24,7 @@ PROGRAM, NAME, COMMIT, CONFIG = sys.argv[1:]
 PROGRAMS = os.path.dirname(os.path.realpath(shutil.which(PROGRAM)))
 DATA = "/tmp/data"
 COPY = "/tmp/copy"
+FORMER = "/tmp/former"
 COPIES = 5433
 SETTINGS = f"""
 listen_addresses = '*'
@@ -42,20 +43,31 @@ select case when pg_is_in_recovery() then '' else left(pg_walfile_name(pg_curren
 Replica = collections.namedtuple("Replica", "timeline position name has_left is_still")
 
 
-def command(program, *arguments):
+def command(program, *arguments, data=DATA):
     """The command of one of PostgreSQL's programs, which refuse to run as root."""
     user = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"] if os.getuid() == 0 else []
-    return [*user, f"{PROGRAMS}/{program}", "-D", DATA, *arguments]
+    return [*user, f"{PROGRAMS}/{program}", "-D", data, *arguments]
 
 
 def create():
     """Creates the data of the first primary."""
-    subprocess.run(command("initdb", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--wal-segsize=1", "--no-sync"),
-                   stdout=subprocess.DEVNULL, check=True)
-    with open(f"{DATA}/pg_hba.conf", "a") as file:
+    shutil.rmtree(COPY, ignore_errors=True)
+    options = ["-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--wal-segsize=1", "--no-sync"]
+    subprocess.run(command("initdb", *options, data=COPY), stdout=subprocess.DEVNULL, check=True)
+    with open(f"{COPY}/pg_hba.conf", "a") as file:
         file.write("host all,replication all all trust\n")
-    with open(f"{DATA}/postgresql.conf", "a") as file, open(CONFIG) as config:
+    with open(f"{COPY}/postgresql.conf", "a") as file, open(CONFIG) as config:
         file.write(config.read() + SETTINGS)
+    adopt_copy()
+
+
+def adopt_copy():
+    """Makes the copy the data. After a power loss the data is whole, or there is none."""
+    shutil.rmtree(FORMER, ignore_errors=True)
+    os.sync()
+    if os.path.exists(DATA):
+        os.rename(DATA, FORMER)
+    os.rename(COPY, DATA)
     os.sync()
 
 
@@ -77,9 +89,7 @@ def copy():
     os.chmod(COPY, 0o700)
     if os.getuid() == 0:
         subprocess.run(["chown", "-R", "postgres:postgres", COPY], check=True)
-    shutil.rmtree(DATA, ignore_errors=True)
-    os.rename(COPY, DATA)
-    os.sync()
+    adopt_copy()
 
 
 def serve_copies():
@@ -128,7 +138,7 @@ def follow(primary, timeline, data=DATA):
 def start():
     """Starts the server with its data."""
     if not os.path.exists(DATA):
-        (create if NAME == "n1" else copy)()
+        (create if NAME == "n1" and not os.path.exists(FORMER) else copy)()
     if os.path.exists(f"{DATA}/postmaster.pid"):
         os.remove(f"{DATA}/postmaster.pid")
     return subprocess.Popen(command("postgres"))

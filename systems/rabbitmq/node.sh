@@ -10,7 +10,8 @@ END
 
 # Erlang looks for each module in a hundred folders, and hands each look to another thread: half a million system calls. So all modules
 # get links in one folder that comes first, and RabbitMQ gets no plugins, whose folders it would put before that one.
-if [ ! -d modules ]; then
+if [ ! -f prepared ]; then
+    rm -rf modules plugins
     plugins=$(dirname "$(realpath "$1")")/../plugins
     mkdir modules plugins
     ln -sf "$plugins"/*/ebin/*.beam /usr/lib/erlang/lib/*/ebin/*.beam modules
@@ -21,6 +22,9 @@ if [ ! -d modules ]; then
     cp "$plugins"/*/ebin/*.app /usr/lib/erlang/lib/*/ebin/*.app modules
     rm modules/rabbit*.app
     sed -i -z -E 's/\{modules,[^]]*\]/{modules, []/' modules/*.app
+
+    # After a power loss, all of this is there or is made again.
+    sync && touch prepared
 fi
 export RABBITMQ_SERVER_CODE_PATH="$PWD/modules" RABBITMQ_PLUGINS_DIR="$PWD/plugins" RABBITMQ_ENABLED_PLUGINS_FILE="$PWD/enabled"
 export HOME="$PWD" RABBITMQ_NODENAME="rabbit@$2" RABBITMQ_CONFIG_FILE="$PWD/rabbitmq.config" RABBITMQ_MNESIA_BASE="$PWD/data"

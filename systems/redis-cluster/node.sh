@@ -9,12 +9,12 @@ if [ ! -f nodes.conf ]; then
         else
             printf 'slave %040d 0 0 %d connected\n' $((number - 3)) $((number - 3))
         fi
-    done >nodes.conf
-    echo "vars currentEpoch 3 lastVoteEpoch 0" >>nodes.conf
-    sync nodes.conf
+    done >next.conf
+    echo "vars currentEpoch 3 lastVoteEpoch 0" >>next.conf
+    sync && mv next.conf nodes.conf && sync
 fi
 
-# Redis refuses a log that a failed sync has damaged. Its documents advise this repair.
-[ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
+# Redis refuses a log whose end a power loss has damaged. Its documents advise this repair.
+[ ! -d appendonlydir ] || echo y | "${1%-server}-check-aof" --fix appendonlydir/appendonly.aof.manifest
 exec "$1" --bind 0.0.0.0 --protected-mode no --save "" --appendonly yes --appendfsync always --repl-diskless-sync-delay 0 \
     --cluster-enabled yes --cluster-node-timeout 2000

@@ -1,7 +1,7 @@
 # Starts a Redis server and a Sentinel on one machine: sh node.sh redis-server 10.0.0.2 0 redis.conf
 # Both keep their state in their configuration, so it is written only once.
 if [ ! -f server.conf ]; then
-    cat >server.conf <<END
+    cat >next.conf <<END
 min-replicas-to-write $3
 min-replicas-max-lag 2
 $(grep -vE '^(dir|logfile) ' "$4")
@@ -12,16 +12,19 @@ port 6379
 protected-mode no
 daemonize no
 END
-    [ "$2" = 10.0.0.1 ] || echo "replicaof 10.0.0.1 6379" >>server.conf
+    [ "$2" = 10.0.0.1 ] || echo "replicaof 10.0.0.1 6379" >>next.conf
     cat >sentinel.conf <<END
 protected-mode no
 sentinel monitor main 10.0.0.1 6379 2
 sentinel down-after-milliseconds main 2000
 sentinel failover-timeout main 10000
 END
+
+    # After a power loss, both files are whole or are written again.
+    sync && mv next.conf server.conf && sync
 fi
 
-# Redis refuses a log that a failed sync has damaged. Its documents advise this repair.
-[ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
+# Redis refuses a log whose end a power loss has damaged. Its documents advise this repair.
+[ ! -d appendonlydir ] || echo y | "${1%-server}-check-aof" --fix appendonlydir/appendonly.aof.manifest
 "$1" sentinel.conf --sentinel &
 exec "$1" server.conf

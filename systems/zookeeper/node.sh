@@ -1,6 +1,7 @@
 # Starts a ZooKeeper server: sh node.sh /usr/share/zookeeper/bin/zkServer.sh 1 zoo.cfg false
 mkdir -p data log
 echo "$2" >data/myid
+sync
 export ZOO_LOG_DIR=$PWD/log ZOO_LOG4J_PROP=WARN,CONSOLE JMXDISABLE=true
 
 # In a run of seconds, the optimizing compiler costs more than it saves.

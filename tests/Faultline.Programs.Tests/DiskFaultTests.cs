@@ -1,5 +1,6 @@
 using System.Text;
 using Faultline.Model.Nodes;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 
 namespace Faultline.Programs.Tests;
@@ -28,7 +29,7 @@ public sealed class DiskFaultTests
             """
             for second in range(10):
                 begun, error = time.time(), ""
-                with open("file", "wb", 0) as file:
+                with open("file", "ab", 0) as file:
                     try:
                         file.write(b"x" * 100)
                         os.fsync(file.fileno())
@@ -70,48 +71,131 @@ public sealed class DiskFaultTests
     }
 
     [Fact]
-    public void A_failed_sync_loses_writes_that_no_later_sync_brings_back()
+    public void A_full_disk_has_no_room_for_a_hole_but_for_what_was_reserved_or_freed()
     {
-        const string program = """
-            with open("file", "wb", 0) as file:
-                file.write(b"a")
-                os.fsync(file.fileno())
-                time.sleep(2)
-                file.write(b"b")
-                file.write(b"c")
-                with contextlib.suppress(OSError): os.fsync(file.fileno())
-                changed = round(os.path.getmtime("file") - time.time())
-                time.sleep(2)
-                file.write(b"d")
-                os.fsync(file.fileno())
-            print(open("file").read().replace("\0", "0"), changed)
-            """;
-        var fault = new IoErrorFault { Start = Second, End = 3 * Second, Nodes = Struck };
+        var (_, lines) = Run(
+            """
+            sparse, reserved, old = (os.open(name, os.O_RDWR | os.O_CREAT) for name in ["sparse", "reserved", "old"])
+            os.truncate(sparse, 1 << 20)
+            ctypes.CDLL(None).fallocate(reserved, 1, ctypes.c_long(0), ctypes.c_long(8192))
+            os.write(old, b"x" * 10)
+            time.sleep(2)
+            print(attempt(os.write, sparse, b"x"), attempt(os.write, reserved, b"x" * 8192), attempt(os.write, reserved, b"x"))
+            os.remove("old")
+            print(attempt(os.write, reserved, b"x"))
+            """,
+            seed: 1, new DiskFullFault { Start = Second, End = 5 * Second, Nodes = Struck });
 
-        var outcomes = Enumerable.Range(1, 12).Select(seed => Run(program, (ulong)seed, fault))
-            .Select(static run => (run.Lines.Single(), run.Result.Effects[0][EffectUnit.BytesLost]));
-
-        Assert.Equal([("a00d 0", 2L), ("ab0d 0", 1L), ("abcd 0", 0L)], outcomes.Distinct().OrderByDescending(static outcome => outcome.Item2));
+        Assert.Equal(["ENOSPC 8192 ENOSPC", "1"], lines);
     }
 
     [Fact]
-    public void A_power_loss_leaves_virtual_times_on_files_and_counts_only_written_bytes()
+    public void A_failed_sync_is_reported_once_to_each_writer_and_readers_still_see_its_data()
+    {
+        var (_, lines) = Run(
+            """
+            one, other = (os.open("file", os.O_WRONLY | os.O_CREAT | os.O_APPEND) for _ in range(2))
+            time.sleep(2)
+            print(os.write(one, b"a"), os.write(other, b"b"), attempt(os.fsync, one))
+            time.sleep(2)
+            print(attempt(os.fsync, one), attempt(os.fsync, other), attempt(os.fsync, other), open("file").read())
+            """,
+            seed: 1, new IoErrorFault { Start = Second, End = 3 * Second, Nodes = Struck });
+
+        Assert.Equal(["1 1 EIO", "None EIO None ab"], lines);
+    }
+
+    [Theory]
+    [InlineData(DiskOperation.Read, "EIO EIO 1 None b'root'")]
+    [InlineData(DiskOperation.Write, "b'a' b'a' EIO None b'root'")]
+    public void Reads_and_writes_of_a_hosts_own_files_fail_if_the_fault_names_them(DiskOperation operation, string expected)
+    {
+        var (_, lines) = Run(
+            """
+            file = os.open("file", os.O_RDWR | os.O_CREAT)
+            os.pwrite(file, b"a", 0)
+            time.sleep(2)
+            print(attempt(os.read, file, 1), attempt(os.pread, file, 1, 0), attempt(os.write, file, b"b"), attempt(os.fsync, file),
+                  open("/etc/passwd", "rb").read(4))
+            """,
+            seed: 1, new IoErrorFault { Start = Second, End = 3 * Second, Nodes = Struck, Operations = [operation] });
+
+        Assert.Equal([expected], lines);
+    }
+
+    [Fact]
+    public void A_power_loss_strikes_a_host_that_is_down_and_restarts_the_time_since_boot()
     {
         var (result, lines) = Run(
             """
-            if os.path.exists("folder"): print(*(round(os.path.getmtime(name) - time.time()) for name in ["folder", "folder/log", "folder/old"]))
+            if os.path.exists("file"): print(os.path.getsize("file"), round(time.monotonic()))
             else:
-                os.mkdir("folder")
-                for name in ["old", "new"]: open(f"folder/{name}", "w").close()
-                os.rename("folder/new", "folder/old")
-                with open("folder/log", "wb", 0) as log:
-                    for megabytes in range(1, 50): os.posix_fallocate(log.fileno(), 0, megabytes << 20)
-                    log.write(b"x" * 10)
+                file = os.open("file", os.O_WRONLY | os.O_CREAT)
+                os.sync()
+                os.posix_fallocate(file, 0, 1 << 20)
+                os.write(file, b"x" * 10)
             """,
-            seed: 1, new PowerLossFault { Start = 4 * Second, End = 5 * Second, Nodes = Struck });
+            seed: 1,
+            new CrashFault { Start = 2 * Second, End = 5 * Second, Nodes = Struck },
+            new PowerLossFault { Start = 3 * Second, End = 4 * Second, Nodes = Struck, Keeps = Survivors.Nothing });
 
-        Assert.Equal(["-5 -5 -5"], lines);
-        Assert.Equal(10, result.Effects[0][EffectUnit.BytesLost]);
+        Assert.Equal(["0 12"], lines);
+        Assert.Equal(10, result.Effects[1][EffectUnit.BytesLost]);
+    }
+
+    [Theory]
+    [InlineData(SectorDamage.BitFlips, "4096 1 False")]
+    [InlineData(SectorDamage.Garbage, "4096 1 False")]
+    [InlineData(SectorDamage.Misdirected, "4096 1 False")]
+    [InlineData(SectorDamage.Zeros, "4096 1 True")]
+    [InlineData(SectorDamage.LostWrite, "4096 1 True")]
+    [InlineData(SectorDamage.Cut, "short")]
+    public void Corruption_damages_a_file_that_the_program_has_written(SectorDamage damage, string expected)
+    {
+        var (result, lines) = Run(
+            """
+            os.mkdir("data")
+            sectors = [bytes([number + 1]) * 512 for number in range(8)]
+            with open("data/file", "wb", 0) as file:
+                for sector in sectors: file.write(sector)
+            time.sleep(2)
+            now = open("data/file", "rb").read()
+            changed = sum(now[number * 512:][:512] != sector for number, sector in enumerate(sectors))
+            print("short") if len(now) < 4096 else print(len(now), changed, bytes(512) in now)
+            """,
+            seed: 1, new DiskCorruptionFault { Start = Second, End = 2 * Second, Nodes = Struck, Damage = damage, File = "file" });
+
+        Assert.Equal([expected], lines);
+        Assert.StartsWith("n1: `/data/file`: ", Assert.Single(result.Effects[0].Details), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(null, "None True")]
+    [InlineData(3, "0123 False")]
+    public void A_lost_disk_comes_back_empty_or_as_it_was(int? age, string expected)
+    {
+        var (_, lines) = Run(
+            """
+            if time.time() % 60 > 1: print(open("data/file").read() if os.path.exists("data") else None, os.path.exists("/etc/group"))
+            else:
+                os.mkdir("data")
+                os.remove("/etc/group") if os.getuid() == 0 else None
+                for second in range(10):
+                    os.write(os.open("data/file", os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_SYNC), b"%d" % second)
+                    time.sleep(1)
+            """,
+            seed: 1, new DiskLossFault { Start = 6.5 * Second, End = 8 * Second, Nodes = Struck, Age = age * Second });
+
+        Assert.Equal([Environment.IsPrivilegedProcess ? expected : expected.Replace("False", "True", StringComparison.Ordinal)], lines);
+    }
+
+    [Fact]
+    public void A_ring_for_input_and_output_is_refused_and_named_once()
+    {
+        var (result, lines) = Run("for _ in range(2): print(ctypes.CDLL(None, use_errno=True).syscall(425, 1, 0), ctypes.get_errno())", seed: 1);
+
+        Assert.Equal(["-1 1", "-1 1"], lines);
+        Assert.Single(result.Differences, static difference => difference.What == "io_uring_setup");
     }
 
     [Fact]
@@ -151,7 +235,15 @@ public sealed class DiskFaultTests
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
         var environment = new Dictionary<string, string> { ["PATH"] = Environment.GetEnvironmentVariable("PATH")! };
-        var whole = $"import contextlib, errno, os, socket, sys, time\nlistener = socket.create_server(('', 80))\n{program}\ntime.sleep(100)";
+        var whole = $"""
+            import ctypes, errno, os, socket, sys, time
+            def attempt(act, *arguments):
+                try: return act(*arguments)
+                except OSError as error: return errno.errorcode[error.errno]
+            listener = socket.create_server(('', 80))
+            {program}
+            time.sleep(100)
+            """;
         using var output = new MemoryStream();
         var result = ProgramRunner.Run(new ProgramCluster
         {

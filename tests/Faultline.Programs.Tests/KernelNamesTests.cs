@@ -7,10 +7,11 @@ public sealed class KernelNamesTests : IDisposable
 {
     private static readonly string[] Headers =
     [
-        "elf", "errno", "fcntl", "poll", "sched", "signal", "time", "netinet/in", "netinet/tcp", "sys/epoll",
+        "elf", "unistd", "sys/uio",
+        "errno", "fcntl", "poll", "sched", "signal", "time", "netinet/in", "netinet/tcp", "sys/epoll",
         "sys/eventfd", "sys/ioctl", "sys/mman", "sys/mount", "sys/personality", "sys/prctl", "sys/resource", "sys/shm",
         "sys/socket", "sys/stat", "sys/time", "sys/timerfd", "sys/wait", "linux/audit", "linux/capability",
-        "linux/close_range", "linux/filter", "linux/futex", "linux/if_arp", "linux/openat2", "linux/ptrace",
+        "linux/aio_abi", "linux/close_range", "linux/filter", "linux/futex", "linux/if_arp", "linux/openat2", "linux/ptrace",
         "linux/rtnetlink", "linux/seccomp", "sys/timex",
     ];
 

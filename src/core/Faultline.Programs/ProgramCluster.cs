@@ -1,4 +1,5 @@
 using System.Net;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Transport;
@@ -29,6 +30,9 @@ public sealed record ProgramCluster
 
     /// <summary>Gets the latency of the links between hosts. Default: 0.3 to 1.5 ms.</summary>
     public LatencyDistribution Latency { get; init; } = LatencyDistribution.Default;
+
+    /// <summary>Gets the file system whose rules say what a power loss may take. Default: ext4.</summary>
+    public DiskModel DiskModel { get; init; }
 
     /// <summary>Gets the function that takes what programs write to their standard output and standard error.</summary>
     public Action<ProgramOutput> Output { get; init; } = static _ => { };

@@ -267,6 +267,7 @@ public sealed partial class Simulation
             Queue = Options.Queue,
             Convergence = Options.Convergence,
             DiskLatency = Options.DiskLatency,
+            DiskModel = Options.DiskModel,
         }, _launch.KeepsFingerprints, _launch.Expected);
         _world.Observe(new Watch(this));
         if (_launch.Log is { } log) _world.Observe(log);

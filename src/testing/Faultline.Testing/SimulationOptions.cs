@@ -67,6 +67,9 @@ public sealed record SimulationOptions
     /// <summary>Gets the disk latencies. Default: those of solid-state disks.</summary>
     public DiskLatency DiskLatency { get; init; } = new();
 
+    /// <summary>Gets the file system whose rules say what a power loss may take. Default: ext4.</summary>
+    public DiskModel DiskModel { get; init; }
+
     /// <summary>
     /// Gets whether each seed runs in a new process, so that it finds nothing of earlier seeds in static fields. That costs a second or
     /// more for each seed. Default: false.

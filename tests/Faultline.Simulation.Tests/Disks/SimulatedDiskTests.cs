@@ -302,7 +302,7 @@ public sealed class SimulatedDiskTests
             bench.Sync();
             bench.Disk.Create("next").WriteAt(0, "new"u8.ToArray());
             bench.Disk.Rename("next", "log");
-            Assert.Equal("new", bench.Read());
+            Assert.Equal("new"u8.ToArray(), bench.Disk.Find("log")!.Read());
             if (syncs) bench.Sync();
         });
 

@@ -219,7 +219,7 @@ public sealed class FaultPlanTests
     [InlineData("""{"kind":"partition","start":"1s","end":"2s","shape":"thirds"}""", "write halves, isolate-one")]
     [InlineData("""{"kind":"congested-links","start":"1s","end":"2s","bandwidth":"fast","queue":"1KB"}""", "write a bandwidth such as")]
     [InlineData("""{"kind":"router-death","start":"1s","end":"2s","router":"x1"}""", "or a router such as r1")]
-    [InlineData("""{"kind":"disk-corruption","start":"1s","end":"2s","nodes":["n1"],"damage":"rust"}""", "write bit-flips, garbage or misdirected")]
+    [InlineData("""{"kind":"disk-corruption","start":"1s","end":"2s","nodes":["n1"],"damage":"rust"}""", "write bit-flips, garbage, misdirected, zeros, cut or lost-write")]
     [InlineData("""{"kind":"earthquake","start":"1s","end":"2s"}""", "earthquake")]
     public void What_is_no_fault_is_refused_with_its_reason(string fault, string reason)
     {

@@ -6,7 +6,7 @@ public sealed class PowerTests
 {
     [Fact]
     public Task Orders_that_were_synced_outlive_a_power_cut() => Simulation.CheckAsync(
-        static simulation => OrderAsync(simulation, "pragma synchronous = full"), seeds: 12);
+        static simulation => OrderAsync(simulation, "pragma synchronous = extra"), seeds: 12);
 
     [Fact]
     public Task Orders_in_a_log_that_was_synced_outlive_a_power_cut() => Simulation.CheckAsync(

@@ -19,7 +19,7 @@ internal static class FileCalls
     public static Answer Read(ProgramThread thread)
     {
         var fd = thread.Int(0);
-        if (thread.Process.Files[fd] is not { } file) return Answer.Kernel;
+        if (thread.Process.Files[fd] is not { } file) return DiskCalls.Read(thread);
 
         // The kernel has the signals.
         if (file is SignalFile && file.Readiness != Readiness.Nothing) return Answer.Kernel;
@@ -31,13 +31,12 @@ internal static class FileCalls
     public static Answer Write(ProgramThread thread)
     {
         var fd = thread.Int(0);
-        if (!DiskCalls.TryGrow(thread)) return -ENOSPC;
         var memory = Buffers(thread);
         if (thread.Process.Files[fd] is { } file) return Transfers.Write(thread, file, memory, MessageFlags.None);
         if (memory.Length == 0) return Answer.Kernel;
         Span<byte> written = stackalloc byte[(int)Math.Min(MaxLogged, memory[0].Length)];
         thread.Machine.Log.Add(written[..thread.Tracee.Read(memory[0].Address, written)]);
-        return Answer.Kernel;
+        return DiskCalls.Write(thread);
     }
 
     public static Answer Open(ProgramThread thread) => Open(thread, AT_FDCWD, pathArgument: 0);
@@ -146,10 +145,12 @@ internal static class FileCalls
         return random.Length;
     }
 
-    /// <summary>Answers <c>mmap</c> of code.</summary>
+    /// <summary>Answers <c>mmap</c> of code, and sees that of a file which can be written through it.</summary>
     public static Answer Mmap(ProgramThread thread)
     {
-        (_, ulong length, _, _, int fd, ulong offset) = thread.Arguments;
+        (_, ulong length, int protection, _, int fd, ulong offset) = thread.Arguments;
+        DiskCalls.ObserveMap(thread);
+        if ((protection & PROT_EXEC) == 0) return Answer.Kernel;
         var isOwn = ProcessorReadings.IsForOwnCode(thread.Tracee.Registers);
         var address = thread.RunInKernel();
         if (address <= 0 || isOwn) return Answer.Done;
@@ -170,12 +171,11 @@ internal static class FileCalls
     private static Answer Open(ProgramThread thread, int folder, int pathArgument)
     {
         var name = thread.Arguments[pathArgument];
-        DiskCalls.Observe(thread);
         var path = thread.Tracee.ReadText(name);
         if (path is "/dev/urandom" or "/dev/random") return thread.Open(() => new RandomDevice(thread.Machine));
         if (OpenAgain(thread, path) is { } same) return thread.Open(() => same);
         if (!FixedText.IsNeededFor(path))
-            return thread.Machine.NamedPipes.Open(thread, folder, path, pathArgument + 1) ?? Answer.Kernel;
+            return thread.Machine.NamedPipes.Open(thread, folder, path, pathArgument + 1) ?? NameCalls.Open(thread);
         if (thread.RunInKernel() is var fd and >= 0) FixedText.Replace(thread, (int)fd, path, name);
         return Answer.Done;
     }

@@ -16,6 +16,13 @@ internal sealed class EventCounter(Machine machine, ulong count, bool isSemaphor
     public override Readiness Readiness =>
         (_count > 0 ? POLLIN : Readiness.Nothing) | (_count < MaxCount ? POLLOUT : Readiness.Nothing);
 
+    /// <summary>Counts an event of the kernel.</summary>
+    public void Add(ulong added)
+    {
+        _count += Math.Min(added, MaxCount - _count);
+        Notify();
+    }
+
     public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {
         if (Length(memory) < sizeof(ulong)) return -EINVAL;

@@ -12,8 +12,7 @@ namespace Faultline.Programs.Files;
 /// thread's turn, and of many writes in a row only the last one counts. Not followed: memory maps, and the time at which the kernel changed
 /// what it knows about a file (<c>ctime</c>), which nobody can set.
 /// </remarks>
-/// <param name="machine">The simulation.</param>
-internal sealed class FileTimes(Machine machine)
+internal sealed class FileTimes
 {
     /// <summary>Which arguments of a call are paths, and which the folders where these begin; null for the working folder.</summary>
     private static readonly Dictionary<SystemCall, (int? Folder, int Path)[]> Paths = new()
@@ -47,26 +46,36 @@ internal sealed class FileTimes(Machine machine)
     private ProgramThread? _thread;
 
     /// <summary>A program is about to make a call that may change files.</summary>
-    public static void Observe(ProgramThread thread)
+    /// <param name="thread">Its thread.</param>
+    /// <param name="descriptor">The file, if the call names no path.</param>
+    public static void Observe(ProgramThread thread, int descriptor)
     {
-        var isHarmless = thread.Call switch
-        {
-            SystemCall.open => (thread.Int(1) & (O_CREAT | O_TRUNC)) == 0,
-            SystemCall.openat => (thread.Int(2) & (O_CREAT | O_TRUNC)) == 0,
-            _ => false,
-        };
-        if (isHarmless) return;
+        if (thread.Call is SystemCall.open or SystemCall.openat && (FlagsOfOpen(thread) & (O_CREAT | O_TRUNC)) == 0) return;
         var date = thread.Clock.Date;
-        if (IsChangeOfOpenFile(thread.Call))
+        if (IsChangeOfOpenFile(thread.Call) || !Paths.ContainsKey(thread.Call))
         {
-            if (thread.Process.Files[thread.Int(0)] is null) thread.Changes = [new FileChange(null, thread.Int(0), date)];
+            if (thread.Process.Files[descriptor] is null) thread.Changes = [new FileChange(null, descriptor, date)];
+            return;
         }
-        else if (Paths.TryGetValue(thread.Call, out var paths))
-        {
-            var named = paths.Select(path => thread.ReadPath(path.Path, path.Folder)).ToList();
-            var folders = named.Select(static path => Path.GetDirectoryName(path) ?? "/");
-            thread.Changes = [.. named.Concat(folders).Select(path => new FileChange(path, -1, date))];
-        }
+
+        var named = PathsOf(thread);
+        var folders = named.Select(static path => Path.GetDirectoryName(path) ?? "/");
+        thread.Changes = [.. named.Concat(folders).Select(path => new FileChange(path, -1, date))];
+    }
+
+    /// <summary>Gets the paths that a call changes, from the root of the sandbox.</summary>
+    public static string[] PathsOf(ProgramThread thread) =>
+        Array.ConvertAll(Paths[thread.Call], path => thread.ReadPath(path.Path, path.Folder));
+
+    /// <summary>Gets the flags of <c>open</c>, <c>openat</c> or <c>creat</c>.</summary>
+    public static int FlagsOfOpen(ProgramThread thread) =>
+        thread.Call == SystemCall.creat ? O_CREAT | O_TRUNC : thread.Int(thread.Call == SystemCall.open ? 1 : 2);
+
+    /// <summary>Corrects the times of what a call has changed, which the kernel has run.</summary>
+    public static void SetChanged(ProgramThread thread)
+    {
+        foreach (var change in thread.Changes ?? []) Set(thread, change);
+        thread.Changes = null;
     }
 
     /// <summary>A thread has stopped at a call, and has finished the one before.</summary>
@@ -81,15 +90,9 @@ internal sealed class FileTimes(Machine machine)
         if (thread != _thread) Settle();
         _thread = thread;
         if (thread.Changes is not { } changes) return;
-        thread.Changes = null;
-        if (changes is [{ Path: null } written])
-        {
-            _written = written;
-            return;
-        }
-
-        if (thread.State == RunState.AwaitsKernel && !thread.FinishCall()) return;
-        foreach (var change in changes) Set(thread, change);
+        if (changes is [{ Path: null } written]) (_written, thread.Changes) = (written, null);
+        else if (thread.State != RunState.AwaitsKernel || thread.FinishCall()) SetChanged(thread);
+        else thread.Changes = null;
     }
 
     /// <summary>Corrects the time of what was written last.</summary>
@@ -99,28 +102,21 @@ internal sealed class FileTimes(Machine machine)
         _written = null;
     }
 
-    /// <summary>Lets the simulator change files or folders, which keep their virtual times.</summary>
-    public static void Keep(SafeFileHandle[] files, Action change)
-    {
-        var dates = Array.ConvertAll(files, static file => (File.GetLastWriteTimeUtc(file) - DateTime.UnixEpoch).Ticks * Machine.Tick);
-        change();
-        foreach (var (file, date) in files.Zip(dates)) Set(file, date);
-    }
-
     private static bool IsChangeOfOpenFile(SystemCall call) =>
         call is SystemCall.write or SystemCall.writev or SystemCall.pwrite64 or SystemCall.pwritev
-            or SystemCall.ftruncate or SystemCall.fallocate;
+            or SystemCall.pwritev2 or SystemCall.ftruncate or SystemCall.fallocate;
 
-    private void Set(ProgramThread thread, FileChange change)
+    private static void Set(ProgramThread thread, FileChange change)
     {
         using var file = change.Path is { } path
             ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(change.Descriptor), O_PATH);
-        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < machine.RealStart) return;
+        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < thread.Machine.RealStart) return;
         Set(file, change.Date);
     }
 
-    private static unsafe void Set(SafeFileHandle file, long date)
+    /// <summary>Sets the time of a file, in nanoseconds since 1970.</summary>
+    public static unsafe void Set(SafeFileHandle file, long date)
     {
         var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(date), TimeValue.Nanoseconds(date) };
         byte none = 0;

@@ -29,6 +29,7 @@ internal sealed class ClusterRun : IDisposable
             Codec = IpPacket.Codec,
             Plan = cluster.Plan,
             Latency = cluster.Latency,
+            DiskModel = cluster.DiskModel,
         });
         _hosts = new ProgramHosts(_world, cluster.Output, cluster.Calls, cancellation);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers).Translate;

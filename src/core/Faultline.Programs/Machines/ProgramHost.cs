@@ -1,4 +1,4 @@
-using Faultline.Programs.Files;
+using Faultline.Programs.Disks;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Sockets;
@@ -14,6 +14,7 @@ internal sealed class ProgramHost : IDisposable
     private const int FirstPort = 32_768;
     private const int LastPort = 60_999;
 
+    private readonly Func<Sandbox> _createSandbox;
     private string _names;
     private int _port = FirstPort;
 
@@ -22,19 +23,21 @@ internal sealed class ProgramHost : IDisposable
     /// <param name="id">The same host in the simulated world, whose faults strike it.</param>
     /// <param name="program">What will run on it.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
-    /// <param name="losesWrites">Whether to follow what a power loss or a failed sync would take back.</param>
+    /// <param name="hasDiskFaults">Whether a fault can strike its disk.</param>
     /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool losesWrites, int fileSpace)
+    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool hasDiskFaults, int fileSpace)
     {
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
         var (name, hasTemporaryFiles) = (program.HostName ?? id.ToString(), program.NeedsTemporaryFiles(ProgramFile));
-        Sandbox = MachineCheck.Result.RemedyForNamespaces is null
-            ? new KernelSandbox(name, names, fileSpace, hasTemporaryFiles, program.LikelyFolders)
-            : new EmulatedSandbox(name, names, hasTemporaryFiles);
-        Unsynced = losesWrites ? new UnsyncedFiles(Sandbox.Files, machine.World.Random($"power loss {id}")) : null;
+        var stopsAtReads = HostDisk.MayFailReads(machine, id);
+        _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
+            ? new KernelSandbox(name, _names, fileSpace, hasTemporaryFiles, program.LikelyFolders) { StopsAtReads = stopsAtReads }
+            : new EmulatedSandbox(name, _names, hasTemporaryFiles) { StopsAtReads = stopsAtReads };
+        Sandbox = _createSandbox();
+        Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
         Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
         Stack.LoopsBackAtOnce = true;
@@ -66,7 +69,7 @@ internal sealed class ProgramHost : IDisposable
     /// <inheritdoc cref="NetworkStack.Address"/>
     public uint Address => Stack.Address;
 
-    public Sandbox Sandbox { get; }
+    public Sandbox Sandbox { get; private set; }
 
     public HostClock Clock { get; }
 
@@ -75,8 +78,8 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets or sets its thread that runs or ran last, or whose call is being answered.</summary>
     public ProgramThread? Running { get; set; }
 
-    /// <summary>Gets what a power loss or a failed sync takes back; null if neither is planned.</summary>
-    public UnsyncedFiles? Unsynced { get; }
+    /// <summary>Gets its files as faults see them; null if none is planned for its disk.</summary>
+    public HostDisk? Disk { get; }
 
     /// <summary>Gets or sets the last fault of the disk that has refused a call since the program started; null for none.</summary>
     public FaultEffect? DiskError { get; set; }
@@ -115,9 +118,17 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>A thread that could run has to wait for the end of a pause.</summary>
     public void CountDelay() => Host.PauseEffect?.Add(EffectUnit.StepsDelayed, 1);
 
+    /// <summary>Forgets all that its programs have changed in files. None of them runs.</summary>
+    public void ReplaceSandbox()
+    {
+        Sandbox.Dispose();
+        Sandbox = _createSandbox();
+        WriteNames();
+    }
+
     public void Dispose()
     {
-        Unsynced?.Dispose();
+        Disk?.Dispose();
         Sandbox.Dispose();
     }
 }

@@ -1,4 +1,6 @@
+using Faultline.Programs.Disks;
 using Faultline.Programs.Tracing;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Worlds;
 
@@ -52,8 +54,8 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
     public HostProgram Add(NodeId id, ProgramOptions program, string names, int fileSpace = 4096) => Do(() =>
     {
-        var host = new ProgramHost(Machine, id, program, names, MayLoseWrites(id), fileSpace);
-        host.Host.HasRealFiles = true;
+        var host = new ProgramHost(Machine, id, program, names, HasDiskFaults(id), fileSpace);
+        if (host.Disk is { } disk) host.Host.Disk.RealFiles = new TracedDisk(this, disk);
         host.Stack.DnsChanged = () => Do(() => host.WriteNames());
         if (host.Stack.DnsOutages.Count > 0) host.WriteNames();
         _programs.Add(id, new HostProgram(Machine, Runner, host, _output));
@@ -80,13 +82,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
 
     internal override void OnOutage(NodeId node, Outage outage)
     {
-        if (!_programs.TryGetValue(node, out var program)) return;
-        Do(() =>
-        {
-            program.Kill();
-            if (outage.LosesPower && program.Host.Unsynced is { } unsynced)
-                outage.Effect.Add(EffectUnit.BytesLost, unsynced.LosePower());
-        });
+        if (_programs.TryGetValue(node, out var program)) Do(program.Kill);
     }
 
     private T Do<T>(Func<T> work)
@@ -97,6 +93,16 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     }
 
     /// <summary>To follow unsynced writes costs time. Only other code can begin a fault that is not planned.</summary>
-    private bool MayLoseWrites(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.OfType<HostFault>()
-        .Any(fault => fault is PowerLossFault or IoErrorFault && fault.Nodes.Contains(id));
+    private bool HasDiskFaults(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.OfType<HostFault>()
+        .Any(fault => fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault && fault.Nodes.Contains(id));
+
+    /// <summary>Lets faults strike a disk on the tracer's thread.</summary>
+    private sealed class TracedDisk(ProgramHosts hosts, HostDisk disk) : IRealFiles
+    {
+        public void LosePower(PowerLossFault fault, FaultEffect effect) => hosts.Do(() => disk.LosePower(fault, effect));
+
+        public void Damage(DiskCorruptionFault fault, FaultEffect effect) => hosts.Do(() => disk.Damage(fault, effect));
+
+        public void Lose(DiskLossFault fault, FaultEffect effect) => hosts.Do(() => disk.Lose(fault, effect));
+    }
 }

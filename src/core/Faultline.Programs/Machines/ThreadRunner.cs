@@ -35,7 +35,7 @@ internal sealed class ThreadRunner : IDisposable
         (_machine, _watchdog) = (machine, new Watchdog(cancellation));
         _processor = TracerProcessor.KeepOne();
         StopSignals.TurnOff();
-        _times = new FileTimes(machine);
+        _times = new FileTimes();
         _loops = new LoopDetector(machine);
     }
 

@@ -45,9 +45,15 @@ internal readonly struct FileState
     /// <summary>Gets whether this is a device, which belongs to the kernel.</summary>
     public bool IsDevice => Kind is S_IFCHR or S_IFBLK;
 
-    private int Kind =>
-        BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[Processor.Own.Layout.ModeAt..])
-        & S_IFMT;
+    /// <summary>Gets its kind and its rights.</summary>
+    public int Mode => NumberAt(Processor.Own.Layout.ModeAt);
+
+    public (int User, int Group) Owner =>
+        (NumberAt(Processor.Own.Layout.OwnerAt), NumberAt(Processor.Own.Layout.OwnerAt + sizeof(int)));
+
+    private int Kind => Mode & S_IFMT;
+
+    private int NumberAt(int place) => BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[place..]);
 }
 
 /// <summary>Identifies a file, whatever its names are.</summary>

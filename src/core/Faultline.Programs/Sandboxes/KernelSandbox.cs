@@ -75,7 +75,8 @@ internal sealed class KernelSandbox : Sandbox
 
     public override SandboxFiles Files { get; }
 
-    public override Tracee Start(string path, ProgramOptions program) => _first.Start(path, program, CallFilter.Code);
+    public override Tracee Start(string path, ProgramOptions program) =>
+        _first.Start(path, program, StopsAtReads ? CallFilter.WithReads(CallFilter.Code) : CallFilter.Code);
 
     /// <summary>Gets whether programs can only read in a folder, because the kernel allows no layer for changes there.</summary>
     public bool IsReadOnly(string folder) =>

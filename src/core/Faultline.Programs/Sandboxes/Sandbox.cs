@@ -22,6 +22,9 @@ internal abstract class Sandbox : IDisposable
     /// <summary>Gets the files that its programs see.</summary>
     public abstract SandboxFiles Files { get; }
 
+    /// <summary>Gets whether its programs stop at each read of a file, because a fault can let it fail.</summary>
+    public bool StopsAtReads { get; init; }
+
     /// <summary>Starts a program, which stops before its first instruction.</summary>
     /// <param name="path">The program's file.</param>
     /// <param name="program">Its arguments, variables, folder and memory.</param>

@@ -56,6 +56,15 @@ internal abstract unsafe class SandboxFiles : IDisposable
     /// <summary>Opens the place of a file, folder or link that a program may have changed; null if it cannot have.</summary>
     public virtual SafeFileHandle? OpenChanged(string path) => Open(path, O_PATH | O_NOFOLLOW);
 
+    /// <summary>Opens the place of a file, folder or link so that the simulator may change it; null if there is none.</summary>
+    public virtual SafeFileHandle? OpenOwn(string path, bool follows = false) => Open(path, O_PATH | (follows ? 0 : O_NOFOLLOW));
+
+    /// <summary>Numbers a file that has been created, where the kernel's numbers would not repeat.</summary>
+    /// <param name="real">Its path, as the kernel names it to the tracer.</param>
+    public virtual void Count(string real)
+    {
+    }
+
     /// <summary>Gets the path of a file that this process has open, without links.</summary>
     public static string PathOf(SafeFileHandle file) =>
         LinkTarget(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}"))!;
@@ -65,22 +74,22 @@ internal abstract unsafe class SandboxFiles : IDisposable
         LinkTarget(thread.DescriptorLink(descriptor));
 
     /// <summary>Reads where a link leads; null if there is no link.</summary>
-    public static string? LinkTarget(string path)
+    public static string? LinkTarget(string path, long folder = AT_FDCWD)
     {
         const int longest = 4096;
         var target = stackalloc byte[longest];
         fixed (byte* name = Name(path))
-            return Libc.Call(SystemCall.readlinkat, AT_FDCWD, (long)name, (long)target, longest) is var length and >= 0
+            return Libc.Call(SystemCall.readlinkat, folder, (long)name, (long)target, longest) is var length and >= 0
                 ? Encoding.UTF8.GetString(target, (int)length)
                 : null;
     }
 
     /// <summary>Gets what the kernel knows about a file of this machine, or about the link itself; null if there is none.</summary>
-    public static FileState? StateOf(string path)
+    public static FileState? StateOf(string path, bool follows = false)
     {
         FileState state;
         fixed (byte* name = Name(path))
-            return Libc.Call(SystemCall.newfstatat, AT_FDCWD, (long)name, (long)&state, AT_SYMLINK_NOFOLLOW) == 0
+            return Libc.Call(SystemCall.newfstatat, AT_FDCWD, (long)name, (long)&state, follows ? 0 : AT_SYMLINK_NOFOLLOW) == 0
                 ? state
                 : null;
     }

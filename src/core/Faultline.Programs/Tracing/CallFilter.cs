@@ -15,7 +15,7 @@ internal static class CallFilter
     private const uint NotImplemented = SECCOMP_RET_ERRNO | ENOSYS;
 
     /// <summary>Where <c>seccomp_data</c> has these. For memory, the third argument is the protection.</summary>
-    private const uint CallNumber = 0, Architecture = 4, ThirdArgument = 32;
+    private const uint CallNumber = 0, Architecture = 4, ThirdArgument = 32, FourthArgument = 40;
 
     /// <summary>Gets the instructions of the filter that the simulation needs.</summary>
     public static byte[] Code { get; } = Create(static _ => false);
@@ -23,6 +23,8 @@ internal static class CallFilter
     /// <summary>Gets whether a call at which a thread has stopped is one that the simulation has to answer.</summary>
     public static bool Selects(in Registers call) => call.Call == SystemCall.mmap
         ? (call.Arguments[2] & PROT_EXEC) != 0
+            || ((call.Arguments[2] & PROT_WRITE) != 0 && (call.Arguments[3] & (MAP_SHARED | MAP_ANONYMOUS)) == MAP_SHARED)
+        : call.Call is SystemCall.pread64 or SystemCall.preadv ? true
         : SystemCallTable.Of(call.Call) is var row && (AlwaysStops(row) || row.Emulated == Emulated.Refused);
 
     /// <summary>Gets the instructions of a filter with further calls.</summary>
@@ -43,6 +45,15 @@ internal static class CallFilter
             code.AddRange([new(JumpIfEqual, 0, 1, NumberOf(row.Call)), new(BPF_RET, 0, 0, SECCOMP_RET_TRACE)]);
         }
 
+        // What is written through a shared map of a file can be lost.
+        code.AddRange(
+        [
+            new(JumpIfEqual, 0, 7, NumberOf(SystemCall.mmap)),
+            new(Load, 0, 0, FourthArgument), new(JumpIfAnySet, 4, 0, MAP_ANONYMOUS), new(JumpIfAnySet, 0, 3, MAP_SHARED),
+            new(Load, 0, 0, ThirdArgument), new(JumpIfAnySet, 0, 1, PROT_WRITE),
+            new(BPF_RET, 0, 0, SECCOMP_RET_TRACE), new(Load, 0, 0, CallNumber),
+        ]);
+
         // New code can read the processor's cycle counter.
         code.AddRange(
         [
@@ -53,8 +64,20 @@ internal static class CallFilter
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }
 
+    /// <summary>Gets a filter that also stops at reads with an offset, which are too frequent to stop at otherwise.</summary>
+    public static byte[] WithReads(byte[] filter)
+    {
+        Instruction[] code =
+        [
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 4, Processor.Own.Layout.Architecture), new(Load, 0, 0, CallNumber),
+            new(JumpIfEqual, 1, 0, NumberOf(SystemCall.pread64)), new(JumpIfEqual, 0, 1, NumberOf(SystemCall.preadv)),
+            new(BPF_RET, 0, 0, SECCOMP_RET_TRACE),
+        ];
+        return [.. MemoryMarshal.AsBytes(code.AsSpan()), .. filter];
+    }
+
     private static bool AlwaysStops(SystemCallRow row) =>
-        row is { Handler: not null, Call: not SystemCall.mmap } or { Support: Support.Missing };
+        row is { Handler: not null, Call: not (SystemCall.mmap or SystemCall.pread64 or SystemCall.preadv) } or { Support: Support.Missing };
 
     private static uint NumberOf(SystemCall call) => (uint)Processor.Own.NumberOf(call)!.Value;
 

@@ -31,7 +31,7 @@ public sealed class DiskFile
     public long Issued { get; private set; }
 
     /// <summary>Whether a power loss could take something back.</summary>
-    public bool HasUnsyncedWrites => _pending.Count > 0;
+    public bool HasUnsyncedWrites => _pending.Count > 0 || Opened is { IsClean: false };
 
     /// <summary>The number of the newest change by an earlier process that may not be durable; null if there is none.</summary>
     public long? Inherited => _pending.Count > 0 && _pending[0].Number <= _inherited ? _inherited : null;
@@ -48,6 +48,9 @@ public sealed class DiskFile
     /// <summary>The number of durable sectors.</summary>
     public int Sectors => (_durableLength + SectorBytes - 1) / SectorBytes;
 
+    /// <summary>The file as code has it that opens files; null if no such code has used it.</summary>
+    internal OpenedFiles.OpenedFile? Opened { get; set; }
+
     /// <summary>Refuses a change because the disk is full.</summary>
     /// <param name="by">The fault that filled the disk.</param>
     public void Refuse(FaultEffect by)
@@ -63,16 +66,19 @@ public sealed class DiskFile
     {
         if (offset > Length)
             throw new InvalidOperationException($"a write at offset {offset} would leave a hole: the file has {Length} bytes");
+        SyncOpened();
         _image = null;
-        Add(offset, bytes);
+        _pending.Add(new Change(++Issued, false, offset, bytes));
+        Length = Math.Max(Length, offset + bytes.Length);
     }
 
     /// <summary>Writes bytes anywhere, as a program does that has the file open. A hole before them holds zeros.</summary>
+    /// <remarks>The disk's model says what a power loss keeps of it. A file without a disk keeps all.</remarks>
     public void WriteAt(long offset, byte[] bytes)
     {
-        var image = Image(offset + bytes.Length);
-        Add(offset, bytes);
-        bytes.CopyTo(image, offset);
+        var before = Opened?.Before(offset, bytes.Length);
+        Put(offset, bytes);
+        if (bytes.Length > 0) Opened?.Owner.Cache.Wrote(Opened, before!.Value, bytes.Length, Opened.Owner.Now);
     }
 
     /// <summary>Reads bytes at any offset, like a program that has the file open.</summary>
@@ -80,22 +86,23 @@ public sealed class DiskFile
     public int ReadAt(long offset, Span<byte> target)
     {
         var count = (int)Math.Clamp(Length - offset, 0, target.Length);
-        if (count > 0) Image(Length).AsSpan((int)offset, count).CopyTo(target);
+        if (count > 0) (_pending.Count == 0 ? _durable : _image ??= Read()).AsSpan((int)offset, count).CopyTo(target);
         return count;
     }
 
     /// <summary>Makes the file shorter, or longer with zeros at its end.</summary>
+    /// <inheritdoc cref="WriteAt" path="/remarks"/>
     public void Resize(long length)
     {
-        var image = Image(length);
-        if (length < Length) image.AsSpan((int)length, (int)(Length - length)).Clear();
-        _pending.Add(new Change(++Issued, false, length, default) { Resizes = true });
-        Length = length;
+        var before = Opened?.Before(length, long.MaxValue);
+        Cut(length);
+        if (before?.Length != length) Opened?.Owner.Cache.Changed(new LengthChange(Opened, before!.Value), Opened.Owner.Now);
     }
 
     /// <summary>Replaces the whole content, atomically.</summary>
     public void Replace(ReadOnlyMemory<byte> bytes)
     {
+        SyncOpened();
         _image = null;
         _pending.Add(new Change(++Issued, true, 0, bytes));
         Length = bytes.Length;
@@ -103,6 +110,31 @@ public sealed class DiskFile
 
     /// <summary>Makes all changes up to a number durable.</summary>
     public void Sync(long upTo)
+    {
+        SyncOpened();
+        SyncRequested(upTo);
+    }
+
+    /// <summary>Changes the content itself. What a node has written before reaches the disk first.</summary>
+    internal void Put(long offset, byte[] bytes)
+    {
+        SyncRequested(Issued);
+        Apply(new Change(0, false, offset, bytes));
+        RefreshContent();
+    }
+
+    /// <summary>Changes the length itself.</summary>
+    internal void Cut(long length)
+    {
+        Put(length, []);
+        Length = _durableLength = (int)length;
+    }
+
+    /// <summary>Makes all durable that was changed through an open file.</summary>
+    internal void SyncOpened() => Opened?.Owner.Cache.Complete(Opened.BeginSync());
+
+    /// <summary>Makes the writes and replacements of a node durable, up to a number.</summary>
+    internal void SyncRequested(long upTo)
     {
         var count = CountUpTo(upTo);
         for (var i = 0; i < count; i++) Apply(_pending[i]);
@@ -190,7 +222,7 @@ public sealed class DiskFile
     public long LosePower(Prng random, bool keepsNothing)
     {
         var lost = keepsNothing ? DropFrom(0) : Survive(_pending.Count, random);
-        Invariant.Holds(!HasUnsyncedWrites, $"after a power loss each change is durable or gone: {_pending.Count} are neither");
+        Invariant.Holds(_pending.Count == 0, $"after a power loss each change is durable or gone: {_pending.Count} are neither");
         ForgetRefusals();
         RefreshContent();
         return lost;
@@ -214,12 +246,6 @@ public sealed class DiskFile
         for (var i = 0; i < count; i++)
         {
             var change = _pending[i];
-            if (change.Resizes)
-            {
-                if (fate == 1 ? i < survivors : fate == 2 && random.Below(2) == 0) Apply(change);
-                continue;
-            }
-
             var kept = fate switch
             {
                 // Nothing had reached the platter.
@@ -252,20 +278,6 @@ public sealed class DiskFile
         name, _durable.AsSpan(0, _durableLength).ToArray(), Read() ?? [], _pending.Count,
         _pending.Sum(static change => (long)change.Bytes.Length));
 
-    private void Add(long offset, ReadOnlyMemory<byte> bytes)
-    {
-        _pending.Add(new Change(++Issued, false, offset, bytes));
-        Length = Math.Max(Length, offset + bytes.Length);
-    }
-
-    /// <summary>The content that a reader sees, cached for random access, with capacity for the given number of bytes.</summary>
-    private byte[] Image(long length)
-    {
-        _image ??= Read() ?? [];
-        if (length > _image.Length) Array.Resize(ref _image, checked((int)Math.Max(length, Math.Min(2L * _image.Length, 1 << 30))));
-        return _image;
-    }
-
     private int CountUpTo(long number)
     {
         var count = 0;
@@ -291,7 +303,7 @@ public sealed class DiskFile
         foreach (var change in _pending)
         {
             var end = change.Offset + change.Bytes.Length;
-            Length = change.Replaces || change.Resizes ? end : Math.Max(Length, end);
+            Length = change.Replaces ? end : Math.Max(Length, end);
         }
     }
 
@@ -310,7 +322,6 @@ public sealed class DiskFile
         var end = checked((int)(change.Offset + change.Bytes.Length));
         Own(end);
         if (change.Replaces) _durableLength = 0;
-        if (change.Resizes) _durableLength = Math.Min(_durableLength, end);
         if (change.Offset > _durableLength) _durable.AsSpan(_durableLength, (int)change.Offset - _durableLength).Clear();
         change.Bytes.Span.CopyTo(_durable.AsSpan((int)change.Offset));
         _durableLength = change.Replaces ? end : Math.Max(_durableLength, end);
@@ -330,9 +341,5 @@ public sealed class DiskFile
         (_durable, _spare, _isShared) = (own, [], false);
     }
 
-    private readonly record struct Change(long Number, bool Replaces, long Offset, ReadOnlyMemory<byte> Bytes)
-    {
-        /// <summary>Whether the file ends at the offset from then on.</summary>
-        public bool Resizes { get; init; }
-    }
+    private readonly record struct Change(long Number, bool Replaces, long Offset, ReadOnlyMemory<byte> Bytes);
 }

@@ -12,6 +12,9 @@ internal sealed record DiskImpairment(FaultEffect Effect)
     /// <summary>The probability that a request fails.</summary>
     public Chance Failure { get; init; }
 
+    /// <summary>The requests that can fail; null for the usual ones.</summary>
+    public IReadOnlyList<DiskOperation>? Operations { get; init; }
+
     /// <summary>The factor by which requests take longer.</summary>
     public int Times { get; init; } = 1;
 

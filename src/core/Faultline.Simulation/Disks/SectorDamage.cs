@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Faultline.Simulation.Networks;
 
@@ -16,22 +15,17 @@ public enum SectorDamage
 
     /// <summary>The content of another sector: a write went to the wrong place.</summary>
     Misdirected,
+
+    /// <summary>Zeros.</summary>
+    Zeros,
+
+    /// <summary>The file ends before the sector. Only for Linux programs.</summary>
+    Cut,
+
+    /// <summary>The content from before the last write, which never reached the disk. Only for Linux programs.</summary>
+    LostWrite,
 }
 
 /// <summary>Converts a kind of damage to and from text such as <c>bit-flips</c>.</summary>
-public sealed class SectorDamageConverter()
-    : TextConverter<SectorDamage>(TryParse, "bit-flips, garbage or misdirected", "a valid kind of sector damage")
-{
-    private static readonly string[] Words = ["bit-flips", "garbage", "misdirected"];
-
-    public override void Write(Utf8JsonWriter writer, SectorDamage value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(InWords(value));
-
-    internal static string InWords(SectorDamage damage) => Words[(int)damage];
-
-    private static bool TryParse(string? text, out SectorDamage damage)
-    {
-        damage = (SectorDamage)Array.IndexOf(Words, text);
-        return damage >= 0;
-    }
-}
+public sealed class SectorDamageConverter() : WordConverter<SectorDamage>(
+    "a valid kind of sector damage", "bit-flips", "garbage", "misdirected", "zeros", "cut", "lost-write");

@@ -12,8 +12,17 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     private readonly SortedDictionary<string, DiskFile> _files = new(StringComparer.Ordinal);
     private long _foreign;
     private long _busyUntil;
-    private readonly List<NewName> _newNames = [];
+    private OpenedFiles? _opened;
     private int _powerCycle;
+
+    /// <summary>The file system, whose rules hold for open files and for programs.</summary>
+    internal DiskModel Model { get; init; }
+
+    /// <summary>Gets the time in ticks, for the write-back of old changes.</summary>
+    internal Func<long> Clock { get; init; } = static () => 0;
+
+    /// <summary>The files of the host's Linux programs; null if it has none, or if no fault is planned for them.</summary>
+    internal IRealFiles? RealFiles { get; set; }
 
     /// <summary>The effects of all current faults.</summary>
     internal List<DiskImpairment> Impairments { get; } = [];
@@ -22,7 +31,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     public long Written { get; private set; }
 
     /// <summary>The total size of all files in bytes, as readers see them.</summary>
-    public long Used => _foreign + _files.Values.Sum(static file => file.Length);
+    public long Used => _foreign + _files.Values.Distinct().Sum(static file => file.Length);
 
     /// <summary>The number of bytes that the files may have together; <see cref="long.MaxValue"/> for any.</summary>
     public long Capacity => Impairments.Select(static one => one.Capacity).DefaultIfEmpty(long.MaxValue).Min();
@@ -31,7 +40,10 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     public IEnumerable<string> Names => _files.Where(static file => file.Value.Exists).Select(static file => file.Key);
 
     /// <summary>Whether a power loss could take something back.</summary>
-    public bool HasUnsyncedWrites => _files.Values.Any(static file => file.HasUnsyncedWrites);
+    public bool HasUnsyncedWrites =>
+        _opened?.Cache.HasChanges(Clock()) == true || _files.Values.Any(static file => file.HasUnsyncedWrites);
+
+    private OpenedFiles Opened => _opened ??= new OpenedFiles(_files, Model, Clock);
 
     /// <summary>Puts a file there before anything has happened.</summary>
     public void Format(in InitialFile file)
@@ -50,37 +62,59 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     }
 
     /// <summary>Finds a file for a program that has it open, and reads and writes at any offset; null if there is none.</summary>
-    public DiskFile? Find(string name) => _files.GetValueOrDefault(name) is { Exists: true } file ? file : null;
-
-    /// <summary>Creates an empty file if there is none.</summary>
-    public DiskFile Create(string name)
+    public DiskFile? Find(string name)
     {
-        var file = Open(name);
-        if (!file.Exists) file.Resize(0);
+        if (_files.GetValueOrDefault(name) is not { Exists: true } file) return null;
+        Opened.Of(file);
         return file;
     }
 
-    /// <summary>Deletes a file, durably. Programs that have it open keep it.</summary>
+    /// <summary>Creates an empty file if there is none.</summary>
+    /// <remarks>The disk's model says whether a power loss takes back this and the other changes of names.</remarks>
+    public DiskFile Create(string name)
+    {
+        if (Find(name) is { } known) return known;
+        var file = Open(name);
+        file.Cut(0);
+        Opened.Named(file, from: null, name);
+        return file;
+    }
+
+    /// <summary>Deletes a file. Programs that have it open keep it.</summary>
     /// <returns>Whether there was one.</returns>
     public bool Delete(string name)
     {
-        KeepNames(_newNames.Count);
-        return _files.Remove(name, out var file) && file.Exists;
+        if (!_files.Remove(name, out var file) || !file.Exists) return false;
+        Opened.Named(file, name, to: null);
+        return true;
     }
 
     /// <summary>Gives a file another name. A file that had it is replaced.</summary>
-    /// <remarks>
-    /// As on ext4: a power loss takes the new name back unless something was synced or deleted since then, and a file that keeps the name
-    /// of a replaced one keeps its content too.
-    /// </remarks>
     /// <param name="from">The name of a file.</param>
     /// <param name="to">Its new name.</param>
     public void Rename(string from, string to)
     {
-        if (from == to || !_files.Remove(from, out var file)) return;
-        _newNames.Add(new NewName(from, to, file, file.Issued, _files.GetValueOrDefault(to)));
+        var replaced = _files.GetValueOrDefault(to);
+        if (Find(from) is not { } file || file == replaced) return;
+        _files.Remove(from);
         _files[to] = file;
+        Opened.Named(file, from, to, replaced);
     }
+
+    /// <summary>Gives a file a further name.</summary>
+    /// <param name="name">The name of a file.</param>
+    /// <param name="other">A name that no file has.</param>
+    public void Link(string name, string other)
+    {
+        if (Find(name) is { } file && Find(other) is null) Opened.Named(_files[other] = file, from: null, other);
+    }
+
+    /// <summary>Makes the changes of names in the folder of a file durable, at once.</summary>
+    /// <param name="name">The name of the file, which need not exist.</param>
+    public void SyncFolderOf(string name) => Opened.Cache.Complete(new CacheSync(Opened.EntryOf(name).Folder, Opened.Cache.Issued));
+
+    /// <summary>Makes all changes of names and lengths durable, at once. Call it when a folder comes or goes.</summary>
+    public void CommitJournal() => _opened?.Cache.CommitJournal();
 
     /// <summary>Whether an open file can grow to a length; if not, the program is told at once.</summary>
     public bool CanGrow(DiskFile file, long length)
@@ -103,7 +137,10 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         if (kind == StorageRequest.Replace) Written += effect.Bytes.Length;
         if (kind == StorageRequest.Replace && HasRoom(file, effect.Bytes.Length)) file.Replace(effect.Bytes);
         var range = kind == StorageRequest.Read ? latency.Read : latency.Sync;
-        return new DiskRequest(kind, effect.File, effect.Number, file.Issued, file.Failures, _powerCycle, Work(range, now));
+        return new DiskRequest(kind, effect.File, effect.Number, file.Issued, file.Failures, _powerCycle, Work(range, now))
+        {
+            Opened = _opened?.Of(file).BeginSync(),
+        };
     }
 
     /// <summary>Gets whether a fault affects the disk.</summary>
@@ -145,13 +182,20 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
 
     /// <summary>Handles a power loss; see <see cref="DiskFile.LosePower"/>.</summary>
     /// <returns>The number of lost bytes of unsynced writes.</returns>
-    public long LosePower(bool keepsNothing = false)
+    public long LosePower(bool keepsNothing = false) => LosePower(keepsNothing ? Survivors.Nothing : null, static _ => { });
+
+    /// <summary>Handles a power loss.</summary>
+    /// <param name="keeps">What stays; null for the choice of the seed. Writes of nodes obey only "nothing".</param>
+    /// <param name="describe">Takes a sentence for each open file and name that has lost something.</param>
+    /// <returns>The number of lost bytes of unsynced writes.</returns>
+    internal long LosePower(Survivors? keeps, Action<string> describe)
     {
         _powerCycle++;
         _busyUntil = 0;
-        if (_newNames.Count > 0) KeepNames(random.Below(_newNames.Count + 1));
-        var lost = 0L;
-        foreach (var file in _files.Values) lost += file.LosePower(random, keepsNothing);
+        var failure = _opened?.Cache.LosePower(keeps, random, Clock());
+        foreach (var sentence in failure?.Sentences ?? []) describe(sentence);
+        var lost = failure?.BytesLost ?? 0;
+        foreach (var file in _files.Values) lost += file.LosePower(random, keeps == Survivors.Nothing);
         return lost;
     }
 
@@ -175,7 +219,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
             var (_, file, sector) = faults.Pick(all);
             var bytes = target.File.Sector(target.Sector);
             var before = bytes.ToArray();
-            Damage(bytes, damage, file.Sector(sector));
+            Damage(bytes, damage, file.Sector(sector), faults);
             if (!bytes.SequenceEqual(before)) damaged++;
         }
 
@@ -191,7 +235,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         WasLost = true;
         _powerCycle++;
         _busyUntil = 0;
-        _newNames.Clear();
+        _opened = null;
         _files.Clear();
     }
 
@@ -202,13 +246,14 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     {
         bytes = null;
         var file = Open(request.File);
-        if (Fails() is { } effect)
+        if (Fails(DiskOperation.Read) is { } effect)
         {
             if (file.Inherited is { } lost) effect.Add(EffectUnit.BytesLost, file.FailSync(lost, faults));
             return StorageStatus.Failed;
         }
 
         if (file.Inherited is { } inherited) file.Sync(inherited);
+        file.SyncOpened();
         bytes = file.Read();
         return bytes is null ? StorageStatus.Missing : StorageStatus.Ok;
     }
@@ -217,35 +262,21 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     {
         var file = Open(request.File);
         if (file.Obstacle(request) is var obstacle and not StorageStatus.Ok) return obstacle;
-        if (Fails() is { } effect)
+        if (Fails(DiskOperation.Sync) is { } effect)
         {
+            if (request.Opened is { } failed) PageCache.Fail(failed, faults);
             effect.Add(EffectUnit.BytesLost, request.Kind == StorageRequest.Replace
                 ? file.FailReplace(request.UpTo)
                 : file.FailSync(request.UpTo, faults));
             return StorageStatus.Failed;
         }
 
-        file.Sync(request.UpTo);
-        KeepNames(_newNames.Count);
+        file.SyncRequested(request.UpTo);
+        if (request.Opened is { } sync) Opened.Cache.Complete(sync);
+
+        // A replacement syncs the folder too.
+        if (request.Kind == StorageRequest.Replace && _opened is not null) SyncFolderOf(request.File.Name);
         return StorageStatus.Ok;
-    }
-
-    /// <summary>Makes the first new names durable, and takes the others back.</summary>
-    private void KeepNames(int count)
-    {
-        if (_newNames.Count == 0) return;
-        for (var i = _newNames.Count - 1; i >= count; i--)
-        {
-            var (from, to, file, _, former) = _newNames[i];
-            if (former is null) _files.Remove(to);
-            else _files[to] = former;
-            _files[from] = file;
-        }
-
-        foreach (var name in _newNames.Take(count))
-            if (name.Former is not null)
-                name.File.Sync(name.Issued);
-        _newNames.Clear();
     }
 
     /// <summary>Whether a file can have a length; if not, the change is refused.</summary>
@@ -279,11 +310,13 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     }
 
     /// <summary>The fault that makes a request fail; null if none does.</summary>
-    internal FaultEffect? Fails()
+    internal FaultEffect? Fails(DiskOperation operation)
     {
+        // Linux serves most reads of programs from its cache.
+        var isUsual = operation == DiskOperation.Sync || (operation == DiskOperation.Read && RealFiles is null);
         foreach (var impairment in Impairments)
         {
-            if (!faults.Happens(impairment.Failure)) continue;
+            if (!(impairment.Operations?.Contains(operation) ?? isUsual) || !faults.Happens(impairment.Failure)) continue;
             impairment.Effect.Add(EffectUnit.RequestsFailed, 1);
             return impairment.Effect;
         }
@@ -291,7 +324,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         return null;
     }
 
-    private void Damage(Span<byte> sector, SectorDamage damage, ReadOnlySpan<byte> other)
+    /// <summary>Damages a sector; a misdirected write puts another one there.</summary>
+    internal static void Damage(Span<byte> sector, SectorDamage damage, ReadOnlySpan<byte> other, Prng faults)
     {
         switch (damage)
         {
@@ -302,21 +336,16 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
             case SectorDamage.Misdirected when !sector.StartsWith(other):
                 other[..Math.Min(other.Length, sector.Length)].CopyTo(sector);
                 break;
-            default:
+            case SectorDamage.Zeros:
+                sector.Clear();
+                break;
+            case SectorDamage.Misdirected or SectorDamage.Garbage:
                 for (var i = 0; i < sector.Length; i++) sector[i] = (byte)faults.Below(256);
                 break;
         }
     }
 
     private DiskFile Open(StorageFile file) => Open(file.Name);
-
-    /// <summary>A file that has got another name, which is not durable yet.</summary>
-    /// <param name="From">Its name before.</param>
-    /// <param name="To">Its name now.</param>
-    /// <param name="File">The file.</param>
-    /// <param name="Issued">The number of its newest change at that time.</param>
-    /// <param name="Former">The file that was replaced; null if there was none.</param>
-    private sealed record NewName(string From, string To, DiskFile File, long Issued, DiskFile? Former);
 
     private DiskFile Open(string name)
     {
@@ -336,5 +365,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
 internal sealed record DiskRequest(
     StorageRequest Kind, StorageFile File, long Token, long UpTo, int Failures, int PowerCycle, long DoneAt)
 {
+    /// <summary>What it makes durable of the changes through open files; null if the disk has none.</summary>
+    public CacheSync? Opened { get; init; }
+
     public override string ToString() => $"{Kind} of {File}";
 }

@@ -24,12 +24,14 @@ public sealed record DiskCorruptionFault : HostFault
 
     [JsonIgnore]
     public override string Where => FormattableString.Invariant(
-        $"{base.Where}, {SectorDamageConverter.InWords(Damage)} in {Sectors ?? 1} sectors of {File ?? "any file"}");
+        $"{base.Where}, {DamageWord} in {Sectors ?? 1} sectors of {File ?? "any file"}");
+
+    internal string DamageWord => new SectorDamageConverter().WordOf(Damage);
 
     internal static DiskCorruptionFault Draw(FaultDraw draw) => draw.At<DiskCorruptionFault>(draw.OneVictim()) with
     {
         Sectors = draw.Random.Below(8) + 1,
-        Damage = draw.Random.Pick(Enum.GetValues<SectorDamage>()),
+        Damage = draw.Random.Pick([SectorDamage.BitFlips, SectorDamage.Garbage, SectorDamage.Misdirected]),
     };
 
     private protected override string? ValidateCore(Cluster cluster) => Sectors < 1 ? "it damages no sector" : base.ValidateCore(cluster);
@@ -37,6 +39,7 @@ public sealed record DiskCorruptionFault : HostFault
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
         effect.Add(EffectUnit.SectorsDamaged, host.Disk.Damage(Sectors ?? 1, Damage, File));
+        host.Disk.RealFiles?.Damage(this, effect);
         return static () => { };
     }
 }
@@ -52,6 +55,11 @@ public sealed record DiskLossFault : OutageFault
     /// <remarks>It counts for the members that the cluster began with. Others always get an empty disk, as operators are told.</remarks>
     public bool Formatted { get; init; }
 
+    /// <summary>
+    /// How old the disk is that comes back, as from a snapshot. Only for Linux programs. Default: null, it is empty.
+    /// </summary>
+    public TimeSpan? Age { get; init; }
+
     [JsonIgnore]
     public override IReadOnlyList<NodeId> DamagedDisks => Nodes;
 
@@ -60,7 +68,11 @@ public sealed record DiskLossFault : OutageFault
         draw.At<DiskLossFault>(draw.OneVictim()) with { Formatted = draw.FormatsDisks && draw.Start.Ticks % 2 == 1 };
 
     [JsonIgnore]
-    public override string Where => base.Where + (Formatted ? ", formatted" : "");
+    public override string Where => base.Where + (Formatted ? ", formatted" : "")
+        + (Age is { } age ? $", back as it was {Duration.Format(age)} before" : "");
+
+    private protected override string? ValidateCore(Cluster cluster) =>
+        Age <= TimeSpan.Zero ? "its age is not above zero: leave it out for an empty disk" : base.ValidateCore(cluster);
 
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
@@ -73,6 +85,8 @@ public sealed record DiskLossFault : OutageFault
         host.Disk.Lose();
         if (Formatted && world.Cluster.Members.Contains(host.Id)) world.Hosts.Format(host);
         effect.Add(EffectUnit.DisksLost, 1);
-        return world.Outages.TakeDown(host, effect, losesPower: true);
+        var restore = world.Outages.TakeDown(host, effect, losesPower: true);
+        host.Disk.RealFiles?.Lose(this, effect);
+        return restore;
     }
 }

@@ -55,17 +55,30 @@ public sealed record IoErrorFault : DiskFault
     /// <summary>The probability that a request fails. Default: always.</summary>
     public Chance? Chance { get; init; }
 
+    /// <summary>The requests that fail. Default: null, syncs and reads; only syncs for Linux programs.</summary>
+    public IReadOnlyList<DiskOperation>? Operations { get; init; }
+
     [JsonIgnore]
-    public override string Where => $"{base.Where}, {Likely}";
+    public override string Where => $"{base.Where}, {Likely}" + (Operations is null ? ""
+        : " of " + string.Join(" and ", Operations.Select(static one => new DiskOperationConverter().WordOf(one) + "s")));
+
+    public override IEnumerable<Fault> Simpler(Cluster cluster)
+    {
+        foreach (var one in Operations is { Count: > 1 } ? Operations : []) yield return this with { Operations = [one] };
+        foreach (var simpler in base.Simpler(cluster)) yield return simpler;
+    }
 
     internal static IoErrorFault Draw(FaultDraw draw) => draw.At<IoErrorFault>(draw.OneNode()) with
     {
         Chance = draw.Random.Below(4) == 0 ? Model.Randomness.Chance.Always : draw.Chance(minPercent: 1, maxPercent: 50),
     };
 
-    private protected override string? ValidateCore(Cluster cluster) => Unlikely(Likely) ?? base.ValidateCore(cluster);
+    private protected override string? ValidateCore(Cluster cluster) => Operations is []
+        ? "nothing fails: give some of sync, read and write, or leave out `operations`"
+        : Unlikely(Likely) ?? base.ValidateCore(cluster);
 
-    private protected override DiskImpairment Impairment(Host host, FaultEffect effect) => new(effect) { Failure = Likely };
+    private protected override DiskImpairment Impairment(Host host, FaultEffect effect) =>
+        new(effect) { Failure = Likely, Operations = Operations };
 
     private Chance Likely => Chance ?? Model.Randomness.Chance.Always;
 }

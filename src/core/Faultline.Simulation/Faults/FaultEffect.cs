@@ -133,6 +133,11 @@ public sealed class FaultEffect
 
     private readonly long[] _amounts = new long[Enum.GetValues<EffectUnit>().Length];
 
+    private List<string>? _details;
+
+    /// <summary>What the fault did to files, a sentence each, which begins with its host. At most the first 200.</summary>
+    public IReadOnlyList<string> Details => _details?.ToArray() ?? [];
+
     /// <summary>For a fault that waited for a moment: the fault as it struck then; null if it has not.</summary>
     internal Fault? Struck { get; set; }
 
@@ -175,6 +180,12 @@ public sealed class FaultEffect
     /// <param name="unit">The unit.</param>
     /// <param name="amount">The amount.</param>
     public void Add(EffectUnit unit, long amount) => _amounts[(int)unit] += amount;
+
+    /// <summary>Adds a sentence to the <see cref="Details"/>.</summary>
+    internal void Describe(string sentence)
+    {
+        if ((_details ??= []).Count < 200) _details.Add(sentence);
+    }
 
     private static string Number(long count, string words) =>
         count.ToString("N0", CultureInfo.InvariantCulture) + " " + words.Replace("(s)", count == 1 ? "" : "s", StringComparison.Ordinal);

@@ -40,7 +40,7 @@ public sealed record FaultKind
     internal Func<FaultDraw, NodeId, Fault>? KeepAway { get; init; }
 
     /// <summary>Draws one of this kind; null if the run has nothing that it could strike.</summary>
-    internal Func<FaultDraw, Fault?> Draw { get; }
+    internal Func<FaultDraw, Fault?> Draw { get; init; }
 
     /// <summary>Gets whether the fault can strike a kind of host.</summary>
     /// <param name="features">The features of the host, such as <see cref="HostFeatures.OfServices"/>.</param>

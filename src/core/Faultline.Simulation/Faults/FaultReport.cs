@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Faultline.Simulation.Faults;
 
 /// <summary>A fault and its effect in a run.</summary>
@@ -11,6 +13,10 @@ public sealed record FaultReport(string Kind, TimeSpan Start, TimeSpan End, stri
 {
     /// <summary>Whether the fault had no effect.</summary>
     public bool IsInert => Count == 0;
+
+    /// <inheritdoc cref="FaultEffect.Details"/>
+    [JsonIgnore]
+    public IReadOnlyList<string> Details { get; init; } = [];
 
     /// <inheritdoc cref="Create"/>
     [Obsolete("Use Create.")]
@@ -27,6 +33,9 @@ public sealed record FaultReport(string Kind, TimeSpan Start, TimeSpan End, stri
         ArgumentNullException.ThrowIfNull(effect);
         var struck = effect.Struck ?? fault;
         var where = fault.When is null ? fault.Where : $"{fault.Where}, at {fault.When}";
-        return new FaultReport(fault.Kind, struck.Start, fault.Forever ? runEnd : struck.End, where, effect.ToString(), effect.Count);
+        return new FaultReport(fault.Kind, struck.Start, fault.Forever ? runEnd : struck.End, where, effect.ToString(), effect.Count)
+        {
+            Details = effect.Details,
+        };
     }
 }

@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using Faultline.Simulation.Disks;
+using Faultline.Simulation.Moments;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Simulation.Faults;
@@ -81,9 +83,13 @@ public sealed record PowerLossFault : OutageFault
 
     /// <summary>
     /// Whether the fault waits until a host has an unsynced write, so that the power loss has an effect. A host without such a write is
-    /// not affected. Default: false.
+    /// not affected. With Linux programs it waits for one of their next changes or syncs, at most for half of its time, and
+    /// then strikes all its hosts. Default: false.
     /// </summary>
     public bool AtWrite { get; init; }
+
+    /// <summary>What the disks of programs and services keep of unsynced changes. Default: null, the seed chooses.</summary>
+    public Survivors? Keeps { get; init; }
 
     /// <summary>
     /// Whether a host returns under another address, with its disk. Its names lead there, and nobody answers at the old
@@ -115,9 +121,33 @@ public sealed record PowerLossFault : OutageFault
         AtWrite = draw.Random.Below(2) == 0,
     };
 
+    internal override Action Begin(World world, FaultEffect effect)
+    {
+        const int mostSteps = 12;
+        if (!AtWrite || Nodes.Any(node => world.Hosts[node].Disk.RealFiles is null)) return base.Begin(world, effect);
+        var random = Prng.Stream(world.Seed, "aimed power loss", Start.Ticks);
+        var (restore, isHealed) = ((Action?)null, false);
+        var strike = new WorldAction($"{Kind} strikes: {Where}", () =>
+        {
+            if (isHealed || restore is not null) return;
+            effect.Struck = Struck(world.Now);
+            restore = base.Begin(world, effect);
+        });
+        var giveUp = world.Await(
+            new Moment { Event = Moment.Disk, Node = random.Pick(Nodes), Count = 1 + random.Below(1 + random.Below(mostSteps)) },
+            () => world.Events.At(world.Events.Now, strike));
+        world.Events.At(world.Events.Now + Math.Max(0, (End - Start).Ticks / 2), strike);
+        return () =>
+        {
+            isHealed = true;
+            giveUp();
+            restore?.Invoke();
+        };
+    }
+
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
-        if (!AtWrite || host.HasRealFiles || host.Disk.HasUnsyncedWrites) return LosePower(host, world, effect);
+        if (!AtWrite || host.Disk.RealFiles is not null || host.Disk.HasUnsyncedWrites) return LosePower(host, world, effect);
         Action? restore = null;
         Action strike = () => restore = LosePower(host, world, effect);
         host.AtUnsyncedWrite.Add(strike);
@@ -130,8 +160,10 @@ public sealed record PowerLossFault : OutageFault
 
     private Action LosePower(Host host, World world, FaultEffect effect)
     {
-        effect.Add(EffectUnit.BytesLost, host.Disk.LosePower(keepsNothing: world.Punctuality is not null));
+        var keeps = world.Punctuality is null ? Keeps : Survivors.Nothing;
+        effect.Add(EffectUnit.BytesLost, host.Disk.LosePower(keeps, sentence => effect.Describe($"{host.Id}: {sentence}")));
         var restore = world.Outages.TakeDown(host, effect, losesPower: true);
+        host.Disk.RealFiles?.LosePower(this, effect);
         return !NewAddress ? restore : () =>
         {
             world.Move(host.Id);

@@ -13,7 +13,7 @@ public enum HostFeatures
     /// <summary>It sends messages that the simulator can tell apart and change.</summary>
     Messages = 2,
 
-    /// <summary>The simulator keeps the content of its disk.</summary>
+    /// <summary>The simulator can change the content of its disk.</summary>
     Sectors = 4,
 
     /// <summary>Its code runs in steps, each of which the simulator can delay.</summary>
@@ -35,7 +35,7 @@ public enum HostFeatures
     Copies = 256,
 
     /// <summary>The features of a host in a cluster of Linux programs.</summary>
-    OfPrograms = None,
+    OfPrograms = Sectors,
 
     /// <summary>The features of a host of a .NET service in a test.</summary>
     OfServices = Routers | Messages | Sectors | Steps | Shutdown,

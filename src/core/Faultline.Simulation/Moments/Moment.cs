@@ -19,8 +19,13 @@ public sealed record Moment
     /// <summary>A message arrives; the type is its name in traces.</summary>
     public const string Arrival = "arrival";
 
-    /// <summary>A node has asked its disk to make a file durable, and the disk has not done so yet; the type is the file's name.</summary>
+    /// <summary>A host has asked its disk to make a file durable, and the disk has not done so yet; the type is the file's name.</summary>
     public const string Sync = "sync";
+
+    /// <summary>
+    /// A Linux program has changed a file or a name, or any host has begun a sync; the type is the file's name.
+    /// </summary>
+    public const string Disk = "disk";
 
     /// <summary>A client operation has reached a host and is open; the type is the operation, such as <c>get</c>.</summary>
     public const string Request = "request";
@@ -29,7 +34,7 @@ public sealed record Moment
     public const string Timer = "timer";
 
     /// <summary>The names of all events.</summary>
-    public static IReadOnlyList<string> Events { get; } = [Start, Election, Report, Message, Arrival, Sync, Request, Timer];
+    public static IReadOnlyList<string> Events { get; } = [Start, Election, Report, Message, Arrival, Sync, Request, Timer, Disk];
 
     /// <summary>The event: one of <see cref="Events"/>.</summary>
     public required string Event { get; init; }

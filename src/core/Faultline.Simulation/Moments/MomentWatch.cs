@@ -31,7 +31,7 @@ internal sealed class MomentWatch(Moment moment, Action come) : WorldObserver
         Moment.Election or Moment.Report => TraceKind.Said,
         Moment.Message => TraceKind.Sent,
         Moment.Arrival => TraceKind.Arrived,
-        Moment.Sync => TraceKind.DiskAsked,
+        Moment.Sync or Moment.Disk => TraceKind.DiskAsked,
         Moment.Request => TraceKind.Requested,
         Moment.Timer => TraceKind.Timer,
         _ => throw new ArgumentException($"there is no event {moment.Event}", nameof(moment)),
@@ -41,7 +41,9 @@ internal sealed class MomentWatch(Moment moment, Action come) : WorldObserver
     {
         Moment.Start => true,
         Moment.Election => what is NodeEvent { Kind: NodeEventKind.BecameLeader },
-        Moment.Sync => what is DiskRequest { Kind: not StorageRequest.Read } request
+        Moment.Sync or Moment.Disk when what is DiskStep step => (step.IsSync || moment.Event == Moment.Disk)
+            && (moment.Type is null || step.File?.Name == moment.Type),
+        Moment.Sync or Moment.Disk => what is DiskRequest { Kind: not StorageRequest.Read } request
             && (moment.Type is null || request.File.Name == moment.Type),
         _ => moment.Type is not { } type || type == what switch
         {

@@ -21,9 +21,6 @@ internal sealed class Host(NodeId id, int index, SimulatedDisk disk)
 
     public SimulatedDisk Disk { get; } = disk;
 
-    /// <summary>Whether a program keeps its files outside <see cref="Disk"/>, with unsynced writes at any time.</summary>
-    public bool HasRealFiles { get; set; }
-
     public SimulatedClock Clock { get; } = new();
 
     /// <summary>The network code of its kernel; null until something needs it.</summary>

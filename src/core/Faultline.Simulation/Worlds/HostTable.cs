@@ -14,7 +14,7 @@ internal sealed class HostTable
     private readonly int _nodes;
     private readonly int _firstTwin;
 
-    public HostTable(WorldOptions options)
+    public HostTable(WorldOptions options, EventQueue events)
     {
         _options = options;
         var (cluster, faults) = (options.Cluster, options.Plan.Faults);
@@ -27,10 +27,15 @@ internal sealed class HostTable
         (_nodes, _firstTwin) = (cluster.Nodes.Count, names.Length - twins.Length);
         var firstOfCrowd = _firstTwin - crowd;
         _hosts = new Host[names.Length];
+        Func<long> clock = () => events.Now;
         for (var place = 0; place < names.Length; place++)
         {
             var disk = new SimulatedDisk(
-                options.DiskLatency, Prng.Stream(options.Seed, "disk", place), Prng.Stream(options.Seed, "disk faults", place));
+                options.DiskLatency, Prng.Stream(options.Seed, "disk", place), Prng.Stream(options.Seed, "disk faults", place))
+            {
+                Model = options.DiskModel,
+                Clock = clock,
+            };
             var (isTwin, isOfCrowd) = (place >= _firstTwin, place >= firstOfCrowd && place < _firstTwin);
             _hosts[place] = new Host(names[place], place, disk) { IsTwin = isTwin, IsOfCrowd = isOfCrowd };
             if (!isOfCrowd) Format(_hosts[place]);

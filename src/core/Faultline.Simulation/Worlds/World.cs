@@ -26,6 +26,7 @@ public sealed class World
 
     private readonly WorldOptions _options;
     private readonly int _maxAtOnce;
+    private MomentWatch[] _diskWatches = [];
     private long _momentEnds;
     private int _eventsAtOnce;
 
@@ -38,7 +39,7 @@ public sealed class World
         _options = options;
         Trace = new Trace(keepFingerprints, expected);
         Observers = new ObserverList(Events, Trace);
-        Hosts = new HostTable(options);
+        Hosts = new HostTable(options, Events);
         _maxAtOnce = MaxEventsAtOnce + (100 * Hosts.Count);
         Network = new Network(options with { Cluster = Hosts.Ends });
         Punctuality = options.Plan.Timetable is { } timetable ? new Punctuality(timetable) : null;
@@ -274,6 +275,36 @@ public sealed class World
         _options.Move!(id);
     }
 
+    /// <summary>Does something once, within the step in which a moment comes.</summary>
+    /// <returns>An action that ends the wait.</returns>
+    internal Action Await(Moment moment, Action come)
+    {
+        MomentWatch? watch = null;
+        void GiveUp()
+        {
+            Observers.RemoveTracer(watch!);
+            _diskWatches = [.. _diskWatches.Where(other => other != watch)];
+        }
+
+        watch = new MomentWatch(moment, () =>
+        {
+            GiveUp();
+            come();
+        });
+        Observers.AddTracer(watch);
+        if (watch.Wants(TraceKind.DiskAsked)) _diskWatches = [.. _diskWatches, watch];
+        return GiveUp;
+    }
+
+    /// <summary>Tells the faults that wait for it what a program has done to its disk. Traces would drown in that.</summary>
+    /// <returns>Whether one of them has waited for this step.</returns>
+    internal bool TellOfDisk(NodeId host, DiskStep step)
+    {
+        var watches = _diskWatches;
+        foreach (var watch in watches) watch.OnTrace(new TraceEntry(Trace.Events, Now, TraceKind.DiskAsked, host, default, 0, step));
+        return watches != _diskWatches;
+    }
+
     private void Schedule(Fault fault, FaultEffect effect)
     {
         if (fault.When is { } moment) Events.At(fault.Start.Ticks, WaitingOf(fault, moment, effect));
@@ -287,15 +318,12 @@ public sealed class World
 
     private WorldAction WaitingOf(Fault fault, Moment moment, FaultEffect effect) => new($"{fault.Kind} waits for {moment}", () =>
     {
-        MomentWatch? watch = null;
-        watch = new MomentWatch(moment, () =>
+        var giveUp = Await(moment, () =>
         {
-            Observers.RemoveTracer(watch!);
             effect.Struck = fault.Struck(Now);
             StrikeAt(Now, effect.Struck, effect);
         });
-        Observers.AddTracer(watch);
-        Events.At(fault.End.Ticks, new WorldAction($"{fault.Kind} waits no more", () => Observers.RemoveTracer(watch)));
+        Events.At(fault.End.Ticks, new WorldAction($"{fault.Kind} waits no more", giveUp));
     });
 
     private WorldAction BeginningOf(Fault fault, FaultEffect effect, Action<Action> begun) =>

@@ -58,6 +58,9 @@ public sealed record WorldOptions
     /// <summary>The latency of a disk. Default: that of a solid-state disk.</summary>
     public DiskLatency DiskLatency { get; init; } = new();
 
+    /// <summary>The file system of hosts whose code opens files: programs and services. Default: ext4.</summary>
+    public DiskModel DiskModel { get; init; }
+
     /// <summary>The messages that machines send without a running process. Default: none.</summary>
     public HostKernel? Kernel { get; init; }
 

@@ -193,11 +193,7 @@ internal static unsafe class DescriptorCalls
 
     [UnmanagedCallersOnly]
     private static long SaveMap(nint address) => FileMap.Find(address) is { } map
-        ? PathCalls.Answer(map, static map =>
-        {
-            map.Save();
-            return 0;
-        })
+        ? PathCalls.Answer(map, static map => map.Sync())
         : Interception.GoOn;
 
     [UnmanagedCallersOnly]

@@ -64,7 +64,7 @@ internal sealed unsafe class FileMap
     }
 
     /// <summary>Writes what has changed in memory.</summary>
-    public void Save()
+    private void Save()
     {
         if (!_isShared) return;
         var length = (int)Math.Clamp(_file.Length - _offset, 0, _length);
@@ -76,6 +76,14 @@ internal sealed unsafe class FileMap
         var end = length;
         while (now[end - 1] == before[end - 1]) end--;
         _file.Write(_offset + start, now[start..end].ToArray());
+    }
+
+    /// <summary>Writes what has changed in memory, and makes it durable.</summary>
+    /// <returns>The error; 0 if there is none.</returns>
+    public long Sync()
+    {
+        Save();
+        return _isShared ? _file.Sync() : 0;
     }
 
     /// <summary>Unmaps it.</summary>

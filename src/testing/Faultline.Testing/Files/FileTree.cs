@@ -7,8 +7,8 @@ namespace Faultline.Testing.Files;
 /// The files as the code of a host sees them: those on its simulated disk, above the machine's own, which it can read and never changes.
 /// </summary>
 /// <remarks>
-/// Paths are absolute, and errors are the numbers of Linux. Folders and deletions are durable at once; new names of files are not (<see
-/// cref="SimulatedDisk.Rename"/>).
+/// Paths are absolute, and errors are the numbers of Linux. A change of a folder, or of which files of the machine are
+/// hidden, cannot be taken back: the disk commits its journal then.
 /// </remarks>
 /// <param name="host">The host.</param>
 internal sealed class FileTree(SimulatedHost host)
@@ -85,6 +85,7 @@ internal sealed class FileTree(SimulatedHost host)
         if (Find(path) != FileKind.None) return FileError.Exists;
         if (!IsFolder(Path.GetDirectoryName(path))) return FileError.Missing;
         _folders.Add(path);
+        Disk.CommitJournal();
         Tell(path, FileChange.Created, isFolder: true);
         return 0;
     }
@@ -96,6 +97,7 @@ internal sealed class FileTree(SimulatedHost host)
         if (!IsFolder(path)) return Find(path) == FileKind.None ? FileError.Missing : FileError.NoFolder;
         if (List(path).Count > 0) return FileError.NotEmpty;
         _folders.Remove(path);
+        Disk.CommitJournal();
         Hide(path);
         Tell(path, FileChange.Deleted, isFolder: true);
         return 0;
@@ -133,6 +135,20 @@ internal sealed class FileTree(SimulatedHost host)
 
         Tell(from, FileChange.MovedFrom, IsFolder(to));
         Tell(to, FileChange.MovedTo, IsFolder(to));
+        return 0;
+    }
+
+    /// <summary>Gives a file a further name, as <see cref="File.Replace(string, string, string)"/> does for its backup.</summary>
+    /// <returns>The error; 0 if there is none.</returns>
+    public long Link(string path, string other)
+    {
+        if (Find(other) != FileKind.None) return FileError.Exists;
+        if (Find(path) == FileKind.None || !IsFolder(Path.GetDirectoryName(other))) return FileError.Missing;
+        if (IsFolder(path)) return FileError.NotAllowed;
+        Adopt(path);
+        Disk.Link(ProcessFiles.NameOf(path), ProcessFiles.NameOf(other));
+        Tell(other, FileChange.Created);
+        if (_facts.TryGetValue(path, out var facts)) _facts[other] = facts;
         return 0;
     }
 
@@ -177,13 +193,16 @@ internal sealed class FileTree(SimulatedHost host)
         }
 
         _folders.Remove(from);
+        Disk.CommitJournal();
         Hide(from);
     }
 
     private void Hide(string path)
     {
         _facts.Remove(path);
-        if (!IsRemoved(path) && Path.Exists(path)) _removed.Add(path);
+        if (IsRemoved(path) || !Path.Exists(path)) return;
+        _removed.Add(path);
+        Disk.CommitJournal();
     }
 
     private bool IsRemoved(string path)

@@ -41,6 +41,9 @@ internal sealed class OpenFile
     /// <summary>Whether the file is deleted when it is closed.</summary>
     public bool IsTemporary { get; set; }
 
+    /// <summary>Whether its next sync is for its folder too, as SQLite does for a journal that it has opened.</summary>
+    public bool SyncsFolder { get; set; }
+
     private IEnumerable<OpenFile> Others => _file.Users.Where(user => user != this);
 
     /// <summary>Reads.</summary>
@@ -70,20 +73,11 @@ internal sealed class OpenFile
     /// <summary>Makes the written data durable. This takes as long as the disk takes; other code continues meanwhile.</summary>
     public StorageStatus Sync()
     {
-        if (_file.Name is { } name && _files.Process is not null && SimulatedThread.Current is not null
-            && _files.Disk.Find(name) == _file.Content)
-        {
-            var answer = BlockingCalls.Do((_files.Process.Files, name), static (me, call) =>
-            {
-                var done = call.Files.BeginSync(call.name);
-                BlockingCalls.Wait(me, Timeout.Infinite, () => done.IsCompleted);
-                return (long)done.Result.Status;
-            });
-            return answer == Interception.GoOn ? StorageStatus.Failed : (StorageStatus)answer;
-        }
-
-        _file.Content.Sync(_file.Content.Issued);
-        return StorageStatus.Ok;
+        var status = SyncContent();
+        if (status != StorageStatus.Ok || !SyncsFolder || !IsAlive || _file.Name is not { } name) return status;
+        _files.Disk.SyncFolderOf(name);
+        SyncsFolder = false;
+        return status;
     }
 
     /// <summary>Shares the file with others that have it open, or not.</summary>
@@ -157,13 +151,29 @@ internal sealed class OpenFile
         if (IsTemporary && _file.Name is { } name && IsAlive) _files.Disk.Delete(name);
     }
 
+    private StorageStatus SyncContent()
+    {
+        if (_file.Name is { } name && _files.Process is not null && SimulatedThread.Current is not null
+            && _files.Disk.Find(name) == _file.Content)
+        {
+            var answer = BlockingCalls.Do((_files.Process.Files, name), static (me, call) =>
+            {
+                var done = call.Files.BeginSync(call.name);
+                BlockingCalls.Wait(me, Timeout.Infinite, () => done.IsCompleted);
+                return (long)done.Result.Status;
+            });
+            return answer == Interception.GoOn ? StorageStatus.Failed : (StorageStatus)answer;
+        }
+
+        _file.Content.Sync(_file.Content.Issued);
+        return StorageStatus.Ok;
+    }
+
     private bool HasRoom(long length) => length <= MaxBytes && (_file.Name is null || _files.Disk.CanGrow(_file.Content, length));
 
     private void Changed(long offset, long length)
     {
-        // Temporary files need no durability.
-        if (_file.Name is null) _file.Content.Sync(_file.Content.Issued);
-        else _files.Mark(offset, length);
+        if (_file.Name is not null) _files.Mark(offset, length);
     }
 }
 

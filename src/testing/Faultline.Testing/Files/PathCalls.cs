@@ -41,7 +41,7 @@ internal static unsafe class PathCalls
             & Interception.Put("Unlink", (delegate* unmanaged<byte*, long>)&Delete)
             & Interception.Put("Rename", (delegate* unmanaged<byte*, byte*, long>)&Rename)
             & Interception.Put("Link", (delegate* unmanaged<byte*, byte*, long>)&Link)
-            & Interception.Put("SymLink", (delegate* unmanaged<byte*, byte*, long>)&Link)
+            & Interception.Put("SymLink", (delegate* unmanaged<byte*, byte*, long>)&RefuseLink)
             & Interception.Put("MkDir", (delegate* unmanaged<byte*, long>)&AddFolder)
             & Interception.Put("RmDir", (delegate* unmanaged<byte*, long>)&RemoveFolder)
             & Interception.Put("OpenDir", (delegate* unmanaged<byte*, long>)&OpenFolder)
@@ -141,9 +141,13 @@ internal static unsafe class PathCalls
         return answer == Interception.GoOn && SimulatedThread.Current is not null ? Border.Write(Text(to)) : answer;
     }
 
-    /// <summary>Files have one name. The framework copies them then.</summary>
     [UnmanagedCallersOnly]
-    private static long Link(byte* target, byte* link) => On(link, 0, writes: true, static (files, link, _) =>
+    private static long Link(byte* target, byte* link) => On(link, Text(target), writes: true, static (files, link, target) =>
+        files.Tree.Link(FullPath(target), link));
+
+    /// <summary>There are no symbolic links.</summary>
+    [UnmanagedCallersOnly]
+    private static long RefuseLink(byte* target, byte* link) => On(link, 0, writes: true, static (files, link, _) =>
         files.Tree.Find(link) == FileKind.None ? FileError.NotAllowed : FileError.Exists);
 
     [UnmanagedCallersOnly]

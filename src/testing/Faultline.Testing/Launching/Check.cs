@@ -167,6 +167,7 @@ internal sealed class Check
             words.Add("The failure did not repeat: the test is not deterministic. Run it with FAULTLINE_TWICE=1 to find the cause");
         else if (repeats && last.Error != failed.Error)
             words.Add($"With these it fails after {Duration.Format(last.Time)}: {last.Error!.Split(Environment.NewLine)[0]}");
+        if (last.DiskLosses.Count > 0) words.AddRange(["What the disks did:", .. last.DiskLosses]);
         words.AddRange(OutsideOf(last));
         folder.Write(plan, string.Join(Environment.NewLine, words), last.Output);
 

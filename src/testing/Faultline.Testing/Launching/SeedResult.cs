@@ -31,6 +31,9 @@ internal sealed record SeedResult(ulong Seed, ulong Hash, string? Error)
     /// <summary>The faults that the test itself has injected, a line each.</summary>
     public IReadOnlyList<string> Struck { get; init; } = [];
 
+    /// <summary>What faults did to files, a line each.</summary>
+    public IReadOnlyList<string> DiskLosses { get; init; } = [];
+
     /// <summary>Whether the body wants the test to be skipped; the error says so in the test framework's words then.</summary>
     public bool IsSkip { get; init; }
 

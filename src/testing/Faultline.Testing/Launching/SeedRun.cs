@@ -133,6 +133,7 @@ internal static class SeedRun
         RealFiles = simulation.RealFiles,
         Errors = error is null ? [] : simulation.Log.Errors,
         Struck = error is null ? [] : [.. simulation.ToOwnFaults()],
+        DiskLosses = error is null ? [] : [.. simulation.ToDiskLosses()],
     };
 
     private static SeedResult Beginning(Simulation simulation, ulong seed) => new(seed, simulation.Hash, Error: null)

@@ -26,7 +26,8 @@ internal static class RunCommand
         var expected = CommandOption.Switch(
             "--require-expected", "With a scenario file: exit with 0 if the verdict is the expected one, and with 1 otherwise");
         var (slo, required) = (ObjectiveOptions.Slo(), ObjectiveOptions.RequireSlo());
-        foreach (var option in (Option[])[slo, required, real, expected]) command.Add(option);
+        var crashPoints = CommandOption.Switch("--crash-points", CrashPointRuns.Help);
+        foreach (var option in (Option[])[slo, required, real, expected, crashPoints]) command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
@@ -42,6 +43,13 @@ internal static class RunCommand
             if (request is { RequiresExpected: true, Scenario: null })
                 throw new BadInputException("--require-expected needs a scenario file, whose entry `expect` names the expected verdict");
             var on = farm.Read(parsed);
+            if (parsed.GetValue(crashPoints))
+            {
+                return on is null && !farm.IsNightly(parsed) && !parsed.GetValue(real) && parsed.GetResult("--faults") is null
+                    ? CrashPointRuns.RunAsync(request, cancellation)
+                    : throw new BadInputException("--crash-points has faults of its own: leave out --faults, --real, --on and --nightly");
+            }
+
             if ((on is not null || farm.IsNightly(parsed)) && (request.Seeds is null || parsed.GetValue(real)))
                 throw new BadInputException("--on and --nightly are for many simulated runs: add --seeds 1..1000, without --real");
             if (farm.IsNightly(parsed)) return Nightly.RunAsync(parsed, request.Seeds, cancellation);

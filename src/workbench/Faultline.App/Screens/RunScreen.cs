@@ -18,6 +18,7 @@ namespace Faultline.App.Screens;
 internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerbose, Scenario? scenario = null)
 {
     private const int MaxClocks = 12;
+    private const int MaxDiskSentences = 4;
 
     private RunReport Report => run.Report;
 
@@ -75,6 +76,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (!IsShrunkNext || isVerbose)
         {
             if (Report.Cause is { } cause) ShowReason(FailureCause.Sentence(cause));
+            ShowDisks();
             foreach (var guarantee in Report.Promises) EvidenceScreen.Show(guarantee.Name, guarantee.Result);
         }
 
@@ -182,6 +184,15 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
 
         table.Write();
         if (held.Count > 0) Terminal.Paragraph($"  Held: {string.Join(", ", held)}", Terminal.Grey);
+        Terminal.Line();
+    }
+
+    private void ShowDisks()
+    {
+        if (DiskCause.Sentences(Report, isVerbose ? 100 : MaxDiskSentences) is not [_, ..] sentences) return;
+        Terminal.Line("What the disks did:");
+        foreach (var sentence in sentences) Terminal.Paragraph($"  {sentence}");
+        if (DiskCause.ModelSentence(Report) is { } model) Terminal.Paragraph(model);
         Terminal.Line();
     }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Faultline.Simulation.Clients;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Worlds;
@@ -34,6 +35,12 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
     public override long MaxTrialEvents => FaultTrials.MaxEvents;
 
     public override ShrinkRules Shrinking => new NodeShrinkRules();
+
+    /// <summary>Nodes that are objects use no file system. Those that are recorded are programs.</summary>
+    public override string? Validate(RunSettings settings, FaultPlan? plan) => IsRecorded ? null
+        : settings.DiskModel != DiskModel.Ext4
+            ? $"{system.Name} uses its disk without a file system, so --disk-model has no meaning: leave it out"
+        : plan?.Faults.Select(ProgramFaults.RefusalOf).OfType<string>().FirstOrDefault();
 
     public override void CheckFit(Cluster cluster)
     {

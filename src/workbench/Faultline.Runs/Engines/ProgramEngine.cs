@@ -47,6 +47,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             Profile = settings.Profile,
             Swarm = settings.Swarm,
             Latency = settings.Latency,
+            DiskModel = settings.DiskModel,
             Check = settings.Check,
             Options = settings.Options,
         };
@@ -59,6 +60,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override bool HasClientHosts(Cluster cluster) => true;
 
     /// <summary>Leaves out the kinds that cannot strike, and refuses them if the user has named them.</summary>
+    /// <remarks>Few programs promise to survive damage to their data, so no group includes those kinds.</remarks>
     public override IReadOnlyList<FaultKind> KindsOf(RunSettings settings, Cluster cluster)
     {
         var kinds = settings.Profile?.Rated() ?? FaultKinds.OfProfile(settings.Faults);
@@ -67,7 +69,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             : settings.Faults.Split(',', StringSplitOptions.TrimEntries);
         return kinds.FirstOrDefault(kind => !CanStrike(kind) && named.Contains(kind.Name)) is { } impossible
             ? throw new BadInputException(Refusal(impossible))
-            : [.. kinds.Where(CanStrike)];
+            : [.. kinds.Where(kind => CanStrike(kind) && (!kind.DamagesDisks || named.Contains(kind.Name)))
+                .Select(ProgramFaults.WithAllForms)];
     }
 
     public override IEnumerable<string> InstalledFiles(RunSettings settings) => ProgramRun.Guard(() =>

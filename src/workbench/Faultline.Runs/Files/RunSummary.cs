@@ -1,7 +1,9 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Simulation.Disks;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Files;
 
@@ -68,6 +70,12 @@ public sealed record RunSummary
     /// <summary>The effects of the faults, by kind.</summary>
     public required IReadOnlyList<FaultSummary> Faults { get; init; }
 
+    /// <summary>What the disks did in a run that has failed, a sentence each; absent if there is nothing to say.</summary>
+    public IReadOnlyList<string>? Disks { get; init; }
+
+    /// <summary>The first disk model with which the run breaks; absent if no power loss has a part in that.</summary>
+    public DiskModel? NeededDiskModel { get; init; }
+
     /// <summary>The file with evidence against lying nodes; absent if there is none.</summary>
     public string? Evidence { get; init; }
 
@@ -101,6 +109,8 @@ public sealed record RunSummary
             Math.Round(report.ServiceLevels.Latency.Max, 3)),
         Objectives = ObjectiveSummary.From(report.Objectives),
         Faults = [.. report.FaultKinds.Select(FaultSummary.From)],
+        Disks = DiskCause.Sentences(report, most: 100) is [_, ..] sentences ? sentences : null,
+        NeededDiskModel = report.NeededDiskModel,
         Evidence = report.Evidence.Count > 0 ? RunFolder.EvidenceName : null,
     };
 

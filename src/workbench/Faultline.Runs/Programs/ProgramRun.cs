@@ -37,6 +37,7 @@ internal static class ProgramRun
             Limit = setup.Settings.Duration,
             Plan = setup.Plan,
             Latency = setup.Settings.Latency,
+            DiskModel = setup.Settings.DiskModel,
             Output = log.Add,
             Observer = steps,
             Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),

@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Measurement;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Objectives;
@@ -113,6 +114,9 @@ public sealed record RunReport
 
     /// <summary>The faults that caused the first wrong answer; null if there is none, or if that was not tested.</summary>
     public FaultCause? Cause { get; init; }
+
+    /// <summary>The first disk model with which the run breaks; null if no power loss has a part in that.</summary>
+    public DiskModel? NeededDiskModel { get; init; }
 }
 
 /// <summary>The result of a guarantee.</summary>

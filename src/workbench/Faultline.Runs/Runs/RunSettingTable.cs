@@ -1,4 +1,5 @@
 using System.Globalization;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Networks;
 
 namespace Faultline.Workbench.Runs;
@@ -10,6 +11,7 @@ public static class RunSettingTable
 
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Max = TimeSpan.FromDays(366);
+    private static readonly DiskModelConverter DiskModels = new();
 
     /// <summary>The seed. Commands that repeat a run always include it.</summary>
     public static RunSetting Seed { get; } = Value<ulong>(
@@ -100,6 +102,10 @@ public static class RunSettingTable
             "disk", "TIME", "Latency of a disk sync, such as 10ms",
             "0.2ms..1ms", "a latency such as 1ms or 0.2ms..1ms", LatencyRange.TryParse, static run => run.Disk,
             static (run, time) => run with { Disk = time }),
+        Value<DiskModel>(
+            "disk-model", "MODEL", "File system of programs, which says what a power loss may take: " + DiskModels.Form,
+            "ext4", DiskModels.Form, DiskModels.TryParse, static run => DiskModels.WordOf(run.DiskModel),
+            static (run, model) => run with { DiskModel = model }, entry: "diskModel"),
         Value<LatencyDistribution>(
             "service", "TIME", "Processing time per message, such as 0.5ms or exponential(0.5ms)",
             "none", LatencyDistribution.Form, LatencyDistribution.TryParse!, static run => run.Service,

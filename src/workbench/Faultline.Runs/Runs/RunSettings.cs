@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Workbench.Programs;
@@ -76,6 +77,10 @@ public sealed record RunSettings
     /// <summary>The latency of a disk sync. Default: 0.2 to 1 ms.</summary>
     public LatencyRange Disk { get; init; } = DefaultDisk;
 
+    /// <summary>The file system of programs, whose rules say what a power loss may take. Default: ext4.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public DiskModel DiskModel { get; init; }
+
     /// <summary>The time that a node needs for each message and request. Default: none.</summary>
     public LatencyDistribution? Service { get; init; }
 
@@ -120,5 +125,5 @@ public sealed record RunSettings
 
     internal static TimeSpan DefaultConvergence { get; } = TimeSpan.FromSeconds(1);
 
-    internal static LatencyRange DefaultDisk { get; } = new Simulation.Disks.DiskLatency().Sync;
+    internal static LatencyRange DefaultDisk { get; } = new DiskLatency().Sync;
 }

@@ -265,6 +265,7 @@ public sealed class RunSetup
                 Convergence = Settings.Convergence,
                 FrameChecksum = Settings.FrameChecksum,
                 DiskLatency = new DiskLatency { Sync = Settings.Disk },
+                DiskModel = Settings.DiskModel,
                 Service = Settings.Service,
                 Inbox = Settings.Inbox ?? int.MaxValue,
                 Flood = number => System.Flood(number)!,

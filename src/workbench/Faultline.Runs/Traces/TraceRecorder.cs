@@ -18,7 +18,8 @@ public static class TraceRecorder
         ArgumentNullException.ThrowIfNull(options);
         var trace = Record(run, options);
         var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
-        return run with { Report = run.Report with { Trace = trace, Cause = cause } };
+        run = run with { Report = run.Report with { Trace = trace, Cause = cause } };
+        return run with { Report = run.Report with { NeededDiskModel = DiskCause.NeededModel(run, options) } };
     }
 
     /// <summary>Repeats a run until its decisive moments are over, and records them.</summary>

@@ -22,6 +22,7 @@ namespace Faultline.Workbench.Files;
 [JsonSerializable(typeof(CorpusFile))]
 [JsonSerializable(typeof(SearchSummary))]
 [JsonSerializable(typeof(RunSummary))]
+[JsonSerializable(typeof(CrashPointSummary))]
 [JsonSerializable(typeof(CampaignSummary))]
 [JsonSerializable(typeof(LoadSummary))]
 [JsonSerializable(typeof(RealLoadSummary))]

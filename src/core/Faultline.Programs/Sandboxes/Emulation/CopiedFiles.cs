@@ -51,6 +51,9 @@ internal sealed class CopiedFiles : SandboxFiles
             ? OpenLink(found.Real, O_PATH | O_NOFOLLOW)
             : null;
 
+    public override SafeFileHandle? OpenOwn(string path, bool follows = false) =>
+        Copy(Find(null, path, follows)) is { IsOwn: true } found ? OpenLink(found.Real, O_PATH | O_NOFOLLOW) : null;
+
     public override void Dispose() => ScratchFolders.Remove(_root);
 
     /// <summary>Replaces a file.</summary>
@@ -144,8 +147,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Gets whether a folder has entries that belong to their paths, so that it cannot get another name.</summary>
     public bool IsCopiedFolder(FoundFile found) => found.State is { IsFolder: true } && (!found.IsOwn || _copied.Contains(found.Path));
 
-    /// <summary>Gives a file that a program has created the next number.</summary>
-    public void Count(string real)
+    public override void Count(string real)
     {
         if (StateOf(real) is { } state) _numbers[state.Id] = state.Id with { Number = ++_created };
     }

@@ -47,7 +47,7 @@ internal sealed class EmulatedSandbox : Sandbox
 
     public override Tracee Start(string path, ProgramOptions program)
     {
-        var thread = _launcher.Start(path, program, Filter);
+        var thread = _launcher.Start(path, program, StopsAtReads ? CallFilter.WithReads(Filter) : Filter);
         _numbers.Add(thread);
         return thread;
     }

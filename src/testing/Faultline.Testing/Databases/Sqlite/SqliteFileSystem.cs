@@ -17,6 +17,9 @@ internal static unsafe class SqliteFileSystem
     private const int IsNew = 0x10;
     private const int Exists = 0;
 
+    /// <summary>The kinds of files for which the library syncs the folder: rollback journals, super-journals and WAL files.</summary>
+    private const int Journals = 0x800 | 0x4000 | 0x80000;
+
     /// <summary>Milliseconds from the beginning of Julian days to that of Unix.</summary>
     private const long JulianMilliseconds = 210_866_760_000_000;
 
@@ -58,6 +61,7 @@ internal static unsafe class SqliteFileSystem
         file->Functions = null;
         if (open is null) return CannotOpen;
         open.IsTemporary = (flags & DeletedOnClose) != 0;
+        open.SyncsFolder = (flags & Creates) != 0 && (flags & Journals) != 0;
         Give(open, file);
         if (outFlags is not null) *outFlags = flags;
         return Ok;
@@ -67,7 +71,9 @@ internal static unsafe class SqliteFileSystem
     private static int Delete(Native* system, byte* name, int syncs)
     {
         if (ProcessFiles.Current() is not { } files) return system->Real->Delete(system->Real, name, syncs);
-        return files.Disk.Delete(NameOf(name)) ? Ok : NoSuchFile;
+        if (!files.Disk.Delete(NameOf(name))) return NoSuchFile;
+        if (syncs != 0) files.Disk.SyncFolderOf(NameOf(name));
+        return Ok;
     }
 
     [UnmanagedCallersOnly]
