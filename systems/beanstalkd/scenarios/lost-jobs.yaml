@@ -4,6 +4,6 @@ options:
   sync: "50"
   script: 1s c1 add, 1.01s c2 add, 1.02s c3 add
 faults:
-  - { kind: power-loss, start: 5s, end: 6s, nodes: [n1] }
+  - { kind: power-loss, start: 5s, end: 6s, nodes: [n1], keeps: nothing }
 seed: 1
 expect: broken

@@ -3,6 +3,6 @@ system: nats
 options:
   script: 8s c1 add, 9s c1 add, 9.5s c1 add
 faults:
-  - { kind: power-loss, start: 10s, end: 11s, nodes: [n1, n2, n3] }
+  - { kind: power-loss, start: 10s, end: 11s, nodes: [n1, n2, n3], keeps: nothing }
 seed: 4
 expect: broken

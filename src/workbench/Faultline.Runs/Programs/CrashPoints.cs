@@ -79,7 +79,7 @@ public static class CrashPoints
         {
             PowerLossFault At(int step) => new()
             {
-                Start = setup.Engine.Times?.Calm ?? TimeSpan.Zero,
+                Start = setup.Engine.Times is { } times && times.Calm != FaultFreeTimes.Usual ? times.Calm : TimeSpan.Zero,
                 End = settings.Duration,
                 Nodes = [node],
                 When = new Moment { Event = Moment.Disk, Node = node, Count = step },
