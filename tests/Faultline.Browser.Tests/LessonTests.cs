@@ -20,27 +20,31 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     [MemberData(nameof(Numbers))]
     public async Task Its_steps_tick_themselves_off_and_lead_to_its_answer(int number)
     {
-        var lesson = Lesson.All.Single(lesson => lesson.Number == number);
+        var lesson = Lesson.Find($"{number}")!;
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
         var page = await _pages.OpenAsync(web, "/lessons", ColorScheme.Light, width: 1280);
         await page.Locator($"#lesson-{number}").GetByRole(AriaRole.Link).ClickAsync();
 
         await FollowAsync(page, lesson, isSaved: false);
 
-        // These end with what no other test of the rules shows: chat windows, the arena, bits.
-        if (number is 8 or 10 or 15) await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
+        // Each has a picture of its own.
+        if (number is not (1 or 2 or 9)) await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
+        await page.SetViewportSizeAsync(390, 800);
+        await page.EvaluateAsync("scrollTo(0, 0)");
+        await Expect(page.Locator("#lesson-title")).ToBeInViewportAsync();
         Assert.Empty(_pages.Complaints);
     }
 
     /// <summary>One lesson for each page that can be saved, and for each way to do a step there.</summary>
     [Theory(Timeout = Chromium.Limit)]
+    [InlineData(6)]
     [InlineData(8)]
     [InlineData(9)]
     [InlineData(12)]
     [InlineData(15)]
     public async Task Saved_as_one_file_it_works_without_the_server(int number)
     {
-        var lesson = Lesson.All.Single(lesson => lesson.Number == number);
+        var lesson = Lesson.Find($"{number}")!;
         var page = await _pages.SaveAsync(lesson.Places.First().Address, static async live =>
         {
             await live.Locator("#lesson [data-reply]").First.ClickAsync();
@@ -60,67 +64,24 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     public Task Every_lesson_can_be_saved(int number) => Saved_as_one_file_it_works_without_the_server(number);
 
     [Fact(Timeout = Chromium.Limit)]
-    public async Task A_saved_run_plays_up_to_its_violation_and_says_why()
-    {
-        var address = Lesson.All.Single(static lesson => lesson.Number == 16).Runs.Single(static run => run.Name == "Available").AddressIn("");
-        var page = await _pages.SaveAsync(address, static live => Task.FromResult(live.Locator("#keep")));
-
-        await Expect(page.Locator("#headline")).ToContainTextAsync("BROKEN");
-        await page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync();
-
-        await Expect(page.FrameLocator("#diagram iframe").Locator("svg.diagram")).ToBeVisibleAsync();
-        Assert.Empty(_pages.Complaints);
-    }
-
-    [Fact(Timeout = Chromium.Limit)]
     public async Task The_keyboard_alone_leads_through_a_lesson()
     {
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
         var page = await _pages.OpenAsync(web, "/lessons", ColorScheme.Dark, width: 1600);
         await TabToAsync(page, "#lesson-3 a");
-        await Expect(page.Locator("#hosts button").First).ToBeVisibleAsync();
+        await Expect(page.Locator("#headline .verdict")).ToBeAttachedAsync();
 
         await TabToAsync(page, "#lesson [data-reply]");
         foreach (var (place, (host, action)) in new[] { (1, "Crash"), (2, "Crash"), (3, "Crash"), (1, "Restart") }.Index())
         {
-            await Expect(page.Locator("#stalled")).ToBeVisibleAsync(new() { Visible = action == "Restart" });
+            await Expect(page.Locator(".majority")).ToContainTextAsync($"{5 - place} of 5 up, 3 needed");
             await TabToAsync(page, $"#hosts button:nth-child({host})");
             await Expect(page.Locator("#menu button").First).ToHaveTextAsync(action);
             await page.Keyboard.PressAsync("Enter");
             await Expect(page.Locator("#lesson li").Nth(place)).ToHaveClassAsync(Ticked);
         }
 
-        await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
-    }
-
-    [Theory(Timeout = Chromium.Limit)]
-    [InlineData(1280)]
-    [InlineData(400)]
-    public async Task Result_stage_time_and_menu_are_in_view_together_and_a_node_says_what_it_knows(int width)
-    {
-        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
-        var page = await _pages.OpenAsync(web, Lesson.All.Single(static lesson => lesson.Number == 10).Places.First().Address, ColorScheme.Light, width);
-        await Expect(page.Locator("#headline .verdict")).ToBeVisibleAsync();
-
-        await page.Locator("#hosts").GetByRole(AriaRole.Button, new() { Name = "n2", Exact = true }).ClickAsync();
-
-        foreach (var part in new[] { "#headline", "#stage", "#bar", "#menu" }) await Expect(page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
-        await Expect(page.Locator("#host .known")).ToContainTextAsync(HeldLease);
-        Assert.Equal(-0.7 * 1.9, await page.EvaluateAsync<double>("window.stage.scene.clocks('n2')"), tolerance: 0.001);
-    }
-
-    [Fact(Timeout = Chromium.Limit)]
-    public async Task The_window_of_a_chat_waits_only_where_the_one_server_is_down()
-    {
-        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
-        var page = await _pages.OpenAsync(web, Lesson.All.Single(static lesson => lesson.Number == 8).Places.First().Address, ColorScheme.Light, 1280);
-        var (hosted, replicated) = (page.Locator(".chat").First, page.Locator(".chat").Last);
-        await Expect(replicated.Locator("li").First).ToBeVisibleAsync();
-
-        await page.Locator("#when").FillAsync("18");
-
-        await Expect(hosted).ToContainTextAsync("No answer for");
-        await Expect(replicated).ToContainTextAsync("Connected");
+        await Expect(page.Locator(".majority")).ToHaveTextAsync("3 of 5 up, 3 needed");
     }
 
     /// <summary>Presses Tab until an element has the focus, and then Enter.</summary>
@@ -144,10 +105,12 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         {
             var (item, other) = (page.Locator("#lesson li").Nth(place), Opened.Match(step.Text));
             if (isSaved && other.Success && other.Groups[1].Value == lesson.LastPage?.Name) break;
+            if (isSaved && step.IsLive) continue;
             if (isSaved && step.Shows is not null)
             {
                 await item.GetByRole(AriaRole.Link).ClickAsync();
                 await Expect(page.Locator("#headline .verdict, #tree svg")).ToBeVisibleAsync();
+                if (step.Done.EndsWith(" wrong", StringComparison.Ordinal)) await GoToWrongAnswerAsync(page);
             }
             else
             {
@@ -156,10 +119,19 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             }
 
             await Expect(item).ToHaveClassAsync(Ticked);
+            if (isSaved) continue;
+            await AssertCalmAsync(page);
+            await AssertPictureAsync(page, lesson.Number, place + 1);
         }
 
         await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
-        await Expect(page.Locator("#lesson .answer p").First).ToHaveTextAsync(lesson.Answer);
+        await Expect(page.Locator("#lesson .answer p").First).ToContainTextAsync(Statements[lesson.Number]);
+
+        // A sentence is left out only if it is about a program that the lesson has not run.
+        var left = await page.Locator("[data-says]:empty").EvaluateAllAsync<string[]>("all => all.map(one => one.dataset.says)");
+        Assert.All(left, sentence => Assert.Contains(
+            Lesson.All.SelectMany(static one => one.Runs).Select(static run => run.Needs).Except(lesson.Runs.Select(static run => run.Needs)),
+            program => sentence.Contains($"{{{program}.", StringComparison.Ordinal)));
     }
 
     /// <summary>What is to be done follows from the action that ticks the step off.</summary>
@@ -172,22 +144,26 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             ["end"] => PlayToTheEndAsync(page),
             ["arena", var technique] => TurnOffAsync(page, technique),
             ["slider"] => page.Locator("#cut").PressAsync("ArrowRight"),
-            ["why"] => page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync(),
+            ["overspent"] => page.Locator("#cut").PressAsync("End"),
+            ["target"] => page.Locator("#target").SelectOptionAsync("99"),
+            ["guessed"] => page.GetByRole(AriaRole.Button, new() { Name = "I cannot tell" }).ClickAsync(),
+            ["typed", _] => TypeAsync(page),
+            ["joined"] => page.Locator("#when").PressAsync("End"),
+            ["etcd" or "redis", "wrong"] => CutOffAsync(page, done[0] == "etcd" ? "n3" : "n1"),
+            [_, "wrong"] => GoToWrongAnswerAsync(page),
+            [_, "read" or "elected", ..] => GoToTheEndAsync(page),
             ["rivals", _] or ["broken"] => PlayRoundAsync(page, ignoresAccepted: done is ["broken"]),
             ["settled", _] => SettleAsync(page),
             ["edited"] => EditBlockAsync(page),
             ["mined"] => page.GetByRole(AriaRole.Button, new() { Name = "Mine the edited block again" }).ClickAsync(),
-            ["selected", _] => page.Locator(".block.kind-left").First.PressAsync("Enter"),
-            ["names"] => RunBlocksAsync(page, "names", "200"),
+            ["names"] => RunBlocksAsync(page, "names", "300"),
             ["power"] => RunBlocksAsync(page, "power", "50"),
             ["partition=3"] => RunBlocksAsync(page, "partition", "3"),
             _ when done.Contains("leader") => BreakLeaderAsync(page),
             _ when done.Contains("clock-jump") => BreakAsync(page, "n1", "Clock -10 s"),
             _ when done[^1].StartsWith("wrong-computation=", StringComparison.Ordinal) => BreakAsync(page, $"n{done[^1][^1]}", "Lie"),
             _ when done[^1].StartsWith("crash", StringComparison.Ordinal) => BreakAsync(page, $"n{(done[^1][^1] is 'h' ? '1' : done[^1][^1])}", "Crash"),
-
-            // It happens by itself.
-            _ => Task.CompletedTask,
+            _ => throw new InvalidOperationException($"no student knows how to do \"{step.Done}\""),
         };
     }
 
@@ -195,6 +171,29 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     {
         await Expect(page.Locator(".result .verdict")).ToHaveCountAsync(2);
         await page.Locator("#when").PressAsync("End");
+    }
+
+    private static async Task GoToTheEndAsync(IPage page)
+    {
+        await Expect(page.Locator("#headline .verdict")).ToBeVisibleAsync();
+        await page.Locator("#bar").PressAsync("End");
+    }
+
+    private static Task GoToWrongAnswerAsync(IPage page) =>
+        page.GetByRole(AriaRole.Button, new() { Name = "Go to the first" }).ClickAsync();
+
+    private static async Task CutOffAsync(IPage page, string node)
+    {
+        await BreakAsync(page, node, "Cut off with its client");
+        await GoToWrongAnswerAsync(page);
+    }
+
+    private static async Task TypeAsync(IPage page)
+    {
+        await Expect(page.Locator(".result .verdict")).ToHaveCountAsync(2);
+        await page.Locator("#when").FillAsync("18");
+        await page.Locator("#line input").FillAsync(Typed);
+        await page.Locator("#line input").PressAsync("Enter");
     }
 
     /// <summary>The sliders have their values once the game is connected.</summary>
@@ -205,10 +204,14 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await game.Locator($"[name={technique}]").UncheckAsync();
     }
 
+    /// <summary>The run stands still meanwhile, so that a slow machine does not strike at its very end.</summary>
     private static async Task BreakAsync(IPage page, string host, string how)
     {
+        await Expect(page.Locator("#headline .verdict")).ToBeVisibleAsync();
+        await page.Locator("#bar").PressAsync("ArrowRight");
         await page.Locator("#hosts").GetByRole(AriaRole.Button, new() { Name = host, Exact = true }).ClickAsync();
-        await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = how, Exact = true }).ClickAsync();
+        await page.RunAndWaitForResponseAsync(
+            () => page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = how, Exact = true }).ClickAsync(), "**/answers");
     }
 
     /// <summary>On the stage itself, as a student would.</summary>
@@ -218,7 +221,8 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             "() => { const [leader] = [...window.stage?.scene?.hosts ?? []].find(([, host]) => host.leads) ?? []; return leader && window.stage.places.get(leader); }"))
             .JsonValueAsync<float[]>();
         await page.Locator("#stage").ClickAsync(new() { Position = new() { X = place[0], Y = place[1] } });
-        await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = "Crash", Exact = true }).ClickAsync();
+        await Expect(page.Locator("#menu button")).ToHaveTextAsync(["Crash", "Close"]);
+        await page.RunAndWaitForResponseAsync(() => page.Locator("#menu button").First.ClickAsync(), "**/answers");
     }
 
     /// <summary>n1 proposes, another node accepts, and n3 proposes.</summary>
@@ -272,9 +276,6 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     }
 
     private static ILocatorAssertions Expect(ILocator locator) => Assertions.Expect(locator);
-
-    [GeneratedRegex(@"Promised ballot\s*1\.n2.*Lease\s*held for \d")]
-    private static partial Regex HeldLease { get; }
 
     [GeneratedRegex("Open \"(.+?)\"")]
     private static partial Regex Opened { get; }

@@ -59,7 +59,9 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         var folder = Directory.CreateTempSubdirectory("faultline-").FullName;
         var file = Path.Combine(folder, "greeting.yaml");
         await File.WriteAllTextAsync(file, """
-            nodes: { command: sh -c 'echo hello; sleep 5', ready: output hello }
+            nodes:
+              command: sh -c 'echo hello; printf "<b>\033[31m\n"; sleep 5'
+              ready: output hello
             clients: { command: sleep 4 }
             check: none
             for: 10s
@@ -71,12 +73,61 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         await Expect(page.Locator("[name=clients]")).ToBeDisabledAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "n1", Exact = true }).ClickAsync();
-        await Expect(page.GetByLabel("Output of n1")).ToHaveTextAsync("hello");
+        await Expect(page.GetByLabel("Output of n1")).ToHaveTextAsync(@"hello <b>\u001B[31m");
         await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = "Pause" }).ClickAsync();
         await Expect(page.Locator("#faults")).ToContainTextAsync("pause: n1");
         await Expect(Verdict(page)).ToHaveTextAsync("HELD");
         Assert.Empty(_pages.Complaints);
         Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task A_crash_that_is_left_on_has_held_so_far_and_no_kind_of_message_changes_its_colour()
+    {
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await OpenAsync(web, "/run?system=kv-paxos");
+        await Expect(Verdict(page)).ToHaveTextAsync("HELD");
+        var before = await page.EvaluateAsync<string[]>("window.stage.scene.names");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "n2", Exact = true }).ClickAsync();
+        await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = "Crash" }).ClickAsync();
+
+        await Expect(Verdict(page)).ToHaveTextAsync("HELD SO FAR");
+        Assert.NotEmpty(before);
+        Assert.Equal(before, (await page.EvaluateAsync<string[]>("window.stage.scene.names")).Take(before.Length));
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task A_saved_run_plays_up_to_its_violation_and_says_why()
+    {
+        var page = await _pages.SaveAsync("/run#" + BrokenRun, static live => Task.FromResult(live.Locator("#keep")));
+
+        await Expect(page.Locator("#headline")).ToContainTextAsync("BROKEN");
+        await page.Locator("#headline").GetByRole(AriaRole.Button, new() { Name = "Why?" }).ClickAsync();
+
+        await Expect(page.FrameLocator("#diagram iframe").Locator("svg.diagram")).ToBeVisibleAsync();
+        Assert.Empty(_pages.Complaints);
+    }
+
+    [Theory(Timeout = Chromium.Limit)]
+    [InlineData(1280)]
+    [InlineData(400)]
+    public async Task Result_stage_time_and_menu_are_in_view_together_and_a_node_says_what_it_knows(int width)
+    {
+        var link = Convert.ToBase64String("""
+            {"scenario":{"system":"kv-paxos","for":"10s","options":{"reads":"lease"},"faults":[
+              {"kind":"clock-drift","start":"3s","end":"6s","nodes":["n1"],"perMillion":-700000}]},"at":4.9,"speed":-6}
+            """u8);
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await OpenAsync(web, "/run#" + link, width: width);
+        await Expect(Verdict(page)).ToBeVisibleAsync();
+
+        await page.Locator("#hosts").GetByRole(AriaRole.Button, new() { Name = "n2", Exact = true }).ClickAsync();
+
+        foreach (var part in new[] { "#headline", "#stage", "#bar", "#menu" })
+            await Expect(page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(page.Locator("#host .known")).ToContainTextAsync("held for");
+        Assert.Equal(-0.7 * 1.9, await page.EvaluateAsync<double>("window.stage.scene.clocks('n1')"), tolerance: 0.001);
     }
 
     [Fact(Timeout = Chromium.Limit)]
@@ -104,11 +155,11 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         var page = await OpenAsync(web, "/lessons");
         await page.Locator("#lesson-16").GetByRole(AriaRole.Link).ClickAsync();
         var table = page.Locator(".pair table");
-        await Expect(page.Locator(".pair h2")).ToHaveTextAsync(["kv-async", "kv-paxos"]);
+        await Expect(page.Locator(".pair h2")).ToContainTextAsync(["kv-async", "kv-paxos"]);
         await Expect(table.First).ToBeHiddenAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "An old value" }).ClickAsync();
-        await Expect(page.Locator("#lesson .reply")).ToContainTextAsync("kv-async");
+        await Expect(page.Locator("#lesson .reply")).ToContainTextAsync("the first store");
         await page.Locator("#when").PressAsync("End");
 
         // The side with n1 and n2. The figures appear once both runs have ended.
@@ -119,7 +170,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         // Sets the partition to its minimum length.
         await page.Locator("#cut").PressAsync("Home");
         await Expect(page.Locator("#cut-text")).ToHaveTextAsync("none");
-        await Expect(page.Locator(".pair .result .verdict")).ToHaveTextAsync(["HELD", "HELD"]);
+        await Expect(page.Locator(".pair .result .verdict")).ToHaveTextAsync(["No wrong answer", "No wrong answer"]);
         Assert.Empty(_pages.Complaints);
     }
 

@@ -158,6 +158,10 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
     [InlineData("""{"system":"kv-async","for":"abc"}""", "for cannot be \"abc\"")]
     [InlineData("hello", "is not a scenario")]
     [InlineData("""{"system":"kv-async","nodes":"1000"}""", "1000 nodes are not possible")]
+    [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1}]}}""", "a load that cannot be read")]
+    [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1,"client":99}]}}""", "does not fit its run of kv-async")]
+    [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1,"client":1,"every":1e-300}]}}""", "does not fit")]
+    [InlineData("""{"system":"kv-async","for":"1s","load":{"lines":[{"at":1,"text":"hi"}]}}""", "does not fit")]
     public async Task What_cannot_be_run_is_told_in_a_sentence(string scenario, string expected)
     {
         await _browser.GetStringAsync(_web.Address, Cancellation);
@@ -168,6 +172,81 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
         var sentence = await answer.Content.ReadAsStringAsync(Cancellation);
         Assert.Contains(expected, sentence, StringComparison.Ordinal);
         Assert.DoesNotContain("line 1", sentence, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_names_all_its_nodes_however_many()
+    {
+        await _browser.GetStringAsync(_web.Address, Cancellation);
+
+        var started = await StartAsync("""{"system":"bitcoin","nodes":"1010","for":"1h","faults":"none"}""");
+
+        var run = await started.Content.ReadFromJsonAsync<JsonElement>(Cancellation);
+        Assert.Equal(1010, run.GetProperty("nodes").GetArrayLength());
+    }
+
+    /// <summary>Most of them wait unsent, until the server is back or the run ends.</summary>
+    [Theory]
+    [InlineData("8s", 4)]
+    [InlineData("10s", 6)]
+    public async Task All_operations_that_wait_for_over_a_second_count_as_unanswered(string restart, int seconds)
+    {
+        var run = await RunAsync($$"""
+            {"system":"kv-central","for":"10s","rate":"40","faults":[{"kind":"crash","start":"3s","end":"{{restart}}","nodes":["n1"]}]}
+            """);
+
+        var answers = (await GetAsync($"/runs/{run}/answers")).EnumerateArray().ToList();
+
+        var meanwhile = answers.Where(row => row[0].GetDouble() > 3 && row[0].GetDouble() < 3 + seconds).ToList();
+        Assert.InRange(meanwhile.Count, 32 * seconds, 48 * seconds);
+        Assert.All(meanwhile, static row => Assert.Equal("none", row[3].GetString()));
+    }
+
+    [Fact]
+    public async Task A_read_shows_what_each_node_said_and_what_the_client_took()
+    {
+        var run = await RunAsync("""
+            {"system":"kv-pbft","clients":"1","for":"1s","load":{"operations":[{"at":0.1,"client":1,"write":"5"},{"at":0.5,"client":1}]},
+             "faults":[{"kind":"wrong-computation","start":"0.3s","end":"1s","nodes":["n3"],"chance":"100%"}]}
+            """);
+
+        var poll = Assert.Single((await GetAsync($"/runs/{run}/replies")).GetProperty("polls").EnumerateArray());
+
+        var honest = poll.GetProperty("said").EnumerateObject().ToLookup(static one => one.Value.GetString() == "5", static one => one.Name);
+        Assert.Equal(["n1", "n2", "n4"], honest[true].Order());
+        Assert.Equal(("n3", "5"), (Assert.Single(honest[false]), poll.GetProperty("taken").GetString()));
+    }
+
+    [Theory]
+    [InlineData("answers")]
+    [InlineData("replies")]
+    [InlineData("frames?from=0&until=1")]
+    [InlineData("hosts/n1?at=0.9")]
+    public async Task Control_characters_reach_a_page_as_text(string part)
+    {
+        var run = await RunAsync("""
+            {"system":"kv-central","clients":"1","for":"1s","faults":"none",
+             "load":{"operations":[{"at":0.1,"client":1,"write":"a\u001b[31m\u202eb"},{"at":0.5,"client":1}]}}
+            """);
+
+        var texts = TextsOf(await GetAsync($"/runs/{run}/{part}")).ToList();
+
+        Assert.Contains(texts, static text => text.Contains("[31m", StringComparison.Ordinal));
+        Assert.DoesNotContain(texts, static text => text.AsSpan().ContainsAny('\u001b', '\u202e'));
+
+        static IEnumerable<string> TextsOf(JsonElement json) => json.ValueKind switch
+        {
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(TextsOf),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(static one => TextsOf(one.Value)),
+            _ => [json.ToString()],
+        };
+    }
+
+    private async Task<string?> RunAsync(string scenario)
+    {
+        await _browser.GetStringAsync(_web.Address, Cancellation);
+        var started = await StartAsync(scenario);
+        return (await started.Content.ReadFromJsonAsync<JsonElement>(Cancellation)).GetProperty("run").GetString();
     }
 
     private Task<HttpResponseMessage> StartAsync(string scenario, string query = "") =>

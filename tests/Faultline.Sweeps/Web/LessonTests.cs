@@ -1,4 +1,7 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Faultline.Web.Lessons;
+using Faultline.Web.Runs;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
@@ -6,29 +9,89 @@ using Faultline.Workbench.Scenarios;
 namespace Faultline.Sweeps.Web;
 
 /// <summary>The statements of a lesson about its runs are true.</summary>
-public sealed class LessonTests
+public sealed partial class LessonTests
 {
-    public static TheoryData<int, string> Runs => [.. Lesson.All.SelectMany(static lesson => lesson.Runs.Select(run => (lesson.Number, run.Name)))];
+    public static TheoryData<int, string> Runs =>
+    [
+        .. Lesson.All.SelectMany(static lesson =>
+            lesson.Runs.Where(static run => run.Needs is null).Select(run => (lesson.Number, run.Name))),
+    ];
 
     [Theory]
     [MemberData(nameof(Runs))]
     public void Its_runs_end_as_the_answer_says(int number, string name)
     {
-        var prepared = Lesson.All.Single(lesson => lesson.Number == number).Runs.Single(run => run.Name == name);
-        var scenario = Scenario.Parse(prepared.Scenario.GetRawText(), name);
+        var prepared = Numbered(number).Runs.Single(run => run.Name == name);
 
-        var run = Runner.Run(
-            RunSetup.Create(RunSetup.WithFixedMembers(scenario.Settings), scenario.Plan), new RunOptions { Cancellation = TestContext.Current.CancellationToken });
+        var report = Run(prepared.Scenario.GetRawText());
 
-        Assert.Equal(prepared.Expect, RunSummary.NameOf(run.Report.Verdict));
-        Assert.InRange(prepared.At, 0, run.Report.VirtualTime.TotalSeconds);
+        Assert.Equal(prepared.Expect, RunSummary.NameOf(report.Verdict));
+        Assert.InRange(prepared.At, 0, report.VirtualTime.TotalSeconds);
+    }
+
+    /// <summary>Another version of a program, or of the simulated Linux, gives each seed another course.</summary>
+    [Theory]
+    [InlineData("etcd")]
+    [InlineData("redis")]
+    public void A_real_program_breaks_with_any_seed(string system)
+    {
+        var lesson = Numbered(3);
+        Assert.SkipUnless(Lesson.IsInstalled(system), $"{system} is not installed");
+        var scenario = JsonObject.Create(lesson.Runs.Single(run => run.Needs == system).Scenario)!;
+        scenario["faults"] = lesson.Steps.Single(step => step.Needs == system).Shows!.Faults!.DeepClone();
+
+        foreach (var seed in (string[])["1", "2", "3"])
+        {
+            scenario["seed"] = seed;
+            Assert.Equal("broken", RunSummary.NameOf(Run(scenario.ToJsonString()).Verdict));
+        }
     }
 
     [Theory]
+    [InlineData("etcd redis", "Real etcd")]
+    [InlineData("redis", "Real Redis")]
+    [InlineData("", "Five nodes")]
+    public void The_third_lesson_ends_with_the_first_program_that_is_installed(string installed, string last)
+    {
+        var lesson = Numbered(3).With(installed.Split(' ').Contains);
+
+        Assert.Equal((last, last), (lesson.Places.Last().Name, lesson.Steps[^1].Shows!.Run));
+        Assert.Equal(installed == "" ? (1, "apt-get install etcd-server") : (2, null), (lesson.Runs.Count, lesson.Lacks));
+        Assert.All(lesson.Steps.Index(), step => Assert.NotNull(lesson.AddressAfter(step.Index)));
+    }
+
+    [Fact]
+    public void Each_answer_takes_its_figures_from_the_runs() => Assert.All(Lesson.All, static lesson =>
+    {
+        Assert.Matches(Figure, lesson.Answer);
+        Assert.DoesNotMatch(Measure, Figure.Replace(lesson.Answer, ""));
+        Assert.DoesNotMatch(Figure, lesson.Sentences.First());
+    });
+
+    [Theory]
     [InlineData(1, "leader")]
-    [InlineData(4, "linearizable")]
+    [InlineData(7, "SLA")]
+    [InlineData(9, "ballot")]
     [InlineData(13, "mine")]
     [InlineData(16, "kv-async")]
     public void It_explains_the_words_of_its_texts_and_of_its_stage(int number, string word) =>
-        Assert.Contains(word, Lesson.All.Single(lesson => lesson.Number == number).Words.Select(static known => known.Key));
+        Assert.Contains(word, Numbered(number).Words.Select(static known => known.Key));
+
+    private static Lesson Numbered(int number) => Lesson.All.Single(lesson => lesson.Number == number);
+
+    private static RunReport Run(string text)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var (rest, load) = ListedLoad.Split(text);
+        var scenario = Scenario.Parse(rest, "this run");
+        var setup = RunSetup.Create(RunSetup.WithFixedMembers(scenario.Settings), scenario.Plan);
+        return Runner.Run(load?.In(setup, cancellation) ?? setup, new RunOptions { Cancellation = cancellation }).Report;
+    }
+
+    [GeneratedRegex(@"\{.+?\}")]
+    private static partial Regex Figure { get; }
+
+    /// <summary>A number that is no part of a name, a length of time, or a share.</summary>
+    [GeneratedRegex(@"\b(\d|a second|(milli)?seconds|minutes?|hours?|half|percent)")]
+    private static partial Regex Measure { get; }
 }

@@ -1,6 +1,7 @@
 using Faultline.Model.Nodes;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Tests.Traces;
@@ -45,6 +46,35 @@ public sealed class FailureCauseTests
             StringComparison.Ordinal);
     }
 
+    /// <summary>With the right clock, the leader that is cut off gives no answer at all.</summary>
+    [Fact, Slow]
+    public void A_slow_clock_is_named_beside_the_partition_that_is_harmless_alone()
+    {
+        var cause = Explain("""
+            {"system":"kv-paxos","rate":"400","clients":"32","for":"12s","options":{"reads":"lease","read-share":"95"},
+             "faults":[
+              {"kind":"clock-drift","start":"3s","end":"12s","nodes":["n2"],"perMillion":-700000},
+              {"kind":"partition","start":"5s","end":"10s",
+               "side":["n2","c1","c2","c3","c4","c5","c6","c7","c8","c9","c10","c11","c12"],
+               "other":["n1","n3","n4","n5","c13","c14","c15","c16","c17","c18","c19","c20"]}]}
+            """);
+
+        Assert.Matches(@"Cause: clock-drift of n2 .*; and partition of .*\. Only together did they break", cause);
+    }
+
+    [Fact, Slow]
+    public void Three_liars_are_one_cause_and_their_answer_is_quoted_as_the_proof_has_it()
+    {
+        var cause = Explain("""
+            {"system":"kv-pbft","rate":"20","for":"8s","options":{"read-share":"90","keys":"1"},"faults":[
+              {"kind":"wrong-computation","start":"2s","end":"8s","nodes":["n2"],"chance":"100%"},
+              {"kind":"wrong-computation","start":"2s","end":"8s","nodes":["n3"],"chance":"100%"},
+              {"kind":"wrong-computation","start":"2s","end":"8s","nodes":["n4"],"chance":"100%"}]}
+            """);
+
+        Assert.Matches(@"answered ""not equal"".* of n2.*; and .* of n3.*; and .* of n4.*Only together", cause);
+    }
+
     [Fact]
     public void What_was_not_tested_is_not_called_a_cause()
     {
@@ -71,6 +101,13 @@ public sealed class FailureCauseTests
 
     private static string? Explain(string system, params Fault[] faults) =>
         FailureCause.Of(TraceRecorder.Explain(Run(system, faults), new RunOptions()).Report);
+
+    private static string? Explain(string text)
+    {
+        var scenario = Scenario.Parse(text, "this run");
+        var setup = RunSetup.Create(RunSetup.WithFixedMembers(scenario.Settings), scenario.Plan);
+        return FailureCause.Of(TraceRecorder.Explain(Runner.Run(setup, new RunOptions()), new RunOptions()).Report);
+    }
 
     private static CompletedRun Run(string system, params Fault[] faults)
     {

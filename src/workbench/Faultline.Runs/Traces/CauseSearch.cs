@@ -13,6 +13,9 @@ namespace Faultline.Workbench.Traces;
 /// <param name="time">The time of the wrong answer.</param>
 internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
 {
+    /// <summary>The maximum number of faults among which a joint cause is looked for.</summary>
+    private const int MaxJoint = 4;
+
     private bool _isOver;
 
     protected CompletedRun Run => run;
@@ -34,8 +37,7 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
     /// <summary>Returns the cause; null if there are too few runs to find it out.</summary>
     protected FaultCause? Find()
     {
-        List<Fault> begun =
-            [.. run.Plan.Faults.Where((_, place) => run.Report.Faults[place] is { IsInert: false } fault && fault.Start < Time)];
+        var begun = Begun();
         if (begun.Count == 0) return new FaultCause(FaultRole.NotNeeded, []);
 
         // The last ones before the wrong answer matter most.
@@ -48,6 +50,14 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
         return AreEnough(needed)
             ? Cause(FaultRole.Cause, DeltaDebugging.Shrink(needed, AreEnough))
             : Cause(FaultRole.PartOfCause, [needed[^1]]);
+    }
+
+    /// <summary>Finds faults that break the guarantee only together; null if one is enough, or if it is unknown.</summary>
+    protected FaultCause? FindJoint()
+    {
+        if (Begun() is not { Count: > 1 and <= MaxJoint } begun || !AreEnough(begun)) return null;
+        var fewest = DeltaDebugging.Shrink(begun, AreEnough);
+        return _isOver || fewest.Count < 2 ? null : Cause(FaultRole.Joint, fewest);
     }
 
     /// <summary>Reserves one more run, if there is room.</summary>
@@ -65,6 +75,11 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
         var fewest = DeltaDebugging.Shrink(begun, without => OneMore(Time) && IsRightWithout(without));
         return _isOver ? null : Cause(FaultRole.EachEnough, fewest);
     }
+
+    private List<Fault> Begun() =>
+    [
+        .. run.Plan.Faults.Where((_, place) => run.Report.Faults[place] is { IsInert: false } one && one.Start < Time),
+    ];
 
     private FaultCause Cause(FaultRole role, List<Fault> faults) =>
         new(role, [.. run.Report.Faults.Where((_, place) => faults.Contains(run.Plan.Faults[place]))]);

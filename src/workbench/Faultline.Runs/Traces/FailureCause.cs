@@ -22,8 +22,12 @@ public static class FailureCause
         if (WrongRead.In(report) is not { } wrong) return report.Cause is null ? null : Sentence(report.Cause);
         var (key, read) = (wrong.Key, wrong.Read);
         var server = ServerOf(report.Trace, read);
-        var found = ((KvResult)read.Result!).Value;
-        var answer = found is null ? "answered that it has no value" : $"answered {new KvResult(true, found)}";
+        var answer = (KvResult)read.Result! switch
+        {
+            { Applied: false } result => $"answered \"{result}\"",
+            { Value: null } => "answered that it has no value",
+            { Value: var found } => $"answered {new KvResult(true, found)}",
+        };
         var text = $"{server ?? "The system"} was asked for {key} at {TimeOf(read)} and {answer}";
         var missed = new KeyHistory(report.History.Entries.Where(entry => entry.Operation is KvOperation operation && operation.Key == key))
             .Replacement(read);
@@ -53,6 +57,8 @@ public static class FailureCause
             $"Without {Name(fault)}, the answer is right. Other faults may play a part too.",
         { Role: FaultRole.EachEnough } =>
             $"Cause: {string.Join("; or ", cause.Faults.Select(Name))}. Each of them is enough; without them, the answer is right.",
+        { Role: FaultRole.Joint } =>
+            $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. Only together did they break the guarantee.",
         { Faults: [var fault] } => $"Cause: {Name(fault)}. Without it, the answer is right.",
         _ => $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. If one of them is missing, the answer is right.",
     };

@@ -21,4 +21,8 @@ public enum FaultRole
 
     /// <summary>The answer is right without all of the faults, and wrong as long as one of them is left.</summary>
     EachEnough,
+
+    /// <summary>The faults break the guarantee together, and did not if one of them was missing.</summary>
+    /// <remarks>Unlike with <see cref="Cause"/>, the same read may then get no answer at all.</remarks>
+    Joint,
 }

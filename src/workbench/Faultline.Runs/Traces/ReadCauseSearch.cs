@@ -26,9 +26,12 @@ internal sealed class ReadCauseSearch(
     {
         if (WrongRead.In(run.Report) is not { } wrong) return null;
         var guarantee = run.Setup.Promises.FirstOrDefault(guarantee => guarantee.Name == wrong.Guarantee);
-        return guarantee is null || Guarantees.Watch(guarantee, run.Setup) is not null
-            ? null
-            : new ReadCauseSearch(run, wrong, guarantee, cancellation).Find();
+        if (guarantee is null || Guarantees.Watch(guarantee, run.Setup) is not null) return null;
+        var search = new ReadCauseSearch(run, wrong, guarantee, cancellation);
+        var cause = search.Find();
+
+        // Without a fault that is needed, the read may get no answer instead of the right one.
+        return cause?.Role is FaultRole.PartOfCause or FaultRole.EachEnough ? search.FindJoint() ?? cause : cause;
     }
 
     protected override int Reserve(int wanted, TimeSpan until) => _trials.Reserve(wanted, until);

@@ -1,12 +1,38 @@
-// The parts of a Snowflake id as bits: equal ids have the same time, worker and number.
-import { make } from "./page.js";
+// The parts of a Snowflake id as bits: equal ids have the same time, machine and counter.
+import { found } from "./lesson.js";
+import { clock, make, show } from "./page.js";
 
-const parts = [["time", 41, 22n], ["worker", 10, 12n], ["number", 12, 0n]];
+const parts = [["time", 41, 22n], ["machine", 10, 12n], ["counter", 12, 0n]];
+const epoch = 1288834974657;
 
-export function bitsOf(id) {
-  const value = BigInt(id);
-  return make("span", { className: "bits" }, ...parts.map(([name, length, shift]) => {
-    const part = (value >> shift) & ((1n << BigInt(length)) - 1n);
-    return make("span", { className: `bits-${name}`, title: `${name} ${part}` }, make("small", {}, name), part.toString(2).padStart(length, "0"));
-  }));
+const partOf = (id, [, length, shift]) => (BigInt(id) >> shift) & ((1n << BigInt(length)) - 1n);
+const timeOf = id => new Date(epoch + Number(partOf(id, parts[0]))).toISOString().slice(11, 23);
+
+export const bitsOf = id => make("span", { className: "bits" }, ...parts.map(part => {
+  const [[name, length], value] = [part, partOf(id, part)];
+  return make("span", { className: `bits-${name}` }, make("small", {}, `${name} ${name === "time" ? timeOf(id) : value}`), value.toString(2).padStart(length, "0"));
+}));
+
+// The latest id of the node whose clock was moved; n1 is machine 0. If it is not new, the earlier one stands below it.
+export class Ids {
+  constructor(element, { run, answers }) {
+    const node = run.faults.at(-1)?.clocks?.[0] ?? run.nodes[0];
+    const given = answers.filter(({ what }) => what === "id").sort((one, other) => one.ended - other.ended);
+    const first = new Map(given.toReversed().map(one => [one.value, one]));
+    const repeated = given.filter(one => first.get(one.value) !== one);
+    Object.assign(this, { element, node, first, ids: given.filter(({ value }) => `n${partOf(value, parts[1]) + 1n}` === node) });
+    this.events = repeated.slice(0, 1).map(({ ended, client, value }) =>
+      ({ time: ended, text: `${client} gets an id that ${first.get(value).client} got at ${clock(first.get(value).ended, 1)}.`, isWrong: true }));
+    if (run.faults.length === 0) return;
+    found(run.scenario.options.mistake ? "trusting" : "careful", { repeated: `${repeated.length.toLocaleString("en")} of ${given.length.toLocaleString("en")}` });
+  }
+
+  draw({ time }) {
+    const latest = this.ids.findLast(({ ended }) => ended <= time + 1e-6);
+    if (!latest) return;
+    const earlier = this.first.get(latest.value);
+    const row = (words, { client, ended, value }) => [make("p", {}, `${words}, for ${client} at ${clock(ended, 2)}: ${value}`), bitsOf(value)];
+    show(this.element, `${latest.value} ${latest.ended}`, () => [make("div", { className: earlier === latest ? "ids" : "ids wrong" },
+      ...row(`The latest id of ${this.node}`, latest), ...earlier === latest ? [] : row("The same id before", earlier))]);
+  }
 }

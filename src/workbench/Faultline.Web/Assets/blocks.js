@@ -1,12 +1,14 @@
 // The block tree of a run: branches, intervals, difficulty, and what a change of the past does.
-import { did } from "./lesson.js";
-import { $, attempt, button, clock, make, svg } from "./page.js";
+import { Growth } from "./growth.js";
+import { did, found, lesson } from "./lesson.js";
+import { $, attempt, button, clock, countOf, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
 import { record, saved } from "./recording.js";
+import { ownerOf, showShares } from "./shares.js";
 
 const form = $("#settings");
-const [step, width, height, rowHeight, left] = [54, 40, 28, 44, 78];
+const [step, width, height, rowHeight, left] = [54, 40, 28, 44, lesson ? 4 : 78];
 const [cutAt, confirmations, miners] = [2 * 3600, 6, 10];
 
 const forgedText = "n1 pays n2 1,000 coins";
@@ -28,7 +30,7 @@ async function start() {
   // A thousand nodes with ten connections each would take a minute.
   if (nodes.length > 100) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
   form.querySelector("button").disabled = true;
-  $("#summary").textContent = `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`;
+  $("#tree").replaceChildren(make("p", { className: "note" }, `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`));
   try {
     run = await ask(`/runs${run ? `?replaces=${run.run}` : ""}`, JSON.stringify(scenario));
     [forgery, selected] = [null, null];
@@ -38,13 +40,16 @@ async function start() {
   }
   $("#block").hidden = true;
   did(Number(names) > 0 ? "names" : "", Number(power) > 10 ? "power" : "", `partition=${partition}`);
-  document.querySelector(".kind-left.block")?.scrollIntoView({ block: "nearest", inline: "center" });
+  if (!lesson) document.querySelector(".kind-left.block")?.scrollIntoView({ block: "nearest", inline: "center" });
 }
 
 const treeWith = forged => ask(`/runs/${run.run}/blocks${forged ? `?edited=${forged.edited}&mined=${forged.mined}&text=${encodeURIComponent(forged.text)}` : ""}`);
 
 async function load() {
   tree = await treeWith(forgery);
+  if (lesson?.view === "shares") showShares($("#view"), run, tree);
+  growth?.open(run, tree);
+  $("#view").hidden = !lesson?.view;
   draw();
   tell();
   tellMiners();
@@ -53,8 +58,10 @@ async function load() {
 function tell() {
   const chain = tree.blocks.filter(block => block.isInChain);
   const refused = tree.blocks.filter(block => block.problem).length;
+  if (forgery?.mined === 0) found("", { refused: `${refused} of ${tree.blocks.length}` });
+  else if (forgery) found("", { mined: countOf(forgery.mined, "block"), hashes: tree.hashes.toLocaleString("en"), left: refused });
   $("#summary").textContent = refused > 0
-    ? `Nodes refuse ${refused} blocks, and ignore this version of the past.`
+    ? `Nodes refuse ${countOf(refused, "block")}, and ignore this version of the past.`
     : `${chain.length} blocks in the chain, ${tree.blocks.length - chain.length} abandoned. One in ${clock((chain.at(-1).found - chain[0].found) / (chain.length - 1) / 60, 0).replace("s", "min")} on average.`
       + (forgery ? ` Your version is valid after ${tree.hashes.toLocaleString("en")} hashes, but it counts only if it is longer than everybody else's.` : "");
 }
@@ -76,6 +83,8 @@ const sideOf = ({ found, miner }) => {
   return ["n1", "n2", "n3"].includes(miner) ? "first" : "second";
 };
 
+const growth = lesson?.view === "growth" ? new Growth($("#view"), sideOf, draw) : null;
+
 // The chain is the first row; a branch takes the first one that is free at its heights.
 function rows() {
   const ends = [];
@@ -92,36 +101,57 @@ function rows() {
 function draw() {
   const taken = rows();
   const chain = tree.blocks.filter(block => block.isInChain);
+  const blocks = tree.blocks.map(block => growth ? growth.now(block) : block);
   const x = block => left + step * (block.height - 1);
   const y = place => 12 + rowHeight * taken[place];
   const bottom = 12 + rowHeight * (Math.max(...taken) + 1) + 12;
-  const total = left + step * Math.max(...tree.blocks.map(block => block.height)) + 10;
-  const drawing = svg("svg", { width: total, height: bottom + 190 });
+  const total = left + step * Math.max(1, ...blocks.map(block => block?.height ?? 0)) + 10;
+  const tall = lesson ? bottom - 8 : bottom + 190;
 
-  tree.blocks.forEach((block, place) => {
-    if (block.parent < 0) return;
+  // A lesson shows its branches large, or its whole chain at once, unless the screen is narrow.
+  const room = $("#tree").clientWidth;
+  const zoom = !lesson || room < 600 ? 1 : growth ? 1.7 : Math.max(0.7, Math.min(1, room / total));
+  const drawing = svg("svg", { width: total * zoom, height: tall * zoom, viewBox: `0 0 ${total} ${tall}` });
+
+  blocks.forEach((block, place) => {
+    if (!block || block.parent < 0) return;
     const [from, to] = [tree.blocks[block.parent], block];
     drawing.append(svg("path", {
       d: `M${x(to)},${y(place) + height / 2} C${x(to) - 12},${y(place) + height / 2} ${x(from) + width + 12},${y(block.parent) + height / 2} ${x(from) + width},${y(block.parent) + height / 2}`,
       class: `link${!block.isLinked ? " refused" : ""}`,
     }));
   });
-  tree.blocks.forEach((block, place) => {
-    const kind = block.problem ? "refused" : block.isInChain ? sideOf(block) : "left";
+  blocks.forEach((block, place) => {
+    if (!block) return;
+    const kind = block.problem ? "refused" : lesson?.view === "shares" ? ["first", "second", "stranger"][ownerOf(block.miner)] : block.isInChain || block.isOpen ? sideOf(block) : "left";
     const box = svg("g", {
-      class: `block kind-${kind} of-${sideOf(block)}`, tabindex: 0, role: "button", "aria-pressed": place === selected,
-      "aria-label": `Block ${block.height} of ${block.miner}${block.isInChain ? "" : ", abandoned"}${block.problem ? ", refused" : ""}`,
+      class: `block kind-${kind} of-${sideOf(block)}`, role: "img",
+      "aria-label": `Block ${block.height} of ${block.miner}${block.isInChain || block.isOpen ? "" : ", abandoned"}${block.problem ? ", refused" : ""}`,
     }, svg("rect", { x: x(block), y: y(place), width, height, rx: 5 }),
       svg("text", { x: x(block) + width / 2, y: y(place) + 18, "text-anchor": "middle" }, block.problem ? `${block.height} ×` : String(block.height)));
+    drawing.append(box);
+    if (block.hash === growth?.paid?.hash) box.append(svg("text", { x: x(block) + width / 2, y: y(place) + height + 13, "text-anchor": "middle", class: "small" }, "payment"));
+
+    // Blocks can be edited unless a lesson is about something else.
+    if (lesson?.view) return;
+    for (const [name, value] of Object.entries({ tabindex: 0, role: "button", "aria-pressed": place === selected })) box.setAttribute(name, value);
     box.addEventListener("click", () => select(place));
     box.addEventListener("keydown", event => {
       if (!["Enter", " "].includes(event.key)) return;
       event.preventDefault();
       select(place);
     });
-    drawing.append(box);
   });
-  const names = [["chain", 30], ["minutes", bottom + 70], ["hashes", bottom + 160], ...Math.max(...taken) > 0 ? [["abandoned", 30 + rowHeight]] : []];
+  if (!lesson) annotate(drawing, chain, x, bottom, Math.max(...taken) > 0);
+  const scrolled = $("#tree").scrollLeft;
+  $("#tree").replaceChildren(drawing);
+  $("#tree").scrollLeft = growth ? total * zoom : scrolled;
+  followScroll();
+}
+
+// Adds the line from which blocks are final, two charts, and the names of the rows.
+function annotate(drawing, chain, x, bottom, hasBranches) {
+  const names = [["chain", 30], ["minutes", bottom + 70], ["hashes", bottom + 160], ...hasBranches ? [["abandoned", 30 + rowHeight]] : []];
   const final = chain.at(-confirmations);
   if (final) {
     drawing.append(svg("line", { x1: x(final) + width + 7, x2: x(final) + width + 7, y1: 4, y2: bottom - 6, class: "final" }),
@@ -136,10 +166,6 @@ function draw() {
   // The names of the rows stay where they are while the blocks scroll.
   labels = svg("g", {}, svg("rect", { width: left - 4, height: bottom + 190, class: "margin" }), ...names.map(([name, y]) => svg("text", { x: 4, y }, name)));
   drawing.append(labels);
-  const scrolled = $("#tree").scrollLeft;
-  $("#tree").replaceChildren(drawing);
-  $("#tree").scrollLeft = scrolled;
-  followScroll();
 }
 
 let labels = null;
@@ -161,7 +187,6 @@ function bars(drawing, places, values, top, words, wanted) {
 function select(place) {
   selected = place;
   const block = tree.blocks[place];
-  did("selected", block.isInChain ? "" : "abandoned");
   const panel = $("#block");
   const isEdited = forgery?.edited === place;
   const text = make("input", { value: isEdited ? forgery.text : forgedText, readOnly: Boolean(saved), size: 30, ariaLabel: "New content" });
@@ -171,17 +196,34 @@ function select(place) {
     forge({ edited: place, text: text.value, mined: 0 });
   });
   const facts = [["Found", `by ${block.miner} after ${clock(block.found)}`], ["Hash", block.hash], ["Previous block", block.previous], ["Hash of its content", block.content]];
-  panel.replaceChildren(make("h2", {}, `Block ${block.height}`),
-    make("dl", { className: "known" }, ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])));
+  panel.replaceChildren(make("h2", {}, `Block ${block.height}`), neighbours(place),
+    ...lesson ? [] : [make("dl", { className: "known" }, ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]))]);
   if (block.problem) panel.append(make("p", { className: "cause" }, `Nodes refuse it. ${block.problem}`));
   panel.append(edit);
   if (forgery) {
     panel.append(make("p", {}, button(forgery.mined === 0 ? "Mine the edited block again" : "Mine the next block as well", () => forge({ ...forgery, mined: forgery.mined + 1 })),
       button("Undo", () => forge(null))),
-    make("p", { className: "note" }, `${tree.hashes.toLocaleString("en")} hashes so far, for ${forgery.mined} block${forgery.mined === 1 ? "" : "s"}. Hashes that prove work begin with zeros.`));
+    make("p", { className: "note" }, (forgery.mined > 0 ? `${tree.hashes.toLocaleString("en")} attempts so far, for ${countOf(forgery.mined, "block")}. ` : "")
+      + "A fingerprint, or hash, proves work if it begins with enough zeros."));
   }
   panel.hidden = false;
   draw();
+  panel.scrollIntoView({ block: "nearest" });
+}
+
+// A block between the one before it and the one after it, each with the fingerprint that ties it to its neighbour.
+function neighbours(place) {
+  const { blocks } = tree;
+  const children = blocks.filter(block => block.parent === place);
+  const three = [blocks[blocks[place].parent], blocks[place], children.find(block => block.isInChain) ?? children[0]].filter(Boolean);
+  const print = (name, hash, isRight) => [make("dt", {}, name), make("dd", { className: isRight ? "right" : "wrong" }, make("code", {}, hash.slice(0, 10)))];
+  return make("div", { className: "neighbours" }, ...three.map((block, at) => {
+    const [before, after] = [blocks[block.parent], three[at + 1]];
+    return make("div", { className: block === blocks[place] ? "chosen" : "" }, make("b", {}, `Block ${block.height}`), make("dl", {},
+      ...print("previous fingerprint", block.previous, !before || before.hash === block.previous),
+      make("dt", {}, "content"), make("dd", {}, blocks[forgery?.edited] === block ? forgery.text : `payments, found by ${block.miner}`),
+      ...print("own fingerprint", block.hash, !after || after.previous === block.hash)));
+  }));
 }
 
 async function forge(next) {

@@ -1,18 +1,28 @@
 // Two runs side by side that differ in one setting, with one clock.
+import { answersOf, plainVerdictOf, pulsesOf, shareOf, verdictOf } from "./answers.js";
+import { Budget } from "./budget.js";
 import { ChatWindow } from "./chat.js";
+import { cutsOf, liarsOf } from "./faults.js";
+import { Hearing } from "./hearing.js";
 import { Lanes } from "./lanes.js";
-import { did, prediction } from "./lesson.js";
+import { Latencies } from "./latencies.js";
+import { did, found, lesson, prediction } from "./lesson.js";
 import { $, attempt, clock, fromLink, keepLink, make, speedText } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
 import { isRecorded, record } from "./recording.js";
 import { saveButton } from "./save.js";
 import { Stage } from "./stage.js";
+import { Story, crowdEventsOf, faultEventsOf, leaderEventsOf, longestOf, waitOf, waitsOf } from "./story.js";
 
 const form = $("#pair");
 const bar = $("#when");
 const cut = $("#cut");
 const sides = [...document.querySelectorAll(".pair > section")].map(element => ({ element, run: null }));
+
+// The picture of a lesson. It is opened with both runs, each with its answers and with what the view has loaded for it.
+const View = { budget: Budget, hearing: Hearing, latencies: Latencies }[lesson?.view];
+const view = View && new View($("#view"));
 
 let state = null;
 let opened = 0;
@@ -123,17 +133,23 @@ async function open(next, { isMoved = false } = {}) {
   if (!isMoved) cut.value = fault ? fault.end - fault.start : 0;
   const length = isMoved ? Number(cut.value) : fault ? fault.end - fault.start : 0;
   $("#cut-text").value = length > 0 ? clock(length, 0) : "none";
+  Promise.all(sides.map(side => side.followed)).then(() => {
+    if (!view || turn !== opened || !sides.every(side => side.answers)) return;
+    view.open(sides.map(side => ({ ...side })));
+    $("#view").hidden = false;
+    view.draw(sides[0].player.time);
+  });
   await go(Math.min(at, end));
   setPlaying(playing);
   keepLink({ ...state, at: Number(bar.value), speed: Number($("#speed").value) });
 }
 
 function show(side, run, scenario) {
-  Object.assign(side, { run, player: new Player(run), lanes: null, chat: null });
-  side.player.speed = speed();
+  Object.assign(side, { run, player: Object.assign(new Player(run), { time: side.player?.time ?? 0 }), answers: null, lanes: null, chat: null, story: null });
+  Object.assign(side.player, { speed: speed(), playing });
   side.element.querySelector(".chat").hidden = !isChat(run);
-  side.stage = new Stage(side.element.querySelector(".small-stage"), run);
-  side.element.querySelector("h2").textContent = nameOf(scenario, state.change);
+  side.stage = new Stage(side.element.querySelector(".small-stage"), run, { isPlain: Boolean(lesson) });
+  side.element.querySelector("h2").textContent = lesson?.titles[sides.indexOf(side)] || nameOf(scenario, state.change);
   side.element.querySelector("table").hidden = true;
   side.followed = follow(side, run);
 }
@@ -146,20 +162,34 @@ async function follow(side, run) {
     const outcome = await attempt(() => ask(`/runs/${run.run}/outcome`), { isByItself: true });
     if (side.run !== run || !outcome) return;
     if (outcome.verdict) {
-      const answers = await attempt(() => ask(`/runs/${run.run}/answers`));
+      const answers = await attempt(() => answersOf(run));
+      const loaded = View?.load && await attempt(() => View.load(run));
       const chat = isChat(run) && await attempt(() => ask(`/runs/${run.run}/chat`));
       if (side.run !== run || !answers) return;
       if (chat?.user) side.chat = new ChatWindow(side.element.querySelector(".chat"), chat);
       side.lanes = new Lanes(side.element.querySelector(".lanes"), run, answers);
-      result.replaceChildren(
-        make("p", {}, make("strong", { className: `verdict ${outcome.verdict}` }, outcome.verdict.toUpperCase()),
-          ` ${Math.floor(outcome.availability * 1000) / 10}% of operations succeeded. Median latency ${outcome.median}.`),
-        ...outcome.cause ? [make("p", { className: "cause" }, outcome.cause)] : []);
+      Object.assign(side, { answers, loaded });
+      side.element.querySelector("thead th").textContent = side.lanes.cut ? "In the partition" : "Operations";
+      const share = `${shareOf(answers)} answered within 1\u00a0s.`;
+      if (lesson) teach(side, outcome);
+      result.replaceChildren(...lesson ? [make("p", {}, "In the whole run: ", plainVerdictOf(outcome), `, ${share}`)] : [
+        make("p", {}, verdictOf(run, outcome), ` ${share} Median latency ${outcome.median}.`),
+        ...outcome.cause ? [make("p", { className: "cause" }, outcome.cause)] : []]);
       return count(side);
     }
     result.replaceChildren(make("p", { className: "note" }, `Running to the end: ${Math.round(100 * outcome.progress)}%`));
     await new Promise(resolve => setTimeout(resolve, 150));
   }
+}
+
+// Tells the events of one side, and gives the lesson the figures that its table has at the end.
+function teach(side, outcome) {
+  const { element, run, answers, lanes } = side;
+  const events = [...faultEventsOf(run), ...view?.isQuiet ? [] : [...leaderEventsOf(run, outcome), ...crowdEventsOf(run, answers)]];
+  side.story = new Story(element.querySelector(".story"), [{ time: 0, text: "All is well." }, ...events], 2);
+  const total = kind => lanes.groups.reduce((sum, group) => sum + lanes.count(group, run.seconds)[kind], 0).toLocaleString("en");
+  const longest = longestOf(waitsOf(run, answers));
+  found(side === sides[0] ? "first" : "second", { none: total("none"), old: total("old"), longest: longest ? waitOf(run, longest) : "no noticeable time" });
 }
 
 function count({ lanes, element, player }) {
@@ -200,6 +230,20 @@ function setSpeed() {
 }
 const slide = () => open(withFaults(Number(cut.value)), { isMoved: true });
 cut.addEventListener("change", () => attempt(() => slide().then(() => did("slider"))));
+// A line of the reader is one more operation of the first user, in both chats.
+$("#line").hidden = !lesson?.controls.includes("line");
+$("#line").addEventListener("submit", event => attempt(async () => {
+  event.preventDefault();
+  const { run, player } = sides[0];
+  if (player.time > run.seconds - 2) await go((run.faults[0]?.start ?? 0) + 1);
+  const at = player.time;
+  const load = { lines: [...state.scenario.load?.lines ?? [], { at, text: event.target.elements.text.value }] };
+  event.target.reset();
+  unmoved.settings = { ...unmoved.settings, scenario: { ...unmoved.settings.scenario, load } };
+  playing = true;
+  await open({ ...state, scenario: { ...state.scenario, load } }, { isMoved: true });
+  did("typed", run.faults.some(({ start, end }) => start <= at && at < end) ? "down" : "");
+}));
 form.addEventListener("submit", event => {
   event.preventDefault();
   attempt(() => open(fromForm()));
@@ -217,17 +261,19 @@ function frame(now) {
   const passed = Math.min((now - last) / 1000, 0.1);
   last = now;
   if (sides.every(({ player }) => player)) {
-    if (playing) advance(passed);
-    for (const { player, stage, lanes, chat, run } of sides) {
-      const scene = player.scene();
-      const fault = run.faults.find(one => one.kind === "partition" && one.start <= player.time && player.time < one.end);
-      const hosts = fault && run.scenario.faults[run.faults.indexOf(fault)];
-      const cuts = hosts?.side && ((one, other) => hosts.side.includes(one) !== hosts.side.includes(other));
-      stage.draw({ ...scene, pulses: lanes?.pulses(player.time) ?? scene.pulses, cuts });
+    // A lesson may hide the runs until the reader has guessed.
+    if (playing && bar.offsetParent && (!lesson || sides.every(({ story }) => story))) advance(passed);
+    for (const { player, stage, answers, lanes, chat, story, run } of sides) {
       lanes?.draw(player.time, stage.colours);
+      if (!stage.isStale(player.time, player.part(), answers)) continue;
+      const scene = player.scene();
+      stage.draw({ ...scene, pulses: answers ? pulsesOf(answers, player.time) : scene.pulses, cuts: cutsOf(run, player.time), liars: liarsOf(run, player.time) });
       chat?.draw(player.time);
+      story?.draw(player.time);
+      if (player !== sides[0].player) continue;
+      if (!$("#view").hidden) view.draw(player.time);
+      $("#time").value = `${clock(player.time, 1)} of ${clock(Number(bar.max), 0)}`;
     }
-    $("#time").value = `${clock(sides[0].player.time, 1)} of ${clock(Number(bar.max), 0)}`;
     if (now - counted > 250 && playing) {
       counted = now;
       for (const side of sides) if (side.lanes) count(side);
@@ -244,10 +290,10 @@ function advance(passed) {
   const time = Math.min(...players.map(player => player.time));
   for (const player of players) player.time = time;
   bar.value = time;
-  const isOver = time >= Number(bar.max) - 1e-9 || players.some(player => !player.playing);
-  if (isOver) {
+  const isEnd = time >= Number(bar.max) - 1e-9;
+  if (isEnd || players.some(player => !player.playing)) {
     setPlaying(false);
-    did("end");
+    if (isEnd) did("end");
     for (const side of sides) if (side.lanes) count(side);
   }
 }
@@ -271,7 +317,7 @@ requestAnimationFrame(frame);
 await record(async wants => {
   const recordBoth = messages => Promise.all(sides.map(side => side.followed.then(() => side.player.record(messages))));
   await recordBoth(40_000);
-  for (let place = 0; wants("slider") && place <= Math.round(cut.max / cut.step); place++) {
+  for (let place = 0; (wants("slider") || wants("overspent")) && place <= Math.round(cut.max / cut.step); place++) {
     cut.value = place * cut.step;
     await slide();
     await recordBoth(3_000);

@@ -27,11 +27,11 @@ const shapes = {
 };
 
 // Gives the places of all hosts, the sites, and the links to draw; null for links between all nodes.
-export function arrange({ nodes, clients, topology = "mesh" }, width, height) {
+export function arrange({ nodes, clients, topology = "mesh" }, width, height, maxStretch = 1.25) {
   const [shape, number] = topology.split(/[()]/);
   const places = new Map();
   const [x, y] = [width / 2, height / 2];
-  const stretch = Math.min(1.25, x / y);
+  const stretch = Math.min(maxStretch, x / y);
   const around = (hosts, [left, top], radius, from, wide = 1) => hosts.forEach((host, place) => {
     const angle = turn(hosts.length, place, from);
     places.set(host, [left + radius * Math.cos(angle) * wide, top + radius * Math.sin(angle)]);

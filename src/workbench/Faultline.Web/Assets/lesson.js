@@ -1,14 +1,17 @@
-// The lesson beside a stage: waits for the reader's prediction, and ticks off each step once it has been done.
-import { recorder } from "./recording.js";
+// The lesson beside a stage: waits for the reader's prediction, ticks off each step, and puts the figures of the runs into its answer.
+import { make, show } from "./page.js";
+import { recorder, saved } from "./recording.js";
 import { saveButton } from "./save.js";
 
 const panel = document.querySelector("#lesson");
 const key = `lesson ${panel?.dataset.lesson}`;
 
-// A lesson can lead over several pages, so what was done is kept while the window is open.
-const { reply = "", ticks = [] } = JSON.parse(sessionStorage.getItem(key) ?? "{}");
-const state = { reply, ticks };
-const steps = panel ? [...panel.querySelectorAll("[data-done]")] : [];
+// What the lesson asks of its page; null on a page without one.
+export const lesson = panel && { view: panel.dataset.view, controls: panel.dataset.controls.split("|"), titles: panel.dataset.titles.split("|") };
+
+// A lesson can lead over several pages, so what was done is kept while the window is open. A hidden copy keeps nothing.
+const state = { reply: "", ticks: [], figures: {}, ...recorder ? {} : JSON.parse(sessionStorage.getItem(key) ?? "{}") };
+const steps = panel ? [...panel.querySelectorAll(saved ? "[data-done]:not(.live)" : "[data-done]")] : [];
 const { promise, resolve } = Promise.withResolvers();
 
 // Until then, nothing moves that would give the answer away.
@@ -21,10 +24,18 @@ export function did(...words) {
   const next = steps.findIndex((step, place) => !state.ticks[place] && step.dataset.done.split(" ").every(word => all.includes(word)));
   if (next < 0) return;
   state.ticks[next] = true;
-  show();
+  update();
+  if (steps.every((_, place) => state.ticks[place])) panel.querySelector(".answer").open = true;
 }
 
-function show() {
+// Reports figures of a run. The answer names each as {owner.name}, or as {name} if the owner is empty.
+export function found(owner, figures) {
+  if (!panel) return;
+  for (const [name, value] of Object.entries(figures)) state.figures[owner ? `${owner}.${name}` : name] = String(value);
+  update();
+}
+
+function update() {
   panel.classList.toggle("asking", isAsking());
   panel.querySelector(".reply").textContent = state.reply;
   for (const choice of panel.querySelectorAll("[data-reply]")) choice.ariaPressed = String(choice.dataset.reply === state.reply);
@@ -32,25 +43,42 @@ function show() {
     step.classList.toggle("ticked", Boolean(state.ticks[place]));
     step.ariaCurrent = place === steps.findIndex((_, other) => !state.ticks[other]) ? "step" : null;
   });
-  if (state.reply && steps.every((_, place) => state.ticks[place])) panel.querySelector(".answer").open = true;
-  sessionStorage.setItem(key, JSON.stringify(state));
+  for (const sentence of panel.querySelectorAll("[data-says]")) {
+    const parts = sentence.dataset.says.split(/[{}]/).map((part, place) => place % 2 ? state.figures[part] : part);
+    show(sentence, parts.join("|"), () => parts.includes(undefined) ? [] : [...parts.map((part, place) => place % 2 ? make("b", {}, part) : part), " "]);
+  }
+  if (!recorder) sessionStorage.setItem(key, JSON.stringify(state));
   if (state.reply) resolve();
+}
+
+// The same page without the lesson.
+function leave() {
+  const place = new URL(location);
+  for (const name of ["lesson", "shown"]) place.searchParams.delete(name);
+  location.assign(place);
 }
 
 if (panel) {
   panel.addEventListener("click", ({ target }) => {
     if (!target.dataset.reply) return;
     state.reply = target.dataset.reply;
-    show();
+    update();
   });
+  for (const control of document.querySelectorAll("[data-control]")) {
+    if (control.dataset.control && lesson.controls.includes(control.dataset.control)) control.removeAttribute("data-control");
+  }
   for (const place of panel.querySelectorAll(".places a")) if (place.href === location.href) place.ariaCurrent = "page";
   for (const choice of panel.querySelectorAll("[data-reply]")) choice.disabled = false;
+
+  // A step that waits for an event is ticked off when that happens.
   const shown = new URLSearchParams(location.search).get("shown");
-  if (shown) state.ticks[shown] = true;
+  if (shown && !steps[shown]?.dataset.done.endsWith(" wrong")) state.ticks[shown] = true;
   const addresses = () => [...panel.querySelectorAll(".places a"), ...panel.querySelectorAll(".shows")].map(link => link.href);
   const wants = action => steps.some(step => step.dataset.done === action);
-  panel.querySelector(".answer p:last-child").append(saveButton(`lesson-${panel.dataset.lesson}`, addresses, wants));
-  show();
+  panel.querySelector("#leave").addEventListener("click", leave);
+  panel.querySelector("#leave").after(saveButton(`lesson-${panel.dataset.lesson}`, addresses, wants));
+  panel.querySelector(".answer").open = steps.every((_, place) => state.ticks[place]);
+  update();
 } else if (!recorder) {
   resolve();
 }

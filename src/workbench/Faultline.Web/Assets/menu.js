@@ -1,7 +1,11 @@
 // The menu that opens at a node, a client or a link of the stage: what can happen to it, and what ends now.
+import { lesson } from "./lesson.js";
 import { button, make } from "./page.js";
 
-const outages = { crash: "Restart", "power-loss": "Restart", absent: "Restart", "disk-loss": "Restart", pause: "Resume" };
+const endings = {
+  crash: "Restart", "power-loss": "Restart", absent: "Restart", "disk-loss": "Restart", pause: "Resume",
+  "wrong-computation": "Tell the truth", "clock-jump": "Correct the clock",
+};
 const others = (run, host) => run.nodes.filter(node => node !== host);
 
 const faultsOfNode = [
@@ -13,12 +17,20 @@ const faultsOfNode = [
     const half = Math.ceil(run.clients.length / 2);
     return { kind: "partition", side: [host, ...run.clients.slice(0, half)], other: [...others(run, host), ...run.clients.slice(half)] };
   }, "Only half of the clients can reach it, and the other half reaches the other nodes"],
+  ["Cut off with its client", (host, run, time) => {
+    const side = [host, `c${host.slice(1)}`].filter(one => one === host || run.clients.includes(one));
+    const end = `${Math.round(1000 * Math.min(time + 10, run.seconds))}ms`;
+    return { kind: "partition", side, other: [...run.nodes, ...run.clients].filter(one => !side.includes(one)), end };
+  }, "For 10 s, only the client with the same number can reach it"],
   ["Slow links", host => ({ kind: "slow-links", node: host, chance: "100%", delay: "200ms" }), "Each message takes 200 ms longer"],
   ["Fill disk", host => ({ kind: "disk-full", nodes: [host] })],
   ["Clock +10 s", host => ({ kind: "clock-jump", nodes: [host], jump: "10s" })],
   ["Clock -10 s", host => ({ kind: "clock-jump", nodes: [host], jump: "-10s" })],
   ["Lie", host => ({ kind: "wrong-computation", nodes: [host], chance: "100%" }), "It computes wrong results"],
 ];
+
+// Programs cannot be made to lie, and only their clients have a node of their own.
+const isOffered = (words, run) => words !== (run.hasPrograms ? "Lie" : "Cut off with its client") && (!lesson || lesson.controls.includes(words));
 
 const faultsOfLink = [
   ["Cut", (from, to) => ({ kind: "partial-partition", cuts: [`${from}|${to}`] })],
@@ -48,7 +60,7 @@ export class Menu {
     const given = Array.isArray(run.scenario.faults) ? run.scenario.faults : [];
     return run.faults.flatMap(({ kind, start, end }, place) =>
       start <= time && time < end && given[place] && hosts.every(host => names(given[place], host))
-        ? [this.does(outages[kind] ?? `End ${kind}`, () => this.heal(place), "", "main")] : []);
+        ? [this.does(endings[kind] ?? `End ${kind}`, () => this.heal(place), "", "main")] : []);
   }
 
   does(words, action, title, style = "") {
@@ -58,11 +70,11 @@ export class Menu {
   }
 
   openHost(host, run, time, place) {
-    const faults = run.nodes.includes(host) ? faultsOfNode.filter(([words]) => words !== "Lie" || !run.hasPrograms) : [];
+    const faults = run.nodes.includes(host) ? faultsOfNode.filter(([words]) => isOffered(words, run)) : [];
     const other = make("select", {}, ...run.nodes.concat(run.clients.slice(0, 12)).filter(one => one !== host).map(one => make("option", {}, one)));
     this.open(host, place, [
-      make("p", {}, ...this.ends(run, time, host), ...faults.map(([words, fault, title]) => this.does(words, () => this.inject(fault(host, run)), title))),
-      ...other.length > 0 ? [make("p", {}, make("label", {}, "Link to ", other), " ", ...this.linkFaults(host, () => other.value))] : [],
+      make("p", {}, ...this.ends(run, time, host), ...faults.map(([words, fault, title]) => this.does(words, () => this.inject(fault(host, run, time)), title))),
+      ...other.length > 0 && !lesson ? [make("p", {}, make("label", {}, "Link to ", other), " ", ...this.linkFaults(host, () => other.value))] : [],
     ]);
   }
 

@@ -16,6 +16,22 @@ export const svg = (name, attributes, ...content) => {
   return element;
 };
 
+// Fills an element anew, unless it shows the same already: pages call this for each frame.
+export function show(element, same, content) {
+  if (element.shown === same) return;
+  element.shown = same;
+  element.replaceChildren(...content());
+}
+
+export const listOf = names => new Intl.ListFormat("en-GB").format(names);
+export const countOf = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+
+// A length of time in a sentence.
+export function span(seconds) {
+  const [size, unit] = seconds >= 7200 ? [3600, "h"] : seconds >= 120 ? [60, "min"] : seconds >= 0.1 || seconds === 0 ? [1, "s"] : [0.001, "ms"];
+  return `${seconds / size >= 100 ? Math.round(seconds / size) : Number((seconds / size).toPrecision(2))}\u00a0${unit}`;
+}
+
 export const button = (words, action, title = "") => make("button", { type: "button", title, onclick: action }, words);
 
 export function download(content, name) {

@@ -1,5 +1,5 @@
 // One round of Paxos: the server runs the real nodes, and this page shows one message after another.
-import { did } from "./lesson.js";
+import { did, found } from "./lesson.js";
 import { $, attempt, button, fromLink, keepLink, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
@@ -67,7 +67,8 @@ function show(place) {
     card.classList.toggle("active", step.node === name);
     set("promised", acceptor.promised ?? "none");
     set("accepted", acceptor.value ? `${acceptor.value} in ${acceptor.ballot}` : "none");
-    set("chosen", acceptor.chosen ?? "not known");
+    card.classList.toggle("differs", Boolean(acceptor.chosen && acceptor.value && acceptor.chosen !== acceptor.value));
+    set("chosen", acceptor.chosen ?? "nothing");
     const start = card.querySelector("button");
     start.textContent = `Propose ${wishes[name]}`;
     start.disabled = actions.proposals.some(one => `n${one.node}` === name && one.at <= step.time);
@@ -75,7 +76,12 @@ function show(place) {
   $("#disagreement").hidden = !step.problem;
   $("#disagreement").textContent = step.problem ?? "";
   if (step.problem) did("broken");
-  if (at > 0 && at + 1 === round.steps.length && new Set(actions.proposals.map(one => one.node)).size > 1) did(actions.ignoresAccepted ? "bug" : "rivals", "agreed");
+  if (at > 0 && at + 1 === round.steps.length && new Set(actions.proposals.map(one => one.node)).size > 1 && !actions.ignoresAccepted) {
+    const chosen = new Set(step.acceptors.map(acceptor => acceptor.chosen));
+    const rival = actions.proposals.map(one => `n${one.node}`).findLast(node => !chosen.has(wishes[node]));
+    if (chosen.size === 1 && !chosen.has(null)) found("", { rival, wish: wishes[rival], chosen: [...chosen][0] });
+    did("rivals", "agreed");
+  }
 
   const flying = round.messages.filter(one => one.sent <= at && !one.isLost && (one.arrived ?? Infinity) > at);
   $("#flying").replaceChildren(...flying.map(message => make("li", {},
@@ -92,34 +98,47 @@ function show(place) {
 
 // ---- the drawing: a line for each node, a column for each step, an arrow for each message
 
-const [column, row, top] = [56, 74, 30];
+const [column, row, top] = [66, 84, 42];
 
 function draw() {
-  const width = column * (at + 1.4);
+  const width = Math.max(column * (at + 1.4), $("#drawing").clientWidth);
   const [x, y] = [step => 14 + column * step, node => top + row * (node - 1)];
-  const drawing = svg("svg", { width, height: top + 2 * row + 30, role: "presentation" });
+  const drawing = svg("svg", { width, height: top + 2 * row + 42, role: "presentation" });
   for (const node of [1, 2, 3]) drawing.append(svg("line", { x1: 0, x2: width, y1: y(node), y2: y(node), class: "life" }));
   for (const { from, to, name, text, sent, arrived, isLost } of round.messages) {
     if (sent > at) break;
     const isHere = arrived !== null && arrived <= at;
     const [x1, y1] = [x(sent), y(from)];
     const way = isHere ? 1 : isLost ? 0.4 : 0.7;
-    const [x2, y2] = [x1 + (x(isHere ? arrived : Math.max(at, sent) + 0.9) - x1) * way, y1 + (y(to) - y1) * way];
+    const [dx, dy] = [x(isHere ? arrived : Math.max(at, sent) + 0.9) - x1, y(to) - y1];
+
+    // An arrow ends before the dot of the step in which it arrives.
+    const length = Math.hypot(dx, dy);
+    const [x2, y2] = [x1 + dx * (way - 9 / length), y1 + dy * (way - 9 / length)];
     const line = svg("line", { x1, y1, x2, y2, class: `way way-${kinds.indexOf(name)}${isHere ? "" : " open"}` });
     line.append(svg("title", {}, `n${from} to n${to}: ${text}`));
     drawing.append(line);
     if (isLost) drawing.append(svg("text", { x: x2 - 5, y: y2 + 6, class: "lost" }, "×"));
-    else if (isHere) drawing.append(svg("circle", { cx: x2, cy: y2, r: 3.5, class: `end way-${kinds.indexOf(name)}` }));
+    else drawing.append(svg("path", { d: "M0,0 l-10,-4 v8 z", transform: `translate(${x2},${y2}) rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`, class: `head way-${kinds.indexOf(name)}` }));
   }
   round.steps.slice(1, at + 1).forEach(({ node }, place) =>
     drawing.append(svg("circle", { cx: x(place + 1), cy: y(Number(node.slice(1))), r: place + 1 === at ? 8 : 5, class: "done" })));
+
+  // Each step is labelled with what it sends, and with the value in that, or else the ballot.
+  for (const [sent, messages] of Map.groupBy(round.messages.filter(one => one.sent <= at), one => one.sent)) {
+    const { from, text } = messages.find(one => one.name === "Accept") ?? messages[0];
+    const [name, ballot] = text.split(/,? /);
+    const value = Object.values(wishes).find(wish => text.includes(wish));
+    const label = (words, down, style) => svg("text", { x: x(sent), y: y(from) + down + (from === 3 ? 22 : -26), class: `label ${style}` }, words);
+    drawing.append(label(name, 0, ""), label(value ?? ballot, 13, value ? "value" : ""));
+  }
   $("#drawing").replaceChildren(drawing);
   $("#drawing").scrollLeft = width;
 }
 
 // ---- buttons
 
-$("#drawing").after(pictureButtons("paxos", () => copyOf($("#drawing svg"))));
+$(".lines").after(pictureButtons("paxos", () => copyOf($("#drawing svg"))));
 
 for (const start of document.querySelectorAll("[data-propose]")) start.addEventListener("click", () => propose(start.dataset.propose));
 $("#next").addEventListener("click", next);

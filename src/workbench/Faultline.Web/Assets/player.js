@@ -39,6 +39,9 @@ export async function readLines(path, options, told) {
   }
 }
 
+// The kinds of messages of each system, in the order in which this page has met them. That order gives each its colour.
+const namesOf = new Map();
+
 // A recording has a run in so many parts, whatever the speed.
 const recordedParts = 30;
 
@@ -76,12 +79,21 @@ export class Player {
 
       // The server rounds times: a part that began behind the current time would be fetched again for ever.
       part.from = Math.min(part.from, from);
+      this.rename(part);
       this.parts = [...this.parts.slice(-2), part];
       if (part.error) this.error = part.error;
     } finally {
       this.fetching = null;
     }
     return this.part() ? undefined : this.load();
+  }
+
+  // Each part numbers the kinds of its messages in its own order.
+  rename(part) {
+    const names = [...new Set([...namesOf.get(this.run.system) ?? [], ...part.names])];
+    const numbers = part.names.map(name => names.indexOf(name));
+    for (const message of part.messages) message[4] = numbers[message[4]];
+    namesOf.set(this.run.system, part.names = names);
   }
 
   fetchPart(from, until, messages) { return ask(`/runs/${this.run.run}/frames?from=${from}&until=${until}&messages=${messages}`); }
@@ -147,6 +159,6 @@ export class Player {
   messagesOf(part) {
     const before = this.parts[this.parts.indexOf(part) - 1];
     const late = before ? before.messages.filter(([, arrived]) => arrived < 0 || arrived >= part.from) : [];
-    return late.map(row => row.with(4, Math.max(0, part.names.indexOf(before.names[row[4]])))).concat(part.messages);
+    return late.concat(part.messages);
   }
 }

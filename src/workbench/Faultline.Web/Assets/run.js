@@ -1,6 +1,10 @@
 // The page of a run: settings, stage, faults by hand, result.
+import { isHeldSoFar, plainVerdictOf, verdictOf } from "./answers.js";
 import { bitsOf } from "./bits.js";
-import { did, isAsking, prediction } from "./lesson.js";
+import { clocksOf, cutsOf, liarsOf } from "./faults.js";
+import { Guide, about } from "./guide.js";
+import { showInside } from "./inside.js";
+import { did, isAsking, lesson, prediction } from "./lesson.js";
 import { Menu } from "./menu.js";
 import { $, attempt, button, clock, fromLink, keepLink, make, moment, speedText, toLink } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
@@ -20,9 +24,11 @@ let run = null;
 let player = null;
 let stage = null;
 let outcome = null;
+let guide = null;
 let judged = null;
 let whole = null;
 let wholeAt = 0;
+let opening = 1;
 let selected = null;
 let drag = null;
 let last = performance.now();
@@ -78,14 +84,14 @@ async function open(scenario, { at = 0, playing = false, operations = null } = {
 async function show(started, { at, playing }) {
   const isSameCast = run && run.nodes.join() === started.nodes.join() && run.clients.join() === started.clients.join();
   run = started;
-  outcome = null;
+  outcome = guide = null;
   judged = Promise.withResolvers();
   player = new Player(run);
   player.onStop = () => told(outcome?.cause ?? "A guarantee fails here.");
   setSpeed();
   if (!isSameCast) {
     // The console and tests find places on the stage with it.
-    window.stage = stage = new Stage(canvas, run);
+    window.stage = stage = new Stage(canvas, run, { isPlain: Boolean(lesson) });
     select(null);
   }
   toForm(run.scenario);
@@ -119,16 +125,13 @@ $("#file").addEventListener("change", ({ target }) => attempt(async () => {
 async function change(edit) {
   const faults = Array.isArray(run.scenario.faults) ? structuredClone(run.scenario.faults) : [];
   edit(faults);
-  const playing = player.playing;
+  const playing = player.playing || Boolean(lesson);
   await attempt(() => open({ ...run.scenario, faults: faults.length ? faults : "none" }, { at: player.time, playing, operations: run.hasScript ? run.run : null }));
 }
 
-// What a lesson is told about each action: the system and its options.
-const about = () => [run.system, ...Object.entries(run.scenario.options ?? {}).map(option => option.join("="))];
-
 const microseconds = time => `${Math.round(time * 1e6)}us`;
 const heal = place => {
-  did(...about(), "end", run.faults[place].kind);
+  did(...about(run), "end", run.faults[place].kind);
   return change(faults => { faults[place].end = microseconds(player.time); delete faults[place].forever; });
 };
 async function inject(fault) {
@@ -143,11 +146,15 @@ async function inject(fault) {
     faults.push({ start: now, end: microseconds(run.seconds), ...fault });
   });
   const struck = new Set(run.scenario.faults.flatMap((one, place) => one.kind === fault.kind && run.faults[place].end > player.time ? one.nodes ?? [] : []));
-  did(...about(), fault.kind, leads, `${fault.kind}=${struck.size}`);
+  did(...about(run), fault.kind, leads, `${fault.kind}=${struck.size}`);
 }
 
 const menu = new Menu($("#menu"), canvas, { inject, heal });
 function openMenu(host) {
+  if (lesson && (isAsking() || !lesson.controls.includes("hosts") || !run.nodes.includes(host))) return;
+
+  // A fault at the very end would show nothing: a slow reader continues just after the last change.
+  if (lesson && player.time > player.end - 2) go(Math.max(opening, ...run.faults.flatMap(({ start, end }) => [start + 1, end + 1]).filter(time => time < player.end - 2)));
   select(host);
   if (!saved) menu.openHost(host, run, player.time, stage.places.get(host));
 }
@@ -155,11 +162,9 @@ function openMenu(host) {
 // ---- panels
 
 function listHosts() {
-  $("#hosts").replaceChildren(...run.nodes.concat(run.clients.slice(0, 12)).map(host =>
+  $("#hosts").replaceChildren(...run.nodes.concat(run.clients.slice(0, lesson ? 0 : 12)).map(host =>
     make("button", { type: "button", onclick: () => openMenu(host), ariaPressed: String(host === selected) }, host)));
 }
-
-const shortState = 25;
 
 // What a saved page leaves out.
 const live = (...content) => make("span", { className: "live" }, ...content);
@@ -169,31 +174,11 @@ async function select(host) {
   for (const one of $("#hosts").children) one.ariaPressed = String(one.textContent === host);
   const panel = $("#host");
   panel.hidden = !host;
-  if (!host) return;
+  if (!host || lesson) return;
   if (saved) return panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)));
   const inside = await attempt(() => ask(`/runs/${run.run}/hosts/${host}?at=${player.time}`), { isByItself: true });
-  if (!inside || selected !== host) return;
-  if (run.hasPrograms) {
-    const output = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `Output of ${host}` }, inside.state.join("\n") || "None yet.");
-    panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)), ...lastEvent(inside), make("h3", {}, "Output"), output);
-    output.scrollTop = output.scrollHeight;
-    return;
-  }
-  const known = valuesOf(inside.last?.before ?? inside.state);
-  const lines = [...valuesOf(inside.state)].map(([path, line]) => [line, known.get(path) !== line]);
-  const changed = lines.filter(([, isNew]) => isNew).map(([line]) => line.trim());
-  const fields = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `State of ${host}` },
-    ...lines.map(([line, isNew]) => isNew ? make("mark", {}, `${line}\n`) : `${line}\n`),
-    ["", "Disk", ...inside.disk, "", "Pending", ...inside.pending].join("\n"));
-  panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, factsOf(host)),
-    make("dl", { className: "known" }, ...inside.facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])),
-    ...lastEvent(inside),
-    make("details", { open: lines.length <= shortState }, make("summary", {}, "All fields"),
-      ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"), make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
-      fields));
+  if (inside && selected === host) showInside(panel, run, host, factsOf(host), inside);
 }
-
-const lastEvent = ({ last }) => last ? [make("p", { className: "note" }, `Last event, at ${clock(last.time, 6)}: ${last.lines.join("; ")}.`)] : [];
 
 // What a host is doing, in the words of the stage.
 function factsOf(host) {
@@ -203,20 +188,10 @@ function factsOf(host) {
   return index > 0 ? `${role} It has decided ${index.toLocaleString("en")} log entries.` : role;
 }
 
-// The lines of a state by the names above them: each level is indented by two spaces.
-function valuesOf(lines) {
-  const above = [];
-  return new Map(lines.map(line => {
-    const name = line.trim().split(":")[0];
-    above.splice(line.search(/\S/) / 2, Infinity, name);
-    return [above.join("."), line];
-  }));
-}
-
 function listFaults() {
   $("#faults").replaceChildren(...run.faults.map((fault, place) => {
     const effect = outcome?.faults[place]?.effect;
-    return make("li", {}, `${fault.kind}: ${fault.where}, ${moment(fault.start)} to ${moment(fault.end)}${effect ? ` (${effect})` : ""} `,
+    return make("li", {}, `${fault.kind}${fault.liars.length > 0 ? " (a lie)" : ""}: ${fault.where}, ${moment(fault.start)} to ${moment(fault.end)}${effect ? ` (${effect})` : ""} `,
       live(button("End now", () => heal(place), "End this fault at the current time"),
         button("Remove", () => change(faults => faults.splice(place, 1)), "Run as if this fault had never been")));
   }));
@@ -249,6 +224,7 @@ async function watchOutcome(name) {
     const answer = await attempt(() => ask(`/runs/${name}/outcome`), { isByItself: true });
     if (run.run !== name) return;
     if (!answer) return headline("This run has no result.");
+    if (answer.verdict && lesson) return teach(answer, settled);
     if (answer.verdict) {
       outcome = answer;
       break;
@@ -256,9 +232,9 @@ async function watchOutcome(name) {
     headline(`Running to the end: ${Math.round(100 * answer.progress)}%`);
     await new Promise(resolve => setTimeout(resolve, 150));
   }
-  const { verdict, violation } = outcome;
+  const { violation } = outcome;
   const isFailure = violation !== undefined && violation !== null;
-  headline(make("strong", { className: `verdict ${verdict}` }, verdict.toUpperCase()), `: ${outcome.meaning} `,
+  headline(verdictOf(run, outcome), `: ${isHeldSoFar(run, outcome) ? "End the fault to see whether clients recover." : outcome.meaning} `,
     ...isFailure ? [button(`Go to ${moment(violation)}`, () => go(Math.max(0, violation - 0.005)), "Go to the violation")] : [],
     ...isFailure && !run.hasScript ? [button("Why?", explainFailure, "Find the smallest run that still fails, and show all its messages")] : []);
   const percent = Math.floor(outcome.availability * 10000) / 100;
@@ -280,9 +256,20 @@ async function watchOutcome(name) {
   $("#outcome").replaceChildren(...parts);
   listFaults();
   settled.resolve();
-  did(...about(), verdict, ...run.faults.map(fault => fault.kind));
   if (!isRecorded) await measure(run);
   if (isWatched) fingerprints = await (await fetch(`/runs/${name}/fingerprints`)).arrayBuffer();
+}
+
+// A lesson has its own words for the result, and its own picture.
+async function teach(result, settled) {
+  const shown = run;
+  const begin = await attempt(() => Guide.open(shown, result), { isByItself: true });
+  if (run !== shown || !begin) return;
+  [outcome, guide] = [result, begin()];
+  const { time } = guide.wrong ?? {};
+  player.stopAt = time ?? null;
+  headline("In the whole run: ", plainVerdictOf(outcome), ...guide.wrong ? [" ", button("Go to the first", () => go(time))] : []);
+  settled.resolve();
 }
 
 // ---- why a run failed: the smallest one that still does, with all its messages
@@ -307,7 +294,6 @@ async function explainFailure() {
   told(outcome.cause ?? "");
   showMoment();
   $("#moment").scrollIntoView({ block: "start" });
-  did(run.system, "why");
 }
 
 function leaveSmall() {
@@ -446,7 +432,8 @@ async function next() {
 }
 
 const commands = {
-  play: () => {
+  play: async () => {
+    if (lesson && player.time >= player.end) await go(opening);
     player.playing = !player.playing && player.time < player.end;
     if (!player.playing && selected) select(selected);
   },
@@ -477,7 +464,7 @@ document.addEventListener("keydown", event => {
   if (/INPUT|SELECT|BUTTON|TEXTAREA/.test(event.target.tagName) || event.ctrlKey || event.metaKey || event.altKey) return;
   if (player && run.nodes.includes(`n${event.key}`)) return openMenu(`n${event.key}`);
   const command = { " ": "play", ",": "back", ".": "forward", n: "next", d: "diagram" }[event.key];
-  if (!command || !player) return;
+  if (!command || !player || (lesson && command !== "play")) return;
   event.preventDefault();
   commands[command]();
 });
@@ -498,10 +485,10 @@ canvas.addEventListener("pointerdown", event => {
 canvas.addEventListener("pointermove", event => {
   const place = at(event);
   if (drag) drag.to = place;
-  canvas.style.cursor = stage?.hostAt(...place) || stage?.linkAt(...place) ? "pointer" : "";
+  canvas.style.cursor = stage?.hostAt(...place) || (!lesson && stage?.linkAt(...place)) ? "pointer" : "";
 });
 canvas.addEventListener("click", event => {
-  const link = !stage || stage.hostAt(...at(event)) ? null : stage.linkAt(...at(event));
+  const link = !stage || lesson || stage.hostAt(...at(event)) ? null : stage.linkAt(...at(event));
   if (link && !saved) menu.openLink(...link, run, player.time, at(event));
 });
 canvas.addEventListener("pointerup", event => {
@@ -509,7 +496,7 @@ canvas.addEventListener("pointerup", event => {
   const [from, to] = [drag.from, stage.hostAt(...at(event))];
   drag = null;
   if (from === to) openMenu(from);
-  else if (to && !saved) menu.openLink(from, to, run, player.time, at(event));
+  else if (to && !saved && !lesson) menu.openLink(from, to, run, player.time, at(event));
 });
 addEventListener("resize", () => stage?.fit());
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => stage?.readColours());
@@ -519,7 +506,7 @@ matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => stag
 bar.addEventListener("pointerdown", event => seek(event));
 bar.addEventListener("pointermove", event => { if (event.buttons) seek(event); });
 bar.addEventListener("keydown", event => {
-  const by = { ArrowLeft: -0.01, ArrowRight: 0.01, PageDown: 0.1, PageUp: -0.1 }[event.key];
+  const by = { ArrowLeft: -0.01, ArrowRight: 0.01, PageDown: 0.1, PageUp: -0.1, Home: -1, End: 1 }[event.key];
   if (by && player) {
     event.preventDefault();
     go(player.time + by * player.end);
@@ -533,40 +520,11 @@ function seek(event) {
 
 // ---- frames
 
-const between = (sides, one, other) => sides.some(([here, there]) => (here.includes(one) && there.includes(other)) || (here.includes(other) && there.includes(one)));
-function cuts() {
-  if (!Array.isArray(run.scenario.faults)) return null;
-  const sides = run.scenario.faults.flatMap((fault, place) => {
-    const { start, end } = run.faults[place];
-    if (player.time < start || player.time >= end) return [];
-    if (fault.kind === "partition" && fault.side) return [[fault.side, fault.other]];
-    if (fault.kind === "partial-partition") return fault.cuts.map(cut => cut.split(/[|>]/).map(host => [host]));
-    return [];
-  });
-  return (one, other) => between(sides, one, other);
-}
-
 // Nodes that must agree cannot answer unless more than half of them run and reach each other.
-function lacksMajority({ hosts }, isCut) {
+function lacksMajority({ hosts, cuts: isCut }) {
   if (run.nodes.length < 2 || !outcome?.guarantees.some(({ name }) => name === "agreement") || !(player.part()?.service?.waiting > 0)) return false;
   const running = run.nodes.filter(node => hosts.get(node)?.up);
   return running.every(node => 2 * running.filter(other => !isCut?.(node, other)).length <= run.nodes.length);
-}
-
-// How far the clock of each node is ahead, in runs with faults of clocks. What a clock has lost by its drift stays lost.
-function clocks() {
-  const faults = run.faults.filter(fault => fault.clocks);
-  const { time } = player;
-  const ahead = ({ start, end, jump, drift }) => time < start ? 0 : drift ? drift * (Math.min(time, end) - start) : time < end ? jump : 0;
-  return faults.length > 0 && (node => faults.filter(fault => fault.clocks.includes(node)).reduce((sum, fault) => sum + ahead(fault), 0));
-}
-
-// What happens by itself while a reader watches.
-let leader = null;
-function watchLesson() {
-  const now = run.nodes.find(node => player.hosts.get(node)?.leads);
-  if (now && leader && now !== leader) did(run.system, "elected");
-  leader = now ?? leader;
 }
 
 let names = "";
@@ -574,19 +532,20 @@ function draw(now) {
   const passed = Math.min((now - last) / 1000, 0.1);
   last = now;
   if (player) {
-    player.advance(passed);
-    if (player.playing) watchLesson();
+    // A lesson tells each event, so it waits until it knows them.
+    if (!lesson || guide) player.advance(passed);
     if (player.error) {
       told(player.error);
       player.error = null;
     }
-    const scene = player.scene();
-    const isCut = cuts();
-    stage.draw({ ...scene, cuts: isCut, clocks: clocks(), selected, link: drag });
-    $("#stalled").hidden = !lacksMajority(scene, isCut);
-    drawTimeline(bar, { run, outcome, time: player.time, colours: stage.colours });
     showService(now);
-    $("#time").value = `${clock(player.time)} of ${clock(player.end)}`;
+  }
+  if (player && stage.isStale(player.time, player.playing, player.part(), outcome, selected, drag?.to)) {
+    const scene = player.scene();
+    stage.draw({ ...guide?.draw(scene) ?? scene, cuts: cutsOf(run, player.time), clocks: clocksOf(run, player.time), liars: liarsOf(run, player.time), selected, link: drag });
+    $("#stalled").hidden = !lacksMajority(stage.scene);
+    drawTimeline(bar, { run, outcome, time: player.time, colours: stage.colours, isPlain: stage.isPlain });
+    $("#time").value = lesson ? `${clock(player.time, 1)} of ${clock(player.end, 0)}` : `${clock(player.time)} of ${clock(player.end)}`;
     bar.ariaValueNow = (player.time / player.end).toFixed(3);
     bar.ariaValueText = clock(player.time);
     const label = player.playing ? "Pause" : "Play";
@@ -612,8 +571,11 @@ await attempt(async () => {
   const scenario = given?.scenario ?? { system: choice.value, for: choice.dataset.for, faults: "none" };
 
   // A second after the start there is a leader, and clients get answers.
-  await open(scenario, { at: given?.at ?? 1, playing: !isAsking() && !recorder });
-  prediction.then(() => { if (player.time < player.end) player.playing = true; });
+  opening = given?.at ?? opening;
+  await open(scenario, { at: opening });
+
+  // Real programs are slow to run again, so a lesson leaves time to break them at the right moment.
+  prediction.then(() => { player.playing = player.time < player.end && !(lesson && run.hasPrograms && run.faults.length === 0); });
   if (given?.build && given.build !== run.build)
     remark(`This link was made with version ${given.build}. This is another one, so the run can take another course.`);
 });
@@ -621,9 +583,9 @@ requestAnimationFrame(draw);
 
 await record(async wants => {
   const recordRun = async () => {
-    await showRecordedMoment();
+    await (lesson ? judged.promise : showRecordedMoment());
     await player.record(60_000);
   };
   await recordRun();
-  if (typeof outcome.violation === "number" && wants("why")) await explainFailure().then(recordRun);
+  if (typeof outcome.violation === "number" && wants("why") && !run.hasScript) await explainFailure().then(recordRun);
 });

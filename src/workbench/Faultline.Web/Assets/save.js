@@ -67,12 +67,9 @@ async function addModule(name, modules) {
   for (const other of needed) await addModule(other, modules);
 }
 
-// The copy has no lesson, so that it ticks no step off.
 async function recordAt(place, answers, wants) {
   const { promise, resolve, reject } = Promise.withResolvers();
-  const copy = new URL(place);
-  copy.searchParams.delete("lesson");
-  const frame = make("iframe", { src: copy, recorder: { answers, wants, resolve, reject } });
+  const frame = make("iframe", { src: place, recorder: { answers, wants, resolve, reject } });
   frame.style.display = "none";
   document.body.append(frame);
   await promise.finally(() => frame.remove());

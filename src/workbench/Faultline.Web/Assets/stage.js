@@ -6,15 +6,18 @@ const palette = ["--ok", "--p99", "--event", "--unknown", "--exceeded", "--fault
 const results = { ok: "--held", failed: "--failed", unknown: "--unknown", none: "--unknown", old: "--broken" };
 
 export class Stage {
-  constructor(canvas, cast) {
+  // A plain stage leaves out what a beginner need not read: kinds of messages, ballots and log indexes.
+  constructor(canvas, cast, { isPlain = false } = {}) {
     this.canvas = canvas;
     this.context = canvas.getContext("2d");
     this.cast = cast;
+    this.isPlain = isPlain;
     this.readColours();
     this.fit();
   }
 
   readColours() {
+    this.drawn = null;
     const style = getComputedStyle(this.canvas);
     this.colours = Object.fromEntries(
       ["--ink", "--muted", "--line", "--card", "--ground", "--held", "--broken", "--ok", "--failed", "--unknown", "--p99", "--event", "--exceeded", "--fault"]
@@ -24,14 +27,15 @@ export class Stage {
   fit() {
     const { canvas, cast } = this;
     const scale = devicePixelRatio || 1;
+    this.drawn = null;
     this.width = canvas.clientWidth || canvas.width;
     this.height = canvas.clientHeight || canvas.height;
     canvas.width = Math.round(this.width * scale);
     canvas.height = Math.round(this.height * scale);
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
-    Object.assign(this, arrange(cast, this.width, this.height));
-    this.radius = Math.max(7, Math.min(24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
-    this.clientRadius = Math.max(3, Math.min(9, this.room * 4.2 / Math.max(cast.clients.length, 8)));
+    Object.assign(this, arrange(cast, this.width, this.height, this.isPlain ? 1.7 : undefined));
+    this.radius = Math.max(7, Math.min(24, this.isPlain ? this.height / 11 : 24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
+    this.clientRadius = Math.max(3, Math.min(this.isPlain ? Math.max(8, Math.min(12, this.height / 19)) : 9, this.room * 4.2 / Math.max(cast.clients.length, 8)));
   }
 
   // The host at a point, if any.
@@ -61,7 +65,15 @@ export class Stage {
     return this.links ?? (nodes.length <= 9 ? nodes.flatMap((_, one) => nodes.slice(one + 1).map((_, place) => [one, one + 1 + place])) : []);
   }
 
-  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, selected, link }
+  // Whether it must be drawn, given all that its scene depends on. A stage that stands still costs nothing.
+  isStale(...causes) {
+    if (this.canvas.clientWidth > 0 && (this.canvas.clientWidth !== this.width || this.canvas.clientHeight !== this.height)) this.fit();
+    const isSame = this.drawn?.every((cause, place) => cause === causes[place]);
+    this.drawn = causes;
+    return !isSame;
+  }
+
+  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, liars, leases, says, selected, link }
   draw(scene) {
     this.scene = scene;
     const { context: pen, colours, cast } = this;
@@ -72,6 +84,8 @@ export class Stage {
     for (const host of cast.clients) this.client(host, scene);
     for (const host of cast.nodes) this.node(host, scene);
     if (scene.clocks && this.radius >= 12) for (const host of cast.nodes) this.clock(host, scene.time, scene.clocks(host));
+    for (const [host, left] of scene.leases ?? []) if (left > 0) this.lease(host, left);
+    for (const [host, words] of scene.says ?? []) this.bubble(host, words);
     if (scene.link) {
       pen.strokeStyle = colours["--broken"];
       pen.setLineDash([5, 5]);
@@ -122,7 +136,11 @@ export class Stage {
 
   messages({ time, messages, names }) {
     const { context: pen, colours, places } = this;
-    let shown = 0;
+    const labels = [];
+
+    // A name is left out where it would cover a host, the words above one, or another name.
+    const isFree = (x, y, width) => !labels.some(([left, top, size]) => Math.abs(top - y) < 12 && x < left + size && left < x + width)
+      && ![...places.values()].some(([left, top]) => Math.abs(top - y - 8) < this.radius + 20 && x < left + this.radius && left - this.radius < x + width);
     for (const [sent, arrived, from, to, name, isLost] of messages) {
       if (sent > time) break;
       const end = arrived < 0 ? sent + 1 : arrived;
@@ -131,15 +149,17 @@ export class Stage {
       if (!start || !goal) continue;
       const way = end > sent ? (time - sent) / (end - sent) : 1;
       const [x, y] = [start[0] + (goal[0] - start[0]) * way, start[1] + (goal[1] - start[1]) * way];
-      pen.fillStyle = colours[isLost ? "--broken" : palette[name % palette.length]];
+      pen.fillStyle = colours[isLost ? "--broken" : this.isPlain ? "--ok" : palette[name % palette.length]];
       if (isLost) pen.fillText("×", x - 3, y + 4);
-      else if (name % (2 * palette.length) < palette.length) pen.fillRect(x - 2.5, y - 2.5, 5, 5);
+      else if (!this.isPlain && name % (2 * palette.length) < palette.length) pen.fillRect(x - 2.5, y - 2.5, 5, 5);
       else {
         pen.beginPath();
         pen.arc(x, y, 3, 0, 2 * Math.PI);
         pen.fill();
       }
-      if (++shown <= 12 && messages.length < 400 && this.width > 400) {
+      const width = 6.5 * (names[name]?.length ?? 0);
+      if (!this.isPlain && labels.length < 12 && messages.length < 400 && this.width > 400 && isFree(x + 6, y, width)) {
+        labels.push([x + 6, y, width]);
         pen.font = "10.5px system-ui, sans-serif";
         pen.fillText(names[name] ?? "", x + 6, y + 3);
       }
@@ -157,30 +177,31 @@ export class Stage {
     pen.fill();
     pen.globalAlpha = 1;
     if (selected === host) this.ring(x, y, this.clientRadius + 4);
-    if (this.clientRadius >= 8) this.text(host, x, y + 3, colours[pulse ? "--ground" : "--muted"], 9);
+    if (this.clientRadius >= 8) this.text(host, x, y + 3, pulse === "none" || pulse === "unknown" ? "#000" : colours[pulse ? "--ground" : "--muted"], this.clientRadius > 10 ? 11 : 9);
   }
 
-  node(host, { hosts, pulses, selected }) {
+  node(host, { hosts, pulses, liars, selected }) {
     const { context: pen, colours, radius } = this;
     const [x, y] = this.places.get(host);
-    const { up = false, leads = null, index = 0 } = hosts.get(host) ?? {};
+    const { up = false, leads = null, index: decided = 0 } = hosts.get(host) ?? {};
+    const [index, lies] = [this.isPlain ? 0 : decided, up && liars?.includes(host)];
     pen.beginPath();
     pen.arc(x, y, radius, 0, 2 * Math.PI);
-    pen.fillStyle = colours["--card"];
+    pen.fillStyle = colours[lies ? "--broken" : "--card"];
     pen.fill();
     pen.lineWidth = leads ? 4 : 2;
     pen.strokeStyle = up ? colours[leads ? "--held" : "--ink"] : colours["--broken"];
     pen.setLineDash(up ? [] : [4, 4]);
     pen.stroke();
     pen.setLineDash([]);
-    if (selected === host) this.ring(x, y, radius + 6);
+    if (selected === host && !this.isPlain) this.ring(x, y, radius + 6);
     const pulse = pulses.get(host);
     if (radius < 12) return;
-    this.text(host, x, y + (index > 0 ? 0 : 4), colours[up ? "--ink" : "--broken"], 13);
-    if (index > 0) this.text(index.toLocaleString("en"), x, y + 13, colours["--muted"], 9.5);
-    if (leads && up) this.text(this.width < 500 ? "leader" : leads.replace("becomes ", ""), x, y - radius - 6, colours["--held"], 11);
-    if (!up) this.text("down", x, y - radius - 6, colours["--broken"], 11);
-    if (pulse) {
+    this.text(host, x, y + (index > 0 ? 0 : 4), colours[lies ? "--card" : up ? "--ink" : "--broken"], 13);
+    if (index > 0) this.text(index.toLocaleString("en"), x, y + 13, colours[lies ? "--card" : "--muted"], 9.5);
+    const role = !up ? "down" : lies ? leads ? "lying leader" : "liar" : leads && (this.isPlain || this.width < 500 ? "leader" : leads.replace("becomes ", ""));
+    if (role) this.text(role, x, y - radius - (this.scene.leases ? 13 : 6), colours[up && !lies ? "--held" : "--broken"], this.isPlain && radius > 18 ? 13 : 11);
+    if (pulse && !this.isPlain) {
       pen.fillStyle = colours[results[pulse]];
       pen.fillRect(x + radius - 2, y - radius, 6, 6);
     }
@@ -200,6 +221,34 @@ export class Stage {
     pen.stroke();
     this.line([x, y], [x + (size - 1) * Math.sin(angle), y - (size - 1) * Math.cos(angle)]);
     if (Math.abs(ahead) >= 0.05) this.text(`clock ${Math.abs(ahead).toFixed(1)} s ${ahead > 0 ? "ahead" : "behind"}`, left, top + radius + 21, colour, 11);
+  }
+
+  // What is left of a lease, from 0 to 1, as an arc around its holder. It is made of lines, which a saved picture has too.
+  lease(host, left) {
+    const { context: pen, colours, radius } = this;
+    const [x, y] = this.places.get(host);
+    pen.beginPath();
+    for (let step = 0; step <= 40; step++) {
+      const angle = 2 * Math.PI * left * step / 40;
+      pen[step === 0 ? "moveTo" : "lineTo"](x + (radius + 7) * Math.sin(angle), y - (radius + 7) * Math.cos(angle));
+    }
+    [pen.strokeStyle, pen.lineWidth] = [colours["--p99"], 5];
+    pen.stroke();
+  }
+
+  // A few words of a host, on the side that looks away from the middle. If there is no room, they stand above it.
+  bubble(host, { text, isWrong }) {
+    const { context: pen, colours, width } = this;
+    const [x, y] = this.places.get(host);
+    const [size, gap] = [width < 500 ? 12 : 15, (host[0] === "c" ? this.clientRadius : this.radius) + 5];
+    const [wide, high] = [0.6 * size * text.length + 12, size + 9];
+    const beside = x < width / 2 - 1 ? x - gap - wide : x + gap;
+    const fits = beside >= 0 && beside + wide <= width;
+    const left = Math.max(0, Math.min(width - wide, fits ? beside : x - wide / 2));
+    const top = Math.max(0, Math.min(this.height - high, fits ? y - high / 2 : y - gap - high));
+    pen.fillStyle = colours[isWrong ? "--broken" : "--ink"];
+    pen.fillRect(left, top, wide, high);
+    this.text(text, left + wide / 2, top + size + 1.5, colours["--card"], size);
   }
 
   ring(x, y, radius) {

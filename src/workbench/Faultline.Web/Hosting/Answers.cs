@@ -75,8 +75,9 @@ internal static class Answers
 
     public static JsonObject Object<T>(T value, JsonTypeInfo<T> type) => JsonSerializer.SerializeToNode(value, type)!.AsObject();
 
+    /// <summary>The first <see cref="MaxLines"/> lines of a text that nodes or programs may have written.</summary>
     public static JsonArray Lines(IEnumerable<string> lines) =>
-        new([.. lines.Take(MaxLines).Select(static line => (JsonNode)JsonValue.Create(line))]);
+        new([.. lines.Take(MaxLines).Select(static line => (JsonNode)JsonValue.Create(Printable.Lines(line)))]);
 
     private static Func<HttpContext, Task> AsJson(Func<HttpContext, Task<JsonObject>> answer) => async context =>
     {

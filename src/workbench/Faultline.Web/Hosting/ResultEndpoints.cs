@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Faultline.Reports;
 using Faultline.Web.Runs;
 using Faultline.Workbench;
-using Faultline.Workbench.Cap;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Mining;
 using Faultline.Workbench.Objectives;
@@ -23,7 +22,9 @@ internal sealed class ResultEndpoints(RunShelf runs)
         app.GetJson("/runs/{run}/chat", async context => ChatJson.Of(await runs.Of(context).Outcome.ConfigureAwait(false)) ?? []);
         app.GetJson("/runs/{run}/blocks", BlocksAsync);
         app.GetJson("/runs/{run}/objectives", ObjectivesAsync);
-        GetResult("answers", static (context, run) => context.WriteJsonAsync(output => FramesJson.Write(output, ClientAnswer.From(run))));
+        app.GetJson("/runs/{run}/replies", context => WatchAsync(context, static () => new ReplyWatch()));
+        app.GetJson("/runs/{run}/heard", context => WatchAsync(context, () => new HearingWatch(context.Text("by"))));
+        GetResult("answers", static (context, run) => context.WriteJsonAsync(json => AnswersJson.Write(json, run)));
         GetResult("report.html", ReportAsync);
         GetResult("run.json", static (context, run) => context.FileAsync("run.json", RunFile.From(run).ToJson()));
         GetResult("scenario.yaml", ScenarioAsync);
@@ -49,6 +50,13 @@ internal sealed class ResultEndpoints(RunShelf runs)
         return run.Outcome.IsCompleted
             ? OutcomeJson.Of(await run.Outcome.ConfigureAwait(false))
             : new JsonObject { ["progress"] = run.Progress };
+    }
+
+    private Task<JsonObject> WatchAsync(HttpContext context, Func<MessageWatch> create)
+    {
+        var setup = runs.Of(context).Setup;
+        if (setup.HasPrograms) throw new BadInputException("Only runs of simulated nodes can show this.");
+        return Task.Run(() => Runner.Observe(setup, _ => create(), context.RequestAborted).ToJson());
     }
 
     private async Task<JsonObject> BlocksAsync(HttpContext context)

@@ -30,7 +30,7 @@ internal sealed class StartEndpoints(RunShelf runs)
     private async Task<JsonObject> StartAsync(HttpContext context)
     {
         const string name = "this run";
-        var text = await context.BodyAsync().ConfigureAwait(false);
+        var (text, load) = ListedLoad.Split(await context.BodyAsync().ConfigureAwait(false));
         try
         {
             var scenario = Scenario.Parse(context.Request.Query.ContainsKey("fit") ? OtherSystem.Fit(text) : text, name);
@@ -38,7 +38,7 @@ internal sealed class StartEndpoints(RunShelf runs)
             // Faults that are added by hand must not change who takes part.
             var script = context.Request.Query["operations"] is [{ } shrunk] ? runs.Find(shrunk).Setup.Script : null;
             var setup = RunSetup.Create(RunSetup.WithFixedMembers(scenario.Settings), scenario.Plan, script);
-            return Started(context, setup);
+            return Started(context, load?.In(setup, context.RequestAborted) ?? setup);
         }
         catch (BadInputException error) when (error.Message.StartsWith($"{name}, line ", StringComparison.Ordinal))
         {
@@ -129,10 +129,12 @@ internal sealed class StartEndpoints(RunShelf runs)
             ["start"] = fault.Start.TotalSeconds,
             ["end"] = fault.Forever ? setup.Settings.Duration.TotalSeconds : fault.End.TotalSeconds,
             ["clocks"] = fault is ClockJumpFault or ClockDriftFault ? Names(((HostFault)fault).Nodes) : null,
+            ["liars"] = Names(fault.Liars),
             ["jump"] = (fault as ClockJumpFault)?.Jump.TotalSeconds,
             ["drift"] = (fault as ClockDriftFault)?.PerMillion / 1e6,
         })]),
     };
 
-    private static JsonArray Names(IEnumerable<NodeId> hosts) => Answers.Lines(hosts.Select(static host => host.ToString()));
+    private static JsonArray Names(IEnumerable<NodeId> hosts) =>
+        new([.. hosts.Select(static host => (JsonNode)host.ToString())]);
 }

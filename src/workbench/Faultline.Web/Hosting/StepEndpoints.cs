@@ -24,9 +24,13 @@ internal sealed class StepEndpoints(RunShelf runs)
     /// </summary>
     private const int MaxCompared = 10_000_000;
 
+    /// <summary>The number of moments at which a fact of the nodes is read.</summary>
+    private const int FactSamples = 300;
+
     public void Map(IEndpointRouteBuilder app)
     {
         app.GetJson("/runs/{run}/hosts/{host}", HostAsync);
+        app.GetJson("/runs/{run}/facts", FactsAsync);
         app.Get("/runs/{run}/moment", MomentAsync);
         app.GetJson("/runs/{run}/step", StepAsync);
         app.GetJson("/runs/{run}/find", FindAsync);
@@ -49,6 +53,27 @@ internal sealed class StepEndpoints(RunShelf runs)
                 $"{file.Name}: {file.Durable.Length:N0} bytes durable, {file.UnsyncedBytes:N0} bytes not synced"))),
             ["pending"] = Answers.Lines(stepper.Pending.Where(item => item.Host == host)
                 .Select(static item => $"{Duration.Format(item.Time)} {item.What}")),
+        }, context.RequestAborted);
+    }
+
+    /// <summary>One fact of all nodes, such as their lease, over a span of time.</summary>
+    private Task<JsonObject> FactsAsync(HttpContext context)
+    {
+        var (name, from, until) = (context.Text("name"), context.Time("from"), context.Time("until"));
+        if (until < from) throw new BadInputException("A part of a run must end after its start.");
+        return runs.Of(context).LookAsync(from, stepper =>
+        {
+            var samples = new JsonArray();
+            for (var sample = 0; sample <= FactSamples; sample++)
+            {
+                var time = from + ((until - from) * sample / FactSamples);
+                stepper.GoTo(time, context.RequestAborted);
+                var values = stepper.Setup.Hosts.Nodes
+                    .Select(node => stepper.FactsOf(node).FirstOrDefault(fact => fact.Name == name).Value ?? "");
+                samples.Add((JsonNode)new JsonArray(time.TotalSeconds, Answers.Lines(values)));
+            }
+
+            return new JsonObject { ["samples"] = samples };
         }, context.RequestAborted);
     }
 

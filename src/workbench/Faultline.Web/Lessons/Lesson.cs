@@ -5,6 +5,8 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
+using Faultline.Workbench;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Web.Lessons;
 
@@ -15,15 +17,32 @@ namespace Faultline.Web.Lessons;
 /// <param name="Choices">The possible predictions.</param>
 /// <param name="Steps">The steps for the reader.</param>
 /// <param name="Runs">The prepared runs.</param>
-/// <param name="Answer">The answer.</param>
+/// <param name="Answer">The answer. Its figures are names in braces, which the pages fill in from the runs.</param>
 /// <param name="Page">A page made for this lesson; null for none.</param>
 /// <param name="LastPage">A page that follows the runs; null for none.</param>
-internal sealed record Lesson(
+/// <param name="Controls">The controls and faults that it needs; its pages hide all others. Null for none.</param>
+/// <param name="View">The name of the picture that shows its point; null if the stage is enough.</param>
+/// <param name="Titles">The titles of two runs side by side; null for none.</param>
+/// <param name="Terms">The words that its pictures use beside those of its texts.</param>
+internal sealed partial record Lesson(
     int Number, string Title, string Question, IReadOnlyList<LessonChoice> Choices, IReadOnlyList<LessonStep> Steps,
-    IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null, LessonPage? LastPage = null)
+    IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null, LessonPage? LastPage = null,
+    IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null, string Terms = "")
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
     public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);
+
+    /// <summary>The sentences of the answer. One with a figure is shown once a run has given it.</summary>
+    public IEnumerable<string> Sentences => SentenceEnd.Split(Answer);
+
+    /// <summary>The command that installs a program with which the lesson would go on; null if it lacks none.</summary>
+    public string? Lacks { get; private init; }
+
+    [GeneratedRegex(@"(?<=\.) ")]
+    private static partial Regex SentenceEnd { get; }
+
+    [GeneratedRegex(@"\{.+?\}")]
+    private static partial Regex Figure { get; }
 
     private static OrderedDictionary<string, string> Glossary { get; } =
         Read("words.json", LessonJson.Default.OrderedDictionaryStringString);
@@ -33,12 +52,9 @@ internal sealed record Lesson(
     {
         get
         {
-            var stage = Page is not null ? "node seed"
-                : Runs[0].Change is not null ? "node client leader operation held latency median"
-                : "node client leader ballot operation fault guarantee held linearizable seed latency median p99";
             var text = string.Join(' ', [
-                Title, Question, Answer, stage, .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"),
-                .. Steps.Select(static step => step.Text), .. Runs.Select(static run => $"{run.Scenario} {run.Change}"),
+                Title, Question, Figure.Replace(Answer, ""), Terms, .. Titles ?? [],
+                .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"), .. Steps.Select(static step => step.Text),
             ]);
             return Glossary.Where(word => Regex.IsMatch(text, $@"\b{word.Key}(s|es|d|ed|r|rs)?\b", RegexOptions.IgnoreCase));
         }
@@ -60,9 +76,37 @@ internal sealed record Lesson(
     /// <summary>The next lesson; null for the last one.</summary>
     public Lesson? Next => All.FirstOrDefault(lesson => lesson.Number == Number + 1);
 
-    /// <summary>Finds the lesson with a number, as an address has it; null if there is none.</summary>
+    /// <summary>Finds the lesson with a number of an address, as this machine can teach it; null if there is none.</summary>
     public static Lesson? Find(string? number) =>
-        All.FirstOrDefault(lesson => lesson.Number.ToString(CultureInfo.InvariantCulture) == number);
+        All.FirstOrDefault(lesson => lesson.Number.ToString(CultureInfo.InvariantCulture) == number)?.With(IsInstalled);
+
+    /// <summary>Keeps the runs and steps of the first real program that is installed, and leaves out the others.</summary>
+    public Lesson With(Func<string, bool> isInstalled)
+    {
+        string[] programs = [.. Runs.Select(static run => run.Needs).OfType<string>()];
+        if (programs.Length == 0) return this;
+        var kept = programs.FirstOrDefault(isInstalled);
+        return this with
+        {
+            Runs = [.. Runs.Where(run => run.Needs is null || run.Needs == kept)],
+            Steps = [.. Steps.Where(step => step.Needs is null || step.Needs == kept)],
+            Lacks = kept is null ? SystemRegistry.InstalledSummaries.FirstOrDefault(one => one.Name == programs[0])?.Install : null,
+        };
+    }
+
+    /// <summary>Whether this machine can run a system of real programs.</summary>
+    public static bool IsInstalled(string system)
+    {
+        try
+        {
+            RunSetup.Create(RunSetup.DefaultsOf(system));
+            return true;
+        }
+        catch (BadInputException)
+        {
+            return false;
+        }
+    }
 
     private static T Read<T>(string name, JsonTypeInfo<T> type)
     {
@@ -80,7 +124,9 @@ internal sealed record LessonChoice(string Text, string Reply);
 /// <param name="Text">What to do.</param>
 /// <param name="Done">Words such as <c>kv-paxos crash leader</c>.</param>
 /// <param name="Shows">What "Show me" opens; null for a step that needs no such link, also not in a saved page.</param>
-internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null);
+/// <param name="Needs">The installed system without which the step is left out; null for none.</param>
+/// <param name="IsLive">Whether a saved page leaves it out.</param>
+internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null, string? Needs = null, bool IsLive = false);
 
 /// <summary>A step that has been done: a prepared run with faults, or the lesson's own page with settings.</summary>
 /// <param name="Run">The name of the run.</param>
@@ -98,8 +144,10 @@ internal sealed record LessonPage(string Name, string Address);
 /// <param name="Speed">The power of ten of the playback speed.</param>
 /// <param name="Expect">The verdict on which the answer rests.</param>
 /// <param name="Change">The setting in which a second run beside it differs; null for no second run.</param>
+/// <param name="Needs">The installed system without which the run is left out; null for none.</param>
 internal sealed record PreparedRun(
-    string Name, JsonElement Scenario, double At = 0, double Speed = -2, string Expect = "held", JsonElement? Change = null)
+    string Name, JsonElement Scenario, double At = 0, double Speed = -2, string Expect = "held", JsonElement? Change = null,
+    string? Needs = null)
 {
     /// <summary>The address that opens it in a lesson; its fragment has the form that the page itself writes.</summary>
     /// <param name="query">The query, which names the lesson.</param>

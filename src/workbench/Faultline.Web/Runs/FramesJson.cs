@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using Faultline.Model.Operations;
-using Faultline.Workbench.Cap;
 using Faultline.Workbench.Stages;
 
 namespace Faultline.Web.Runs;
@@ -17,7 +16,7 @@ internal static class FramesJson
         output.WriteNumber("until", frames.Until.TotalSeconds);
         output.WriteBoolean("isLast", frames.IsLast);
         output.WriteNumber("leftOut", frames.MessagesLeftOut);
-        if (frames.Error is { } error) output.WriteString("error", error);
+        if (frames.Error is { } error) output.WriteString("error", Printable.Line(error));
 
         if (frames.Service is { } service)
         {
@@ -51,7 +50,7 @@ internal static class FramesJson
             operation.Text, operation.Index,
         ]);
         output.WriteStartArray("names");
-        foreach (var name in names.Keys) output.WriteStringValue(name);
+        foreach (var name in names.Keys) output.WriteStringValue(Printable.Line(name));
         output.WriteEndArray();
         output.WriteEndObject();
 
@@ -62,14 +61,8 @@ internal static class FramesJson
         }
     }
 
-    /// <summary>Writes the results of clients: for each operation its times, the node that answered, and the outcome.</summary>
-    public static void Write(Utf8JsonWriter output, IReadOnlyList<ClientAnswer> answers) => Write(output, answers, static answer =>
-    [
-        answer.Asked.TotalSeconds, answer.Answered?.TotalSeconds ?? -1, answer.Client.ToString(),
-        answer.Kind switch { AnswerKind.Good => "ok", AnswerKind.Outdated => "old", _ => "none" },
-    ]);
-
-    private static void Write<T>(Utf8JsonWriter output, IReadOnlyList<T> rows, Func<T, object?[]> cells)
+    /// <summary>Writes rows of values. Texts may come from nodes and programs, so none keeps a control character.</summary>
+    public static void Write<T>(Utf8JsonWriter output, IReadOnlyList<T> rows, Func<T, object?[]> cells)
     {
         output.WriteStartArray();
         foreach (var row in rows)
@@ -80,7 +73,7 @@ internal static class FramesJson
                 if (cell is bool truth) output.WriteBooleanValue(truth);
                 else if (cell is double number) output.WriteNumberValue(number);
                 else if (cell is int or long) output.WriteNumberValue(Convert.ToInt64(cell, CultureInfo.InvariantCulture));
-                else output.WriteStringValue((string?)cell);
+                else output.WriteStringValue(cell is null ? null : Printable.Line((string)cell));
             }
 
             output.WriteEndArray();

@@ -1,0 +1,80 @@
+// Leads through the run of a lesson: tells its events, shows the lesson's own picture, and finds the figures of its answer.
+import { answersOf, isSafe, pulsesOf } from "./answers.js";
+import { Ids } from "./bits.js";
+import { Leases } from "./leases.js";
+import { did, found, lesson } from "./lesson.js";
+import { Loss } from "./loss.js";
+import { Majority } from "./majority.js";
+import { $, span } from "./page.js";
+import { Story, crowdEventsOf, failureEventOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf } from "./story.js";
+import { Votes } from "./votes.js";
+
+// A view is made with its element and the run. Its draw(scene) may give more for the stage, and its events replace those of clients.
+const views = { ids: Ids, leases: Leases, loss: Loss, majority: Majority, votes: Votes };
+
+// What a lesson is told about each action: the system and its options.
+export const about = run => [run.system, ...Object.entries(run.scenario.options ?? {}).map(option => option.join("="))];
+
+export class Guide {
+  static async open(run, outcome) {
+    const View = views[lesson.view];
+    const [answers, loaded] = await Promise.all([answersOf(run), View?.load?.(run)]);
+    return () => new Guide({ run, outcome, answers }, View, loaded);
+  }
+
+  constructor(shown, View, loaded) {
+    const { run, outcome, answers } = shown;
+    Object.assign(this, shown, { isListed: run.hasScript || "script" in (run.scenario.options ?? {}) });
+    $("#view").hidden = !View;
+    this.view = View && new View($("#view"), shown, loaded);
+    const own = this.view?.events ?? (this.isListed ? operationEventsOf(answers) : crowdEventsOf(run, answers));
+    const failure = own.some(event => event.isWrong) ? null : failureEventOf(outcome);
+    const leaders = this.view?.hidesLeaders ? [] : leaderEventsOf(run, outcome);
+    this.story = new Story($("#story"), [...faultEventsOf(run), ...leaders, ...own, ...failure ? [failure] : []], 3);
+    this.wrong = this.story.events.find(event => event.isWrong);
+    found(run.system, this.isListed ? this.listedFigures() : this.crowdFigures());
+  }
+
+  crowdFigures() {
+    const waits = waitsOf(this.run, this.answers);
+    return waits.length > 0 ? { pause: waitOf(this.run, waits[0]), longest: waitOf(this.run, longestOf(waits)) } : {};
+  }
+
+  // The first wrong read, or else the last one, and the write that it should have returned.
+  listedFigures() {
+    const { run, answers } = this;
+    const list = answers.findLast(one => one.what === "list" && one.isAnswered);
+    const reads = answers.filter(one => one.what === "read" && one.isAnswered);
+    const read = reads.find(({ kind }) => kind === "old") ?? (run.hasPrograms ? null : reads.at(-1));
+    const write = answers.findLast(one => one.what === "write" && one.isAnswered && one.ended <= read?.asked);
+    return {
+      ...write && { read: `"${read.value}"`, write: `"${write.value}"`, slowest: span(write.ended - write.asked) },
+      ...list && { lost: list.value },
+    };
+  }
+
+  // Gives the scene with what the lesson adds to it.
+  draw(scene) {
+    const { run, outcome, answers } = this;
+    for (const { tag, isWrong } of this.story.draw(scene.time)) {
+      if (tag) did(...about(run), tag, isSafe(outcome) ? "safe" : "");
+      if (isWrong) did(...about(run), "wrong");
+    }
+    const told = { ...scene, pulses: pulsesOf(answers, scene.time), says: this.isListed ? this.says(scene.time) : null };
+    return { ...told, ...this.view?.draw(told) };
+  }
+
+  // What each client has last asked or got.
+  says(time) {
+    const says = new Map();
+    for (const { asked, ended, client, kind, isAnswered, what, value } of this.answers) {
+      if (asked > time) break;
+      if (!what || says.get(client)?.isOpen) continue;
+      const isOpen = ended > time + 1e-6;
+      const [asking, answered] = { read: ["reads", `read "${value}"`], list: ["lists", `${value} missing`] }[what] ?? [`writes "${value}"`, `wrote "${value}"`];
+      const text = isOpen ? `${asking} ...` : isAnswered ? answered : "no answer";
+      if (!isOpen || asked < time - 0.05 || !says.has(client)) says.set(client, { text, isOpen, isWrong: !isOpen && kind === "old" });
+    }
+    return says;
+  }
+}
