@@ -17,11 +17,10 @@ public sealed class ServerTests : IDisposable
     private static string User => Environment.IsPrivilegedProcess ? "setpriv --reuid=postgres --regid=postgres --clear-groups" : "";
 
     [Theory]
-    [InlineData("redis", DiskModel.Posix, 20)]
+    [InlineData("redis", DiskModel.Xfs, 20)]
     [InlineData("postgres", DiskModel.Ext4, 10)]
     [InlineData("redis", DiskModel.Ext4, 200, Explicit = true)]
     [InlineData("redis", DiskModel.Xfs, 200, Explicit = true)]
-    [InlineData("redis", DiskModel.Posix, 200, Explicit = true)]
     [InlineData("postgres", DiskModel.Ext4, 200, Explicit = true)]
     [InlineData("postgres", DiskModel.Xfs, 200, Explicit = true)]
     [InlineData("postgres", DiskModel.Posix, 200, Explicit = true)]
@@ -34,6 +33,24 @@ public sealed class ServerTests : IDisposable
         Assert.True(result.Exits.Count == 0, $"{string.Join(", ", result.Exits)} after {Latest(result)}");
         Assert.Null(FirstLoss(lines));
         Assert.InRange(lines.Count(static line => line.StartsWith("found", StringComparison.Ordinal)), losses, int.MaxValue);
+    }
+
+    /// <summary>It creates a log, names it in its manifest, and only then syncs their folder. Linux keeps that order.</summary>
+    [Theory]
+    [InlineData(DiskModel.Posix, true)]
+    [InlineData(DiskModel.Xfs, false)]
+    public void Redis_needs_changes_of_names_in_their_order(DiskModel model, bool fails)
+    {
+        var loss = new PowerLossFault
+        {
+            Start = Second,
+            End = 5 * Second,
+            Nodes = Struck,
+            When = new Moment { Event = Moment.Sync, Type = "/tmp/appendonlydir" },
+            Keeps = Survivors.Newest,
+        };
+
+        Assert.Equal(fails, Run(Redis(), model, [loss], client: Counter("redis")).Result.Exits.Count > 0);
     }
 
     [Theory]
