@@ -164,7 +164,7 @@ internal static class DiskCalls
         var (machine, host) = (thread.Machine, thread.Process.Host);
         var syncs = host.Disk is { } disk ? parts.ConvertAll(disk.BeginSync) : [];
         machine.At(host.Host.Disk.Sync(machine.Now / Machine.Tick) * Machine.Tick, () =>
-            ended(syncs.Count(sync => host.Disk!.EndSync(sync.Sync, sync.Fails, (thread.Process, fd))) > 0));
+            ended(syncs.ConvertAll(sync => host.Disk!.EndSync(sync.Sync, sync.Fails, (thread.Process, fd))).Contains(true)));
     }
 
     /// <summary>Leaves a call to the kernel, and follows it only for the times of files.</summary>
