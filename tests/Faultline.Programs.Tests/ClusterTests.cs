@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Faultline.Model.Nodes;
 using Faultline.Model.Randomness;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 
 namespace Faultline.Programs.Tests;
@@ -108,7 +109,7 @@ public sealed class ClusterTests
         // The second fault goes on when the run ends.
         var plan = new FaultPlan(
         [
-            new PowerLossFault { Start = 5 * Second, End = 6 * Second, Nodes = struck },
+            new PowerLossFault { Start = 5 * Second, End = 6 * Second, Nodes = struck, Keeps = Survivors.Nothing },
             new CrashFault { Start = 10 * Second, End = 30 * Second, Nodes = struck },
         ]);
         string[] Starts(ulong seed)
@@ -134,9 +135,7 @@ public sealed class ClusterTests
 
         Assert.Equal(runs[0], runs[1]);
         Assert.All(runs, static lines => Assert.Equal("sizes 0 0 False", lines[0]));
-        Assert.All(runs, static lines => Assert.StartsWith("sizes 1000 ", lines[1], StringComparison.Ordinal));
-        Assert.NotEqual(runs[0][1], runs[2][1]);
-        Assert.All(runs, static lines => Assert.EndsWith(" True", lines[1], StringComparison.Ordinal));
+        Assert.All(runs, static lines => Assert.Equal("sizes 1000 0 True", lines[1]));
     }
 
     /// <summary>Gets the time that the server's clock showed, since the run began.</summary>

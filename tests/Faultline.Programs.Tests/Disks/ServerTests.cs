@@ -111,11 +111,13 @@ public sealed class ServerTests : IDisposable
     private static ProgramOptions Counter(string kind) => Shell($"exec /usr/bin/python3 {PathOf("counter.py")} {kind}");
 
     /// <summary>Redis refuses a log whose end is damaged, and its manual advises the repair.</summary>
+    /// <remarks>The folder is made for it, so that its name is durable under each model.</remarks>
     private static ProgramOptions Redis()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/redis-server"), "Redis is not installed");
         return Shell("""
             cd /tmp; exec >&2; [ ! -d appendonlydir ] || echo y | redis-check-aof --fix appendonlydir/appendonly.aof.manifest
+            mkdir -p appendonlydir; sync .
             exec redis-server --port 7000 --protected-mode no --save "" --appendonly yes --appendfsync always
             """);
     }
