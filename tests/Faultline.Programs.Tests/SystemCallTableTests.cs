@@ -57,7 +57,9 @@ public sealed partial class SystemCallTableTests
             static row => row.Arm64);
     }
 
-    /// <summary>Each call of a header must have a row. Only rows for newer calls may be missing in the header.</summary>
+    /// <summary>
+    /// Each call of a header must have a row. Only rows for newer calls may be missing in the header.
+    /// </summary>
     private static void AssertSame(Dictionary<string, int> header, Func<SystemCallRow, int?> column) => Assert.Equal(
         header.Select(static pair => $"{pair.Key} {pair.Value}").Order(StringComparer.Ordinal),
         Rows.Where(row => column(row) <= header.Values.Max()).Select(row => $"{row.Call} {column(row)}")

@@ -25,7 +25,9 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     /// </summary>
     public string? RemedyForNamespaces { get; init; }
 
-    /// <summary>Gets whether programs can only read in the present folder, because the kernel allows no layer for changes there.</summary>
+    /// <summary>
+    /// Gets whether programs can only read in the present folder, because the kernel allows no layer for changes there.
+    /// </summary>
     public bool IsFolderReadOnly { get; init; }
 
     private static MachineCheck Examine()
@@ -65,7 +67,8 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     {
         using var sandbox = create();
         var kernel = sandbox as KernelSandbox;
-        if (kernel?.IsReadOnly("/var/tmp") == true) throw new ProgramException("the kernel allows no layers for changes");
+        if (kernel?.IsReadOnly("/var/tmp") == true)
+            throw new ProgramException("the kernel allows no layers for changes");
         var shell = sandbox.Start("/bin/sh", new ProgramOptions("sh") { Folder = "/" });
         return new MachineCheck(null, ProcessorReadings.ShowsCounter(shell))
         {

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Faultline.Programs;
 
-/// <summary>How many processors the programs of a host believe to have. One thread runs at a time in any case.</summary>
+/// <summary>
+/// How many processors the programs of a host believe to have. One thread runs at a time in any case.
+/// </summary>
 public sealed record ProcessorCount
 {
     /// <summary>The most processors that a host can have.</summary>

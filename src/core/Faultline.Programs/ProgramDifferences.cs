@@ -8,15 +8,16 @@ public static class ProgramDifferences
 
     /// <summary>Gets one line for each item with its programs, and one for all that programs only probe for.</summary>
     /// <param name="differences">The differences.</param>
-    /// <param name="limit">The most lines besides that for probes. The last one then says how many are left out.</param>
+    /// <param name="limit">The most lines besides that for probes. The last then says how many are left out.</param>
     /// <returns>Lines such as <c>mount fails with EPERM (python3)</c>.</returns>
     public static IReadOnlyList<string> Describe(IReadOnlyList<ProgramDifference> differences, int limit = int.MaxValue)
     {
         var lines = differences.Where(static one => !one.IsProbe).GroupBy(static one => (one.What, one.Outcome))
-            .Select(static same => $"{same.Key.What} {same.Key.Outcome} ({List(same.Select(static one => one.Program))})")
+            .Select(static same =>
+                $"{same.Key.What} {same.Key.Outcome} ({List(same.Select(static one => one.Program))})")
             .ToList();
         if (lines.Count > limit)
-            lines = [.. lines[..(limit - 1)], FormattableString.Invariant($"{lines.Count - limit + 1} more: see --json")];
+            lines = [.. lines[..(limit - 1)], $"{lines.Count - limit + 1} more: see --json"];
         var probes = differences.Where(static one => one.IsProbe).Select(static one => one.What).Distinct().ToList();
         if (probes.Count > 0) lines.Add($"no {string.Join(", no ", probes)} (harmless)");
         return lines;

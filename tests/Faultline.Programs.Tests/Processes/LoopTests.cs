@@ -52,7 +52,8 @@ public sealed class LoopTests : IDisposable
               for (double x = 1; x < 2e8; x += 1.5) {}
             #ifdef __x86_64__
               asm volatile("1: subq $256, %0; jg 1b" : "+m"(*({ state.first = 5e10; &state.first; })));
-              asm volatile("1: subq $256, 8(%0, %1, 8); jg 1b" :: "r"(({ state.count[2] = 5e10; &state; })), "r"(2L) : "memory");
+              asm volatile("1: subq $256, 8(%0, %1, 8); jg 1b"
+                  :: "r"(({ state.count[2] = 5e10; &state; })), "r"(2L) : "memory");
               asm volatile("1: subq $256, %0; jg 1b" : "+m"(*({ own = 5e10; &own; })));
             #endif
             }
@@ -83,7 +84,8 @@ public sealed class LoopTests : IDisposable
 
         Assert.Equal("joined\n", output);
         Assert.Equal(["python3"], result.Unrepeatable);
-        Assert.Matches("""may not repeat: python3 on c1 \(thread \d+, "python3", at \S+\+0x[0-9a-f]+\)""", result.Warning);
+        Assert.Matches(
+            """may not repeat: python3 on c1 \(thread \d+, "python3", at \S+\+0x[0-9a-f]+\)""", result.Warning);
     }
 
     public void Dispose() => _compiler.Dispose();

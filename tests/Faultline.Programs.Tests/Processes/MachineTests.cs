@@ -90,6 +90,35 @@ public sealed class MachineTests : IDisposable
         Assert.Equal("cancelled 10 40 40 40 100 ", Simulated.Run(new ProgramOptions(program), faults: jump).Output);
     }
 
+    [Theory, Slow]
+    [InlineData(1, "1 1 1 1 1 0 0 1\n")]
+    [InlineData(5, "5 5 5 5 5 0-4 0,2-4 1d\n")]
+    [InlineData(40, "40 40 40 40 40 0-39 0,2-39 ff,fffffffd\n")]
+    public void Each_way_to_count_processors_gives_the_same_number(int count, string expected)
+    {
+        var program = Simulated.Python("""
+            import os, re
+            def find(path, pattern): return re.findall(pattern, open(path).read(), re.M)
+            print(len(os.sched_getaffinity(0)), os.cpu_count(), os.sysconf("SC_NPROCESSORS_CONF"), end=" ")
+            print(len(set(find("/proc/cpuinfo", "^processor.*"))), len(find("/proc/stat", r"^cpu\d+ ")), end=" ")
+            os.sched_setaffinity(0, os.sched_getaffinity(0) - {1})
+            print(*find("/sys/devices/system/cpu/online", ".+"),
+                *find("/proc/self/status", "^Cpus_allowed.*\t(.*)")[::-1])
+            """);
+
+        Assert.Equal(expected, Simulated.Run(program with { Processors = new(count) }).Output);
+    }
+
+    [Fact, Slow]
+    public void Seeds_draw_the_number_of_processors_from_a_range()
+    {
+        var program = new ProgramOptions("nproc") { Processors = new(2, 3) };
+
+        var seen = Enumerable.Range(1, 8).Select(seed => Simulated.Run(program, (ulong)seed).Output);
+
+        Assert.Equal(["2\n", "3\n"], seen.Distinct().Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("4", 4, 4)]
     [InlineData("1..64", 1, 64)]

@@ -17,7 +17,8 @@ public sealed class ProcessCaseTests : IDisposable
         var program = _compiler.Compile(File.ReadAllText(Path.Combine(Folder, subject + ".c")), "-I", Folder);
         var expected = Compiler.RunNatively(program);
         Assert.True(expected.Length > 0 && !expected.Contains("FAILED", StringComparison.Ordinal), expected);
-        var options = new ProgramOptions(program) { Environment = new Dictionary<string, string> { ["SIMULATED"] = "1" } };
+        var options =
+            new ProgramOptions(program) { Environment = new Dictionary<string, string> { ["SIMULATED"] = "1" } };
 
         foreach (var seed in (ulong[])[1, 2, 3])
         {

@@ -6,7 +6,8 @@ namespace Faultline.Programs.Tests.Processes;
 /// <summary>Runs one program, however it ends.</summary>
 internal static class Simulated
 {
-    public static (ProgramResult Result, string Output) Run(ProgramOptions program, ulong seed = 1, params Fault[] faults)
+    public static (ProgramResult Result, string Output) Run(
+        ProgramOptions program, ulong seed = 1, params Fault[] faults)
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
         var output = new StringBuilder();

@@ -20,10 +20,6 @@ internal static class FileCalls
     {
         var fd = thread.Int(0);
         if (thread.Process.Files[fd] is not { } file) return DiskCalls.Read(thread);
-
-        // The kernel has the signals.
-        if (file is SignalFile && file.Readiness != Readiness.Nothing) return Answer.Kernel;
-        if (file is SignalFile) return thread.OrWait(file, -EAGAIN);
         return Transfers.Read(thread, file, Buffers(thread), MessageFlags.None);
     }
 
@@ -121,19 +117,6 @@ internal static class FileCalls
             new EventCounter(thread.Machine, count, isSemaphore) { IsNonblocking = IsNonblocking(flags) });
     }
 
-    /// <summary>Answers <c>signalfd</c> and <c>signalfd4</c>.</summary>
-    public static Answer Signalfd(ProgramThread thread)
-    {
-        (_, ulong mask, _, ulong flags) = thread.Arguments;
-        var isNonblocking = thread.Call == SystemCall.signalfd4 && IsNonblocking(flags);
-        var (process, fd) = (thread.Process, (int)thread.RunInKernel());
-        if (fd < 0) return Answer.Done;
-        if (process.Files[fd] is not SignalFile file)
-            process.Files[fd] = file = new SignalFile(thread.Machine, process) { IsNonblocking = isNonblocking };
-        file.Signals = thread.Tracee.Read<ulong>(mask);
-        return Answer.Done;
-    }
-
     /// <summary>Programs then read and write, which is followed for the times of files and for power losses.</summary>
     public static Answer RefuseCopy(ProgramThread _) => -EINVAL;
 
@@ -174,9 +157,13 @@ internal static class FileCalls
         var path = thread.Tracee.ReadText(name);
         if (path is "/dev/urandom" or "/dev/random") return thread.Open(() => new RandomDevice(thread.Machine));
         if (OpenAgain(thread, path) is { } same) return thread.Open(() => same);
-        if (!FixedText.IsNeededFor(path))
+        ProcessorFiles.Observe(thread, path);
+        if (!FixedText.IsNeededFor(path) && !ProcessorFiles.Has(path))
             return thread.Machine.NamedPipes.Open(thread, folder, path, pathArgument + 1) ?? NameCalls.Open(thread);
-        if (thread.RunInKernel() is var fd and >= 0) FixedText.Replace(thread, (int)fd, path, name);
+        var fd = (int)thread.RunInKernel();
+        if (fd < 0) return Answer.Done;
+        FixedText.Replace(thread, fd, path, name);
+        ProcessorFiles.Correct(thread, fd, path);
         return Answer.Done;
     }
 

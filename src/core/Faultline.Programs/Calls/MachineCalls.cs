@@ -36,12 +36,15 @@ internal static class MachineCalls
     public static Answer Setrlimit(ProgramThread thread)
     {
         var first = thread.Call == SystemCall.prlimit64 ? 1 : 0;
-        if (thread.Int(first) == RLIMIT_CPU && thread.Tracee.TryRead(thread.Arguments[first + 1], out long limit) && limit >= 0)
+        if (thread.Int(first) == RLIMIT_CPU
+            && thread.Tracee.TryRead(thread.Arguments[first + 1], out long limit) && limit >= 0)
             thread.Differs(nameof(RLIMIT_CPU), "counts real processor time");
         return Answer.Kernel;
     }
 
-    /// <summary>With random addresses, the next program would not repeat. The emulated sandbox moves them itself.</summary>
+    /// <summary>
+    /// With random addresses, the next program would not repeat. The emulated sandbox moves them itself.
+    /// </summary>
     public static Answer Personality(ProgramThread thread)
     {
         if (thread.Sandbox is not KernelSandbox || (thread.Int(0) & ADDR_NO_RANDOMIZE) != 0) return Answer.Kernel;
@@ -80,7 +83,8 @@ internal static class MachineCalls
     {
         (ulong processor, ulong node) = thread.Arguments;
         var allowed = thread.Affinity;
-        for (var skipped = thread.OwnId % BitOperations.PopCount(allowed); skipped > 0; skipped--) allowed &= allowed - 1;
+        for (var skipped = thread.OwnId % BitOperations.PopCount(allowed); skipped > 0; skipped--)
+            allowed &= allowed - 1;
         thread.Tracee.Write(processor, BitOperations.TrailingZeroCount(allowed));
         thread.Tracee.Write(node, 0);
         return 0;

@@ -50,7 +50,8 @@ internal static class ProcessCalls
     public static Answer Execve(ProgramThread thread)
     {
         var path = thread.Tracee.ReadText(thread.Arguments[thread.Call == SystemCall.execve ? 0 : 1]);
-        thread.Process.NextName = Path.GetFileName(path != "" ? path : SandboxFiles.PathOf(thread.Tracee, thread.Int(0)));
+        thread.Process.NextName =
+            Path.GetFileName(path != "" ? path : SandboxFiles.PathOf(thread.Tracee, thread.Int(0)));
         return thread.Process.Threads.Count > 1 ? Answer.MayEndOthers : Answer.Kernel;
     }
 
@@ -102,7 +103,8 @@ internal static class ProcessCalls
     {
         (int option, ulong value) = thread.Arguments;
         if (option is PR_SET_TSC or PR_SET_SYSCALL_USER_DISPATCH)
-            return MachineCalls.Lack(thread, option == PR_SET_TSC ? nameof(PR_SET_TSC) : nameof(PR_SET_SYSCALL_USER_DISPATCH));
+            return MachineCalls.Lack(
+                thread, option == PR_SET_TSC ? nameof(PR_SET_TSC) : nameof(PR_SET_SYSCALL_USER_DISPATCH));
         if (option == PR_SET_CHILD_SUBREAPER) thread.Process.AdoptsOrphans = value != 0;
         return Answer.Kernel;
     }
@@ -127,7 +129,8 @@ internal static class ProcessCalls
     {
         if (child < 0) return Answer.Done;
         var (parent, id) = (thread.Process, (int)child);
-        var time = ProcessFamily.Find(thread, id)?.Process.ProcessorTime.Time ?? parent.EndedChildren.GetValueOrDefault(id);
+        var time = ProcessFamily.Find(thread, id)?.Process.ProcessorTime.Time
+            ?? parent.EndedChildren.GetValueOrDefault(id);
         if ((options & WNOWAIT) == 0 && parent.EndedChildren.Remove(id)) parent.ChildrenTime += time;
         thread.Tracee.Write(usage, new ClockCalls.Usage(TimeValue.Microseconds(time)));
         return Answer.Done;

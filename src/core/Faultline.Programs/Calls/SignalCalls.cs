@@ -9,7 +9,9 @@ namespace Faultline.Programs.Calls;
 internal static class SignalCalls
 {
     /// <summary>Answers <c>kill</c> and <c>rt_sigqueueinfo</c>.</summary>
-    /// <remarks>A number means a process, 0 the sender's group, -1 everybody, and less the group with that number.</remarks>
+    /// <remarks>
+    /// A number means a process, 0 the sender's group, -1 everybody, and less the group with that number.
+    /// </remarks>
     public static Answer Kill(ProgramThread thread)
     {
         (int target, int signal) = thread.Arguments;
@@ -89,7 +91,9 @@ internal static class SignalCalls
         Arrive(process);
     }
 
-    /// <summary>A process may have got signals. As in Linux, each is for the first thread that does not block it.</summary>
+    /// <summary>
+    /// A process may have got signals. As in Linux, each is for the first thread that does not block it.
+    /// </summary>
     /// <param name="process">The process.</param>
     /// <param name="receiver">The thread to which they were sent; null for the process.</param>
     public static void Arrive(ProgramProcess process, ProgramThread? receiver = null)
@@ -121,7 +125,8 @@ internal static class SignalCalls
 
     /// <returns>The signals that the thread takes.</returns>
     private static ulong Offer(ProgramThread thread, SignalMasks masks) =>
-        thread is { IsWaiting: true, Call: SystemCall.rt_sigtimedwait } && TryTakeAwaited(thread, masks) is var taken and > 0
+        thread is { IsWaiting: true, Call: SystemCall.rt_sigtimedwait }
+            && TryTakeAwaited(thread, masks) is var taken and > 0
             ? taken
             : Interruptions.Offer(thread, masks);
 
@@ -147,7 +152,8 @@ internal static class SignalCalls
     /// <param name="process">The process; null if it has ended or never existed, which the kernel tells apart.</param>
     /// <param name="signal">The signal.</param>
     /// <param name="receiver">The thread that is meant; null for any.</param>
-    private static Answer Send(ProgramThread sender, ProgramProcess? process, int signal, ProgramThread? receiver = null)
+    private static Answer Send(
+        ProgramThread sender, ProgramProcess? process, int signal, ProgramThread? receiver = null)
     {
         if (!Run(sender, process is null ? [] : [process], signal) || process is null) return Answer.Done;
         if (signal == SIGKILL) ThreadEnds.Reap([.. process.Threads]);

@@ -2,10 +2,14 @@ using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Reads times from programs as the kernel does: it refuses invalid ones, and very long ones never come.</summary>
+/// <summary>
+/// Reads times from programs as the kernel does: it refuses invalid ones, and very long ones never come.
+/// </summary>
 internal static class TimeArguments
 {
-    /// <summary>A time in nanoseconds, 95 years after the beginning of a run, from which on nothing is ever due.</summary>
+    /// <summary>
+    /// A time in nanoseconds, 95 years after the beginning of a run, from which on nothing is ever due.
+    /// </summary>
     public const long Never = 3_000_000_000 * Machine.Second;
 
     /// <summary>Leaves room for a date to be taken away and for the present to be added.</summary>

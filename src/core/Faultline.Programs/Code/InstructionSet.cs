@@ -31,7 +31,9 @@ internal abstract class InstructionSet
     /// <returns>Whether it is.</returns>
     public abstract bool TryAnswer(Tracee thread, Machine machine);
 
-    /// <summary>Reads the memory that the next instruction can change or compare without a register showing it.</summary>
+    /// <summary>
+    /// Reads the memory that the next instruction can change or compare without a register showing it.
+    /// </summary>
     public virtual ulong ReadOperand(Tracee thread) => 0;
 
     /// <summary>Gets what the simulated counter shows.</summary>

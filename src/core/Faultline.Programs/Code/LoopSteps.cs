@@ -38,7 +38,9 @@ internal sealed class LoopSteps
         return -1;
     }
 
-    /// <summary>Finds out whether rounds of a length change nothing. If so, goes to the same state wherever it began.</summary>
+    /// <summary>
+    /// Finds out whether rounds of a length change nothing. If so, goes to the same state wherever it began.
+    /// </summary>
     public LoopRound? FindIdleRound(int length)
     {
         var states = new ulong[length];
@@ -63,7 +65,9 @@ internal sealed class LoopSteps
         return new LoopRound(length, sum);
     }
 
-    /// <summary>Finds out whether the instructions repeat. If so, goes to the lowest of those that a round has least often.</summary>
+    /// <summary>
+    /// Finds out whether the instructions repeat. If so, goes to the lowest of those that a round has least often.
+    /// </summary>
     /// <returns>The number of instructions in a round; 0 if they do not repeat.</returns>
     public int GoToRarestInstruction(int longest)
     {
@@ -81,7 +85,8 @@ internal sealed class LoopSteps
 
         var length = addresses.Length - borders[^1];
         if (length > longest) return 0;
-        var goal = addresses.Take(length).CountBy(static address => address).Min(static one => (one.Value, one.Key)).Key;
+        var goal = addresses.Take(length).CountBy(static address => address)
+            .Min(static one => (one.Value, one.Key)).Key;
         for (var i = 0; i < length && _thread.Registers.Next != goal && TryStep(); i++) continue;
         return _thread.Registers.Next == goal ? length : 0;
     }
@@ -92,7 +97,8 @@ internal sealed class LoopSteps
         var vectors = stackalloc byte[VectorsSize];
         var block = new Block((ulong)vectors, VectorsSize);
         _thread.Order(PTRACE_GETREGSET, (void*)NT_PRFPREG, &block);
-        var registers = StableHash.Mix(StableHash.Of(Registers), StableHash.Of(new ReadOnlySpan<byte>(vectors, VectorsSize)));
+        var registers = StableHash.Mix(
+            StableHash.Of(Registers), StableHash.Of(new ReadOnlySpan<byte>(vectors, VectorsSize)));
         return StableHash.Mix(registers, InstructionSet.Own.ReadOperand(_thread));
     }
 

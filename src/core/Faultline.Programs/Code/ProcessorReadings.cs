@@ -98,7 +98,8 @@ internal sealed class ProcessorReadings(Machine machine)
         {
             var bytes = GC.AllocateUninitializedArray<byte>((int)Math.Min(code.Length, (ulong)Array.MaxLength));
             var length = thread.Tracee.Read(code.Address, bytes);
-            return InstructionSet.Own.Search(bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
+            return InstructionSet.Own.Search(
+                bytes.AsSpan(0, length), file is null ? null : new CodeLayout(file), (long)offset);
         }
     }
 

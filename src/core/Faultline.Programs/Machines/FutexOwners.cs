@@ -59,7 +59,9 @@ internal static class FutexOwners
         foreach (var thread in threads.Where(static thread => thread.Sandbox is EmulatedSandbox)) MarkLocks(thread);
     }
 
-    /// <summary>A thread has ended, or begun another program: the kernel has woken nobody who waits for its locks.</summary>
+    /// <summary>
+    /// A thread has ended, or begun another program: the kernel has woken nobody who waits for its locks.
+    /// </summary>
     public static void AfterEnd(ProgramThread owner)
     {
         foreach (var waiter in owner.Machine.Threads)

@@ -58,11 +58,12 @@ internal static class Interruptions
         WriteRest(thread);
 
         // This call sets a mask until the handler has begun, as the waiting one would have done.
-        if (mask == 0) tracee.Registers.Call = SystemCall.None;
-        else (tracee.Registers.Call, tracee.Registers.Arguments) = (SystemCall.rt_sigsuspend, CallArguments.Of([(long)mask, sizeof(ulong)]));
+        ref var registers = ref tracee.Registers;
+        registers.Call = mask == 0 ? SystemCall.None : SystemCall.rt_sigsuspend;
+        registers.Arguments = CallArguments.Of([(long)mask, sizeof(ulong)]);
         tracee.WriteRegisters();
         if (!tracee.FinishCall()) throw new ProgramException($"{thread.Process.Name} has disappeared");
-        (tracee.Registers.Call, tracee.Registers.Arguments, tracee.Registers.Result) = (thread.Call, thread.Arguments, result);
+        (registers.Call, registers.Arguments, registers.Result) = (thread.Call, thread.Arguments, result);
         tracee.WriteRegisters();
         var deadline = result == -ERESTARTNOHAND ? thread.Deadline : 0;
         thread.GoOn();

@@ -11,9 +11,9 @@ namespace Faultline.Programs.Machines;
 /// interruption does not matter, and the run repeats.
 /// </para>
 /// <para>
-/// Otherwise it computes, and nobody can tell whether that ends. After some seconds it has to give way, and from then on
-/// it computes in slices that take virtual time. If its instructions repeat, each slice ends at the same one. So only the
-/// number of rounds is chance, which most programs never show. The result says that the run may not repeat.
+/// Otherwise it computes, and nobody can tell whether that ends. After some seconds it has to give way, and from then
+/// on it computes in slices that take virtual time. If its instructions repeat, each slice ends at the same one. So
+/// only the number of rounds is chance, which most programs never show. The result says that the run may not repeat.
 /// </para>
 /// </remarks>
 internal sealed class LoopDetector(Machine machine)
@@ -30,7 +30,9 @@ internal sealed class LoopDetector(Machine machine)
     /// <summary>It also looks without a change: its loop may ask the kernel with calls that do not stop.</summary>
     private const long QuietPause = Machine.Second;
 
-    /// <summary>For how long a thread may compute: in a loop, in any way, and after it has had to give way once.</summary>
+    /// <summary>
+    /// For how long a thread may compute: in a loop, in any way, and after it has had to give way once.
+    /// </summary>
     private static readonly TimeSpan MaxInLoop = TimeSpan.FromSeconds(3), MaxComputing = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgain = TimeSpan.FromSeconds(0.1);
 
@@ -131,7 +133,8 @@ internal sealed class LoopDetector(Machine machine)
     {
         var (process, address) = (thread.Process, thread.Tracee.Registers.Next);
         var name = File.ReadAllText(thread.Tracee.ProcessFile("comm")).TrimEnd();
-        var place = MemoryRegion.Of(thread.Tracee).FirstOrDefault(one => one.Contains(address)) is { Path: ['/', ..] } code
+        var code = MemoryRegion.Of(thread.Tracee).FirstOrDefault(one => one.Contains(address));
+        var place = code is { Path: ['/', ..] }
             ? $"{Path.GetFileName(code.Path)}+0x{address - code.Memory.Address + code.Offset:x}"
             : $"0x{address:x}";
         return FormattableString.Invariant(

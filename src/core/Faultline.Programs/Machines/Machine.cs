@@ -42,6 +42,7 @@ internal sealed class Machine(World world, CallLog log)
     private readonly List<ProgramThread> _candidates = [];
     private int _threads;
     private ulong _memories;
+    private bool _hasLimit;
 
     /// <summary>Gets the virtual time since the run began, in nanoseconds.</summary>
     public long Now { get; set; }
@@ -118,6 +119,7 @@ internal sealed class Machine(World world, CallLog log)
     /// <returns>Why it ended.</returns>
     public ProgramEnd Run(ThreadRunner runner, long limit, Func<bool> isDone)
     {
+        _hasLimit = limit < TimeArguments.Never;
         while (true)
         {
             World.RunUntil(new TimeSpan(Now / Tick));
@@ -158,7 +160,8 @@ internal sealed class Machine(World world, CallLog log)
     }
 
     /// <summary>Gets whether anything could happen while a thread gives way.</summary>
-    public bool CanOthersRun(ProgramThread thread) => World.Events.Count > 0 || Runnable.Exists(other => other != thread);
+    public bool CanOthersRun(ProgramThread thread) =>
+        _hasLimit || World.Events.Count > 0 || Runnable.Exists(other => other != thread);
 
     /// <summary>Gets the time before which nothing happens but what the running thread does.</summary>
     public long AloneUntil => Runnable.Count > 1 ? Now : World.Events.Count > 0 ? World.Events.NextTime * Tick : long.MaxValue;

@@ -14,8 +14,9 @@ internal static class ProcessFamily
         [.. host.Machine.Threads.Select(static thread => thread.Process).Where(one => one.Host == host).Distinct()];
 
     /// <summary>Finds the thread that a caller means with a number, where 0 is itself; null if it has ended.</summary>
-    public static ProgramThread? Find(ProgramThread caller, int id) =>
-        id == 0 ? caller : caller.Machine.Threads.Find(one => one.OwnId == id && one.Process.Host == caller.Process.Host);
+    public static ProgramThread? Find(ProgramThread caller, int id) => id == 0
+        ? caller
+        : caller.Machine.Threads.Find(one => one.OwnId == id && one.Process.Host == caller.Process.Host);
 
     /// <summary>Threads of a process have ended, perhaps all.</summary>
     public static void AfterEndOfThreads(ProgramProcess process)
@@ -37,11 +38,14 @@ internal static class ProcessFamily
         SignalCalls.Arrive(process);
 
         // Children can have asked for a signal, and a stopped group that nobody can continue any more gets SIGHUP.
-        var hasStopped = others.Exists(static other => other.Threads.Exists(static one => one.State == RunState.Stopped));
+        var hasStopped =
+            others.Exists(static other => other.Threads.Exists(static one => one.State == RunState.Stopped));
         foreach (var other in hasStopped ? others : children) SignalCalls.Arrive(other);
     }
 
-    /// <summary>A stop signal has stopped a thread. The kernel stops the others as soon as they leave their calls.</summary>
+    /// <summary>
+    /// A stop signal has stopped a thread. The kernel stops the others as soon as they leave their calls.
+    /// </summary>
     public static void Stop(ProgramThread thread)
     {
         thread.Hold(RunState.Stopped);

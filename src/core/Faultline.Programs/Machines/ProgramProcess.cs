@@ -1,4 +1,3 @@
-using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Tracing;
 
@@ -27,7 +26,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets whether it becomes the parent of its descendants when their own parents end.</summary>
     public bool AdoptsOrphans { get; set; }
 
-    /// <summary>Gets or sets whether it has been continued after a stop, and the kernel has yet to tell its parent.</summary>
+    /// <summary>
+    /// Gets or sets whether it has been continued after a stop, and the kernel has yet to tell its parent.
+    /// </summary>
     public bool IsContinuing { get; set; }
 
     /// <summary>Gets the descriptors that become readable when it ends.</summary>

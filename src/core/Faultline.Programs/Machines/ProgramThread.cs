@@ -61,13 +61,19 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets when the present call gives up; 0 for never.</summary>
     public long Deadline { get; private set; }
 
-    /// <summary>Gets or sets whether the <see cref="Deadline"/> is a date, which comes sooner if the clock jumps ahead.</summary>
+    /// <summary>
+    /// Gets or sets whether the <see cref="Deadline"/> is a date, which comes sooner if the clock jumps ahead.
+    /// </summary>
     public bool FollowsDate { get; set; }
 
-    /// <summary>Gets or sets the deadline of a call that a stop has broken off, for its repetition; 0 for none.</summary>
+    /// <summary>
+    /// Gets or sets the deadline of a call that a stop has broken off, for its repetition; 0 for none.
+    /// </summary>
     public long KeptDeadline { get; set; }
 
-    /// <summary>Gets or sets how much the present call has moved in its tries so far: its result if a signal ends it.</summary>
+    /// <summary>
+    /// Gets or sets how much the present call has moved in its tries so far: its result if a signal ends it.
+    /// </summary>
     public long Transferred { get; set; }
 
     /// <summary>Gets the number of waits that have ended, which tells an outdated timer.</summary>
@@ -79,7 +85,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets whether a signal is meant for it, which must keep it from waiting.</summary>
     public bool IsSignalled { get; set; }
 
-    /// <summary>Gets or sets its end, if the kernel has told that while the tracer was waiting for another one.</summary>
+    /// <summary>
+    /// Gets or sets its end, if the kernel has told that while the tracer was waiting for another one.
+    /// </summary>
     public WaitStatus? EarlyEnd { get; set; }
 
     /// <summary>Gets or sets the address that the kernel clears when the thread ends, for those that join it.</summary>

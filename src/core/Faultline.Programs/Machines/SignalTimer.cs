@@ -4,7 +4,9 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>A timer that sends a signal (<c>timer_create</c>). While that is pending, it only counts overruns.</summary>
+/// <summary>
+/// A timer that sends a signal (<c>timer_create</c>). While that is pending, it only counts overruns.
+/// </summary>
 internal sealed class SignalTimer
 {
     private readonly ProgramProcess _process;
@@ -33,8 +35,8 @@ internal sealed class SignalTimer
     /// <summary>Gets how often it was due in vain while its last delivered signal was pending.</summary>
     public int Overruns => (int)Math.Min(int.MaxValue, IsPending ? _overruns.Before : _overruns.Last);
 
-    private bool IsPending =>
-        _hasSent && (SignalMasks.Read((Receiver ?? _process.Threads[0]).Tracee).Pending & Signals.Bit(_message.Signal)) != 0;
+    private bool IsPending => _hasSent
+        && (SignalMasks.Read((Receiver ?? _process.Threads[0]).Tracee).Pending & Signals.Bit(_message.Signal)) != 0;
 
     private unsafe void Fire(long times)
     {
@@ -55,5 +57,6 @@ internal sealed class SignalTimer
 
     /// <summary>The kernel's <c>siginfo_t</c> for a timer.</summary>
     [StructLayout(LayoutKind.Sequential, Size = Signals.InformationSize)]
-    private readonly record struct Message(int Signal, int Error, int Origin, int Padding, int Id, int Overruns, ulong Value);
+    private readonly record struct Message(
+        int Signal, int Error, int Origin, int Padding, int Id, int Overruns, ulong Value);
 }

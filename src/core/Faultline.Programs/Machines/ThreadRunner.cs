@@ -99,7 +99,8 @@ internal sealed class ThreadRunner : IDisposable
     private static List<ProgramThread> EndingWith(ProgramThread thread) =>
         thread.Call == SystemCall.exit ? [thread]
         : thread.Call == SystemCall.exit_group
-            || (thread.Signal != 0 && thread.Sandbox is EmulatedSandbox && SignalMasks.Read(thread.Tracee).IsFatal(thread.Signal))
+            || (thread.Signal != 0 && thread.Sandbox is EmulatedSandbox
+                && SignalMasks.Read(thread.Tracee).IsFatal(thread.Signal))
             ? thread.Process.Threads
         : [];
 

@@ -38,7 +38,9 @@ internal sealed unsafe class Watchdog : IDisposable
         _thread.Start();
     }
 
-    /// <summary>Gets the real processor time of the present turn when it was last interrupted; null if it was not.</summary>
+    /// <summary>
+    /// Gets the real processor time of the present turn when it was last interrupted; null if it was not.
+    /// </summary>
     public TimeSpan? Computed { get; private set; }
 
     /// <summary>A thread's turn begins.</summary>

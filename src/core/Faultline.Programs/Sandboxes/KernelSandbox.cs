@@ -44,7 +44,9 @@ internal sealed class KernelSandbox : Sandbox
     private readonly Launcher _outer = new();
     private readonly Launcher _first;
 
-    /// <summary>Where files of users begin, parents first, and whether the kernel has allowed a layer for changes.</summary>
+    /// <summary>
+    /// Where files of users begin, parents first, and whether the kernel has allowed a layer for changes.
+    /// </summary>
     private readonly List<(string Place, bool HasLayer)> _places = [];
 
     /// <summary>Creates the sandbox.</summary>
@@ -78,7 +80,9 @@ internal sealed class KernelSandbox : Sandbox
     public override Tracee Start(string path, ProgramOptions program) =>
         _first.Start(path, program, StopsAtReads ? CallFilter.WithReads(CallFilter.Code) : CallFilter.Code);
 
-    /// <summary>Gets whether programs can only read in a folder, because the kernel allows no layer for changes there.</summary>
+    /// <summary>
+    /// Gets whether programs can only read in a folder, because the kernel allows no layer for changes there.
+    /// </summary>
     public bool IsReadOnly(string folder) =>
         _places.FindLast(one => (folder + "/").StartsWith(one.Place.TrimEnd('/') + "/", StringComparison.Ordinal))
             is { Place: not null, HasLayer: false };

@@ -131,7 +131,9 @@ internal sealed unsafe class Tracee(int id)
         WriteRegisters();
     }
 
-    /// <summary>Takes the thread from the end of a call to its stop at the beginning of one. It gets no signal on the way.</summary>
+    /// <summary>
+    /// Takes the thread from the end of a call to its stop at the beginning of one. It gets no signal on the way.
+    /// </summary>
     public void ReturnToCall(SystemCall call, in CallArguments arguments)
     {
         var blocked = HoldSignals();

@@ -27,7 +27,8 @@ internal static class DoctorCommand
 
         if (found.IsFolderReadOnly)
         {
-            Terminal.Line("no: programs cannot write in this folder, because its file system allows no overlay: use another one");
+            Terminal.Line(
+                "no: programs cannot write in this folder, because its file system allows no overlay: use another one");
             return ExitCode.Broken;
         }
 

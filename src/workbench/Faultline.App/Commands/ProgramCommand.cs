@@ -156,5 +156,6 @@ internal static class ProgramCommand
     }
 
     private static string Lines(IReadOnlyList<ProgramDifference> differences) => string.Concat(
-        ProgramDifferences.Describe(differences, ProgramDifferences.OnScreen).Select(static line => $"\nunlike Linux: {line}"));
+        ProgramDifferences.Describe(differences, ProgramDifferences.OnScreen)
+            .Select(static line => $"\nunlike Linux: {line}"));
 }

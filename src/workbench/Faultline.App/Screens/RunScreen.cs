@@ -1,6 +1,7 @@
 using System.Globalization;
 using Faultline.App.Commands;
 using Faultline.Checking.Verdicts;
+using Faultline.Programs;
 using Faultline.Programs.Lines;
 using Faultline.Workbench.Comparisons;
 using Faultline.Workbench.Files;
@@ -102,6 +103,9 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (Report.Clocks.MaxBy(static clock => clock.Largest.Error.Duration()) is { } worst)
             facts.Add("clocks", $"largest error {ErrorOf(worst)}, on {worst.Node}");
         RunFacts.AddFaults(facts, Report.FaultKinds, isVerbose);
+        var differences = ProgramDifferences.Describe(
+            Report.Differences, isVerbose ? int.MaxValue : ProgramDifferences.OnScreen);
+        if (differences.Count > 0) facts.Add("unlike Linux", string.Join("; ", differences));
         if (Report.StoppedAt is { } stopped)
             facts.Add("stopped", $"at {TimeWords.Of(stopped)}, at the first linearizability violation");
         if (isVerbose) AddDetails(facts);

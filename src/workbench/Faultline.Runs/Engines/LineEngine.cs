@@ -27,7 +27,8 @@ internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) :
             world.Observe(steps);
             notes = RunPrograms(setup, options, world, until: null);
         });
-        run = run with { Logs = notes.Logs, Warning = notes.Warning, Steps = steps };
+        var report = run.Report with { Differences = notes.Differences };
+        run = run with { Report = report, Logs = notes.Logs, Warning = notes.Warning, Steps = steps };
         if (notes.RanInRealTime)
             run = run with { Report = run.Report with { IsReal = true, TraceHash = "" }, Fingerprints = [] };
         options.Moments?.Keep(RecordedRun.From(run));
@@ -52,6 +53,6 @@ internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) :
                 programs.RunUntil(world.Now + OvertimeStep);
             }
 
-            return new ProgramNotes(log.Logs.Texts, programs.Warning, programs.IsInRealTime);
+            return new ProgramNotes(log.Logs.Texts, programs.Warning, programs.IsInRealTime, programs.Differences);
         });
 }

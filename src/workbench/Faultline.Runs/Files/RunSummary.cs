@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Disks;
+using Faultline.Programs;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
@@ -36,6 +37,9 @@ public sealed record RunSummary
 
     /// <summary>The requested fault kinds that did not occur, in one sentence; absent if all did.</summary>
     public string? Missing { get; init; }
+
+    /// <summary>What Linux programs have used that the simulator lacks or only pretends; absent for nothing.</summary>
+    public IReadOnlyList<ProgramDifference>? Differences { get; init; }
 
     /// <summary>The results of the guarantees.</summary>
     public required IReadOnlyList<PromiseSummary> Promises { get; init; }
@@ -95,6 +99,7 @@ public sealed record RunSummary
         Swarm = report.Swarm,
         Inert = InertFaults.Sentence(report.Faults),
         Missing = report.MissingFaults,
+        Differences = report.Differences.Count > 0 ? report.Differences : null,
         Promises = [.. report.Promises.Select(PromiseSummary.From)],
         TraceHash = report.TraceHash,
         VirtualSeconds = report.VirtualTime.TotalSeconds,

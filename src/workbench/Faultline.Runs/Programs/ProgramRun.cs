@@ -63,6 +63,7 @@ internal static class ProgramRun
         {
             TraceHash = result.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             Events = result.Events,
+            Differences = result.Differences,
         };
         return new CompletedRun(setup, report, [], Divergence: null)
         {

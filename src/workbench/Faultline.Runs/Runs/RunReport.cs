@@ -1,6 +1,7 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Measurement;
 using Faultline.Simulation.Disks;
+using Faultline.Programs;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Objectives;
@@ -64,6 +65,9 @@ public sealed record RunReport
 
     /// <summary>The requested fault kinds that did not occur, in one sentence; null if all did.</summary>
     public string? MissingFaults { get; init; }
+
+    /// <summary>What Linux programs have used that the simulator lacks or only pretends. Default: nothing.</summary>
+    public IReadOnlyList<ProgramDifference> Differences { get; init; } = [];
 
     /// <summary>
     /// Events reported by nodes, such as elections, recoveries and snapshots. If there are very many, only the first ones.

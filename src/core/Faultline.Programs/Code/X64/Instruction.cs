@@ -56,7 +56,9 @@ internal readonly record struct Instruction(int Prefixes, int Length)
         return length <= Math.Min(code.Length, MaxLength) ? new Instruction(count, length) : null;
     }
 
-    /// <summary>Gets the address of the operand in memory; null if there is none, or if the instruction is for vectors.</summary>
+    /// <summary>
+    /// Gets the address of the operand in memory; null if there is none, or if the instruction is for vectors.
+    /// </summary>
     /// <param name="code">The instruction, followed by <see cref="MaxLength"/> bytes.</param>
     /// <param name="registers">The registers before it is executed.</param>
     public static ulong? AddressOf(ReadOnlySpan<byte> code, in Registers registers)
@@ -70,11 +72,15 @@ internal readonly record struct Instruction(int Prefixes, int Length)
         var extension = new Prefixes(prefixes);
         var isScaled = (operand[0] & 7) == 4;
         var distance = operand[(isScaled ? 2 : 1)..Operand(operand)];
-        var address = (ulong)(distance.Length == 4 ? BitConverter.ToInt32(distance) : distance is [var near] ? (sbyte)near : 0);
-        if (operand[0] >> 6 != 0 || distance.IsEmpty) address += registers[Numbered[extension.RegisterOf(operand[isScaled ? 1 : 0])]];
+        var address =
+            (ulong)(distance.Length == 4 ? BitConverter.ToInt32(distance) : distance is [var near] ? (sbyte)near : 0);
+        if (operand[0] >> 6 != 0 || distance.IsEmpty)
+            address += registers[Numbered[extension.RegisterOf(operand[isScaled ? 1 : 0])]];
         else if (!isScaled) address += registers.Next + (ulong)instruction.Length;
-        if (isScaled && extension.IndexOf(operand[1]) is var index and not 4) address += registers[Numbered[index]] << (operand[1] >> 6);
-        return address + (prefixes.Contains((byte)0x64) ? registers[threadBase] : prefixes.Contains((byte)0x65) ? registers[otherBase] : 0);
+        if (isScaled && extension.IndexOf(operand[1]) is var index and not 4)
+            address += registers[Numbered[index]] << (operand[1] >> 6);
+        return address + (prefixes.Contains((byte)0x64) ? registers[threadBase]
+            : prefixes.Contains((byte)0x65) ? registers[otherBase] : 0);
     }
 
     /// <summary>Gets the number of bytes that name the operation, and the form of what follows.</summary>
