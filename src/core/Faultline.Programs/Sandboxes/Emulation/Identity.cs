@@ -32,14 +32,20 @@ internal sealed class Identity
                 return 0;
             case SystemCall.setuid or SystemCall.setreuid or SystemCall.setresuid:
                 if (call.Int(call.Name == SystemCall.setuid ? 0 : 1) is var user and not -1) User = user;
-                return 0;
+                return Pretend(call);
             case SystemCall.setgid or SystemCall.setregid or SystemCall.setresgid:
                 if (call.Int(call.Name == SystemCall.setgid ? 0 : 1) is var group and not -1) Group = group;
-                return 0;
+                return Pretend(call);
             case SystemCall.setgroups:
-                return 0;
+                return Pretend(call);
             default:
                 return null;
         }
+    }
+
+    private static long Pretend(KernelCall call)
+    {
+        call.Thread.Differs($"{call.Name}", "leaves the rights of root");
+        return 0;
     }
 }
