@@ -21,7 +21,9 @@ public sealed partial class Simulation
         ? plan.Faults.Count > 0
         : Options.Faults.Count > 0 || _mayBeLost is not null || _mayMove is not null;
 
-    /// <summary>Cuts the power of one host for good; the seed decides which and when. Call it before the first await.</summary>
+    /// <summary>
+    /// Cuts the power of one host for good; the seed decides which and when. Call it before the first await.
+    /// </summary>
     /// <remarks>
     /// It happens before <see cref="SimulationOptions.FaultsUntil"/>. The host's peers are not notified, and its names
     /// still lead to it.
@@ -34,8 +36,8 @@ public sealed partial class Simulation
     /// Call it before the first await.
     /// </summary>
     /// <remarks>
-    /// It is back by <see cref="SimulationOptions.FaultsUntil"/>. Its names then lead to the new address. Nobody answers
-    /// at the old one, so open connections get no reset.
+    /// It is back by <see cref="SimulationOptions.FaultsUntil"/>. Its names then lead to the new address. Nobody
+    /// answers at the old one, so open connections get no reset.
     /// </remarks>
     /// <param name="hosts">The hosts from which to choose. Default: all but the clients.</param>
     public void UseNewAddress(params SimulatedHost[] hosts) => _mayMove = Candidates(hosts);
@@ -75,7 +77,9 @@ public sealed partial class Simulation
             FaultPlan.Draw(some, Seed, cluster, TimeSpan.Zero, Options.FaultsUntil, graph: graph).Faults;
     }
 
-    /// <summary>Adds the faults that last. They follow from the seed alone, also where a search varies the others.</summary>
+    /// <summary>
+    /// Adds the faults that last. They follow from the seed alone, also where a search varies the others.
+    /// </summary>
     private FaultPlan WithLasting(FaultPlan plan)
     {
         var faults = plan.Faults.ToList();
@@ -112,7 +116,9 @@ public sealed partial class Simulation
         RenameForPrograms();
     }
 
-    /// <summary>Many services write nothing, so a power loss waits for a write only during the first half of its time.</summary>
+    /// <summary>
+    /// Many services write nothing, so a power loss waits for a write only during the first half of its time.
+    /// </summary>
     private static Fault[] Certain(Fault fault)
     {
         if (fault is not PowerLossFault { AtWrite: true } power) return [fault];
@@ -123,9 +129,12 @@ public sealed partial class Simulation
     /// <summary>The faults of a search that can happen with the hosts and links of this seed.</summary>
     private FaultPlan? PossibleOf(FaultPlan? plan, Cluster cluster, NetworkGraph? graph) => plan is null
         ? null
-        : FaultVariation.Possible(plan.Faults, new FaultFrame(cluster, TimeSpan.Zero, Options.FaultsUntil) { Graph = graph });
+        : FaultVariation.Possible(
+            plan.Faults, new FaultFrame(cluster, TimeSpan.Zero, Options.FaultsUntil) { Graph = graph });
 
-    /// <summary>A power loss need not wait for an unsynced write of a Linux program, which has some all the time.</summary>
+    /// <summary>
+    /// A power loss need not wait for an unsynced write of a Linux program, which has some all the time.
+    /// </summary>
     private Fault AtOnce(Fault fault) => fault is PowerLossFault { AtWrite: true } power
         && power.Nodes.Any(id => _hosts.GetValueOrDefault(id) is { IsLinux: true })
             ? power with { AtWrite = false }

@@ -123,6 +123,20 @@ public sealed class DrawnFaultTests
         Assert.Matches(@"1 of \d+ faults.*\n.*: power-loss n1, back under a new address\n", failed.Message);
     }
 
+    [Fact]
+    public Task Each_run_of_a_search_has_the_faults_that_last() => Simulation.SearchAsync(
+        static async simulation =>
+        {
+            var (lost, moved) = (simulation.AddHost("lost", Echo), simulation.AddHost("moved", Echo));
+            simulation.UseFaults("power-loss", Until);
+            simulation.UseMachineLoss(lost);
+            simulation.UseNewAddress(moved);
+            await Task.Delay(Until + Until);
+
+            Assert.Equal((false, true, "10.2.0.1"), (lost.IsUp, moved.IsUp, $"{moved.Address}"));
+        },
+        TimeSpan.FromHours(1), runs: 60);
+
     private static async Task AskAsync(Stream stream)
     {
         await stream.WriteAsync(new byte[1]);

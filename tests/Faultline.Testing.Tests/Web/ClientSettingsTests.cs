@@ -120,8 +120,9 @@ public sealed class ClientSettingsTests
                 builder.WebHost.ConfigureKestrel(static kestrel => kestrel.ConfigureHttpsDefaults(static _ => { }));
             if (how is "code" or "chain")
             {
+                X509Certificate2Collection? chain = how == "chain" ? [middle] : null;
                 builder.WebHost.ConfigureKestrel(kestrel => kestrel.ListenAnyIP(443, listen => listen.UseHttps(https =>
-                    (https.ServerCertificate, https.ServerCertificateChain) = (own, how == "chain" ? [middle] : null))));
+                    (https.ServerCertificate, https.ServerCertificateChain) = (own, chain))));
                 return;
             }
 
@@ -153,7 +154,8 @@ public sealed class ClientSettingsTests
 
     /// <summary>Starts the simulation with an application that has a factory.</summary>
     /// <returns>Creates a client.</returns>
-    private static async Task<Func<HttpClient>> AddShopAsync(Simulation simulation, Action<IHttpClientBuilder> configure)
+    private static async Task<Func<HttpClient>> AddShopAsync(
+        Simulation simulation, Action<IHttpClientBuilder> configure)
     {
         IHttpClientFactory? clients = null;
         simulation.AddWebHost("shop", builder =>

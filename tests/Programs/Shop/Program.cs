@@ -18,7 +18,8 @@ app.MapGet("/price/{of}", (string of, Prices prices) => prices.Of(of));
 app.MapGet("/year", (IServiceProvider services) => services.GetService<TimeProvider>()?.GetUtcNow().Year);
 app.MapGet("/keys", () => Directory.GetFiles(builder.Configuration["Keys"]!).Length);
 app.MapGet("/login", (IDataProtectionProvider keys) => keys.CreateProtector("login").Protect("ann"));
-app.MapGet("/user/{token}", (string token, IDataProtectionProvider keys) => keys.CreateProtector("login").Unprotect(token));
+app.MapGet("/user/{token}", (string token, IDataProtectionProvider keys) =>
+    keys.CreateProtector("login").Unprotect(token));
 app.MapPost("/order/{what}", async (string what, IHttpClientFactory clients, Prices prices) =>
 {
     var answer = await clients.CreateClient("mailer").PostAsync($"mail/{what} for {prices.Of(what)}", null);

@@ -38,7 +38,8 @@ internal static unsafe class ExitCalls
     {
         var reason = new string(message);
         return End(process => process.Simulation.Fail(new SimulationFailedException(
-            $"the code of {process.Host.Name} called Environment.FailFast: {reason}{Environment.NewLine}{Place.Here()}")));
+            $"the code of {process.Host.Name} called Environment.FailFast: {reason}"
+            + $"{Environment.NewLine}{Place.Here()}")));
     }
 
     private static long End(Action<HostProcess> end) => BlockingCalls.Do(end, static (me, end) =>

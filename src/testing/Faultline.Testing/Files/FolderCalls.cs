@@ -8,7 +8,9 @@ namespace Faultline.Testing.Files;
 /// <summary>The system calls for the working folder and for <see cref="DriveInfo"/>, in the code of a host.</summary>
 internal static unsafe class FolderCalls
 {
-    /// <summary>The size of a disk in bytes, as Linux programs see it too. Only a fault limits what fits on it.</summary>
+    /// <summary>
+    /// The size of a disk in bytes, as Linux programs see it too. Only a fault limits what fits on it.
+    /// </summary>
     public const long DiskSize = 4L << 30;
 
     /// <summary>The error ERANGE, after which the framework asks with a larger buffer.</summary>

@@ -3,7 +3,9 @@ using Faultline.Testing.Driving;
 
 namespace Faultline.Testing.Interposition;
 
-/// <summary>The environment variables that simulated processes have changed. Each change holds in its owner's turns.</summary>
+/// <summary>
+/// The environment variables that simulated processes have changed. Each change holds in its owner's turns.
+/// </summary>
 /// <remarks>
 /// The call that reads a variable cannot be taken over: the runtime uses it where no managed code may run. So the
 /// changes are made at the beginning of each turn, and taken back at its end.
@@ -17,9 +19,12 @@ internal static unsafe class ProcessVariables
 
     /// <summary>Takes over the call that changes a variable, in this process.</summary>
     public static void Take() => Interception.TryPut(
-        RuntimeFunctions.All.GetValueOrDefault("SetEnvironmentVariableW"), (delegate* unmanaged<char*, char*, long>)&Set);
+        RuntimeFunctions.All.GetValueOrDefault("SetEnvironmentVariableW"),
+        (delegate* unmanaged<char*, char*, long>)&Set);
 
-    /// <summary>Makes the changes of a process hold, and adds further ones to them; null for the test's own code.</summary>
+    /// <summary>
+    /// Makes the changes of a process hold, and adds further ones to them; null for the test's own code.
+    /// </summary>
     public static void Show(Dictionary<string, string?>? changes)
     {
         if (changes == _shown) return;

@@ -126,7 +126,9 @@ internal static class SeedRun
         // A thread that still lives may be one of many that a library starts once in a process.
         IsLast = simulation.Driver.Relay is { HasOwn: true } || simulation.Options.ProcessPerSeed,
         HasRealClocks = HasRealClocks,
-        HasFaults = simulation.AsksForFaults ? simulation.Plan.Faults.Any(fault => fault.Start <= simulation.Now) : null,
+        HasFaults = simulation.AsksForFaults
+            ? simulation.Plan.Faults.Any(fault => fault.Start <= simulation.Now)
+            : null,
         Faults = [.. simulation.ToStruckKinds()],
         Notes = simulation.Notes,
         Time = simulation.Now,

@@ -33,7 +33,8 @@ internal sealed class SweepTally(ulong count)
     private string Faults => _struck == 0
         ? "faults were injected, but none had an effect in any seed"
         : string.Create(CultureInfo.InvariantCulture, $"faults struck in {_struck:N0} of {_known.Count:N0} seeds: ")
-            + string.Join(", ", _faults.Select(static kind => FormattableString.Invariant($"{kind.Value:N0} {kind.Key}")));
+            + string.Join(", ", _faults.Select(static kind =>
+                string.Create(CultureInfo.InvariantCulture, $"{kind.Value:N0} {kind.Key}")));
 
     /// <summary>Gets whether a seed has run.</summary>
     public bool Knows(ulong seed)
@@ -66,7 +67,9 @@ internal sealed class SweepTally(ulong count)
     /// <summary>Notes a seed for which two processes have done different amounts of work.</summary>
     public void AddOtherWork(ulong seed) => _otherWork ??= $"seed {seed}: {Escape.OtherWork}";
 
-    /// <summary>Gets what the result says besides a failure: the faults, and problems that may cause one later.</summary>
+    /// <summary>
+    /// Gets what the result says besides a failure: the faults, and problems that may cause one later.
+    /// </summary>
     /// <param name="hasPassed">Whether no seed has failed.</param>
     public IEnumerable<string> Warnings(bool hasPassed)
     {

@@ -62,9 +62,8 @@ internal static class ChangedSettings
         using var file = JsonDocument.Parse(File.ReadAllBytes(path));
         if (!file.RootElement.TryGetProperty("runtimeOptions", out var options)
             || !options.TryGetProperty("configProperties", out var settings)) yield break;
-        string[] lost = [.. settings.EnumerateObject().Where(IsLost).Select(static one => one.Name)];
-        if (lost.Length > 0)
-            yield return $"its runtime settings are not used, but those of the test's project: {string.Join(", ", lost)}";
+        var lost = string.Join(", ", settings.EnumerateObject().Where(IsLost).Select(static one => one.Name));
+        if (lost.Length > 0) yield return $"the test's project overrides its runtime settings {lost}";
 
         static bool IsLost(JsonProperty setting) => !OfSdk.Contains(setting.Name)
             && !$"{setting.Value}".Equals($"{AppContext.GetData(setting.Name)}", StringComparison.OrdinalIgnoreCase);

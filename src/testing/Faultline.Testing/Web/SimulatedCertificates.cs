@@ -50,7 +50,7 @@ internal static class SimulatedCertificates
     /// <summary>A certificate for all hosts of a simulation.</summary>
     public static X509Certificate2 Of(Simulation simulation)
     {
-        var names = string.Join(' ', [.. simulation.Names.All, .. simulation.Hosts.Select(static host => host.Address)]);
+        var names = string.Join(' ', [.. simulation.Names.All, .. simulation.Hosts.Select(static one => one.Address)]);
         if (_last is not { } last || last.Names != names)
             _last = last = (names, ProcessRandomness.Apart(Seed + 1, () => Create(simulation)));
         return last.Certificate;

@@ -70,11 +70,14 @@ internal static class SimulatedHttp
 
             // The factory disposes an expired handler after a collection of garbage, which follows from no seed. It
             // never looks for one while it believes that it has set the timer for that.
-            FieldOf(Factory, "_cleanupTimer").SetValue(builder.Services.GetService(Factory), new Timer(static _ => { }));
+            var factory = builder.Services.GetService(Factory);
+            FieldOf(Factory, "_cleanupTimer").SetValue(factory, new Timer(static _ => { }));
             process.Own(builder.PrimaryHandler);
         };
 
-        /// <summary>The older kind of handler cannot be told how to connect. All its settings are in a newer one.</summary>
+        /// <summary>
+        /// The older kind of handler cannot be told how to connect. All its settings are in a newer one.
+        /// </summary>
         private static SocketsHttpHandler Like(HttpClientHandler handler)
         {
             var inner = FieldOf(typeof(HttpClientHandler), "_underlyingHandler").GetValue(handler);
