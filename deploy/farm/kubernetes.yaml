@@ -1,4 +1,5 @@
 # A coordinator with Redis beside it, and workers. It needs the image faultline-farm and a secret with the keys: see docs/search-for-bugs.md.
+# Set no fsGroup: it makes the keys readable by a group, and such keys are refused.
 apiVersion: v1
 kind: Service
 metadata:
@@ -75,6 +76,8 @@ spec:
         app: faultline-worker
     spec:
       automountServiceAccountToken: false
+      # As `docker run --init`: the worker is not process 1, and something collects the processes that programs leave.
+      shareProcessNamespace: true
       containers:
         - name: worker
           image: faultline-farm

@@ -137,6 +137,10 @@ public sealed class CommandTests : IDisposable
         Assert.Contains("every guarantee held with all 3 seeds", nightly.Says("trace hash").Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_store_that_must_have_TLS_is_not_used_without() =>
+        _lab.Run("coordinator", "--listen", _lab.Host, "--store", Postgres() + "?sslmode=require").IsRefused("SSL");
+
     public void Dispose() => _lab.Dispose();
 
     private int Counted() => (int)JsonNode.Parse(_lab.Run("campaigns", "--on", _lab.Host, "--json").Succeeds())!["campaigns"]![0]!["tally"]!["runs"]!;

@@ -92,7 +92,7 @@ internal static class FarmCommands
             var address = HostOf(parsed, join);
             using var keys = LoadKeys(parsed, Identity.Operator);
             await using var coordinator = new Connection(address, keys, StatusScreen.Say) { IsPatient = true };
-            var workshop = new Workshop(coordinator, Path.GetFullPath(parsed.GetRequiredValue(data)));
+            using var workshop = new Workshop(coordinator, Path.GetFullPath(parsed.GetRequiredValue(data)));
             async Task<IRunningProgram> StartAsync(Job job, CancellationToken token) =>
                 await SentProgram.StartAsync(job, await workshop.PrepareAsync(job, token), count, token);
             var name = $"{Environment.MachineName}/{Environment.ProcessId}";

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Security.Cryptography;
 using Microsoft.Extensions.Hosting;
 using Npgsql;
 using StackExchange.Redis;
@@ -26,16 +27,7 @@ internal static class Stores
     /// <summary>The only silo keeps its membership in memory. The versions of the rows protect them from a second coordinator.</summary>
     private static async Task<Action<ISiloBuilder>> OpenPostgresAsync(Uri url)
     {
-        var (user, password) = UserOf(url);
-        var settings = new NpgsqlConnectionStringBuilder
-        {
-            Host = url.IdnHost,
-            Port = url.IsDefaultPort ? NpgsqlConnection.DefaultPort : url.Port,
-            Username = user,
-            Password = password,
-            Database = Uri.UnescapeDataString(url.AbsolutePath.TrimStart('/')),
-            GssEncryptionMode = GssEncryptionMode.Disable,
-        };
+        var settings = StoreUrl.ReadPostgres(url);
         try
         {
             using var script = new StreamReader(typeof(Stores).Assembly.GetManifestResourceStream("PostgreSQL.sql")!);
@@ -43,7 +35,7 @@ internal static class Stores
             await using var setup = database.CreateCommand(await script.ReadToEndAsync());
             await setup.ExecuteNonQueryAsync();
         }
-        catch (Exception error) when (error is NpgsqlException or SocketException)
+        catch (Exception error) when (error is NpgsqlException or SocketException or CryptographicException)
         {
             throw new FarmException($"PostgreSQL at {url.Authority} cannot be used ({Wire.Reason(error)}): correct --store", error);
         }
@@ -57,22 +49,18 @@ internal static class Stores
 
     private static async Task<Action<ISiloBuilder>> OpenRedisAsync(Uri url)
     {
-        var (user, password) = UserOf(url);
-        var options = new ConfigurationOptions
-        {
-            EndPoints = { { url.IdnHost, url.IsDefaultPort ? 6379 : url.Port } },
-            Ssl = url.Scheme == "rediss",
-            User = user,
-            Password = password,
-        };
+        var options = StoreUrl.ReadRedis(url);
         try
         {
-            await (await ConnectionMultiplexer.ConnectAsync(options)).DisposeAsync();
+            // Only a command shows whether the server has the database.
+            await using var server = await ConnectionMultiplexer.ConnectAsync(options);
+            await server.GetDatabase().KeyExistsAsync("faultline");
         }
-        catch (RedisException error)
+        catch (Exception error) when (error is RedisException or RedisCommandException or TimeoutException)
         {
             throw new FarmException(
-                $"Redis at {url.Authority} cannot be used: start it, or correct the address and password in --store", error);
+                $"Redis at {url.Authority} cannot be used: start it, or correct the address, password and database in --store",
+                error);
         }
 
         return silo => silo.UseRedisClustering(redis => redis.ConfigurationOptions = options).AddRedisGrainStorageAsDefault(redis =>
@@ -80,11 +68,5 @@ internal static class Stores
             redis.ConfigurationOptions = options;
             redis.DeleteStateOnClear = true;
         });
-    }
-
-    private static (string? User, string? Password) UserOf(Uri url)
-    {
-        string?[] parts = [.. url.UserInfo.Split(':', 2).Select(static part => part.Length > 0 ? Uri.UnescapeDataString(part) : null)];
-        return (parts[0], parts.ElementAtOrDefault(1));
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using Faultline.Farm.Coordinating;
@@ -8,22 +7,26 @@ namespace Faultline.Farm.Working;
 /// <summary>The folder of a worker: the files that it has received, by hash, and a copy of those of its current job.</summary>
 /// <param name="coordinator">The coordinator.</param>
 /// <param name="path">The full path of the folder. Several workers may share it.</param>
-internal sealed class Workshop(Connection coordinator, string path)
+internal sealed class Workshop(Connection coordinator, string path) : IDisposable
 {
+    private const string LockSuffix = ".lock";
+
     private static readonly TimeSpan Retention = TimeSpan.FromDays(7);
 
     private readonly string _files = Path.Combine(path, "files");
     private readonly string _jobs = Path.Combine(path, "jobs");
+    private FileStream? _lock;
 
     /// <summary>Receives the files of a job, and puts them into a folder.</summary>
     /// <returns>The folder.</returns>
     /// <exception cref="FarmException">The files cannot be written.</exception>
     public async Task<string> PrepareAsync(Job job, CancellationToken cancellation)
     {
-        var folder = Path.Combine(_jobs, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
+        string? folder = null;
         try
         {
-            Clean();
+            folder = OwnFolder();
+            Clean(folder);
             Directory.CreateDirectory(folder);
             foreach (var file in job.Files)
             {
@@ -49,6 +52,8 @@ internal sealed class Workshop(Connection coordinator, string path)
         }
     }
 
+    public void Dispose() => _lock?.Dispose();
+
     /// <summary>Computes the <see cref="JobFile.Hash"/> of a file.</summary>
     public static string HashOf(string file)
     {
@@ -56,17 +61,27 @@ internal sealed class Workshop(Connection coordinator, string path)
         return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 
-    private static bool IsOthers(string folder)
+    /// <summary>Takes the folder of a job, until the result is disposed of or the process ends; null if it is taken.</summary>
+    /// <remarks>A process id would not do: in containers that share the folder, each worker is process 1.</remarks>
+    private static FileStream? TryLock(string folder)
     {
+        var file = folder + LockSuffix;
         try
         {
-            using var owner = Process.GetProcessById(int.Parse(Path.GetFileName(folder), CultureInfo.InvariantCulture));
-            return owner.Id != Environment.ProcessId;
+            return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (ArgumentException)
+        catch (IOException) when (File.Exists(file))
         {
-            return false;
+            return null;
         }
+    }
+
+    private string OwnFolder()
+    {
+        Directory.CreateDirectory(_jobs);
+        for (var number = 1; _lock is null; number++)
+            _lock = TryLock(Path.Combine(_jobs, number.ToString(CultureInfo.InvariantCulture)));
+        return _lock.Name[..^LockSuffix.Length];
     }
 
     private async Task ReceiveAsync(JobFile file, string part, string kept, CancellationToken cancellation)
@@ -84,13 +99,15 @@ internal sealed class Workshop(Connection coordinator, string path)
         File.Move(part, kept, overwrite: true);
     }
 
-    private void Clean()
+    private void Clean(string own)
     {
         foreach (var file in Directory.CreateDirectory(_files).GetFiles())
             if (DateTime.UtcNow - file.LastWriteTimeUtc > Retention)
                 file.Delete();
-        foreach (var folder in Directory.CreateDirectory(_jobs).GetDirectories())
-            if (!IsOthers(folder.FullName))
-                folder.Delete(recursive: true);
+        foreach (var folder in Directory.GetDirectories(_jobs))
+        {
+            using var abandoned = folder == own ? null : TryLock(folder);
+            if ((folder == own || abandoned is not null) && Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
+        }
     }
 }
