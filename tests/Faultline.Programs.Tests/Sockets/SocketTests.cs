@@ -32,8 +32,8 @@ public sealed class SocketTests
     }
 
     [Fact]
-    public void Names_are_found_except_in_an_outage() => Assert.Equal(
-        "10.0.0.1 [10, 0, 0, 1] True\nEAI_AGAIN\n10.0.0.1\n",
+    public void Names_fail_at_once_if_unknown_and_for_a_while_in_an_outage() => Assert.Equal(
+        "10.0.0.1 EAI_NONAME [10, 0, 0, 1] True\nEAI_AGAIN\n10.0.0.1\n",
         Simulate(
             """
             import time
@@ -43,7 +43,7 @@ public sealed class SocketTests
                 except gaierror as e: return {EAI_NONAME: "EAI_NONAME", EAI_AGAIN: "EAI_AGAIN"}[e.errno]
             s = socket(AF_INET, SOCK_DGRAM); start = time.time()
             s.sendto(b"id\1\0\0\1\0\0\0\0\0\0\2n1\0\0\1\0\1", ("127.0.0.11", 53))
-            print(find("n1"), list(s.recv(99)[-4:]), time.time() - start < 1)
+            print(find("n1"), find("nobody"), list(s.recv(99)[-4:]), time.time() - start < 1)
             time.sleep(20); print(find("n1")); time.sleep(30); print(find("n1"))
             """,
             new DnsOutageFault { Start = Start, End = End, Nodes = Client }));

@@ -1,4 +1,3 @@
-using Faultline.Programs.Files;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes;
@@ -17,6 +18,7 @@ internal sealed class KernelSandbox : Sandbox
     /// <summary>Where the sandbox has its root, as seen from outside.</summary>
     public const string Root = Workshop + "/root";
     private const string HostNames = Workshop + "/hosts";
+    private const string Resolver = Workshop + "/resolver";
 
     /// <summary>File systems that hold files of users; others belong to the kernel.</summary>
     private static readonly string[] DiskTypes =
@@ -148,6 +150,9 @@ internal sealed class KernelSandbox : Sandbox
         if (!hasTemporaryFiles) TryMountAt(Root + "/tmp", "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
         WriteFile(HostNames, OwnNames + names);
         TryMountAt(Root + NamesFile, HostNames, null, MS_BIND, null);
+        WriteFile(Resolver, NameServer.Settings);
+        using (var file = SandboxFiles.OpenLink(ResolverFile, O_PATH))
+            TryMountAt(Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
         AddDevices();
         MountAt(Root + "/proc", "proc", "proc", 0, null);
         TryMountAt(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);

@@ -11,6 +11,7 @@ namespace Faultline.Programs.Sandboxes;
 internal abstract class Sandbox : IDisposable
 {
     protected const string NamesFile = "/etc/hosts";
+    protected const string ResolverFile = "/etc/resolv.conf";
     protected const string OwnNames = "127.0.0.1 localhost\n::1 localhost\n";
 
     /// <summary>Folders that the kernel fills.</summary>

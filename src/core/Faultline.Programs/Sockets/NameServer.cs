@@ -10,6 +10,9 @@ namespace Faultline.Programs.Sockets;
 /// <remarks>It has the address of Docker's, and like that one takes no port away from programs.</remarks>
 internal static class NameServer
 {
+    /// <summary>The content of <c>/etc/resolv.conf</c>.</summary>
+    public const string Settings = "nameserver 127.0.0.11\n";
+
     private const int HeaderSize = 12, LongestLabel = 63;
     private const byte IsResponse = 0x80, WantsRecursion = 1, HasRecursion = 0x80, Compressed = 0xc0;
     private const byte NoError = 0, ServerFailure = 2, NoSuchName = 3;

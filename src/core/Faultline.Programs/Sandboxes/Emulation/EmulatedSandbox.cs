@@ -2,6 +2,7 @@ using System.Text;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -41,6 +42,7 @@ internal sealed class EmulatedSandbox : Sandbox
         _files = new CopiedFiles(_numbers, hasTemporaryFiles);
         _paths = new PathCalls(_files);
         WriteNames(names);
+        _files.Write(ResolverFile, NameServer.Settings);
     }
 
     public override SandboxFiles Files => _files;
