@@ -1,3 +1,4 @@
+using Faultline.Programs.Files;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
