@@ -18,6 +18,23 @@ class Refused(Exception):
     """An operation that certainly had no effect."""
 
 
+class Answers:
+    """What a server sends. If the connection ends in the middle, that is an error, and never a shorter answer."""
+
+    def __init__(self, connection):
+        self.file = connection.makefile("rb")
+
+    def read(self, length):
+        if len(content := self.file.read(length)) < length:
+            raise ConnectionError("the connection is closed")
+        return content
+
+    def readline(self):
+        if not (line := self.file.readline()).endswith(b"\n"):
+            raise ConnectionError("the connection is closed")
+        return line
+
+
 def now():
     """The seconds since the start of the run."""
     return time.monotonic() - START

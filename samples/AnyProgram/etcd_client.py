@@ -4,7 +4,10 @@ import json
 import random
 import sys
 import time
+from http.client import HTTPException
 from urllib.request import urlopen
+
+NO_ANSWER = OSError, HTTPException, ValueError  # An answer can also end in the middle.
 
 
 def log(type, f, value):
@@ -24,13 +27,13 @@ while True:
         try:
             ask("put", key=key, value=base64.b64encode(value.encode()).decode())
             log("ok", "put", value)
-        except OSError:  # Nobody knows whether it was written.
+        except NO_ANSWER:  # Nobody knows whether it was written.
             log("info", "put", value)
     else:
         log("invoke", "get", None)
         try:
             found = ask("range", key=key).get("kvs", [])
             log("ok", "get", base64.b64decode(found[0]["value"]).decode() if found else None)
-        except OSError:
+        except NO_ANSWER:
             log("fail", "get", None)
     time.sleep(random.random() / 2)

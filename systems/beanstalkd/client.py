@@ -2,13 +2,13 @@
 import socket
 import time
 
-from operations import CLIENT, UNTIL, operate, turns
+from operations import CLIENT, UNTIL, Answers, operate, turns
 
 
 class Connection:
     def __init__(self):
         self.socket = socket.create_connection(("n1", 11300), timeout=1)
-        self.answers = self.socket.makefile("rb")
+        self.answers = Answers(self.socket)
 
     def ask(self, command, *expected):
         """Returns the job that was reserved, or else the first word of the answer."""

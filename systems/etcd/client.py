@@ -14,8 +14,11 @@ CLIENT, SERVER = sys.argv[1:]
 
 
 def ask(path, server=SERVER, timeout=2.0, **request):
-    with urlopen(f"http://{server}:2379/v3/{path}", json.dumps(request).encode(), timeout=timeout) as answer:
-        return json.loads(answer.readline())
+    try:
+        with urlopen(f"http://{server}:2379/v3/{path}", json.dumps(request).encode(), timeout=timeout) as answer:
+            return json.loads(answer.readline())
+    except (HTTPException, ValueError) as error:
+        raise ConnectionError("the answer ends in the middle") from error
 
 
 def encode(text):
@@ -86,7 +89,7 @@ def claims_to_lead(connection):
         connection.request("POST", "/v3/maintenance/status", b"{}")
         status = json.load(connection.getresponse())
         return status.get("leader") == status["header"]["member_id"]
-    except (OSError, HTTPException, KeyError) as error:
+    except (OSError, HTTPException, KeyError, ValueError) as error:
         connection.close()
         raise ConnectionError from error
 

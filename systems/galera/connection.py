@@ -2,7 +2,7 @@
 import socket
 import struct
 
-from operations import Refused
+from operations import Answers, Refused
 
 # A conflict with another transaction, a changed row, a timeout of a lock, and a server that is not ready.
 ROLLED_BACK = {1213, 1020, 1205, 1047}
@@ -13,7 +13,7 @@ class Connection:
 
     def __init__(self, server):
         self.socket = socket.create_connection((server, 3306), timeout=2)
-        self.answers = self.socket.makefile("rb")
+        self.answers = Answers(self.socket)
         self.read()
         self.send(1, struct.pack("<IIB23x", 0x8201, 1 << 24, 8) + b"root\0\0")
         self.read()
@@ -37,8 +37,6 @@ class Connection:
 
     def read(self):
         packet = self.answers.read(int.from_bytes(self.answers.read(4)[:3], "little"))
-        if not packet:
-            raise ConnectionError("the connection is closed")
         if packet[0] == 0xff:
             raise (Refused if int.from_bytes(packet[1:3], "little") in ROLLED_BACK else ConnectionError)(packet[9:].decode())
         return packet

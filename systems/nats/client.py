@@ -6,7 +6,7 @@ import socket
 import sys
 import time
 
-from operations import UNTIL, Refused, operate, turns
+from operations import UNTIL, Answers, Refused, operate, turns
 
 SERVERS = sorted(["n1", "n2", "n3"], key=lambda server: server != sys.argv[1])
 MARK = 0
@@ -17,7 +17,7 @@ class Connection:
 
     def __init__(self, server):
         self.socket = socket.create_connection((server, 4222), timeout=2)
-        self.lines = self.socket.makefile("rb")
+        self.lines = Answers(self.socket)
         self.number, self.inbox = 0, f"answers.{random.getrandbits(64):x}"  # Others must not get its answers.
         self.send('CONNECT {"verbose": false, "headers": true, "no_responders": true}\r\n' + f"SUB {self.inbox}.* 1\r\n")
 
@@ -30,8 +30,6 @@ class Connection:
         self.send(f"PUB {subject} {self.inbox}.{self.number} {len(content)}\r\n{content}\r\n")
         while True:
             words = self.lines.readline().decode().split()
-            if not words:
-                raise ConnectionError("the connection is closed")
             if words[0] == "PING":
                 self.send("PONG\r\n")
             elif words[0] in ("MSG", "HMSG"):

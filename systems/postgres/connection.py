@@ -2,7 +2,7 @@
 import socket
 import struct
 
-from operations import Refused
+from operations import Answers, Refused
 
 SERVERS = ["n1", "n2", "n3"]
 
@@ -12,7 +12,7 @@ class Connection:
 
     def __init__(self, server, timeout=1.0):
         self.socket = socket.create_connection((server, 5432), timeout=timeout)
-        self.answers = self.socket.makefile("rb")
+        self.answers = Answers(self.socket)
         self.is_replica = False
         self.send(b"", struct.pack("!i", 3 << 16) + b"user\0postgres\0\0")
         self.read()
@@ -29,8 +29,6 @@ class Connection:
         rows, error = [], None
         while True:
             head = self.answers.read(5)
-            if len(head) < 5:
-                raise ConnectionError("the connection is closed")
             content = self.answers.read(struct.unpack("!i", head[1:])[0] - 4)
             kind = head[:1]
             if kind == b"D":

@@ -2,6 +2,8 @@
 import socket
 import struct
 
+from operations import Answers
+
 METHOD, HEADER, BODY = 1, 2, 3
 START, START_OK, TUNE, TUNE_OK, OPEN, OPEN_OK = (10, 10), (10, 11), (10, 30), (10, 31), (10, 40), (10, 41)
 CHANNEL, CHANNEL_OK, DECLARE, DECLARE_OK, CONFIRM, CONFIRM_OK = (20, 10), (20, 11), (50, 10), (50, 11), (85, 10), (85, 11)
@@ -21,7 +23,7 @@ class Connection:
 
     def __init__(self, server, queue):
         self.socket = socket.create_connection((server, 5672), timeout=3)
-        self.frames, self.queue, self.channel = self.socket.makefile("rb"), queue, 0
+        self.frames, self.queue, self.channel = Answers(self.socket), queue, 0
         self.socket.sendall(b"AMQP\0\0\x09\1")
         self.expect(START)
         self.ask(START_OK, long(b"") + short("PLAIN") + long(b"\0guest\0guest") + short("en_US"), TUNE)
@@ -77,6 +79,4 @@ class Connection:
 
     def read(self):
         head = self.frames.read(7)
-        if len(head) < 7:
-            raise ConnectionError("the connection is closed")
         return self.frames.read(struct.unpack(">I", head[3:])[0] + 1)[:-1]

@@ -1,7 +1,7 @@
 """Talks to Redis servers."""
 import socket
 
-from operations import UNTIL, Refused, operate, turns
+from operations import UNTIL, Answers, Refused, operate, turns
 
 
 class Connection:
@@ -9,7 +9,7 @@ class Connection:
 
     def __init__(self, server, port=6379):
         self.socket = socket.create_connection((server, port), timeout=1)
-        self.answers = self.socket.makefile("rb")
+        self.answers = Answers(self.socket)
 
     def ask(self, *words):
         self.socket.sendall((" ".join(map(str, words)) + "\r\n").encode())
@@ -17,8 +17,6 @@ class Connection:
 
     def read(self):
         line = self.answers.readline().decode().strip()
-        if not line:
-            raise ConnectionError("the connection is closed")
         kind, text = line[0], line[1:]
         if kind == "-":
             raise Refused(text)

@@ -26,14 +26,13 @@ public sealed partial class SystemCallTableTests
     [Fact]
     public void The_manual_has_the_same_table()
     {
-        string[] lines = [.. Rows.Select(LineOf).Order(StringComparer.Ordinal)];
-        var page = Array.FindAll(
-            Checkout.Page("system-calls.md").Split('\n'), static line => line is ['|', _, '`', ..]);
+        var page = Checkout.Page("system-calls.md");
+        var text = page[..page.IndexOf("| `", StringComparison.Ordinal)];
+        var right = text + string.Concat(Rows.OrderBy(static row => $"{row.Call}", StringComparer.Ordinal).Select(LineOf));
+        var file = Path.Combine(AppContext.BaseDirectory, "system-calls.md");
+        if (page != right) File.WriteAllText(file, right);
 
-        Assert.True(
-            lines.ToHashSet().SetEquals(page),
-            $"add to docs/system-calls.md:\n{string.Join('\n', lines.Except(page))}\n"
-            + $"and take out:\n{string.Join('\n', page.Except(lines))}");
+        Assert.True(page == right, $"the table has changed: copy {file} to docs");
     }
 
     [Fact]
@@ -74,7 +73,7 @@ public sealed partial class SystemCallTableTests
             var part => $"{part}",
         };
         var words = $"{row.Support} | {emulated}".ToLowerInvariant();
-        return $"| `{row.Call}` | {row.X64} | {row.Arm64} | {words} | {row.Note} |";
+        return $"| `{row.Call}` | {row.X64} | {row.Arm64} | {words} | {row.Note} |\n";
     }
 
     private static Dictionary<string, int> Read(params string[] places)

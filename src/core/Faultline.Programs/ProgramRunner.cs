@@ -15,6 +15,7 @@ public static class ProgramRunner
         ArgumentNullException.ThrowIfNull(cluster);
         if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
         using var run = new ClusterRun(cluster, cancellation);
-        return run.Run();
+        run.Prepare();
+        return run.Finish();
     }
 }

@@ -39,6 +39,36 @@ public sealed class PostgresTests
         });
 
     [Fact]
+    public Task Only_keep_alive_frees_the_lock_of_a_machine_without_power() => CheckAsync(
+        static async simulation =>
+        {
+            const string keepAlive = "-c tcp_keepalives_idle=3 -c tcp_keepalives_interval=2 -c tcp_keepalives_count=3";
+            simulation.AddPostgres("db");
+            simulation.AddClient();
+            await using var database = await OpenAsync();
+            SimulatedHost[] holders = [Hold("plain", 1, Database), Hold("careful", 2, $"{Database};Options={keepAlive}")];
+            await Task.Delay(TimeSpan.FromSeconds(1));
+
+            foreach (var holder in holders) simulation.LosePower(holder);
+
+            await Task.Delay(TimeSpan.FromSeconds(7));
+            Assert.Equal([1, 2], await LocksAsync());
+            await Task.Delay(TimeSpan.FromSeconds(3));
+            Assert.Equal([1], await LocksAsync());
+
+            Task<IEnumerable<int>> LocksAsync() =>
+                database.QueryAsync<int>("select objid::int from pg_locks where locktype = 'advisory' order by 1");
+
+            SimulatedHost Hold(string name, int key, string server) => simulation.AddHost(name, async _ =>
+            {
+                await using var connection = new NpgsqlConnection(server);
+                await connection.OpenAsync();
+                await connection.ExecuteAsync($"select pg_advisory_lock({key})");
+                await Task.Delay(Timeout.Infinite);
+            });
+        });
+
+    [Fact]
     public Task Who_waits_for_a_lock_waits_in_virtual_time_and_can_give_up() => CheckAsync(
         static async simulation =>
         {

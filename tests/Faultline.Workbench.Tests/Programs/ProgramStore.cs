@@ -14,7 +14,7 @@ internal sealed class ProgramStore : IDisposable
         while True:
             connection, peer = listener.accept()
             with connection:
-                request = connection.recv(100).decode()
+                request = connection.makefile().read()
                 if request: values.append(request)
                 connection.sendall(values[0 if "old" in sys.argv else -1].encode())
         """;
@@ -25,8 +25,9 @@ internal sealed class ProgramStore : IDisposable
         def ask(f, value, request):
             print(json.dumps({"process": 1, "type": "invoke", "f": f, "value": value}), flush=True)
             with socket.create_connection(("store", 80)) as connection:
-                connection.sendall(request.encode()) if request else connection.shutdown(socket.SHUT_WR)
-                answer = connection.recv(100).decode()
+                connection.sendall(request.encode())
+                connection.shutdown(socket.SHUT_WR)
+                answer = connection.makefile().read()
             print(json.dumps({"process": 1, "type": "ok", "f": f, "value": value or answer}), flush=True)
         script = (sys.argv[2:] or ["random"])[0]
         for number, (moment, client, f) in enumerate(step.split() for step in script.split(",") if " " in step):

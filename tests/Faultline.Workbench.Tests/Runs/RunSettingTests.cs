@@ -1,3 +1,4 @@
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Networks;
 using Faultline.Workbench.Runs;
 
@@ -22,6 +23,7 @@ public sealed class RunSettingTests
         Convergence = TimeSpan.FromSeconds(3),
         FrameChecksum = false,
         Disk = LatencyRange.Constant(TimeSpan.FromMilliseconds(9)),
+        DiskModel = DiskModel.Xfs,
         Service = LatencyDistribution.Exponential(TimeSpan.FromMilliseconds(1)),
         Inbox = 9,
         Check = "causal,linearizable",
@@ -51,6 +53,6 @@ public sealed class RunSettingTests
             checkedOnes++;
         }
 
-        Assert.Equal(8, checkedOnes);
+        Assert.Equal(9, checkedOnes);
     }
 }

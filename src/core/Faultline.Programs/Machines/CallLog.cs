@@ -6,6 +6,8 @@ namespace Faultline.Programs.Machines;
 /// <param name="writer">Gets each line as well, to find the first difference between two runs; null for none.</param>
 internal sealed class CallLog(TextWriter? writer)
 {
+    public TextWriter? Writer { get; } = writer;
+
     /// <summary>Gets the hash of all that has been added.</summary>
     public ulong Hash { get; private set; } = StableHash.Start;
 
@@ -17,7 +19,7 @@ internal sealed class CallLog(TextWriter? writer)
     public void Add(long now, int thread, LogEvent what, long value)
     {
         Hash = StableHash.Mix(StableHash.Mix(StableHash.Mix(Hash, (ulong)now), ((ulong)thread << 8) | (ulong)what), (ulong)value);
-        writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{now} {thread} {what} {value}"));
+        Writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{now} {thread} {what} {value}"));
     }
 
     /// <summary>Adds data that programs exchange.</summary>
@@ -25,7 +27,7 @@ internal sealed class CallLog(TextWriter? writer)
     {
         var hash = StableHash.Of(data);
         Hash = StableHash.Mix(Hash, hash);
-        writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"  data {hash:x16}"));
+        Writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"  data {hash:x16}"));
     }
 }
 

@@ -4,12 +4,12 @@ using Faultline.Simulation.Worlds;
 namespace Faultline.Programs.Machines;
 
 /// <summary>One run of a cluster: its clients start when its nodes are ready, and it ends with them.</summary>
+/// <remarks>Between two calls all its state is in objects, which can be copied except for <see cref="Shared"/>.</remarks>
 internal sealed class ClusterRun : IDisposable
 {
     private const int ProgressSteps = 400;
 
     private readonly ProgramCluster _cluster;
-    private readonly CancellationToken _cancellation;
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private HostProgram[] _nodes = [];
@@ -20,7 +20,7 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>Creates the world, with nothing running in it yet.</summary>
     public ClusterRun(ProgramCluster cluster, CancellationToken cancellation)
     {
-        (_cluster, _cancellation) = (cluster, cancellation);
+        _cluster = cluster;
         _world = new World(new WorldOptions
         {
             Seed = cluster.Seed,
@@ -36,17 +36,33 @@ internal sealed class ClusterRun : IDisposable
         if (cluster.Observer is { } observer) _world.Observe(observer);
     }
 
-    /// <summary>Runs the programs until the clients have ended.</summary>
-    public ProgramResult Run()
+    /// <summary>Gets the objects of which there cannot be two: a copy of the run refers to the same ones.</summary>
+    public IEnumerable<object> Shared => _hosts.Shared;
+
+    /// <summary>Gets a hash of all that has happened.</summary>
+    public ulong Hash => _hosts.Machine.Hash;
+
+    /// <summary>Gives each host its sandbox and its program.</summary>
+    public void Prepare()
     {
         var nodes = _world.Cluster.Nodes.Zip(_cluster.Nodes);
         var clients = _world.Cluster.Clients.Zip(_cluster.Clients);
         var names = HostNames(nodes.Concat(clients));
         _nodes = [.. nodes.Select(host => _hosts.Add(host.First, host.Second, names))];
         _clients = [.. clients.Select(host => _hosts.Add(host.First, host.Second, names))];
+    }
+
+    /// <summary>Runs the programs up to the first moment between two turns that is not before a time.</summary>
+    /// <returns>Whether the run goes on. The stop changes nothing in its course.</returns>
+    public bool RunUntil(TimeSpan time) =>
+        _hosts.Run(_cluster.Limit, () => IsDone() || _world.Now >= time) == ProgramEnd.Exited && !IsDone();
+
+    /// <summary>Runs the programs until the clients have ended.</summary>
+    public ProgramResult Finish()
+    {
         var end = _hosts.Run(_cluster.Limit, IsDone);
         _world.Outages.CountPresent();
-        return new ProgramResult(end, _hosts.Machine.Hash, TimeSpan.FromTicks(_hosts.Machine.Now / Machine.Tick))
+        return new ProgramResult(end, Hash, TimeSpan.FromTicks(_hosts.Machine.Now / Machine.Tick))
         {
             Exits =
             [
@@ -74,7 +90,7 @@ internal sealed class ClusterRun : IDisposable
 
     private bool IsDone()
     {
-        _cancellation.ThrowIfCancellationRequested();
+        _hosts.Runner.Watchdog.ThrowIfCancelled();
         if (_world.Now >= _nextProgress)
         {
             _cluster.Progress(_world.Now, _world.Trace.Events);

@@ -46,6 +46,10 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>Gets the program of each host that has one.</summary>
     public IReadOnlyDictionary<NodeId, HostProgram> Programs => _programs;
 
+    /// <summary>Gets what belongs to the real machine: its threads, and the writer of calls.</summary>
+    public IEnumerable<object> Shared =>
+        Machine.Log.Writer is { } calls ? [_tracer, Runner.Watchdog, calls] : [_tracer, Runner.Watchdog];
+
     /// <summary>Gives a host its sandbox and its program, which does not start yet.</summary>
     /// <param name="id">The host.</param>
     /// <param name="program">The program.</param>

@@ -22,7 +22,6 @@ namespace Faultline.Programs.Machines;
 internal sealed class ThreadRunner : IDisposable
 {
     private readonly Machine _machine;
-    private readonly Watchdog _watchdog;
     private readonly TracerProcessor? _processor;
     private readonly FileTimes _times;
     private readonly LoopDetector _loops;
@@ -32,12 +31,14 @@ internal sealed class ThreadRunner : IDisposable
     /// <param name="cancellation">Ends the run.</param>
     public ThreadRunner(Machine machine, CancellationToken cancellation)
     {
-        (_machine, _watchdog) = (machine, new Watchdog(cancellation));
+        (_machine, Watchdog) = (machine, new Watchdog(cancellation));
         _processor = TracerProcessor.KeepOne();
         StopSignals.TurnOff();
         _times = new FileTimes();
         _loops = new LoopDetector(machine);
     }
+
+    public Watchdog Watchdog { get; }
 
     /// <summary>Gets the names of programs whose run may not repeat.</summary>
     public IReadOnlyCollection<string> Unrepeatable =>
@@ -87,7 +88,7 @@ internal sealed class ThreadRunner : IDisposable
     /// <summary>Ends all programs, and removes their files.</summary>
     public void Dispose()
     {
-        _watchdog.Dispose();
+        Watchdog.Dispose();
         foreach (var host in _machine.Hosts) host.Dispose();
         _processor?.Dispose();
     }
@@ -110,7 +111,7 @@ internal sealed class ThreadRunner : IDisposable
     {
         var mayEndOthers = thread.State == RunState.MayEndOthers || thread.Signal != 0;
         if (mayEndOthers || thread.Call == SystemCall.exit) FutexOwners.BeforeEnd(EndingWith(thread));
-        _watchdog.Begin(thread);
+        Watchdog.Begin(thread);
         if (stop is null) thread.Resume();
         if (EndsBeforeOthers(thread))
         {
@@ -131,7 +132,7 @@ internal sealed class ThreadRunner : IDisposable
             if (status is { Event: PTRACE_EVENT_STOP, Signal: SIGTRAP })
             {
                 // The tracer's own interruption leaves no trace, unless the thread has to give way.
-                stop = _watchdog.Computed is { } computed ? _loops.Examine(thread, computed) : null;
+                stop = Watchdog.Computed is { } computed ? _loops.Examine(thread, computed) : null;
                 if (stop is not null) continue;
                 if (thread.IsReady)
                 {
@@ -192,7 +193,7 @@ internal sealed class ThreadRunner : IDisposable
     private WaitStatus? AwaitStop(ProgramThread thread, bool mayEndOthers)
     {
         var ended = new List<(ProgramThread Thread, WaitStatus Status)>();
-        using var watch = _watchdog.Watch();
+        using var watch = Watchdog.Watch();
         while (true)
         {
             var id = mayEndOthers ? Tracee.WaitAny(out var status) : thread.Tracee.Wait(out status);

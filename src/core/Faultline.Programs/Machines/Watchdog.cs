@@ -43,6 +43,9 @@ internal sealed unsafe class Watchdog : IDisposable
     /// </summary>
     public TimeSpan? Computed { get; private set; }
 
+    /// <summary>Ends the run if it was cancelled.</summary>
+    public void ThrowIfCancelled() => _cancellation.ThrowIfCancellationRequested();
+
     /// <summary>A thread's turn begins.</summary>
     public void Begin(ProgramThread thread)
     {
@@ -85,7 +88,7 @@ internal sealed unsafe class Watchdog : IDisposable
 
     private void Examine()
     {
-        _cancellation.ThrowIfCancellationRequested();
+        ThrowIfCancelled();
         var now = RealClock.SinceBoot;
         if (now - _turnBegan < FirstInterruption || _watched is not { } thread) return;
         char state;
