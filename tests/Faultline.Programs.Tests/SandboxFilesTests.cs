@@ -48,7 +48,7 @@ public sealed class SandboxFilesTests
         var (first, second) = (Shell(program), Shell(program));
 
         Assert.Equal(first, second);
-        Assert.Equal("MemTotal: 4000000 kB", first[^1]);
+        Assert.Equal("MemTotal: 8388608 kB", first[^1]);
         Assert.Equal('4', Guid.Parse(first[^2]).ToString()[14]);
     }
 

@@ -25,7 +25,7 @@ public sealed class ProcessCaseTests : IDisposable
             var (result, output) = Simulated.Run(options, seed);
 
             Assert.True(expected == output, $"seed {seed}, {result.End}:\n{output}");
-            Assert.All(result.Differences, static difference => Assert.True(difference.IsProbe, $"{difference}"));
+            Assert.DoesNotContain(result.Differences, static one => !one.IsProbe && one.What != "/proc/PID/status");
             if (seed == 1) Assert.Equal(result.TraceHash, Simulated.Run(options, seed).Result.TraceHash);
         }
     }

@@ -9,7 +9,8 @@ namespace Faultline.Programs.Calls;
 /// <summary>What the calls of several groups need: times in memory, and calls that the kernel runs first.</summary>
 internal static class CallExtensions
 {
-    private const int MaxBlocks = 1024;
+    /// <summary>The most blocks of memory that one call can name.</summary>
+    public const int MaxBlocks = 1024;
 
     /// <summary>Lets the kernel run the present call, as its registers are now, and waits for its end.</summary>
     /// <returns>Its result.</returns>

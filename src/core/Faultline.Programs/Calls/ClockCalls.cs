@@ -7,7 +7,8 @@ namespace Faultline.Programs.Calls;
 internal static class ClockCalls
 {
     private const int TicksPerSecond = 100;
-    private const long Memory = 8L << 30;
+    /// <summary>The bytes of memory that each host has. Half of them are free.</summary>
+    public const long Memory = 8L << 30;
 
     /// <summary>Linux ends each sleep this much later ("timer slack").</summary>
     private const long Slack = 50 * Machine.Microsecond;

@@ -13,15 +13,13 @@ namespace Faultline.Programs.Calls;
 /// </remarks>
 internal static class DiskCalls
 {
-    /// <summary>The most bytes that Linux writes in one call.</summary>
-    private const long MaxWrite = 0x7fff_f000;
-
     /// <summary>Answers a call that reads from the descriptor in its first argument.</summary>
-    public static Answer Read(ProgramThread thread) =>
+    public static Answer Read(ProgramThread thread) => FailsRead(thread, thread.Int(0)) ? -EIO : Answer.Kernel;
+
+    /// <summary>Draws whether a fault of the disk strikes a read from a descriptor.</summary>
+    public static bool FailsRead(ProgramThread thread, int fd) =>
         thread.Process.Host is { Host.Disk.IsImpaired: true, Disk: { } disk }
-        && disk.Find(thread, thread.Int(0)) is { Length: > 0 } file && disk.Fails(DiskOperation.Read, file)
-            ? -EIO
-            : Answer.Kernel;
+        && disk.Find(thread, fd) is { Length: > 0 } file && disk.Fails(DiskOperation.Read, file);
 
     /// <summary>Answers <c>write</c>, <c>writev</c>, <c>pwrite64</c>, <c>pwritev</c> and <c>pwritev2</c>.</summary>
     public static Answer Write(ProgramThread thread)
@@ -30,7 +28,7 @@ internal static class DiskCalls
         (int fd, ulong buffers, ulong count, ulong offset, _, int flags) = thread.Arguments;
         var call = thread.Call;
         if (call is not (SystemCall.write or SystemCall.pwrite64))
-            count = thread.ReadBlocks(buffers, count).Aggregate(0UL, static (sum, block) => sum + Math.Min(block.Length, MaxWrite));
+            count = thread.ReadBlocks(buffers, count).Aggregate(0UL, static (sum, block) => sum + Math.Min(block.Length, MaxTransfer));
         var hasOffset = call is SystemCall.pwrite64 or SystemCall.pwritev || (call == SystemCall.pwritev2 && offset != ulong.MaxValue);
         return Write(thread, fd, hasOffset ? unchecked((long)offset) : null, count, call == SystemCall.pwritev2 ? flags : 0);
     }
@@ -45,8 +43,8 @@ internal static class DiskCalls
     {
         if (thread.Process.Host.Disk is not { } disk || disk.Find(thread, fd) is not { } file) return Pass(thread, fd);
         var open = FileInformation.Of(thread, fd);
-        var (start, length) = (offset ?? open.Position, (long)Math.Min(count, MaxWrite));
-        if (!open.CanWrite || length == 0 || start is < 0 or > long.MaxValue - MaxWrite) return Answer.Kernel;
+        var (start, length) = (offset ?? open.Position, (long)Math.Min(count, MaxTransfer));
+        if (!open.CanWrite || length == 0 || start is < 0 or > long.MaxValue - MaxTransfer) return Answer.Kernel;
         if (open.Appends || (flags & RWF_APPEND) != 0) start = file.Length;
         var hasRun = false;
         var written = disk.Write(new FileRange(file, start, start + length), (thread.Process, fd), () =>

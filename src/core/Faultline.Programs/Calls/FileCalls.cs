@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
@@ -6,11 +7,10 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Calls that open, read, write and close. Files on disk pass; what is simulated is answered.</summary>
+/// <summary>Calls that read, write and close. Files on disk pass; what is simulated is answered.</summary>
 internal static class FileCalls
 {
     private const int MaxLogged = 4096;
-    private const int MaxRandom = 1 << 20;
 
     /// <summary>Gets whether flags ask for a file that never waits. All calls have the same bit for that.</summary>
     public static bool IsNonblocking(ulong flags) => (flags & O_NONBLOCK) != 0;
@@ -20,24 +20,28 @@ internal static class FileCalls
     {
         var fd = thread.Int(0);
         if (thread.Process.Files[fd] is not { } file) return DiskCalls.Read(thread);
-        return Transfers.Read(thread, file, Buffers(thread), MessageFlags.None);
+        var waits = thread.Call != SystemCall.preadv2 || (thread.Int(5) & RWF_NOWAIT) == 0;
+        return CheckBuffers(thread) ?? Transfers.Read(thread, file, Buffers(thread), waits ? MessageFlags.None : MSG_DONTWAIT);
     }
+
+    /// <summary>Without a place it is <c>readv</c>. With one, the kernel refuses the real file behind a simulated one.</summary>
+    public static Answer Preadv2(ProgramThread thread) =>
+        thread.Arguments[3] == ulong.MaxValue || thread.Process.Files[thread.Int(0)] is null or RandomDevice
+            ? Read(thread)
+            : Answer.Kernel;
 
     /// <summary>Answers <c>write</c> and <c>writev</c>.</summary>
     public static Answer Write(ProgramThread thread)
     {
         var fd = thread.Int(0);
         var memory = Buffers(thread);
-        if (thread.Process.Files[fd] is { } file) return Transfers.Write(thread, file, memory, MessageFlags.None);
+        if (thread.Process.Files[fd] is { } file)
+            return CheckBuffers(thread) ?? Transfers.Write(thread, file, memory, MessageFlags.None);
         if (memory.Length == 0) return Answer.Kernel;
         Span<byte> written = stackalloc byte[(int)Math.Min(MaxLogged, memory[0].Length)];
         thread.Machine.Log.Add(written[..thread.Tracee.Read(memory[0].Address, written)]);
         return DiskCalls.Write(thread);
     }
-
-    public static Answer Open(ProgramThread thread) => Open(thread, AT_FDCWD, pathArgument: 0);
-
-    public static Answer Openat(ProgramThread thread) => Open(thread, folder: thread.Int(0), pathArgument: 1);
 
     public static Answer Close(ProgramThread thread)
     {
@@ -45,17 +49,23 @@ internal static class FileCalls
         if (thread.Process.Files[fd] is { HasOneReference: true } file && thread.State != RunState.TimedOut
             && file.Linger() is > 0 and var time)
             return thread.Wait(RunState.AwaitsFile, thread.Machine.Now + time, file);
+        // Whoever waits for a terminal must find it closed in the kernel.
+        var isTerminal = thread.Process.Files[fd] is Terminal;
+        if (isTerminal) _ = thread.RunInKernel();
         thread.Process.Files[fd] = null;
+        if (isTerminal) return Answer.Done;
         return Answer.Kernel;
     }
 
     public static Answer CloseRange(ProgramThread thread)
     {
-        (ulong first, ulong last, int flags) = thread.Arguments;
-        if ((flags & CLOSE_RANGE_CLOEXEC) != 0) return Answer.Kernel;
+        (uint first, uint last, int flags) = thread.Arguments;
+        if (thread.RunInKernel() != 0) return Answer.Done;
+        if ((flags & CLOSE_RANGE_UNSHARE) != 0) thread.Process.Files = thread.Process.Files.Own();
+        if ((flags & CLOSE_RANGE_CLOEXEC) != 0) return Answer.Done;
         var files = thread.Process.Files;
-        for (var fd = first; fd <= last && fd < (ulong)files.Count; fd++) files[(int)fd] = null;
-        return Answer.Kernel;
+        for (var fd = first; fd <= last && fd < files.Count; fd++) files[(int)fd] = null;
+        return Answer.Done;
     }
 
     public static Answer Dup(ProgramThread thread)
@@ -67,43 +77,16 @@ internal static class FileCalls
         return Answer.Done;
     }
 
-    public static Answer Fcntl(ProgramThread thread)
-    {
-        (int fd, ulong command, ulong value) = thread.Arguments;
-        if (command is F_DUPFD or F_DUPFD_CLOEXEC) return Dup(thread);
-        if (command == F_SETFL && thread.Process.Files[fd] is { } file) file.IsNonblocking = IsNonblocking(value);
-        return Answer.Kernel;
-    }
-
-    public static Answer Ioctl(ProgramThread thread)
-    {
-        (int fd, ulong request, ulong value) = thread.Arguments;
-        if (thread.Process.Files[fd] is not { } file) return Answer.Kernel;
-        switch (request)
-        {
-            case FIONBIO:
-                file.IsNonblocking = thread.Tracee.Read<int>(value) != 0;
-                return Answer.Kernel;
-            case FIONREAD:
-                thread.Tracee.Write(value, file.Available);
-                return 0;
-            case FIONCLEX or FIOCLEX or FIOASYNC:
-                return Answer.Kernel;
-            default:
-                return -ENOTTY;
-        }
-    }
-
     /// <summary>Answers <c>pipe</c> and <c>pipe2</c>.</summary>
     public static Answer Pipe(ProgramThread thread)
     {
-        (ulong ends, ulong flags) = thread.Arguments;
-        var isNonblocking = thread.Call == SystemCall.pipe2 && IsNonblocking(flags);
+        (ulong ends, int flags) = thread.Arguments;
+        if (thread.Call == SystemCall.pipe) flags = 0;
         if (thread.RunInKernel() != 0) return Answer.Done;
-        var bytes = new ByteQueue();
+        var (machine, files, pipe) = (thread.Machine, thread.Process.Files, new Pipe());
         var (reader, writer) = thread.Tracee.Read<(int, int)>(ends);
-        thread.Process.Files[reader] = new PipeReader(thread.Machine, bytes) { IsNonblocking = isNonblocking };
-        thread.Process.Files[writer] = new PipeWriter(thread.Machine, bytes) { IsNonblocking = isNonblocking };
+        files[reader] = new PipeEnd(machine, pipe, flags | O_RDONLY).Attach();
+        files[writer] = new PipeEnd(machine, pipe, flags | O_WRONLY) { WritesPackets = (flags & O_DIRECT) != 0 }.Attach();
         return Answer.Done;
     }
 
@@ -117,15 +100,12 @@ internal static class FileCalls
             new EventCounter(thread.Machine, count, isSemaphore) { IsNonblocking = IsNonblocking(flags) });
     }
 
-    /// <summary>Programs then read and write, which is followed for the times of files and for power losses.</summary>
-    public static Answer RefuseCopy(ProgramThread _) => -EINVAL;
-
     public static Answer Getrandom(ProgramThread thread)
     {
-        (ulong buffer, ulong length) = thread.Arguments;
-        var random = thread.Machine.RandomBytes((int)Math.Min(length, MaxRandom));
-        thread.Tracee.Write(buffer, random);
-        return random.Length;
+        (ulong buffer, ulong length, uint flags) = thread.Arguments;
+        const uint sources = GRND_RANDOM | GRND_INSECURE;
+        var isValid = (flags & ~(sources | GRND_NONBLOCK)) == 0 && (flags & sources) != sources;
+        return isValid ? RandomDevice.Fill(thread, [new Block(buffer, length)]) : -EINVAL;
     }
 
     /// <summary>Answers <c>mmap</c> of code, and sees that of a file which can be written through it.</summary>
@@ -142,43 +122,28 @@ internal static class FileCalls
         return Answer.Done;
     }
 
-    /// <summary>Gets the memory that a call reads into or writes from.</summary>
     /// <summary>Gets the memory that a read or a write names.</summary>
     public static Block[] Buffers(ProgramThread thread)
     {
         (_, ulong address, ulong count) = thread.Arguments;
-        var isList = thread.Call is SystemCall.readv or SystemCall.writev;
-        return isList ? thread.ReadBlocks(address, count) : [new Block(address, count)];
+        return HasList(thread) ? thread.ReadBlocks(address, count) : [new Block(address, Math.Min(count, MaxTransfer))];
     }
 
-    private static Answer Open(ProgramThread thread, int folder, int pathArgument)
-    {
-        var name = thread.Arguments[pathArgument];
-        var path = thread.Tracee.ReadText(name);
-        if (path is "/dev/urandom" or "/dev/random") return thread.Open(() => new RandomDevice(thread.Machine));
-        if (OpenAgain(thread, path) is { } same) return thread.Open(() => same);
-        ProcessorFiles.Observe(thread, path);
-        if (!FixedText.IsNeededFor(path) && !ProcessorFiles.Has(path))
-            return thread.Machine.NamedPipes.Open(thread, folder, path, pathArgument + 1) ?? NameCalls.Open(thread);
-        var fd = (int)thread.RunInKernel();
-        if (fd < 0) return Answer.Done;
-        FixedText.Replace(thread, fd, path, name);
-        ProcessorFiles.Correct(thread, fd, path);
-        return Answer.Done;
-    }
+    private static bool HasList(ProgramThread thread) => thread.Call is not (SystemCall.read or SystemCall.write);
 
-    /// <summary>Gets the simulated file that a path such as <c>/dev/stdout</c> or <c>/dev/fd/63</c> means.</summary>
-    private static OpenFile? OpenAgain(ProgramThread thread, string path)
+    /// <summary>Gets the error for a list of blocks of memory; null if it is valid, or the call has none.</summary>
+    private static Answer? CheckBuffers(ProgramThread thread)
     {
-        var number = path switch
+        if (!HasList(thread)) return null;
+        (_, ulong address, ulong count) = thread.Arguments;
+        if (count > CallExtensions.MaxBlocks) return -EINVAL;
+        Span<Block> blocks = stackalloc Block[(int)count];
+        if (thread.Tracee.Read(address, MemoryMarshal.AsBytes(blocks)) < MemoryMarshal.AsBytes(blocks).Length) return -EFAULT;
+        foreach (var block in blocks)
         {
-            "/dev/stdin" => "0",
-            "/dev/stdout" => "1",
-            "/dev/stderr" => "2",
-            _ when path.StartsWith("/dev/fd/", StringComparison.Ordinal) => path[8..],
-            _ when path.StartsWith("/proc/self/fd/", StringComparison.Ordinal) => path[14..],
-            _ => "",
-        };
-        return int.TryParse(number, out var descriptor) ? thread.Process.Files[descriptor] : null;
+            if (block.Length > MaxTransfer) return -EINVAL;
+        }
+
+        return null;
     }
 }

@@ -1,7 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -9,88 +8,33 @@ namespace Faultline.Programs.Calls;
 /// <param name="machine">The simulation.</param>
 internal sealed class NamedPipes(Machine machine)
 {
-    /// <summary>What has been opened, by its file.</summary>
-    private readonly Dictionary<FileNumber, ByteQueue> _pipes = [];
+    /// <summary>What has been opened, by its host and its file.</summary>
+    private readonly Dictionary<(NodeId Host, FileNumber File), Pipe> _pipes = [];
 
-    /// <summary>Opens a path if it is a named pipe.</summary>
+    /// <summary>Opens a named pipe.</summary>
     /// <param name="thread">Who opens it.</param>
-    /// <param name="folder">The open folder in which a relative path begins.</param>
-    /// <param name="path">The path.</param>
+    /// <param name="file">Its file.</param>
     /// <param name="flagsArgument">Which argument of the call has the flags.</param>
-    /// <returns>The answer; null if it is something else.</returns>
-    public Answer? Open(ProgramThread thread, int folder, string path, int flagsArgument)
+    public Answer Open(ProgramThread thread, FileNumber file, int flagsArgument)
     {
-        var files = thread.Sandbox.Files;
-        var full = files.FullPath(thread.Tracee, path, SandboxFiles.LinkOf(folder));
-        if (files.StateAt(full) is not { IsNamedPipe: true, Id: var pipe }) return null;
-        if (!_pipes.TryGetValue(pipe, out var bytes) || (bytes.Reader is null && bytes.Writer is null))
-            _pipes[pipe] = bytes = new ByteQueue();
+        var (name, flags) = ((thread.Process.Host.Host.Id, file), thread.Int(flagsArgument));
+        if (!_pipes.TryGetValue(name, out var pipe) || !(pipe.HasReader || pipe.HasWriter))
+            _pipes[name] = pipe = new Pipe { HasName = true };
+        if ((flags & (O_ACCMODE | O_NONBLOCK)) == (O_WRONLY | O_NONBLOCK) && !pipe.HasReader) return -ENXIO;
+        pipe.Openers.RemoveAll(static other => !other.Thread.IsStillIn(other.Wait));
+        var end = pipe.Openers.Find(other => other.Thread == thread)?.End;
+        if (end is null)
+        {
+            pipe.Openers.ForEach(static other => other.Thread.Wake(RunState.AwaitsOtherEnd));
+            pipe.Openers.Add(new PipeOpener(thread, thread.Waits, end = new PipeEnd(machine, pipe, flags)));
+        }
 
-        var flags = thread.Arguments[flagsArgument];
-        var access = (int)(flags & O_ACCMODE);
-        var isNonblocking = FileCalls.IsNonblocking(flags);
-        if (access == O_WRONLY && isNonblocking && bytes.Reader is null) return -ENXIO;
+        if (!end.HasMetOtherEnd && !end.IsNonblocking) return thread.Wait(RunState.AwaitsOtherEnd);
 
-        // The other end may wait for this one.
-        var reader = access == O_WRONLY ? null : bytes.Reader ?? new PipeReader(machine, bytes);
-        var writer = access is O_WRONLY or O_RDWR ? bytes.Writer ?? new PipeWriter(machine, bytes) : null;
-        if (writer is not null) bytes.Reopen();
-
-        // Only once: two that wait for their other ends would wake each other for ever.
-        if (thread.IsFirstTry) Announce(thread.Process.Host, (reader ?? writer)!);
-        var isAlone = bytes.Reader is null || (bytes.Writer is null && !bytes.HasEnded);
-        if (isAlone && !isNonblocking) return thread.Wait(RunState.AwaitsOtherEnd);
-
-        // The kernel must not wait.
+        // The kernel must not wait. A reader needs no other right for that.
         var arguments = thread.Arguments;
-        arguments[flagsArgument] = (flags & ~(ulong)O_ACCMODE) | O_RDWR | O_NONBLOCK;
+        arguments[flagsArgument] = (ulong)((flags & ~O_ACCMODE) | (end.Writes ? O_RDWR : O_RDONLY) | O_NONBLOCK);
         thread.Tracee.Registers.Arguments = arguments;
-        return thread.Open(() => access == O_RDWR
-            ? new BothEnds(machine, reader!, writer!) { IsNonblocking = isNonblocking }
-            : (reader ?? writer)!);
-    }
-
-    private void Announce(ProgramHost host, OpenFile end)
-    {
-        end.Notify();
-        foreach (var other in machine.Threads)
-        {
-            if (other.Process.Host == host) other.Wake(RunState.AwaitsOtherEnd);
-        }
-    }
-
-    /// <summary>Both ends in one file, as scripts open them to keep a pipe alive.</summary>
-    private sealed class BothEnds : OpenFile
-    {
-        private readonly OpenFile _reader;
-        private readonly OpenFile _writer;
-
-        public BothEnds(Machine machine, OpenFile reader, OpenFile writer)
-            : base(machine)
-        {
-            (_reader, _writer) = (reader, writer);
-            reader.AddReference();
-            writer.AddReference();
-            reader.Changed += Notify;
-            writer.Changed += Notify;
-        }
-
-        public override Readiness Readiness => (_reader.Readiness & POLLIN) | (_writer.Readiness & POLLOUT);
-
-        public override int Available => _reader.Available;
-
-        public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
-            _reader.Read(thread, memory, flags);
-
-        public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
-            _writer.Write(thread, memory, flags);
-
-        protected override void Close()
-        {
-            _reader.Changed -= Notify;
-            _writer.Changed -= Notify;
-            _reader.RemoveReference();
-            _writer.RemoveReference();
-        }
+        return thread.Open(end.Attach);
     }
 }

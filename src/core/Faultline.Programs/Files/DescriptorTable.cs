@@ -24,6 +24,9 @@ internal sealed class DescriptorTable
         }
     }
 
+    /// <summary>Gets the first descriptor of a file; null if it has none here.</summary>
+    public int? Find(OpenFile file) => Array.IndexOf(_files, file) is var descriptor and >= 0 ? descriptor : null;
+
     /// <summary>Gets the table for a process that shares this one.</summary>
     public DescriptorTable Share()
     {

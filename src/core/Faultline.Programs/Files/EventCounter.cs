@@ -29,18 +29,20 @@ internal sealed class EventCounter(Machine machine, ulong count, bool isSemaphor
         if (_count == 0) return -EAGAIN;
         var taken = isSemaphore ? 1 : _count;
         _count -= taken;
-        Notify();
-        return Give(thread, memory, BitConverter.GetBytes(taken));
+        Notify(POLLOUT);
+        return thread.Tracee.Scatter(memory, BitConverter.GetBytes(taken)) ? sizeof(ulong) : -EFAULT;
     }
 
     public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {
-        if (Length(memory) < sizeof(ulong)) return -EINVAL;
-        var added = thread.Tracee.Read<ulong>(memory[0].Address);
+        if (memory is not [{ Length: sizeof(ulong) }, ..]) return -EINVAL;
+        Span<byte> bytes = stackalloc byte[sizeof(ulong)];
+        if (thread.Tracee.Gather(memory, bytes) < bytes.Length) return -EFAULT;
+        var added = BitConverter.ToUInt64(bytes);
         if (added == ulong.MaxValue) return -EINVAL;
         if (added > MaxCount - _count) return -EAGAIN;
         _count += added;
-        Notify();
+        Notify(POLLIN);
         return sizeof(ulong);
     }
 }

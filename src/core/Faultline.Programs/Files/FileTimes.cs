@@ -112,7 +112,7 @@ internal sealed class FileTimes
             ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(change.Descriptor), O_PATH);
         if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < thread.Machine.RealStart) return;
-        Set(file, change.Date);
+        thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, change.Date));
     }
 
     /// <summary>Sets the time of a file, in nanoseconds since 1970.</summary>

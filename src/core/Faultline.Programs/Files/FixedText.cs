@@ -1,12 +1,13 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>Files of <c>/proc</c> whose numbers change all the time, such as the free memory: here they stand still.</summary>
+/// <summary>Files of <c>/proc</c> and <c>/sys</c> whose numbers change all the time, such as the free memory: here they stand still.</summary>
 /// <remarks>The times at which the host and its processes started are virtual: programs tell processes apart by them.</remarks>
 internal static partial class FixedText
 {
@@ -15,23 +16,37 @@ internal static partial class FixedText
 
     private const string RandomId = "/proc/sys/kernel/random/uuid";
 
-    private static readonly string[] OfTheMachine =
-    [
-        "/proc/stat", "/proc/meminfo", "/proc/uptime", "/proc/loadavg", "/proc/vmstat", "/proc/diskstats", "/proc/interrupts",
-        "/proc/softirqs", "/proc/zoneinfo", "/proc/buddyinfo", "/proc/slabinfo", "/proc/pressure/cpu", "/proc/pressure/io",
-        "/proc/pressure/memory", "/proc/sys/fs/file-nr", "/proc/sys/fs/inode-nr", "/proc/sys/fs/dentry-state", RandomId,
-    ];
+    private const string BootId = "/proc/sys/kernel/random/boot_id";
+    private const string HostName = "/proc/sys/kernel/hostname";
 
-    private static readonly string[] OfProcesses = ["/stat", "/statm", "/status", "/sched", "/schedstat", "/mountinfo", "/cgroup"];
-
-    /// <summary>Gets whether a path names such a file.</summary>
-    public static bool IsNeededFor(string path) => OfTheMachine.Contains(path) || SocketTable.FamilyOf(path) is not null
-        || (path.StartsWith("/proc/", StringComparison.Ordinal) && OfProcesses.Contains(path[path.LastIndexOf('/')..]));
+    /// <summary>Gets the name under which a file needs other content; null if it has settings, which are true.</summary>
+    /// <param name="thread">Who opens it.</param>
+    /// <param name="path">Its path from the root.</param>
+    public static string? NameOf(ProgramThread thread, string path)
+    {
+        if (!SandboxFiles.IsKernels(path)) return null;
+        var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/").Replace("/PID/net/", "/net/", StringComparison.Ordinal);
+        if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.FamilyOf(name) is not null)
+            return thread.Sandbox.Files.StateAt(path) is { IsFolder: true } ? null : name;
+        if (OfRealMachine().Match(name) is { Success: true } real) thread.Differs(real.Value, "describes the real machine");
+        return null;
+    }
 
     /// <summary>Puts fixed content behind a descriptor with which a thread has just opened such a file.</summary>
-    public static void Replace(ProgramThread thread, int descriptor, string path, ulong name)
+    /// <returns>Whether the file can be read.</returns>
+    public static bool TryReplace(ProgramThread thread, int descriptor, string path, ulong name)
     {
-        var content = File.ReadAllText(thread.Tracee.DescriptorLink(descriptor));
+        string content;
+        try
+        {
+            content = File.ReadAllText(thread.Tracee.DescriptorLink(descriptor));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+
+        if (!IsTrue(path)) thread.Differs(Repeated().Replace(path, "*"), "has fixed numbers");
         var closedOnStart = thread.Tracee.Inject(SystemCall.fcntl, descriptor, F_GETFD);
         var memory = (int)thread.Tracee.Inject(SystemCall.memfd_create, (long)name, 0);
         var link = thread.Tracee.DescriptorLink(memory);
@@ -39,11 +54,21 @@ internal static partial class FixedText
             RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
         thread.Tracee.Inject(SystemCall.dup3, memory, descriptor, closedOnStart == FD_CLOEXEC ? O_CLOEXEC : 0);
         thread.Tracee.Inject(SystemCall.close, memory);
+        return true;
     }
 
     private static string Fix(ProgramProcess reader, string path, string content)
     {
         if (SocketTable.FamilyOf(path) is { } family) return content.Split('\n')[0] + '\n' + SocketTable.Lines(reader, family);
+        if (path == BootId) return $"{Version4(reader.Host.BootId)}\n";
+        if (path == HostName) return reader.Host.Name + '\n';
+        if (path == "/proc/loadavg") return "0.00 0.00 0.00 1/1 1\n";
+        if (path == "/proc/meminfo") return Amounts().Replace(content, line => FixMemory(line.Groups["name"].Value) ?? line.Value);
+        if (path == "/proc/net/dev") return FixInterfaces(content);
+        if (Listing().IsMatch(path)) return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
+        if (path.Contains("/smaps", StringComparison.Ordinal)) return Pages().Replace(content, "${name} 0 kB");
+        if (path.StartsWith("/sys/", StringComparison.Ordinal) || path.StartsWith("/proc/net/", StringComparison.Ordinal) || path == "/proc/PID/io")
+            return Numbers().Replace(Columns().Replace(content, " "), "0");
         if (path == RandomId) return $"{Version4(reader.Machine.RandomBytes(16))}\n";
         if (path.EndsWith("/mountinfo", StringComparison.Ordinal)) return Renumber(content);
         if (path.EndsWith("/cgroup", StringComparison.Ordinal)) return Group().Replace(content, ":/");
@@ -51,7 +76,9 @@ internal static partial class FixedText
         if (path.EndsWith("/status", StringComparison.Ordinal))
         {
             content = Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
-            return ProcessNumbers().Replace(content, number => Own(reader.Host, number.Value));
+            content = ProcessNumbers().Replace(content, number => Own(reader.Host, number.Value));
+            var state = StateOf(FindThread(reader, OwnNumber().Match(content).Value));
+            return state is null ? content : State().Replace(content, state);
         }
 
         if (path.EndsWith("/stat", StringComparison.Ordinal) && path != "/proc/stat") return FixProcess(reader, content);
@@ -73,9 +100,42 @@ internal static partial class FixedText
         for (var i = 7; i < fields.Length; i++) fields[i] = Numbers().Replace(fields[i], "1000");
         for (var i = 2; i < 5; i++) fields[i] = Own(host, fields[i]);
         var number = Own(host, content[..space]);
-        var thread = reader.Machine.Threads.Find(thread => thread.Process.Host == host && Invariant($"{thread.OwnId}") == number);
+        var thread = FindThread(reader, number);
+        fields[1] = StateOf(thread)?[..1] ?? fields[1];
         fields[startField] = Invariant($"{(thread?.Process.Started ?? Machine.BootTime) / Jiffy}");
         return number + content[space..name] + string.Join(' ', fields);
+    }
+
+    /// <summary>Gets whether the fixed content says nothing false about the simulated host.</summary>
+    private static bool IsTrue(string path) => ProcessorFiles.Has(path) || SocketTable.FamilyOf(path) is not null
+        || path is RandomId or BootId or HostName or "/proc/uptime" or "/proc/PID/mountinfo" or "/proc/PID/cgroup";
+
+    private static ProgramThread? FindThread(ProgramProcess reader, string number) =>
+        reader.Machine.Threads.Find(thread => thread.Process.Host == reader.Host && Invariant($"{thread.OwnId}") == number);
+
+    /// <summary>For the kernel, the tracer has stopped each thread that has not ended.</summary>
+    private static string? StateOf(ProgramThread? thread) => thread switch
+    {
+        null or { State: RunState.Zombie } => null,
+        { State: RunState.Stopped } => "T (stopped)",
+        { State: RunState.AwaitsDisk or RunState.LendsMemory } => "D (disk sleep)",
+        { IsWaiting: true, IsRunnable: false } => "S (sleeping)",
+        _ => "R (running)",
+    };
+
+    /// <summary>Gets a line of <c>/proc/meminfo</c> that agrees with <c>sysinfo</c>; null if the real one is a setting.</summary>
+    private static string? FixMemory(string name) => name switch
+    {
+        "Hugepagesize" or "VmallocTotal" => null,
+        "MemTotal" or "CommitLimit" => Invariant($"{name}: {ClockCalls.Memory / 1024}"),
+        "MemFree" or "MemAvailable" => Invariant($"{name}: {ClockCalls.Memory / 2048}"),
+        _ => $"{name}: 0",
+    };
+
+    private static string FixInterfaces(string content)
+    {
+        var counters = string.Concat(Enumerable.Repeat(" 0", 16));
+        return string.Join('\n', [.. content.Split('\n')[..2], $"    lo:{counters}", $"  eth0:{counters}", ""]);
     }
 
     private static string Own(ProgramHost host, string real) =>
@@ -103,6 +163,47 @@ internal static partial class FixedText
         (bytes[6], bytes[8]) = ((byte)((bytes[6] & 0x0f) | 0x40), (byte)((bytes[8] & 0x3f) | 0x80));
         return new Guid(bytes, bigEndian: true);
     }
+
+    /// <summary>The folder of a process or thread.</summary>
+    [GeneratedRegex("^/proc/(self|thread-self|[0-9]+)(/task/[0-9]+)?/")]
+    private static partial Regex OfProcess();
+
+    /// <summary>The files whose content changes by itself, or is about other processes of the real machine.</summary>
+    [GeneratedRegex("""
+        ^/proc/(stat|meminfo|uptime|loadavg|vmstat|diskstats|interrupts|softirqs|zoneinfo|buddyinfo|slabinfo|schedstat
+            |pagetypeinfo|vmallocinfo|timer_list|key-users|locks|pressure/.*|sysvipc/(sem|msg)
+            |sys/fs/(file-nr|inode-nr|inode-state|dentry-state|aio-nr)|sys/kernel/(hostname|pty/nr|random/(uuid|boot_id))
+            |PID/(stat|statm|status|sched|schedstat|mountinfo|cgroup|io|smaps|smaps_rollup|oom_score)
+            |net/(dev|netstat|snmp6?|sockstat6?|softnet_stat|udp6?|raw6?|unix|netlink|packet|arp|stat/.*))$
+        |^/sys/.*/(stat|inflight|statistics/.*|meminfo|numastat|vmstat|.*cur_freq|temp|.*_input|energy_uj
+            |(cpu|cpuacct|memory|io|blkio|pids)\.([^/]*(stat|current|peak|usage|events|pressure|failcnt|io_)[^/]*))$
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    private static partial Regex Changing();
+
+    /// <summary>Interfaces and routes, which the simulated host has too, but others.</summary>
+    [GeneratedRegex("^/sys/class/net|^/proc/net/(route|ipv6_route|if_inet6|fib_trie)")]
+    private static partial Regex OfRealMachine();
+
+    /// <summary>Tables of things that are simulated, or that belong to others. Only their headings stay.</summary>
+    [GeneratedRegex("^/proc/(locks|sysvipc/.*|net/(udp6?|raw6?|unix|netlink|packet|arp))$")]
+    private static partial Regex Listing();
+
+    /// <summary>The folders between a kind of device and its file, for each of which a result would have a line.</summary>
+    [GeneratedRegex("(?<=^/sys/[^/]+/).+(?=/)")]
+    private static partial Regex Repeated();
+
+    [GeneratedRegex(@"(?m)^(?<name>[^:\n]+): +[0-9]+")]
+    private static partial Regex Amounts();
+
+    /// <summary>How much of a map is in memory, which depends on what else runs.</summary>
+    [GeneratedRegex(@"(?m)^(?!Size|KernelPageSize|MMUPageSize)(?<name>\w+:) +[0-9]+ kB")]
+    private static partial Regex Pages();
+
+    [GeneratedRegex(@"(?m)(?<=^Pid:\t)[0-9]+")]
+    private static partial Regex OwnNumber();
+
+    [GeneratedRegex(@"(?m)(?<=^State:\t).*")]
+    private static partial Regex State();
 
     /// <summary>A mount, its parent and its device.</summary>
     [GeneratedRegex("(?m)^([0-9]+) ([0-9]+) ([0-9]+:[0-9]+)")]

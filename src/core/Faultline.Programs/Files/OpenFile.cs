@@ -39,15 +39,12 @@ internal abstract class OpenFile(Machine machine)
     private int _references;
 
     /// <summary>Lets everybody who waits for the file look at it again.</summary>
-    public void Notify()
-    {
-        foreach (var watcher in Watchers)
-        {
-            watcher.HasChanged = true;
-            watcher.List.Notify();
-        }
+    public void Notify() => Notify(~Readiness.Nothing);
 
-        Changed?.Invoke();
+    /// <summary>The same, if only some things may have become possible: a list reports no edge for others.</summary>
+    public void Notify(Readiness change)
+    {
+        ReadinessEntry.Notify(Watchers, change);
         foreach (var thread in Waiters) thread.Wake(RunState.AwaitsFile);
         Waiters.Clear();
     }
@@ -60,7 +57,7 @@ internal abstract class OpenFile(Machine machine)
     {
         if (--_references > 0) return;
         Close();
-        foreach (var watcher in Watchers) watcher.List.Entries.Remove(watcher);
+        foreach (var watcher in Watchers) watcher.List.Remove(watcher);
         Watchers.Clear();
     }
 

@@ -11,8 +11,25 @@ internal sealed class RandomDevice(Machine machine) : OpenFile(machine)
 
     public override Readiness Readiness => POLLIN | POLLOUT;
 
-    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
-        Give(thread, memory, Machine.RandomBytes((int)Math.Min(Length(memory), MaxAtOnce)));
+    /// <summary>Fills memory of a program with random bytes.</summary>
+    /// <returns>Their number, or a negative error number.</returns>
+    public static long Fill(ProgramThread thread, ReadOnlySpan<Block> memory)
+    {
+        var total = 0L;
+        foreach (var (address, length) in memory)
+        {
+            for (var done = 0UL; done < length && total < MaxTransfer; done += MaxAtOnce)
+            {
+                var count = (int)Math.Min((long)Math.Min(length - done, MaxAtOnce), MaxTransfer - total);
+                if (!thread.Tracee.Write(address + done, thread.Machine.RandomBytes(count))) return total > 0 ? total : -EFAULT;
+                total += count;
+            }
+        }
+
+        return total;
+    }
+
+    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => Fill(thread, memory);
 
     public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => Length(memory);
 }

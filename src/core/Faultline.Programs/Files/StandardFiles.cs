@@ -20,6 +20,8 @@ internal sealed class StandardInput(Machine machine, Stream input) : OpenFile(ma
         Machine.Log.Add(content.AsSpan(0, read));
         return Give(thread, memory, content.AsSpan(0, read));
     }
+
+    public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => -EBADF;
 }
 
 /// <summary>What a program writes to its standard output or its standard error.</summary>
@@ -30,6 +32,10 @@ internal sealed class StandardOutput(Machine machine, Action<ReadOnlyMemory<byte
     private const int MaxAtOnce = 1 << 20;
 
     public override Readiness Readiness => POLLOUT;
+
+    public override bool IsStream => true;
+
+    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => -EBADF;
 
     public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {

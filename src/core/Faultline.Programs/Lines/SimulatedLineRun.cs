@@ -49,21 +49,21 @@ internal sealed class SimulatedLineRun : LineRun
 
     private protected override void Start(NodeId id, LineNode node)
     {
-        var (input, output) = (new ByteQueue(), new LineBuffer());
-        node.Connect(line => input.Send(Encoding.UTF8.GetBytes(line + "\n")), output);
+        var (input, output) = (new Pipe { IsFed = true }, new LineBuffer());
+        node.Connect(line => input.Add(Encoding.UTF8.GetBytes(line + "\n")), output);
         Machine.After(0, () => Start(id, node, input, output));
     }
 
     private protected override void End() => _hosts.Dispose();
 
-    private void Start(NodeId id, LineNode node, ByteQueue input, LineBuffer output)
+    private void Start(NodeId id, LineNode node, Pipe input, LineBuffer output)
     {
         // The node may have crashed meanwhile.
         if (World.NodeOn(id) != node) return;
         var program = _hosts.Programs[id];
         var errors = new ErrorLines(line => Tell(context => node.OnStackTrace(context, line)));
         var process = program.Start(
-            new PipeReader(Machine, input),
+            new PipeEnd(Machine, input, O_RDONLY).Attach(),
             content => output.Add(content.Span, line => Tell(context => node.OnLine(context, line))),
             content =>
             {

@@ -104,7 +104,7 @@ internal static class Interruptions
     };
 
     /// <summary>Some calls say for how long they would still have waited.</summary>
-    private static void WriteRest(ProgramThread thread)
+    public static void WriteRest(ProgramThread thread)
     {
         if (thread.Deadline == 0) return;
         var rest = Math.Max(0, thread.Deadline - thread.Machine.Now);

@@ -1,4 +1,6 @@
 using Faultline.Programs.Disks;
+using Faultline.Programs.Files;
+using Faultline.Programs.Ipc;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Sockets;
@@ -31,11 +33,11 @@ internal sealed class ProgramHost : IDisposable
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
-        var (name, hasTemporaryFiles) = (program.HostName ?? id.ToString(), program.NeedsTemporaryFiles(ProgramFile));
+        var hasTemporaryFiles = program.NeedsTemporaryFiles(ProgramFile);
         var stopsAtReads = HostDisk.MayFailReads(machine, id);
         _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
-            ? new KernelSandbox(name, _names, fileSpace, hasTemporaryFiles, program.LikelyFolders) { StopsAtReads = stopsAtReads }
-            : new EmulatedSandbox(name, _names, hasTemporaryFiles) { StopsAtReads = stopsAtReads };
+            ? new KernelSandbox(Name, _names, fileSpace, hasTemporaryFiles, program.LikelyFolders) { StopsAtReads = stopsAtReads }
+            : new EmulatedSandbox(Name, _names, hasTemporaryFiles) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
         Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
@@ -72,6 +74,15 @@ internal sealed class ProgramHost : IDisposable
     public Sandbox Sandbox { get; private set; }
 
     public HostClock Clock { get; }
+
+    public string Name => Program.HostName ?? Host.Id.ToString();
+
+    /// <summary>Gets the random bytes of <c>/proc/sys/kernel/random/boot_id</c>.</summary>
+    public byte[] BootId => field ??= Machine.RandomBytes(16);
+
+    public RealFiles RealFiles { get; } = new();
+
+    public HostIpc Ipc { get; } = new();
 
     public DateJumps DateJumps { get; }
 
@@ -129,6 +140,7 @@ internal sealed class ProgramHost : IDisposable
     public void Dispose()
     {
         Disk?.Dispose();
+        RealFiles.Dispose();
         Sandbox.Dispose();
     }
 }

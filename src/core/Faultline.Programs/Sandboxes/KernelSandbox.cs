@@ -138,7 +138,9 @@ internal sealed class KernelSandbox : Sandbox
             // The kernel cannot copy a folder of another user into the layer, which it would before any change below it (EOVERFLOW).
             foreach (var way in ways.Where(way => way.StartsWith(place + "/", StringComparison.Ordinal)))
                 MakeFolder($"{layer}/changes{way[place.Length..]}", (int)new DirectoryInfo(way).UnixFileMode);
-            var options = $"lowerdir={place},upperdir={layer}/changes,workdir={layer}/work,userxattr";
+
+            // Without xino, a folder has one number in its listing and another in its state.
+            var options = $"lowerdir={place},upperdir={layer}/changes,workdir={layer}/work,userxattr,xino=on";
             _places.Add((place, TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) >= 0));
             if (!_places[^1].HasLayer)
             {

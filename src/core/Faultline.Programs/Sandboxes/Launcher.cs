@@ -118,6 +118,7 @@ internal sealed class Launcher
     private void Become(string path, ProgramOptions program, byte[] filter)
     {
         Call(SystemCall.setsid);
+        for (var descriptor = 0; descriptor < 3; descriptor++) OpenPipe(descriptor);
         SetChildSignal(SIG_DFL);
         Check(Call(SystemCall.chdir, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");
         Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
@@ -129,6 +130,18 @@ internal sealed class Launcher
         var variables = Put<long>([.. program.Variables().Select(Text), 0]);
         var result = Call(SystemCall.execve, Text(path), arguments, variables);
         if (result < 0) throw new ProgramException($"{path} cannot be started: {Marshal.GetPInvokeErrorMessage((int)-result)}");
+    }
+
+    /// <summary>Puts a pipe behind a standard file, which is simulated: programs must learn that they cannot seek in it.</summary>
+    private void OpenPipe(int descriptor)
+    {
+        const int reader = 3, writer = 4;
+        Check(Call(SystemCall.pipe2, Put(reader, writer), 0), "no further pipe can be created");
+
+        // A program that has become another user can still open /dev/stdout.
+        Call(SystemCall.fchmod, reader, 0b110_110_110);
+        Call(SystemCall.dup3, descriptor == 0 ? reader : writer, descriptor, 0);
+        Call(SystemCall.close_range, reader, writer, 0);
     }
 
     /// <summary>Sets what happens when a child process ends. Programs inherit it.</summary>

@@ -6,7 +6,7 @@ namespace Faultline.Programs.Sandboxes;
 /// <summary>Starts a shell of which .NET knows nothing: it would wait for it too, and a test of services may start no process.</summary>
 internal static unsafe class Shell
 {
-    /// <summary>Only numbers: what programs read and write there is simulated. With /dev/null as its output, grep writes nothing.</summary>
+    /// <summary>Only keeps the numbers of the standard files in use.</summary>
     private const string Nothing = "/dev/zero";
 
     /// <summary>Starts a shell without variables.</summary>

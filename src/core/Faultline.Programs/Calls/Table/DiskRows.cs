@@ -67,7 +67,7 @@ internal static class DiskRows
         new(io_submit, 209, 2, Partial, AsyncCalls.Submit,
             Note: "Only reads, writes and syncs of files. `O_DIRECT` needs no alignment."),
         new(io_cancel, 210, 3, Kernel),
-        new(getdents64, 217, 61, Kernel),
+        new(getdents64, 217, 61, Kernel, Emulated: Emulated.Paths),
         new(fadvise64, 221, 223, Kernel),
         new(utimes, 235, null, Kernel, DiskCalls.Pass, Emulated.Paths),
         new(mkdirat, 258, 34, Kernel, NameCalls.Create, Emulated.Paths),

@@ -191,6 +191,7 @@ internal sealed class CopiedFiles : SandboxFiles
             if (state.IsFolder) Directory.CreateDirectory(_root + entry);
             else if (state.IsLink) File.CreateSymbolicLink(_root + entry, "stand-in");
             else File.Create(_root + entry).Dispose();
+            _numbers[StateOf(_root + entry)!.Value.Id] = state.Id;
         }
 
         if (OperatingSystem.IsLinux())

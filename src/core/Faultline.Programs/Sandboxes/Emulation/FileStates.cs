@@ -44,6 +44,26 @@ internal static class FileStates
         return 0;
     }
 
+    /// <summary>Gives the entries of a folder the numbers that their states have.</summary>
+    /// <returns>The result of <c>getdents64</c>.</returns>
+    public static long HideEntries(KernelCall call, long result, CopiedFiles files)
+    {
+        // Each entry begins with its number, and has its length after another word.
+        const int lengthAt = 16;
+        var link = call.Tracee.DescriptorLink(call.Int(0));
+        if (result <= 0 || SandboxFiles.StateOf(link, follows: true) is not { Device: var device }) return result;
+        var entries = new byte[result];
+        call.Tracee.Read(call.Arguments[1], entries);
+        for (var at = 0; at < entries.Length; at += BitConverter.ToUInt16(entries, at + lengthAt))
+        {
+            if (files.NumberOf(new FileNumber(device, BitConverter.ToUInt64(entries, at))) is { } own)
+                BitConverter.TryWriteBytes(entries.AsSpan(at), own.Number);
+        }
+
+        call.Tracee.Write(call.Arguments[1], entries);
+        return result;
+    }
+
     private static ulong Join(uint major, uint minor) => (minor & 0xff) | ((ulong)major << 8) | ((ulong)(minor & ~0xffU) << 12);
 
     private static (uint Major, uint Minor) Split(ulong device) =>

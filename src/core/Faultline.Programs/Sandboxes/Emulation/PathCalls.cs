@@ -93,6 +93,7 @@ internal sealed class PathCalls(CopiedFiles files)
             new(Use.Create, 3, Folder: 2)),
         SystemCall.readlink => ReadLink(call, new(Use.Read, 0, Follows: false)),
         SystemCall.readlinkat => ReadLink(call, new(Use.Read, 1, Folder: 0, Follows: false)),
+        SystemCall.getdents64 => FileStates.HideEntries(call, call.Run(), files),
         SystemCall.getcwd => Getcwd(call),
         SystemCall.bind => Bind(call),
         var name when Paths.TryGetValue(name, out var paths) =>

@@ -1,0 +1,42 @@
+using Faultline.Programs.Machines;
+
+namespace Faultline.Programs.Files;
+
+/// <summary>What the programs of a host wait for in the real kernel: locks, changes of files, and terminals.</summary>
+/// <remarks>
+/// Only the host's own programs change these, and one thread runs at a time. So it is enough to look after each turn,
+/// and each run sees the same.
+/// </remarks>
+internal sealed class RealFiles : IDisposable
+{
+    private readonly List<ProgramThread> _lockers = [];
+
+    public FileWatcher Watcher { get; } = new();
+
+    /// <summary>Gets the open ends of pseudo-terminals.</summary>
+    public List<Terminal> Terminals { get; } = [];
+
+    /// <summary>Lets a thread wait until another one has run, which may have released a lock.</summary>
+    public Answer AwaitLock(ProgramThread thread)
+    {
+        _lockers.Add(thread);
+        return thread.Wait(RunState.AwaitsFile);
+    }
+
+    /// <summary>A thread of the host has had its turn.</summary>
+    public void AfterTurn()
+    {
+        Watcher.Collect();
+        foreach (var thread in _lockers) thread.Wake(RunState.AwaitsFile);
+        _lockers.Clear();
+    }
+
+    /// <summary>A thread is about to ask which files are ready.</summary>
+    public void Refresh(ProgramThread thread)
+    {
+        Watcher.Collect();
+        foreach (var terminal in Terminals) terminal.Refresh(thread);
+    }
+
+    public void Dispose() => Watcher.Dispose();
+}
