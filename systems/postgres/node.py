@@ -81,6 +81,7 @@ def copy():
             with socket.create_connection((primary, COPIES), timeout=10) as source:
                 with tarfile.open(fileobj=source.makefile("rb"), mode="r|") as archive:
                     archive.extractall(COPY)
+            os.stat(f"{COPY}/backup_label")  # It comes last, and the archive can end between two files.
             break
         except (OSError, ValueError, tarfile.TarError):
             time.sleep(0.5)

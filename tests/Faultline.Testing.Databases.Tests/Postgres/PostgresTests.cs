@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Dapper;
 using Faultline.Programs;
 using Faultline.Testing.Databases.Postgres;
+using Faultline.Testing.Hosts;
 using Npgsql;
 
 namespace Faultline.Testing.Databases.Tests.Postgres;
