@@ -14,6 +14,7 @@ public sealed class ProgramMessage
     private static readonly ProgramMessage Accept = new("accept", isControl: true);
     private static readonly ProgramMessage Close = new("close", isControl: true);
     private static readonly ProgramMessage Refuse = new("refuse the connection", isControl: false);
+    private static readonly ProgramMessage Unreachable = new("refuse the datagram", isControl: false);
     private static readonly ProgramMessage Reset = new("reset the connection", isControl: false);
 
     private readonly byte[] _start;
@@ -40,7 +41,7 @@ public sealed class ProgramMessage
 
     /// <summary>Gets what a packet shows; null for an acknowledgement or a probe.</summary>
     internal static ProgramMessage? Of(IpPacket packet) => packet is not Segment { Bytes.IsEmpty: true } segment
-        ? new ProgramMessage(packet.Bytes.Span)
+        ? packet is Datagram { IsRefusal: true } ? Unreachable : new ProgramMessage(packet.Bytes.Span)
         : segment.Kind switch
         {
             SegmentKind.Open => Connect,

@@ -62,7 +62,9 @@ internal static class ControlCalls
                 _ = thread.RunInKernel();
                 if (request != TCGETS) terminal.Change(maySignal: true);
                 return Answer.Done;
-            case FIONREAD when file is PipeEnd or Sockets.SimulatedSocket or WatchList or StandardInput:
+            case var _ when file is Sockets.SimulatedSocket socket && SocketControlCalls.Ioctl(thread, socket) is { } result:
+                return result;
+            case FIONREAD when file is PipeEnd or WatchList or StandardInput:
                 if (file is StandardInput) thread.Differs("FIONREAD of the standard input", "gives 0");
                 return thread.Tracee.TryWrite(value, file.Available) ? 0 : -EFAULT;
             default:

@@ -1,57 +1,45 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
+using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Calls;
 
 /// <summary>Calls that send and receive over sockets.</summary>
 internal static class SocketMessageCalls
 {
-    private const int MaxControl = 20_480, MaxMessages = 1024;
+    /// <summary><c>optmem_max</c>, and <c>UIO_MAXIOV</c>.</summary>
+    private const int MaxControl = 131_072, MaxMessages = 1024;
 
     public static Answer Sendto(ProgramThread thread, SimulatedSocket socket)
     {
-        (_, ulong buffer, ulong length, MessageFlags flags, ulong address, ulong addressLength) = thread.Arguments;
-        return Send(thread, socket, [new Block(buffer, length)], flags, address, (uint)addressLength);
+        (_, ulong buffer, ulong length, MessageFlags flags, ulong name, int nameLength) = thread.Arguments;
+        if (ReadName(thread, name, nameLength, out var to) is < 0 and var error) return error;
+        var envelope = to is null ? null : new Envelope { Address = to };
+        return Transfers.Write(thread, socket, [new Block(buffer, Math.Min(length, MaxTransfer))], flags, envelope);
     }
 
     public static Answer Recvfrom(ProgramThread thread, SimulatedSocket socket)
     {
-        (_, ulong buffer, ulong length, MessageFlags flags, ulong address, ulong addressLength) = thread.Arguments;
-        var answer = Receive(thread, socket, [new Block(buffer, length)], flags);
-        if (answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
-        if (socket.LastSender is { } sender) sender.Write(thread.Tracee, address, addressLength);
-        else if (address != 0) thread.Tracee.Write(addressLength, 0);
-        return answer;
+        (_, ulong buffer, ulong length, MessageFlags flags, ulong name, ulong nameLength) = thread.Arguments;
+        var envelope = name == 0 ? null : new Envelope();
+        var answer = Receive(thread, socket, [new Block(buffer, Math.Min(length, MaxTransfer))], flags, envelope);
+        if (envelope is null || answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
+        return SocketAddress.Write(thread.Tracee, envelope.Address, name, nameLength) is < 0 and var error ? error : answer;
     }
 
     public static Answer Sendmsg(ProgramThread thread, SimulatedSocket socket)
     {
         (_, ulong message, MessageFlags flags) = thread.Arguments;
-        var header = thread.Tracee.Read<MessageHeader>(message);
-        if (socket is not UnixSocket { IsRealPair: true } pair
-            || Descriptors(thread, header) is not { Length: > 0 } descriptors)
-            return SendMessage(thread, socket, message, flags);
-
-        // Descriptors go over the real pair, and what is behind them over the simulated one.
-        var sent = thread.RunInKernel();
-        if (sent > 0 || (sent == 0 && !pair.IsStream))
-            pair.Pass((int)sent, [.. descriptors.Select(descriptor => thread.Process.Files[descriptor])]);
-        return Answer.Done;
+        return SendMessage(thread, socket, message, flags, out _);
     }
 
     public static Answer Recvmsg(ProgramThread thread, SimulatedSocket socket)
     {
         (_, ulong message, MessageFlags flags) = thread.Arguments;
-        if (socket is not UnixSocket { Passed: { } files } pair) return ReceiveMessage(thread, socket, message, flags);
-        if (thread.Transferred > 0) return thread.Transferred;
-        var received = thread.RunInKernel();
-        if (received < 0) return Answer.Done;
-        var descriptors = Descriptors(thread, thread.Tracee.Read<MessageHeader>(message));
-        foreach (var (descriptor, file) in descriptors.Zip(files)) thread.Process.Files[descriptor] = file;
-        if (!flags.HasFlag(MSG_PEEK)) pair.RemovePassed((int)received);
-        return Answer.Done;
+        return ReceiveMessage(thread, socket, message, flags);
     }
 
     /// <summary>Answers <c>sendmmsg</c> and <c>recvmmsg</c>. <see cref="ProgramThread.Transferred"/> counts messages.</summary>
@@ -59,110 +47,95 @@ internal static class SocketMessageCalls
     {
         (_, ulong messages, uint count, MessageFlags flags, ulong timeout) = thread.Arguments;
         var writes = thread.Call == SystemCall.sendmmsg;
-        if (!writes && timeout != 0) thread.Differs("the timeout of recvmmsg", "has no effect");
-        var (done, result) = (thread.Transferred, 0L);
-        for (; done < Math.Min(count, MaxMessages); done++)
+        var limit = writes ? default : TimeLimit.Read(thread, timeout);
+        if (limit.Error != 0) return -limit.Error;
+
+        // Linux looks at the timeout only after a message.
+        count = Math.Min(count, limit.Duration == 0 ? 1u : writes ? MaxMessages : uint.MaxValue);
+        var (done, result, length) = (thread.Transferred, 0L, 0L);
+        while (done < count && result >= length)
         {
             // After some messages, an error waits for the next call.
-            if (done > 0 && socket.Readiness.HasFlag(POLLERR)) break;
+            if (done > 0 && socket.Readiness.HasFlag(POLLERR) && !flags.HasFlag(MSG_ERRQUEUE)) break;
             var message = messages + ((ulong)done * MessageHeader.SizeWithLength);
             thread.Transferred = 0;
-            var move = writes ? SendMessage : (Func<ProgramThread, SimulatedSocket, ulong, MessageFlags, Answer>)ReceiveMessage;
-            result = move(thread, socket, message, flags | MSG_DONTWAIT).Value;
-            if (result < 0) break;
-            thread.Tracee.Write(message + MessageHeader.LengthAt, (int)result);
-
-            // The next message must not follow a part of this one.
-            if (writes && socket.IsStream) return done + 1;
+            result = writes
+                ? SendMessage(thread, socket, message, flags | MSG_DONTWAIT, out length).Value
+                : ReceiveMessage(thread, socket, message, flags | MSG_DONTWAIT).Value;
+            if (result >= 0 && !thread.Tracee.TryWrite(message + MessageHeader.LengthAt, (int)result)) result = -EFAULT;
+            if (result >= 0) done++;
         }
 
         thread.Transferred = done;
-        return thread.OrWait(socket, result, done > 0 && flags.HasFlag(MSG_WAITFORONE) ? MSG_DONTWAIT : flags, writes);
+        var isEnough = (done > 0 && flags.HasFlag(MSG_WAITFORONE)) || flags.HasFlag(MSG_ERRQUEUE);
+        var answer = thread.OrWait(socket, result, isEnough ? MSG_DONTWAIT : flags, writes);
+        if (answer.Kind == AnswerKind.Wait && limit.Duration > 0) thread.Differs("the timeout of recvmmsg", "has no effect");
+        return answer;
     }
 
-    private static Answer SendMessage(ProgramThread thread, SimulatedSocket socket, ulong message, MessageFlags flags)
+    private static Answer SendMessage(
+        ProgramThread thread, SimulatedSocket socket, ulong message, MessageFlags flags, out long length)
     {
-        if (!thread.Tracee.TryRead(message, out MessageHeader header)) return -EFAULT;
-        if (header.BlockCount > MaxMessages) return -EMSGSIZE;
-        if (header.ControlLength >= ControlHeader.Size)
-        {
-            var passes = socket.Family == AF_UNIX && Descriptors(thread, header).Length > 0;
-            if (passes) return Refuse(thread, "SCM_RIGHTS outside a socket pair");
-            thread.Differs("a control message of sendmsg", "has no effect");
-        }
-
-        var memory = thread.ReadBlocks(header.Blocks, header.BlockCount);
-        return Send(thread, socket, memory, flags, header.Name, (uint)header.NameLength);
+        length = 0;
+        if (ReadHeader(thread, message, out var header, out var memory) is < 0 and var error) return error;
+        var nameLength = Math.Min(header.NameLength, SocketAddress.MaxBytes);
+        if (ReadName(thread, header.Name, nameLength, out var to) is < 0 and var wrongName) return wrongName;
+        if (header.ControlLength >= MaxControl) return -ENOBUFS;
+        var control = new byte[header.ControlLength];
+        if (thread.Tracee.Read(header.Control, control) < control.Length) return -EFAULT;
+        if (Envelope.Parse(control) is not { } given) return -EINVAL;
+        length = OpenFile.Length(memory);
+        return Transfers.Write(thread, socket, memory, flags, new Envelope { Address = to, Given = given });
     }
 
     private static Answer ReceiveMessage(ProgramThread thread, SimulatedSocket socket, ulong message, MessageFlags flags)
     {
-        if (!thread.Tracee.TryRead(message, out MessageHeader header)) return -EFAULT;
-        if (header.BlockCount > MaxMessages) return -EMSGSIZE;
-        var result = Receive(thread, socket, thread.ReadBlocks(header.Blocks, header.BlockCount), flags);
-        if (result is not { Kind: AnswerKind.Value, Value: >= 0 }) return result;
-        var nameLength = message + MessageHeader.NameLengthAt;
-        if (socket.LastSender is { } sender) sender.Write(thread.Tracee, header.Name, nameLength);
-        else thread.Tracee.Write(nameLength, 0);
-        thread.Tracee.Write(message + MessageHeader.ControlLengthAt, 0L);
-        thread.Tracee.Write(message + MessageHeader.FlagsAt, socket.WasCut ? MSG_TRUNC : MessageFlags.None);
+        if (ReadHeader(thread, message, out var header, out var memory) is < 0 and var error) return error;
+        var envelope = new Envelope(header.Control == 0 ? 0 : (int)Math.Min(header.ControlLength, MaxControl));
+        var answer = Receive(thread, socket, memory, flags, envelope);
+        if (answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
+        var tracee = thread.Tracee;
+        if (header.Name != 0
+            && SocketAddress.Write(tracee, envelope.Address, header.Name, message + MessageHeader.NameLengthAt) < 0)
+            return -EFAULT;
+        var told = envelope.Flags | (flags & MSG_CMSG_CLOEXEC);
+        var isWritten = tracee.Write(header.Control, envelope.Control)
+            && tracee.Write(message + MessageHeader.ControlLengthAt, Bytes(envelope.Control.Length, 0, (int)told));
+        return isWritten ? answer : -EFAULT;
+    }
+
+    /// <summary>Nobody waits for the queue of errors, which a Unix socket does not have.</summary>
+    private static Answer Receive(
+        ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, Envelope? envelope)
+    {
+        if (flags.HasFlag(MSG_ERRQUEUE) && socket.Family != AF_UNIX) flags |= MSG_DONTWAIT;
+        return Transfers.Read(thread, socket, memory, flags, envelope);
+    }
+
+    private static long ReadName(ProgramThread thread, ulong name, int length, out SocketAddress? address)
+    {
+        address = null;
+        if (name == 0 || length == 0) return 0;
+        var result = SocketAddress.Read(thread.Tracee, name, length, out var read);
+        address = read;
         return result;
     }
 
-    private static Answer Send(
-        ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, ulong address, uint length)
+    private static long ReadHeader(ProgramThread thread, ulong message, out MessageHeader header, out Block[] memory)
     {
-        if (flags.HasFlag(MSG_OOB)) return Refuse(thread, nameof(MSG_OOB));
-        if (flags.HasFlag(MSG_FASTOPEN) && socket is InternetStream) return Refuse(thread, nameof(MSG_FASTOPEN));
-        return address != 0 && length != 0 && socket is DatagramSocket datagram
-            ? datagram.Send(thread, memory, SocketAddress.Read(thread, address, length))
-            : Transfers.Write(thread, socket, memory, flags);
-    }
+        memory = [];
+        if (!thread.Tracee.TryRead(message, out header)) return -EFAULT;
+        if (header is { Name: not 0, NameLength: < 0 }) return -EINVAL;
+        if (header.BlockCount > CallExtensions.MaxBlocks) return -EMSGSIZE;
+        memory = new Block[header.BlockCount];
+        var bytes = MemoryMarshal.AsBytes(memory.AsSpan());
+        if (thread.Tracee.Read(header.Blocks, bytes) < bytes.Length) return -EFAULT;
+        foreach (ref var block in memory.AsSpan())
+        {
+            if ((long)block.Length < 0) return -EINVAL;
+            block = block with { Length = Math.Min(block.Length, MaxTransfer) };
+        }
 
-    /// <summary>There is never urgent data, and no error is queued.</summary>
-    private static Answer Receive(ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags)
-    {
-        if (flags.HasFlag(MSG_OOB) && socket.IsStream) return -EINVAL;
-        if (!flags.HasFlag(MSG_ERRQUEUE) || socket.Family == AF_UNIX) return Transfers.Read(thread, socket, memory, flags);
-        if (!socket.IsStream) thread.Differs(nameof(MSG_ERRQUEUE), "finds no error");
-        return -EAGAIN;
-    }
-
-    private static Answer Refuse(ProgramThread thread, string what)
-    {
-        thread.Differs(what, "fails with EOPNOTSUPP");
-        return -EOPNOTSUPP;
-    }
-
-    /// <summary>Reads the descriptors that a message passes to another process.</summary>
-    private static int[] Descriptors(ProgramThread thread, MessageHeader header)
-    {
-        if (header.ControlLength is < ControlHeader.Size or > MaxControl) return [];
-        Span<byte> control = stackalloc byte[(int)header.ControlLength];
-        thread.Tracee.Read(header.Control, control);
-        var (length, level, type) = MemoryMarshal.Read<ControlHeader>(control);
-        if (level != SOL_SOCKET || type != SCM_RIGHTS) return [];
-        if (length <= ControlHeader.Size || length > control.Length) return [];
-        return MemoryMarshal.Cast<byte, int>(control[ControlHeader.Size..(int)length]).ToArray();
-    }
-
-    /// <summary>The kernel's <c>cmsghdr</c>.</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly record struct ControlHeader(long Length, int Level, int Type)
-    {
-        public const int Size = 16;
-    }
-
-    /// <summary>The kernel's <c>msghdr</c>.</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly record struct MessageHeader(
-        ulong Name, ulong NameLength, ulong Blocks, ulong BlockCount, ulong Control, ulong ControlLength, ulong Flags)
-    {
-        public const int NameLengthAt = 8;
-        public const int ControlLengthAt = 40;
-        public const int FlagsAt = 48;
-
-        /// <summary>In an <c>mmsghdr</c>, the number of bytes follows.</summary>
-        public const int LengthAt = 56, SizeWithLength = 64;
+        return 0;
     }
 }

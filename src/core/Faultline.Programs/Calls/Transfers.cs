@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -9,12 +10,14 @@ namespace Faultline.Programs.Calls;
 internal static class Transfers
 {
     /// <summary>Reads. Only with <c>MSG_WAITALL</c> does it wait for more than the first byte.</summary>
-    public static Answer Read(ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags) =>
-        Move(thread, file, memory, flags, writes: false, file.IsStream && (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL);
+    public static Answer Read(
+        ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope = null) =>
+        Move(thread, file, memory, flags, envelope, writes: false);
 
     /// <summary>Writes. Unless the program does not want to wait, a stream takes all bytes.</summary>
-    public static Answer Write(ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags) =>
-        Move(thread, file, memory, flags, writes: true, file.IsStream);
+    public static Answer Write(
+        ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope = null) =>
+        Move(thread, file, memory, flags, envelope, writes: true);
 
     /// <summary>Waits for a file if there was nothing to do and the program wants to wait.</summary>
     /// <param name="thread">The thread.</param>
@@ -33,18 +36,22 @@ internal static class Transfers
     private static bool Waits(ProgramThread thread, OpenFile file, MessageFlags flags) =>
         !file.IsNonblocking && !flags.HasFlag(MSG_DONTWAIT) && (thread.Deadline == 0 || thread.Machine.Now < thread.Deadline);
 
-    private static Answer Move(ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, bool writes, bool isWhole)
+    private static Answer Move(
+        ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope, bool writes)
     {
+        var isWhole = file.IsStream && (writes || (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL);
         var total = OpenFile.Length(memory);
         while (true)
         {
             // After some bytes, an error waits for the next call.
             if (thread.Transferred > 0 && file.Readiness.HasFlag(POLLERR) && file.Available == 0) return thread.Transferred;
             var rest = After(memory, (ulong)thread.Transferred);
-            var result = writes ? file.Write(thread, rest, flags) : file.Read(thread, rest, flags);
+            var result = envelope is not null && file is SimulatedSocket socket
+                ? writes ? socket.Send(thread, rest, flags, envelope) : socket.Receive(thread, rest, flags, envelope)
+                : writes ? file.Write(thread, rest, flags) : file.Read(thread, rest, flags);
             if (result <= 0) return thread.OrWait(file, result, flags, writes);
             thread.Transferred += result;
-            if (!isWhole || thread.Transferred >= total) return thread.Transferred;
+            if (!isWhole || thread.Transferred >= total || envelope is { EndsRead: true }) return thread.Transferred;
         }
     }
 

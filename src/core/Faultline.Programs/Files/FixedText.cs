@@ -26,7 +26,7 @@ internal static partial class FixedText
     {
         if (!SandboxFiles.IsKernels(path)) return null;
         var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/").Replace("/PID/net/", "/net/", StringComparison.Ordinal);
-        if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.FamilyOf(name) is not null)
+        if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.Has(name))
             return thread.Sandbox.Files.StateAt(path) is { IsFolder: true } ? null : name;
         if (OfRealMachine().Match(name) is { Success: true } real) thread.Differs(real.Value, "describes the real machine");
         return null;
@@ -59,7 +59,7 @@ internal static partial class FixedText
 
     private static string Fix(ProgramProcess reader, string path, string content)
     {
-        if (SocketTable.FamilyOf(path) is { } family) return content.Split('\n')[0] + '\n' + SocketTable.Lines(reader, family);
+        if (SocketTable.Has(path)) return SocketTable.Text(reader, path, content);
         if (path == BootId) return $"{Version4(reader.Host.BootId)}\n";
         if (path == HostName) return reader.Host.Name + '\n';
         if (path == "/proc/loadavg") return "0.00 0.00 0.00 1/1 1\n";
@@ -107,7 +107,7 @@ internal static partial class FixedText
     }
 
     /// <summary>Gets whether the fixed content says nothing false about the simulated host.</summary>
-    private static bool IsTrue(string path) => ProcessorFiles.Has(path) || SocketTable.FamilyOf(path) is not null
+    private static bool IsTrue(string path) => ProcessorFiles.Has(path) || SocketTable.Has(path)
         || path is RandomId or BootId or HostName or "/proc/uptime" or "/proc/PID/mountinfo" or "/proc/PID/cgroup";
 
     private static ProgramThread? FindThread(ProgramProcess reader, string number) =>
@@ -174,18 +174,18 @@ internal static partial class FixedText
             |pagetypeinfo|vmallocinfo|timer_list|key-users|locks|pressure/.*|sysvipc/(sem|msg)
             |sys/fs/(file-nr|inode-nr|inode-state|dentry-state|aio-nr)|sys/kernel/(hostname|pty/nr|random/(uuid|boot_id))
             |PID/(stat|statm|status|sched|schedstat|mountinfo|cgroup|io|smaps|smaps_rollup|oom_score)
-            |net/(dev|netstat|snmp6?|sockstat6?|softnet_stat|udp6?|raw6?|unix|netlink|packet|arp|stat/.*))$
+            |net/(dev|netstat|snmp6?|sockstat6?|softnet_stat|raw6?|netlink|packet|arp|stat/.*))$
         |^/sys/.*/(stat|inflight|statistics/.*|meminfo|numastat|vmstat|.*cur_freq|temp|.*_input|energy_uj
             |(cpu|cpuacct|memory|io|blkio|pids)\.([^/]*(stat|current|peak|usage|events|pressure|failcnt|io_)[^/]*))$
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Changing();
 
     /// <summary>Interfaces and routes, which the simulated host has too, but others.</summary>
-    [GeneratedRegex("^/sys/class/net|^/proc/net/(route|ipv6_route|if_inet6|fib_trie)")]
+    [GeneratedRegex("^/sys/class/net|^/proc/net/(ipv6_route|fib_trie)")]
     private static partial Regex OfRealMachine();
 
     /// <summary>Tables of things that are simulated, or that belong to others. Only their headings stay.</summary>
-    [GeneratedRegex("^/proc/(locks|sysvipc/.*|net/(udp6?|raw6?|unix|netlink|packet|arp))$")]
+    [GeneratedRegex("^/proc/(locks|sysvipc/.*|net/(raw6?|netlink|packet|arp))$")]
     private static partial Regex Listing();
 
     /// <summary>The folders between a kind of device and its file, for each of which a result would have a line.</summary>

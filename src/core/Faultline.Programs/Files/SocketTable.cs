@@ -1,56 +1,96 @@
-using System.Buffers.Binary;
 using System.Globalization;
-using System.Text;
+using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sockets;
+using Faultline.Simulation.Transport;
+using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
 /// <summary>
-/// The TCP sockets of a host as <c>/proc/net/tcp</c> lists them. Scripts ask <c>ss</c> or <c>netstat</c> whether a server listens yet, and
-/// the kernel knows no simulated socket.
+/// The sockets and routes of a host as <c>/proc/net</c> lists them. Scripts ask <c>ss</c> or <c>netstat</c> whether a
+/// server listens yet, and the kernel knows no simulated socket.
 /// </summary>
 internal static class SocketTable
 {
-    /// <summary>Gets the family of the sockets that a file lists; null for any other file.</summary>
-    public static AddressFamily? FamilyOf(string path) => path switch
-    {
-        "/proc/net/tcp" or "/proc/self/net/tcp" => AF_INET,
-        "/proc/net/tcp6" or "/proc/self/net/tcp6" => AF_INET6,
-        _ => null,
-    };
+    private const string Folder = "/proc/net/";
 
-    /// <summary>Gets a line for each socket that listens or is connected.</summary>
-    public static string Lines(ProgramProcess reader, AddressFamily family)
+    /// <summary>The real list has none where there is no route.</summary>
+    private const string RouteHeading = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT";
+
+    /// <summary>Gets whether a file is one of these lists.</summary>
+    public static bool Has(string path) => path.StartsWith(Folder, StringComparison.Ordinal)
+        && path[Folder.Length..] is "tcp" or "tcp6" or "udp" or "udp6" or "unix" or "route" or "if_inet6";
+
+    /// <summary>Gets the content of a list, with the heading of the real one.</summary>
+    public static string Text(ProgramProcess reader, string path, string real)
     {
-        var (lines, listed) = (new StringBuilder(), new HashSet<InternetStream>());
-        var threads = reader.Machine.Threads.Where(thread => thread.Process.Host == reader.Host)
-            .Where(static thread => thread.State != RunState.Zombie);
+        var (name, ethernet) = (path[Folder.Length..], NetworkInterface.Ethernet(reader.Host));
+        if (name == "if_inet6") return "00000000000000000000000000000001 01 80 10 80       lo\n";
+        var (family, kind) = (name[^1] == '6' ? AF_INET6 : AF_INET, name[0] == 't' ? SOCK_STREAM : SOCK_DGRAM);
+        var lines = name switch
+        {
+            "route" => [RouteLine(ethernet.Network, NetworkInterface.Prefix), RouteLine(Routes.Groups, Routes.GroupPrefix)],
+            "unix" => SocketsOf(reader).Where(static one => one.Socket is UnixSocket).Select(UnixLine),
+            _ => SocketsOf(reader).Where(one => one.Socket.Family == family && one.Socket.Kind == kind)
+                .Where(static one => one.Socket is { IsListening: true } or { Peer: not null } or DatagramSocket { Own.Port: > 0 })
+                .Select(InternetLine),
+        };
+        return string.Join('\n', [name == "route" ? RouteHeading : real.Split('\n')[0], .. lines, ""]);
+    }
+
+    private static List<Listed> SocketsOf(ProgramProcess reader)
+    {
+        var (all, known) = (new List<Listed>(), new HashSet<SimulatedSocket>());
+        var threads = reader.Machine.Threads.Where(thread => thread.Process.Host == reader.Host && thread.State != RunState.Zombie);
         foreach (var thread in threads.DistinctBy(static thread => thread.Process))
         {
             for (var i = 0; i < thread.Process.Files.Count; i++)
             {
-                if (thread.Process.Files[i] is not InternetStream socket || socket.Family != family) continue;
-                if (!(socket.IsReachable || socket.IsConnected) || !listed.Add(socket)) continue;
-
-                // By the number of the real socket behind it, readers find its process. All lines have the same length in each run.
+                if (thread.Process.Files[i] is not SimulatedSocket socket || !known.Add(socket)) continue;
                 var link = SandboxFiles.PathOf(thread.Tracee, i) ?? "";
-                var number = string.Concat(link.Where(char.IsAsciiDigit));
-                var state = (int)socket.Tcp.State;
-                lines.Append(CultureInfo.InvariantCulture, $"{listed.Count - 1,4}: {Text(socket.Own)} {Text(socket.Peer)} {state:X2} ");
-                lines.Append(CultureInfo.InvariantCulture, $"00000000:00000000 00:00000000 00000000 0 0 {number,10} 1 0 100 0 0 10 0\n");
+                all.Add(new Listed(socket, string.Concat(link.Where(char.IsAsciiDigit))));
             }
         }
 
-        return lines.ToString();
+        return all;
+    }
+
+    private static string InternetLine(Listed one, int index)
+    {
+        var (socket, number) = one;
+        var state = (socket as InternetStream)?.Tcp.State ?? (socket.Peer is null ? TcpState.Close : TcpState.Established);
+        var ends = $"{Text(socket.Own)} {Text(socket.Peer ?? new SocketAddress(socket.Family))}";
+        var queues = Invariant($"{socket.Unsent:X8}:{socket.Available:X8}");
+        var rest = socket.IsStream ? "1 0 100 0 0 10 0" : "2 0 0";
+        return Invariant($"{index,4}: {ends} {(int)state:X2} {queues} 00:00000000 00000000 0 0 {number,10} {rest}");
+    }
+
+    private static string UnixLine(Listed one)
+    {
+        var (socket, number) = one;
+        var (flags, state) = (socket.IsListening ? 0x10000 : 0, socket.Peer is null ? 1 : 3);
+        var name = socket.Own.Path is { } path ? " " + path.Replace('\0', '@') : "";
+        return Invariant($"{0:X16}: 00000002 00000000 {flags:X8} {socket.Kind:X4} {state:X2} {number,10}{name}");
+    }
+
+    private static string RouteLine(Endpoint network, int prefix)
+    {
+        var mask = Endpoint.OfV4(uint.MaxValue << (32 - prefix), 0);
+        return $"eth0\t{Words(KernelBytes.Four(network))}\t00000000\t0001\t0\t0\t0\t{Words(KernelBytes.Four(mask))}\t0\t0\t0";
     }
 
     private static string Text(SocketAddress address)
     {
-        var ip = BinaryPrimitives.ReverseEndianness(address.Ip).ToString("X8", CultureInfo.InvariantCulture);
-        if (address.Family == AF_INET6)
-            ip = (address.IsSixLoopback ? "01000000" : address.Ip == 0 ? "" : "FFFF0000" + ip).PadLeft(32, '0');
-        return FormattableString.Invariant($"{ip}:{address.Port:X4}");
+        var bytes = address.Family == AF_INET ? KernelBytes.Four(address.Endpoint) : KernelBytes.Six(address.Endpoint);
+        return Invariant($"{Words(bytes)}:{address.Port:X4}");
     }
+
+    private static string Words(byte[] bytes) => string.Concat(
+        MemoryMarshal.Cast<byte, uint>(bytes).ToArray().Select(static word => word.ToString("X8", CultureInfo.InvariantCulture)));
+
+    /// <summary>A socket, and the number of the real one behind it, by which readers find its process.</summary>
+    /// <remarks>That number is padded, so that a line has the same length in each run.</remarks>
+    private readonly record struct Listed(SimulatedSocket Socket, string Number);
 }

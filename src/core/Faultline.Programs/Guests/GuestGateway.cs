@@ -16,7 +16,7 @@ internal sealed class GuestGateway(GuestPrograms programs, GuestNetwork network)
         var asked = new HashSet<ulong>();
         host.Stack.Gateway = request =>
         {
-            if (host.Has(request.To().V4) || !request.To().IsV4) return false;
+            if (host.Has(request.To()) || !request.To().IsV4) return false;
             if (!asked.Add(request.Connection)) return true;
             var answer = new GuestRequest(programs, host, request);
             programs.RunLater(host, () => network.Connect(host.Host.Id, request.To().ToIPEndPoint(), answer));
@@ -24,7 +24,7 @@ internal sealed class GuestGateway(GuestPrograms programs, GuestNetwork network)
         };
         host.Stack.Datagrams += (_, datagram) =>
         {
-            if (host.Has(datagram.To().V4) || !datagram.To().IsV4) return;
+            if (host.Has(datagram.To()) || !datagram.To().IsV4) return;
             programs.RunLater(host, () => network.Send(host.Host.Id, datagram.FromPort, datagram.To().ToIPEndPoint(), datagram.Bytes));
         };
     }

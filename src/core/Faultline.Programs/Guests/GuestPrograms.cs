@@ -92,7 +92,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
     {
         ArgumentNullException.ThrowIfNull(from);
         var own = _hosts.Programs[host].Host;
-        _hosts.Machine.Network.Deliver(own, new Datagram(from.Port, port, content)
+        own.Udp.Deliver(new Datagram(from.Port, port, content)
         {
             FromAddress = Endpoint.Of(from.Address, 0).Address,
             ToAddress = Endpoint.OfV4(own.Address, 0).Address,

@@ -13,12 +13,8 @@ namespace Faultline.Programs.Machines;
 /// <summary>A simulated computer on which programs run.</summary>
 internal sealed class ProgramHost : IDisposable
 {
-    private const int FirstPort = 32_768;
-    private const int LastPort = 60_999;
-
     private readonly Func<Sandbox> _createSandbox;
     private string _names;
-    private int _port = FirstPort;
 
     /// <summary>Adds a host to a simulation.</summary>
     /// <param name="machine">The simulation.</param>
@@ -43,7 +39,9 @@ internal sealed class ProgramHost : IDisposable
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
         Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
         Stack.LoopsBackAtOnce = true;
-        Stack.Datagrams += (_, datagram) => machine.Network.Deliver(this, datagram);
+        Udp = new UdpPorts(this);
+        Stack.Datagrams += (_, datagram) => Udp.Deliver(datagram);
+        Stack.Refusals = Udp.DeliverRefusal;
         machine.Network.Gateway?.Attach(this);
         machine.Hosts.Add(this);
         DateJumps = new DateJumps(this);
@@ -67,6 +65,8 @@ internal sealed class ProgramHost : IDisposable
 
     /// <summary>Gets the network code of its kernel.</summary>
     public NetworkStack Stack { get; }
+
+    public UdpPorts Udp { get; }
 
     /// <inheritdoc cref="NetworkStack.Address"/>
     public uint Address => Stack.Address;
@@ -97,20 +97,6 @@ internal sealed class ProgramHost : IDisposable
 
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
     public bool IsPaused => Host.PausedUntil > Machine.Now / Machine.Tick;
-
-    /// <summary>Gets the next port for a program that does not care.</summary>
-    public int DrawPort() => _port = _port == LastPort ? FirstPort : _port + 1;
-
-    /// <summary>Gets whether an IPv4 address is one of its own.</summary>
-    public bool Has(uint address) => address == 0 || address >> 24 == 127 || address == Address;
-
-    /// <summary>Finds the host that takes its packets for an IPv4 address; null if there is no route.</summary>
-    public NodeId? RouteTo(uint address) =>
-        Has(address) || Machine.Network.Gateway is not null ? Host.Id : Stack.FindHost(address);
-
-    /// <summary>Gets its own address in packets to another one.</summary>
-    public SocketAddress SourceFor(SocketAddress peer) =>
-        peer with { Ip = peer.IsLoopback || peer.Ip == 0 ? SocketAddress.Loopback : Address, Port = 0 };
 
     /// <summary>Brings its kernel to the time of the programs, before a call uses the network.</summary>
     public void CatchUp() => Stack.CatchUp(Machine.Now / Machine.Tick);

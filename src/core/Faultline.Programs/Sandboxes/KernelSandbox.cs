@@ -79,6 +79,8 @@ internal sealed class KernelSandbox : Sandbox
 
     public override SandboxFiles Files { get; }
 
+    public override Launcher Keeper => _first;
+
     public override Tracee Start(string path, ProgramOptions program) =>
         _first.Start(path, program, StopsAtReads ? CallFilter.WithReads(CallFilter.Code) : CallFilter.Code);
 

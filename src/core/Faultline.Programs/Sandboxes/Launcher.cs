@@ -118,6 +118,9 @@ internal sealed class Launcher
     private void Become(string path, ProgramOptions program, byte[] filter)
     {
         Call(SystemCall.setsid);
+
+        // Its parent may hold descriptors for other programs.
+        Call(SystemCall.close_range, 3, uint.MaxValue, 0);
         for (var descriptor = 0; descriptor < 3; descriptor++) OpenPipe(descriptor);
         SetChildSignal(SIG_DFL);
         Check(Call(SystemCall.chdir, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");

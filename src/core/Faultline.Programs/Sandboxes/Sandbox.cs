@@ -23,6 +23,9 @@ internal abstract class Sandbox : IDisposable
     /// <summary>Gets the files that its programs see.</summary>
     public abstract SandboxFiles Files { get; }
 
+    /// <summary>Gets a process that outlives its programs, and can hold descriptors for them.</summary>
+    public abstract Launcher Keeper { get; }
+
     /// <summary>Gets whether its programs stop at each read of a file, because a fault can let it fail.</summary>
     public bool StopsAtReads { get; init; }
 
@@ -41,6 +44,9 @@ internal abstract class Sandbox : IDisposable
 
     /// <summary>Gets the number that programs see for one that the kernel tells the threads in the sandbox.</summary>
     public virtual int NumberFor(int real) => real;
+
+    /// <summary>Gets who a process believes to be; null if the kernel knows.</summary>
+    public virtual (int User, int Group)? PretendedIdentity(ProgramProcess process) => null;
 
     /// <summary>A thread has created another one, or a process.</summary>
     /// <param name="creator">The thread.</param>

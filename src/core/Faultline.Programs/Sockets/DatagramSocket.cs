@@ -4,177 +4,238 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>A socket for single messages (<c>udp(7)</c>, <c>unix(7)</c>).</summary>
+/// <summary>A socket of UDP (<c>udp(7)</c>).</summary>
 /// <param name="machine">The simulation in which it was opened.</param>
 /// <param name="host">Its host.</param>
 /// <param name="family">Its family of addresses.</param>
 internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressFamily family)
-    : SimulatedSocket(machine, host, family)
+    : MessageSocket(machine, host, family, SOCK_DGRAM)
 {
-    /// <summary>The largest datagram of IPv4. IPv6 does not count its header, and Unix needs some of the buffer.</summary>
-    private const int MaxBytes = 65_507, HeaderBytes = 20, UnixReserve = 32;
+    /// <summary>The largest datagram of IPv4, and its headers. IPv6 does not count its own, which is longer.</summary>
+    private const int MaxBytes = 65_507, Headers = 28, SixExtra = 20;
 
-    private readonly Queue<(byte[] Content, SocketAddress From)> _arrived = [];
-    private SocketAddress _lastSender;
-    private SocketAddress _chosen = new(family, 0, 0);
-    private bool _isReadShut;
-    private bool _isWriteShut;
+    /// <summary><c>UDP_MAX_SEGMENTS</c>.</summary>
+    private const int MaxSegments = 128;
+
+    private readonly Queue<Arrival> _arrived = [];
+    private readonly Queue<Datagram> _refusals = [];
+    private Endpoint _own = SocketAddress.Any(family).Endpoint;
+
+    /// <summary>The address as <c>bind</c> has set it.</summary>
+    private Endpoint _chosen = SocketAddress.Any(family).Endpoint;
+    private Endpoint? _peer;
+
+    /// <summary>The datagram to which the next write adds its bytes (<c>MSG_MORE</c>, <c>UDP_CORK</c>).</summary>
+    private Draft? _corked;
     private int _used;
-    private int _error;
+    private int _dropped;
 
-    public override int Kind => SOCK_DGRAM;
+    public override SocketAddress Own => new(Family, _own);
 
-    public override bool IsReachable => true;
+    public override SocketAddress? Peer => _peer is { } peer ? new(Family, peer) : null;
 
-    public override bool IsConnected => Peer.Ip != 0 || Peer.Path is not null;
+    public Memberships Groups { get; } = new();
 
-    public override int Available => _arrived.TryPeek(out var first) ? first.Content.Length : 0;
+    public override int Available => _arrived.TryPeek(out var first) ? first.Datagram.Bytes.Length : 0;
 
     public override Readiness Readiness =>
-        POLLOUT | (_arrived.Count > 0 ? POLLIN : 0) | (_error != 0 ? POLLERR : 0)
-        | (_isReadShut ? POLLIN | POLLRDHUP : 0) | (_isReadShut && _isWriteShut ? POLLHUP : 0);
+        Endings | POLLOUT | (_arrived.Count > 0 ? POLLIN : 0) | (_refusals.Count > 0 ? POLLERR : 0);
 
-    public override SocketAddress? LastSender => _lastSender.Family == AF_UNIX && _lastSender.Path is null ? null : _lastSender;
+    /// <summary>Gets whether it takes what is sent to an address, at its own port.</summary>
+    public bool Covers(Endpoint address) => _own.Covers(address, IsSixOnly);
 
-    public override int TakeError()
+    public override long Bind(ProgramThread thread, SocketAddress address)
     {
-        (var error, _error) = (_error, 0);
-        return error;
-    }
-
-    public override long Bind(SocketAddress address)
-    {
-        if (address.Family != Family) return Family == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
-        if (Own.Port != 0) return -EINVAL;
-        if (!Host.Has(address.Ip)) return -EADDRNOTAVAIL;
-        if (address.Port != 0 && Machine.Network.IsTaken(this, address)) return -EADDRINUSE;
-        Own = _chosen = address;
-        TakePort();
-        return 0;
+        if (CheckOwn(address) is < 0 and var error) return error;
+        if (_own.Port != 0) return -EINVAL;
+        if (address.Port != 0 && Host.Udp.IsTaken(this, address.Endpoint)) return -EADDRINUSE;
+        _own = _chosen = address.Endpoint;
+        return TryTakePort() ? 0 : -EADDRINUSE;
     }
 
     /// <summary>Sets the only address with which it exchanges messages; <c>AF_UNSPEC</c> takes that back.</summary>
-    public long Connect(SocketAddress address)
+    public override long Connect(ProgramThread thread, SocketAddress address)
     {
         if (address.Family == AF_UNSPEC)
         {
-            Peer = new SocketAddress(Family, 0, 0);
-            if (Family == AF_UNIX) return 0;
-
-            // Only what the program has chosen itself stays.
             Machine.Network.Remove(this);
-            Own = _chosen;
-            if (Own.Port != 0) Machine.Network.Add(this);
+            (_own, _peer) = (_chosen, null);
+            if (_own.Port != 0) Machine.Network.Add(this);
             return 0;
         }
 
-        if (Check(ref address) is < 0 and var error) return error;
-        Peer = address.As(Family);
-        if (Family == AF_UNIX) return 0;
-        if (Own.Ip == 0) Own = Host.SourceFor(Peer) with { Port = Own.Port };
-        TakePort();
+        if (!TryTakePort()) return -EAGAIN;
+        var route = RouteTo(address, DatagramHeader.Of(this, address.Endpoint));
+        if (route.Error != 0) return -route.Error;
+        if (_own.IsAny) _own = route.Source with { Port = _own.Port };
+        _peer = route.Target;
         return 0;
     }
 
-    /// <summary>Stops one or both directions. Even without a connection, that ends the calls that wait.</summary>
-    public long Shutdown(bool reading, bool writing)
+    /// <summary>Even without a connection, it ends the calls that wait.</summary>
+    public override long Shutdown(bool reading, bool writing)
     {
-        (_isReadShut, _isWriteShut) = (_isReadShut || reading, _isWriteShut || writing);
-        Notify();
-        return IsConnected || Family == AF_UNIX ? 0 : -ENOTCONN;
+        Stop(reading, writing);
+        return _peer is null ? -ENOTCONN : 0;
     }
 
-    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
+    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
-        if (_error != 0) return -TakeError();
-        if (!_arrived.TryPeek(out var message))
-            return _isReadShut && !IsNonblocking && !flags.HasFlag(MSG_DONTWAIT) ? 0 : -EAGAIN;
-        if (!flags.HasFlag(MSG_PEEK)) _used -= CostOf(_arrived.Dequeue().Content.Length);
-        _lastSender = message.From.As(Family);
-        return GiveMessage(thread, memory, message.Content, flags);
+        if (flags.HasFlag(MSG_ERRQUEUE)) return GiveRefusal(thread, memory, envelope);
+        if (Error != 0) return -TakeError();
+        if (!_arrived.TryPeek(out var next)) return NoDatagram(flags);
+        if (!flags.HasFlag(MSG_PEEK)) _used -= CostOf(_arrived.Dequeue().Datagram.Bytes.Length);
+        envelope?.Address = new SocketAddress(Family, next.Datagram.From());
+        if (envelope is not null && thread.Call != SystemCall.recvfrom)
+        {
+            AddDate(envelope, next.Date);
+            if (next.Dropped > 0 && Option(SOL_SOCKET, SO_RXQ_OVFL) != 0)
+                envelope.Add(SOL_SOCKET, SO_RXQ_OVFL, KernelBytes.Bytes(next.Dropped));
+            DatagramHeader.Describe(envelope, this, next.Datagram, next.Interface);
+        }
+
+        return GiveMessage(thread, memory, next.Datagram.Bytes.Span, flags, envelope);
     }
 
-    public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
-        IsConnected ? Send(thread, memory, Peer) : Family == AF_UNIX ? -ENOTCONN : -EDESTADDRREQ;
-
-    /// <summary>Sends a message to an address.</summary>
-    public long Send(ProgramThread thread, ReadOnlySpan<Block> memory, SocketAddress to)
+    public override long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
-        if (Check(ref to) is < 0 and var error) return error;
-        if (Family != AF_UNIX && to.Port == 0) return -EINVAL;
-        var most = Family == AF_UNIX ? Option(SO_SNDBUF) - UnixReserve : MaxBytes + (to.IsSixLoopback ? HeaderBytes : 0);
-        if (Length(memory) > most) return -EMSGSIZE;
-        if (_error != 0) return -TakeError();
-        if (_isWriteShut) return -EPIPE;
-        var content = new byte[Length(memory)];
-        if (thread.Tracee.Gather(memory, content) < content.Length) return -EFAULT;
+        if (!TryTakePort()) return -EAGAIN;
+        if (flags.HasFlag(MSG_OOB)) return -EOPNOTSUPP;
+        (var draft, _corked) = (_corked, null);
+        if (draft is null && Begin(thread, envelope, out draft) is < 0 and var error) return error;
+        if (CheckLength(draft!, draft!.Bytes.Length + Length(memory)) is < 0 and var tooLong) return tooLong;
+        if (Error != 0) return -TakeError();
+        if (IsWriteShut) return -EPIPE;
+        if (TakeMessage(thread, memory, Length(memory)) is not { } content) return -EFAULT;
         Machine.Log.Add(content);
-        if (Family == AF_UNIX) Machine.Network.Find<DatagramSocket>(Host, to)!.Arrive(content, Own);
-        else SendPacket(content, to);
+        _corked = draft with { Bytes = draft.Bytes.Length == 0 ? content : [.. draft.Bytes, .. content] };
+        if (!flags.HasFlag(MSG_MORE) && Option(IPPROTO_UDP, UDP_CORK) == 0) Push();
         return content.Length;
     }
 
-    /// <summary>Gets whether it takes the datagrams of a sender.</summary>
-    public bool Hears(SocketAddress sender) => !IsConnected || Peer == sender.As(Family);
-
-    /// <summary>A message has arrived. UDP drops it if the buffer is full.</summary>
-    public void Arrive(byte[] content, SocketAddress from)
+    /// <summary>Sends the datagram that has been put together, if there is one.</summary>
+    public void Push()
     {
-        if (Family != AF_UNIX && _used > 0 && _used + CostOf(content.Length) > Option(SO_RCVBUF)) return;
-        _arrived.Enqueue((content, from));
-        _used += CostOf(content.Length);
+        if (_corked is not var (route, header, bytes)) return;
+        _corked = null;
+        var loopsBack = !route.Target.IsMulticast() || Option(IPPROTO_IP, IP_MULTICAST_LOOP) != 0;
+        foreach (var part in header.SegmentSize == 0 || bytes.Length == 0 ? [bytes] : bytes.Chunk(header.SegmentSize))
+        {
+            var datagram = new Datagram(_own.Port, route.Target.Port, part)
+            {
+                FromAddress = route.Source.Address,
+                ToAddress = route.Target.Address,
+                HopLimit = (byte)header.HopLimit,
+                TrafficClass = (byte)header.TrafficClass,
+            };
+            Host.Udp.Send(datagram, route, loopsBack);
+        }
+    }
+
+    /// <summary>A datagram has arrived. It is dropped if the buffer is full.</summary>
+    public void Arrive(Datagram datagram, NetworkInterface way)
+    {
+        if (!TryKeep(datagram)) return;
+        _arrived.Enqueue(new Arrival(datagram, way, Host.Clock.Date, _dropped));
         NotifyFromOutside();
     }
 
-    /// <summary>Nobody receives at the address to which it has sent. Most unconnected sockets ignore that.</summary>
-    public void Refuse()
+    /// <summary>Nobody receives at an address to which it has sent. Most unconnected sockets ignore that.</summary>
+    public void TakeRefusal(Datagram refusal)
     {
-        if (!IsConnected && Options[IPPROTO_IP, IP_RECVERR] is not [1, ..]) return;
-        _error = ECONNREFUSED;
+        var asks = (refusal.From().IsV4 ? Option(IPPROTO_IP, IP_RECVERR) : Option(IPPROTO_IPV6, IPV6_RECVERR)) != 0;
+        if (!asks && _peer is null) return;
+        if (asks && TryKeep(refusal)) _refusals.Enqueue(refusal);
+        Error = ECONNREFUSED;
         NotifyFromOutside();
+    }
+
+    /// <summary>Empties its queue of errors.</summary>
+    public void ForgetRefusals()
+    {
+        while (_refusals.TryDequeue(out var refusal)) _used -= CostOf(refusal.Bytes.Length);
     }
 
     protected override void Close() => Machine.Network.Remove(this);
 
-    /// <summary>Checks where a message would go, and replaces the address that means any by that of loopback.</summary>
-    private long Check(ref SocketAddress to)
+    /// <summary>Finds the way and the header of a new datagram.</summary>
+    private long Begin(ProgramThread thread, Envelope? envelope, out Draft? draft)
     {
-        if (Family == AF_UNIX)
-            return to.Family != AF_UNIX ? -EINVAL : Machine.Network.Find<DatagramSocket>(Host, to) is null ? -to.Refusal : 0;
-        if (to.Family != Family && to.Family != AF_INET) return -EAFNOSUPPORT;
-        if (to.Ip == 0) to = to with { Ip = SocketAddress.Loopback, IsSixLoopback = to.Family == AF_INET6 };
-        return Host.RouteTo(to.Ip) is null || (IsSixOnly && !to.IsSixLoopback) ? -ENETUNREACH : 0;
-    }
-
-    private void SendPacket(byte[] content, SocketAddress to)
-    {
-        TakePort();
-        Host.CatchUp();
-        if (to.As(AF_INET) == NameServer.Address)
+        draft = null;
+        var given = envelope?.Address is { Family: AF_UNSPEC } old
+            ? Family == AF_INET ? old with { Family = AF_INET } : null
+            : envelope?.Address;
+        if ((given ?? Peer) is not { } to) return -EDESTADDRREQ;
+        var header = DatagramHeader.Of(this, to.Endpoint);
+        foreach (var message in envelope?.Given ?? [])
         {
-            if (NameServer.Answer(Host, content) is { } response && Hears(to)) Arrive(response, to);
-            return;
+            if (header.Apply(thread, message, to.Endpoint.IsV4) is < 0 and var error) return error;
         }
 
-        var source = Own.Ip != 0 && Host.Has(to.Ip) ? Own : Host.SourceFor(to);
-        var datagram = new Datagram(Own.Port, to.Port, content)
+        if (given is { Family: AF_INET or AF_INET6, Port: 0 }) return -EINVAL;
+        var route = RouteTo(to, header);
+        if (route.Error == 0 && Host.IsGroup(route.Target) && Machine.Network.Gateway is not null)
+            thread.Differs("a datagram for a group", "stays on its host");
+        draft = new Draft(route, header, []);
+        return -route.Error;
+    }
+
+    private Route RouteTo(SocketAddress address, DatagramHeader header)
+    {
+        var route = Host.RouteTo(header.Source, address.Endpoint, header.Interface);
+        var error = address.Family != Family && address.Family != AF_INET ? EAFNOSUPPORT
+            : address.Endpoint.IsV4 && IsSixOnly ? ENETUNREACH
+            : Host.IsBroadcast(address.Endpoint) && Option(SOL_SOCKET, SO_BROADCAST) == 0 ? EACCES
+            : route.Error;
+        return route with { Error = error };
+    }
+
+    private long CheckLength(Draft draft, long length)
+    {
+        var (isFour, segment) = (draft.Route.Target.IsV4, draft.Header.SegmentSize);
+        var inOnePacket = draft.Route.Interface.Mtu - Headers - (isFour ? 0 : SixExtra);
+        if (length > MaxBytes + (isFour ? 0 : SixExtra)) return -EMSGSIZE;
+        if (segment > 0) return Math.Min(segment, length) > inOnePacket ? -EMSGSIZE : length > segment * MaxSegments ? -EINVAL : 0;
+        if (length <= inOnePacket) return 0;
+        var discovery = isFour ? Option(IPPROTO_IP, IP_MTU_DISCOVER) : Option(IPPROTO_IPV6, IPV6_MTU_DISCOVER);
+        var staysWhole = discovery is >= IP_PMTUDISC_DO and <= IP_PMTUDISC_INTERFACE
+            || (!isFour && Option(IPPROTO_IPV6, IPV6_DONTFRAG) != 0);
+        return staysWhole ? -EMSGSIZE : 0;
+    }
+
+    private long GiveRefusal(ProgramThread thread, ReadOnlySpan<Block> memory, Envelope? envelope)
+    {
+        if (!_refusals.TryDequeue(out var refusal)) return -EAGAIN;
+        (_used, Error) = (_used - CostOf(refusal.Bytes.Length), _refusals.Count > 0 ? ECONNREFUSED : 0);
+        if (envelope is not null)
         {
-            FromAddress = source.ToEndpoint().Address,
-            ToAddress = to.ToEndpoint().Address,
-        };
-        Host.Stack.Send(Host.RouteTo(to.Ip)!.Value, datagram);
-        Host.Stack.Flush();
+            (envelope.Address, envelope.Flags) = (new SocketAddress(Family, refusal.From()), MSG_ERRQUEUE);
+            DatagramHeader.DescribeRefusal(envelope, Family, refusal.From());
+        }
+
+        return GiveMessage(thread, memory, refusal.Bytes.Span, MessageFlags.None, envelope);
+    }
+
+    private bool TryKeep(Datagram datagram)
+    {
+        var cost = CostOf(datagram.Bytes.Length);
+        var hasRoom = _used == 0 || _used + cost <= Option(SOL_SOCKET, SO_RCVBUF);
+        if (hasRoom) _used += cost;
+        else _dropped++;
+        return hasRoom;
     }
 
     /// <summary>Lets others reach the socket, at a free port if the program has not chosen one.</summary>
-    private void TakePort()
+    private bool TryTakePort()
     {
-        while (Own.Port == 0)
-        {
-            var drawn = Own with { Port = Host.DrawPort() };
-            if (!Machine.Network.IsTaken(this, drawn, mayShare: false)) Own = drawn;
-        }
-
-        Machine.Network.Add(this);
+        if (_own.Port == 0) _own = _own with { Port = Host.Udp.Draw() };
+        if (_own.Port != 0) Machine.Network.Add(this);
+        return _own.Port != 0;
     }
+
+    /// <summary>A datagram that has not left yet.</summary>
+    private sealed record Draft(Route Route, DatagramHeader Header, byte[] Bytes);
+
+    /// <summary>A datagram that has not been read yet, with the number of those that were dropped before it.</summary>
+    private readonly record struct Arrival(Datagram Datagram, NetworkInterface Interface, long Date, int Dropped);
 }

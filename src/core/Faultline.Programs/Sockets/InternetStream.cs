@@ -6,33 +6,36 @@ using Faultline.Simulation.Transport;
 namespace Faultline.Programs.Sockets;
 
 /// <summary>A program's descriptor of a <see cref="TcpSocket"/>: it translates addresses, memory and readiness.</summary>
-internal sealed class InternetStream : ConnectionSocket
+internal sealed class InternetStream : SimulatedSocket
 {
+    private bool _asksNameServer;
+
     public InternetStream(Machine machine, ProgramHost host, AddressFamily family)
         : this(machine, host, family, new TcpSocket(host.Stack, new TcpOptions()))
     {
     }
 
     private InternetStream(Machine machine, ProgramHost host, AddressFamily family, TcpSocket tcp)
-        : base(machine, host, family)
+        : base(machine, host, family, SOCK_STREAM)
     {
-        Tcp = tcp;
+        (Tcp, Cork) = (tcp, new TcpCork(host, tcp));
         tcp.Changed = NotifyFromOutside;
     }
 
     public TcpSocket Tcp { get; }
 
-    public override SocketAddress Own => SocketAddress.Of(Tcp.Local, Family);
+    public TcpCork Cork { get; }
 
-    public override SocketAddress Peer => SocketAddress.Of(Tcp.Connection?.Key.Remote ?? default, Family);
+    public override SocketAddress Own => new(Family, Tcp.Local);
 
-    public override int Kind => SOCK_STREAM;
+    public override SocketAddress? Peer =>
+        Tcp.Remote is { } remote ? new(Family, _asksNameServer ? NameServer.Address : remote) : null;
 
-    public override bool IsReachable => Tcp.State == TcpState.Listen;
-
-    public override bool IsConnected => Tcp.Remote is not null;
+    public override bool IsListening => Tcp.State == TcpState.Listen;
 
     public override int Available => Tcp.Available;
+
+    public override int Unsent => Cork.Held + (Tcp.Connection?.Outbound.Kept ?? 0);
 
     public override Readiness Readiness =>
         (Tcp.IsReadable ? POLLIN : 0) | (Tcp.IsWritable ? POLLOUT : 0) | (Tcp.IsReadShut ? POLLRDHUP : 0)
@@ -40,49 +43,63 @@ internal sealed class InternetStream : ConnectionSocket
 
     public override int TakeError() => (int)Tcp.TakeError();
 
-    public override long Bind(SocketAddress address)
+    public override long Bind(ProgramThread thread, SocketAddress address)
     {
-        if (address.Family != Family) return Family == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
-        if (address.Ip != 0 && !Host.Has(address.Ip)) return -EADDRNOTAVAIL;
+        if (CheckOwn(address) is < 0 and var error) return error;
         Host.CatchUp();
-        return -(long)Tcp.Bind(address.ToEndpoint());
+        return -(long)Tcp.Bind(address.Endpoint);
     }
 
-    public override long Listen(int backlog)
+    public override long Listen(ProgramThread thread, int backlog)
     {
-        if (Tcp.Local.Port == 0 && Bind(new SocketAddress(Family, 0, 0)) is < 0 and var error) return error;
+        if (Tcp.Local.Port == 0 && Bind(thread, SocketAddress.Any(Family)) is < 0 and var error) return error;
         var result = Tcp.Listen(backlog);
         if (result == TcpError.None) Machine.Network.Add(this);
         return -(long)result;
     }
 
-    public override ConnectionSocket? Accept() => Tcp.Accept() is { } accepted
-        ? new InternetStream(Machine, Host, Family, accepted) { Options = Options.Copy() }
-        : null;
+    public override long CheckAccept() => !IsListening ? -EINVAL : Tcp.Waiting == 0 ? -EAGAIN : 0;
 
-    public override long Connect(SocketAddress address)
+    public override (SimulatedSocket Socket, SocketAddress Peer) Accept()
+    {
+        var accepted = new InternetStream(Machine, Host, Family, Tcp.Accept()!) { Options = Options.Copy() };
+        accepted.Cork.IsOn = Cork.IsOn;
+        return (accepted, new SocketAddress(Family, accepted.Tcp.Connection!.Key.Remote));
+    }
+
+    public override long Connect(ProgramThread thread, SocketAddress address)
     {
         Host.CatchUp();
         if (address.Family == AF_UNSPEC)
         {
+            Cork.Push();
             Tcp.Disconnect();
             return Finish(TcpError.None);
         }
 
         if (address.Family != Family) return Family == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
-        if (address.Ip == 0) address = address with { Ip = SocketAddress.Loopback, IsSixLoopback = Family == AF_INET6 };
-        if (Host.RouteTo(address.Ip) is not { } peer) return -ENETUNREACH;
-        return Finish(Tcp.Connect(peer, Host.SourceFor(address).ToEndpoint().Address, address.ToEndpoint()));
+        var route = Host.RouteTo(Tcp.Bound, address.Endpoint);
+        if (route.Error != 0) return -route.Error;
+        if (route.Peer is not { } peer || (route.Target.IsV4 && IsSixOnly)) return -ENETUNREACH;
+        var isNew = Tcp.Connection is null && !IsListening;
+        if (isNew) _asksNameServer = route.Target == NameServer.Address;
+        var server = isNew && _asksNameServer ? new NameConnection(Host) : null;
+        var result = Finish(Tcp.Connect(peer, route.Source.Address, server?.Address ?? route.Target));
+        server?.Serve();
+        return result;
     }
 
     public override long Shutdown(bool reading, bool writing)
     {
         Host.CatchUp();
+        if (writing) Cork.Push();
         return Finish(Tcp.Shutdown(reading, writing));
     }
 
-    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
+    /// <summary>There is never urgent data, and no error is queued.</summary>
+    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
+        if ((flags & (MSG_OOB | MSG_ERRQUEUE)) != 0) return flags.HasFlag(MSG_ERRQUEUE) ? -EAGAIN : -EINVAL;
         Host.CatchUp();
         var wanted = (int)Math.Min(Length(memory), Available);
         var buffer = ArrayPool<byte>.Shared.Rent(wanted);
@@ -90,28 +107,53 @@ internal sealed class InternetStream : ConnectionSocket
         var isGiven = flags.HasFlag(MSG_TRUNC) || thread.Tracee.Scatter(memory, buffer.AsSpan(0, count));
         ArrayPool<byte>.Shared.Return(buffer);
         Host.Stack.Flush();
+        if (error == TcpError.None && envelope is not null && Option(IPPROTO_TCP, TCP_INQ) != 0)
+        {
+            // The end of the stream counts as a byte, so that the program reads on.
+            envelope.Clear();
+            envelope.Add(IPPROTO_TCP, TCP_INQ, KernelBytes.Bytes(Math.Max(Available, Tcp.IsReadShut ? 1 : 0)));
+        }
+
         return error != TcpError.None ? -(long)error : isGiven ? count : -EFAULT;
     }
 
-    public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
+    public override long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
+        if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0)
+            return Refuse(thread, flags.HasFlag(MSG_OOB) ? nameof(MSG_OOB) : nameof(MSG_FASTOPEN));
+        foreach (var message in envelope?.Given ?? [])
+        {
+            if (message is { Level: SOL_SOCKET, Type: not (SCM_RIGHTS or SCM_CREDENTIALS) })
+                thread.Differs(message.Name, "has no effect");
+        }
+
         Host.CatchUp();
 
         // One byte more than there is room for lets a full buffer say so.
         var wanted = (int)Math.Min(Length(memory), (Tcp.Connection?.Room ?? 0) + 1);
         var buffer = ArrayPool<byte>.Shared.Rent(wanted);
         var (read, count) = ((int)thread.Tracee.Gather(memory, buffer.AsSpan(0, wanted)), 0);
-        var error = read < 0 ? TcpError.None : Tcp.Send(buffer.AsSpan(0, read), out count);
+        var error = read < 0 ? TcpError.None : Cork.Send(buffer.AsSpan(0, read), flags.HasFlag(MSG_MORE), out count);
         Machine.Log.Add(buffer.AsSpan(0, count));
         ArrayPool<byte>.Shared.Return(buffer);
         Host.Stack.Flush();
         return read < 0 ? -EFAULT : error == TcpError.EPIPE ? BreakPipe(thread, flags) : error != 0 ? -(long)error : count;
     }
 
+    /// <summary>Changes an option, and sends what may be sent now.</summary>
+    public void Configure(Action change)
+    {
+        Host.CatchUp();
+        Cork.Push();
+        change();
+        Tcp.Connection?.Proceed();
+        Host.Stack.Flush();
+    }
+
     public override long Linger()
     {
         if (Tcp.Options.Linger is not { Ticks: > 0 } linger || Tcp.Available > 0) return 0;
-        if (IsConnected) Shutdown(reading: true, writing: true);
+        if (Peer is not null) Shutdown(reading: true, writing: true);
         return Tcp.IsLingering ? linger.Ticks * Machine.Tick : 0;
     }
 
@@ -119,6 +161,7 @@ internal sealed class InternetStream : ConnectionSocket
     {
         Host.CatchUp();
         Machine.Network.Remove(this);
+        Cork.Push();
         Tcp.Close();
         Host.Stack.Flush();
     }

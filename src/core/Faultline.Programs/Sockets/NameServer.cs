@@ -3,10 +3,11 @@ using System.Net;
 using System.Text;
 using Faultline.Programs.Machines;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>Answers the questions of DNS (RFC 1035) with the names in a host's <c>/etc/hosts</c>, over UDP.</summary>
+/// <summary>Answers the questions of DNS (RFC 1035) with the names in a host's <c>/etc/hosts</c>.</summary>
 /// <remarks>It has the address of Docker's, and like that one takes no port away from programs.</remarks>
 internal static class NameServer
 {
@@ -18,7 +19,7 @@ internal static class NameServer
     private const byte NoError = 0, ServerFailure = 2, NoSuchName = 3;
     private const byte AddressType = 1, PointerType = 12, InternetClass = 1;
 
-    public static SocketAddress Address => new(AF_INET, 0x7f00000b, 53);
+    public static Endpoint Address => Endpoint.OfV4(0x7f00000b, 53);
 
     /// <summary>Gets the response to a query; null if it is none.</summary>
     public static byte[]? Answer(ProgramHost host, ReadOnlySpan<byte> query)

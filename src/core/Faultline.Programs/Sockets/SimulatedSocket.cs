@@ -5,65 +5,95 @@ using Faultline.Programs.Tracing;
 namespace Faultline.Programs.Sockets;
 
 /// <summary>A socket of a program. No real one is ever opened to another machine.</summary>
+/// <remarks>Its calls never wait. They give a count or zero, or a negative error number.</remarks>
 /// <param name="machine">The simulation in which it was opened.</param>
 /// <param name="host">Its host.</param>
 /// <param name="family">Its family of addresses.</param>
-internal abstract class SimulatedSocket(Machine machine, ProgramHost host, AddressFamily family) : OpenFile(machine)
+/// <param name="kind">Its type, such as <c>SOCK_STREAM</c>.</param>
+internal abstract class SimulatedSocket(Machine machine, ProgramHost host, AddressFamily family, int kind)
+    : OpenFile(machine)
 {
     public ProgramHost Host { get; } = host;
 
     public AddressFamily Family { get; } = family;
 
-    /// <summary>Gets or sets the socket's own address.</summary>
-    public virtual SocketAddress Own { get; set; } = new(family, 0, 0);
+    public int Kind { get; } = kind;
 
-    /// <summary>Gets or sets the address of the other end.</summary>
-    public virtual SocketAddress Peer { get; set; } = new(family, 0, 0);
+    public override bool IsStream => Kind == SOCK_STREAM;
 
-    /// <summary>Gets or sets whether an IPv6 socket refuses IPv4.</summary>
-    public bool IsSixOnly { get; set; }
+    /// <summary>Gets the socket's own address.</summary>
+    public abstract SocketAddress Own { get; }
+
+    /// <summary>Gets the address of the other end; null if it is not connected.</summary>
+    public abstract SocketAddress? Peer { get; }
 
     public SocketOptions Options { get; init; } = new();
 
-    /// <summary>Gets its type, such as <c>SOCK_STREAM</c>.</summary>
-    public abstract int Kind { get; }
+    /// <summary>Gets whether an IPv6 socket refuses IPv4.</summary>
+    public bool IsSixOnly => Option(IPPROTO_IPV6, IPV6_V6ONLY) != 0;
 
-    /// <summary>Gets whether others can send to the socket or connect to it.</summary>
-    public abstract bool IsReachable { get; }
+    public virtual bool IsListening => false;
 
-    /// <summary>Gets whether the other end is known.</summary>
-    public abstract bool IsConnected { get; }
-
-    /// <summary>Gets who sent the message that was read last; null for a connection.</summary>
-    public virtual SocketAddress? LastSender => null;
-
-    /// <summary>Gets whether the message that was read last had no room.</summary>
-    public bool WasCut { get; private set; }
+    /// <summary>Gets how much it has sent that has not left its buffer.</summary>
+    public virtual int Unsent => 0;
 
     /// <summary>Gets the last error, once.</summary>
-    public virtual int TakeError() => 0;
+    public abstract int TakeError();
 
     public override long TimeoutOf(bool writes) => writes ? Options.SendTimeout : Options.ReceiveTimeout;
 
+    /// <summary>Gets an option that is a number.</summary>
+    public int Option(int level, int name) =>
+        Options[level, name] is { } value ? KernelBytes.ReadInt(value) : SocketOptionTable.Find(level, name)!.Default;
+
     /// <summary>Gives the socket an address of its own.</summary>
-    /// <returns>Zero, or a negative error number.</returns>
-    public virtual long Bind(SocketAddress address) => -EINVAL;
+    public abstract long Bind(ProgramThread thread, SocketAddress address);
 
-    /// <summary>Gets about how much of a buffer a message takes, with the kernel's bookkeeping.</summary>
-    public static int CostOf(int length) => Math.Max(768, length + 576);
+    /// <summary>Connects it. After <c>EINPROGRESS</c> or <c>EALREADY</c>, another call tells the result.</summary>
+    public abstract long Connect(ProgramThread thread, SocketAddress address);
 
-    /// <summary>Gets an option of <c>SOL_SOCKET</c> that is a number.</summary>
-    public int Option(int name) =>
-        Options[SOL_SOCKET, name] is { } value ? BitConverter.ToInt32(value) : SocketOption.Find(SOL_SOCKET, name)!.Default;
+    /// <summary>Begins to accept connections.</summary>
+    public virtual long Listen(ProgramThread thread, int backlog) => -EOPNOTSUPP;
 
-    /// <summary>Writes as much of a message to the program's memory as there is room for.</summary>
-    /// <returns>The result of the call.</returns>
-    protected long GiveMessage(ProgramThread thread, ReadOnlySpan<Block> memory, ReadOnlySpan<byte> content, MessageFlags flags)
+    /// <summary>Gets whether it has a connection for <see cref="Accept"/>: zero if so.</summary>
+    public virtual long CheckAccept() => -EOPNOTSUPP;
+
+    /// <summary>Takes the next connection.</summary>
+    /// <returns>This side's end, and the address of the other one.</returns>
+    public virtual (SimulatedSocket Socket, SocketAddress Peer) Accept() => throw new InvalidOperationException();
+
+    /// <summary>Stops one or both directions.</summary>
+    public virtual long Shutdown(bool reading, bool writing) => -EOPNOTSUPP;
+
+    /// <summary>Reads, and fills the envelope if the program wants one.</summary>
+    public abstract long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope);
+
+    /// <summary>Writes, as the envelope says if the program has given one.</summary>
+    public abstract long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope);
+
+    /// <summary>Unlike <c>recv</c>, a <c>read</c> of nothing takes no message and does not wait.</summary>
+    public sealed override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
+        Length(memory) == 0 && thread.Call is SystemCall.read or SystemCall.readv ? 0 : Receive(thread, memory, flags, null);
+
+    public sealed override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
+        Send(thread, memory, flags, null);
+
+    /// <summary>Fails what Linux can do, and names it.</summary>
+    protected static long Refuse(ProgramThread thread, string what)
     {
-        var count = (int)Math.Min(content.Length, Length(memory));
-        WasCut = count < content.Length;
-        if (!thread.Tracee.Scatter(memory, content[..count])) return -EFAULT;
-        return flags.HasFlag(MSG_TRUNC) ? content.Length : count;
+        thread.Differs(what, "fails with EOPNOTSUPP");
+        return -EOPNOTSUPP;
+    }
+
+    /// <summary>Checks whether a socket of the Internet may have an address.</summary>
+    protected long CheckOwn(SocketAddress address)
+    {
+        var own = address.Endpoint;
+        var isOld = Family == AF_INET && address.Family == AF_UNSPEC && own is { IsV4: true, IsAny: true };
+        if (address.Family != Family && !isOld) return Family == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
+        if (own.IsV4 ? IsSixOnly : IsStream && own.IsMulticast()) return -EINVAL;
+        var isFree = Option(IPPROTO_IP, IP_FREEBIND) != 0 || Option(IPPROTO_IPV6, IPV6_FREEBIND) != 0;
+        return isFree || Host.Has(own) || Host.IsGroup(own) ? 0 : -EADDRNOTAVAIL;
     }
 
     /// <summary>A packet or a timer has changed the socket, perhaps while no program runs.</summary>

@@ -1,121 +1,77 @@
 using System.Buffers.Binary;
 using System.Text;
-using Faultline.Programs.Machines;
-using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Transport;
+using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Sockets;
 
 /// <summary>The address of a socket: a port of an IPv4 or IPv6 address, or a path.</summary>
 /// <param name="Family">The family of addresses.</param>
-/// <param name="Ip">
-/// The IPv4 address, the first byte highest; 0 for any. IPv6 addresses are mapped ones, or the loopback address.
-/// </param>
-/// <param name="Port">The port.</param>
+/// <param name="Endpoint">The address and port. Netlink has its groups and its number there.</param>
 /// <param name="Path">The path of a Unix socket; an abstract name begins with a zero character.</param>
-/// <param name="IsSixLoopback">Whether it is <c>::1</c>, which no IPv4 address means.</param>
-internal readonly record struct SocketAddress(AddressFamily Family, uint Ip, int Port, string? Path = null, bool IsSixLoopback = false)
+internal readonly record struct SocketAddress(AddressFamily Family, Endpoint Endpoint = default, string? Path = null)
 {
-    public const uint Loopback = 0x7f000001;
+    /// <summary>The size of <c>sockaddr_storage</c>.</summary>
+    public const int MaxBytes = 128;
 
-    /// <summary>The sizes of <c>sockaddr_storage</c> and <c>sockaddr_un</c>.</summary>
-    public const int MaxBytes = 128, MaxUnixBytes = 110;
+    /// <summary>The sizes of <c>sockaddr_in</c>, <c>sockaddr_in6</c> without a scope, and the other two.</summary>
+    private const int FourSize = 16, SixSize = 24, RouteSize = 12, UnixSize = 110;
 
-    private const int FourSize = 16;
-    private const int SixSize = 28;
-    private const int RouteSize = 12;
+    public int Port => Endpoint.Port;
 
-    /// <summary>The file to which the path leads, by which others find a Unix socket; null if there is none.</summary>
-    public FileNumber? File { get; init; }
+    /// <summary>Gets the address of a socket that is not bound.</summary>
+    public static SocketAddress Any(AddressFamily family) =>
+        new(family, family == AF_INET ? Endpoint.OfV4(0, 0) : default);
 
-    /// <summary>The error for a Unix address at which nobody listens.</summary>
-    public int Refusal => File is null && Path is not ['\0', ..] ? ENOENT : ECONNREFUSED;
-
-    /// <summary>Whether the address is this host's own, which no other host can reach.</summary>
-    public bool IsLoopback => Ip >> 24 == 127;
-
-    /// <summary>Gets an address of the network as a socket of a family shows it.</summary>
-    public static SocketAddress Of(Endpoint endpoint, AddressFamily family) => endpoint.Address == UInt128.One
-        ? new(family, Loopback, endpoint.Port, IsSixLoopback: true)
-        : new(family, endpoint.V4, endpoint.Port);
-
-    /// <summary>Gets it as an address of the network.</summary>
-    public Endpoint ToEndpoint() =>
-        IsSixLoopback ? new(1, Port) : Ip == 0 && Family == AF_INET6 ? new(0, Port) : Endpoint.OfV4(Ip, Port);
-
-    /// <summary>Reads an address from a program's memory, and finds the file that it names.</summary>
-    public static SocketAddress Read(ProgramThread thread, ulong address, ulong length)
+    /// <summary>Reads an address from a program's memory.</summary>
+    /// <returns>Zero, or a negative error number.</returns>
+    public static long Read(Tracee thread, ulong place, int length, out SocketAddress address)
     {
-        var read = Read(thread.Tracee, address, length);
-        if (read.Path is not [not '\0', ..]) return read;
-        var path = thread.Sandbox.Files.FullPath(thread.Tracee, Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(read.Path)));
-        return read with { File = thread.Sandbox.Files.StateAt(path)?.Id };
+        address = default;
+        if (length is < 0 or > MaxBytes) return -EINVAL;
+        Span<byte> bytes = stackalloc byte[length];
+        if (thread.Read(place, bytes) < length) return -EFAULT;
+        address = Parse(bytes) ?? default;
+        return Parse(bytes) is null ? -EINVAL : 0;
     }
 
-    private static SocketAddress Read(Tracee thread, ulong address, ulong length)
+    /// <summary>Reads a <c>sockaddr</c>; null if it has a wrong size for its family.</summary>
+    public static SocketAddress? Parse(ReadOnlySpan<byte> bytes)
     {
-        Span<byte> bytes = stackalloc byte[MaxBytes];
-        bytes.Clear();
-        bytes = bytes[..thread.Read(address, bytes[..(int)Math.Min(length, MaxBytes)])];
-        if (bytes.Length < 2) return default;
+        if (bytes.Length < sizeof(ushort)) return null;
         var family = (AddressFamily)BinaryPrimitives.ReadUInt16LittleEndian(bytes);
-        var rest = bytes[2..];
-        switch (family)
+        var port = bytes.Length < FourSize ? 0 : BinaryPrimitives.ReadUInt16BigEndian(bytes[2..]);
+        return (family, bytes.Length) switch
         {
-            case AF_INET when rest.Length >= 6:
-                var four = BinaryPrimitives.ReadUInt32BigEndian(rest[2..]);
-                return new SocketAddress(family, four, BinaryPrimitives.ReadUInt16BigEndian(rest));
-            case AF_INET6 when rest.Length >= 22:
-                var six = rest.Slice(6, 16);
-                var isLoopback = !six[..15].ContainsAnyExcept((byte)0) && six[15] == 1;
-                var ip = isLoopback ? Loopback : BinaryPrimitives.ReadUInt32BigEndian(six[12..]);
-                return new SocketAddress(family, ip, BinaryPrimitives.ReadUInt16BigEndian(rest), IsSixLoopback: isLoopback);
-            case AF_UNIX:
-                var end = rest.IsEmpty || rest[0] == 0 ? -1 : rest.IndexOf((byte)0);
-                var path = rest.IsEmpty ? null : Encoding.Latin1.GetString(end < 0 ? rest : rest[..end]);
-                return new SocketAddress(family, 0, 0, path);
-            default:
-                return new SocketAddress(family, 0, 0);
-        }
+            (AF_INET, < FourSize) or (AF_INET6, < SixSize) or (AF_NETLINK, < RouteSize) or (AF_UNIX, > UnixSize) => null,
+            (AF_INET or AF_UNSPEC, >= FourSize) => new(family, ReadFour(bytes[4..]) with { Port = port }),
+            (AF_INET6, _) => new(family, ReadSix(bytes[8..]) with { Port = port }),
+            (AF_NETLINK, _) => new(family, new Endpoint((uint)ReadInt(bytes[8..]), ReadInt(bytes[4..]))),
+            (AF_UNIX, > 2) => new(family, Path: bytes[2] == 0 ? Encoding.Latin1.GetString(bytes[2..]) : ReadName(bytes[2..])),
+            _ => new(family),
+        };
     }
 
-    /// <summary>Writes the address where a call wants it: as far as there is room, with its full length.</summary>
-    public void Write(Tracee thread, ulong address, ulong lengthAddress)
+    /// <summary>Writes an address where a call wants it: as far as there is room, with its full length.</summary>
+    /// <returns>Zero, or a negative error number.</returns>
+    public static long Write(Tracee thread, SocketAddress? address, ulong place, ulong lengthPlace)
     {
-        if (address == 0 || lengthAddress == 0) return;
-        Span<byte> bytes = stackalloc byte[MaxBytes];
-        bytes.Clear();
-        var length = Write(bytes);
-        var room = thread.Read<int>(lengthAddress);
-        thread.Write(address, bytes[..Math.Clamp(room, 0, length)]);
-        thread.Write(lengthAddress, length);
+        if (!thread.TryRead(lengthPlace, out int room)) return -EFAULT;
+        if (room < 0) return -EINVAL;
+        var bytes = address?.ToBytes() ?? [];
+        var isWritten = thread.Write(place, bytes.AsSpan(0, Math.Min(room, bytes.Length)));
+        return isWritten && thread.TryWrite(lengthPlace, bytes.Length) ? 0 : -EFAULT;
     }
 
-    /// <summary>Gets the same address in the form that a socket of a family shows.</summary>
-    public SocketAddress As(AddressFamily family) => this with { Family = family };
-
-    private int Write(Span<byte> bytes)
+    /// <summary>Gets its <c>sockaddr</c>.</summary>
+    public byte[] ToBytes() => Family switch
     {
-        BinaryPrimitives.WriteUInt16LittleEndian(bytes, (ushort)Family);
-        BinaryPrimitives.WriteUInt16BigEndian(bytes[2..], (ushort)Port);
-        switch (Family)
-        {
-            case AF_INET:
-                BinaryPrimitives.WriteUInt32BigEndian(bytes[4..], Ip);
-                return FourSize;
-            case AF_INET6:
-                if (IsSixLoopback) bytes[23] = 1;
-                if (IsSixLoopback || Ip == 0) return SixSize;
-                (bytes[18], bytes[19]) = (255, 255);
-                BinaryPrimitives.WriteUInt32BigEndian(bytes[20..], Ip);
-                return SixSize;
-            case AF_NETLINK:
-                BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], Ip);
-                return RouteSize;
-            default:
-                // Only a path ends with a zero.
-                return 2 + Encoding.Latin1.GetBytes(Path ?? "", bytes[2..]) + (Path is [not '\0', ..] ? 1 : 0);
-        }
-    }
+        AF_INET => [(byte)Family, 0, (byte)(Port >> 8), (byte)Port, .. Four(Endpoint), .. Bytes(0L)],
+        AF_INET6 => [(byte)Family, 0, (byte)(Port >> 8), (byte)Port, .. Bytes(0), .. Six(Endpoint), .. Bytes(0)],
+        AF_NETLINK => Bytes((int)Family, Port, (int)Endpoint.V4),
+
+        // Only a path ends with a zero.
+        _ => [(byte)Family, 0, .. Encoding.Latin1.GetBytes(Path is [not '\0', ..] ? Path + '\0' : Path ?? "")],
+    };
 }

@@ -1,207 +1,196 @@
+using System.Runtime.InteropServices;
+using System.Text;
 using Faultline.Programs.Calls;
-using Faultline.Programs.Files;
+using Faultline.Programs.Ipc;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
+using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>One end of a connection within a host (<c>unix(7)</c>), or what accepts such connections.</summary>
+/// <summary>A socket within a host (<c>unix(7)</c>): its name, and the messages that it exchanges.</summary>
 /// <param name="machine">The simulation in which it was opened.</param>
 /// <param name="host">Its host.</param>
-/// <param name="kind">Its type. <c>SOCK_DGRAM</c> is for the ends of a pair.</param>
-internal sealed class UnixSocket(Machine machine, ProgramHost host, int kind) : ConnectionSocket(machine, host, AF_UNIX)
+/// <param name="kind">Its type.</param>
+internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
+    : MessageSocket(machine, host, AF_UNIX, kind)
 {
-    /// <summary><c>somaxconn</c>, what a stream sends at once, and what a message leaves free of the buffer.</summary>
-    private const int MaxBacklog = 4096, MaxPiece = 36_544, Reserve = 32;
+    /// <summary>What a stream sends at once, and what a message leaves free of the buffer.</summary>
+    private const int MaxPiece = 36_544, Reserve = 32;
 
-    private readonly UnixQueue _incoming = new();
-    private Queue<UnixSocket>? _waiting;
     private List<UnixSocket>? _turnedAway;
-    private UnixSocket? _peer;
-    private bool _isReadShut;
-    private bool _isWriteShut;
-    private int _backlog;
-    private int _error;
+    private FileNumber? _file;
+    private int _charged;
 
-    public override int Kind => kind;
+    public override SocketAddress Own => new(AF_UNIX, Path: Name);
 
-    public override bool IsStream => kind == SOCK_STREAM;
+    public override int Unsent => _charged;
 
-    public override bool IsReachable => _waiting is not null;
+    /// <summary>Gets or sets <c>SO_PEERCRED</c>.</summary>
+    public Credentials PeerCredentials { get; set; } = Credentials.None;
 
-    public override bool IsConnected => _peer is not null;
+    /// <summary>Gets or sets its path or abstract name; null if it has none.</summary>
+    protected string? Name { get; set; }
 
-    /// <summary>Gets whether the real descriptors behind both ends are a pair, over which the kernel passes descriptors.</summary>
-    public bool IsRealPair { get; private init; }
+    protected UnixQueue Incoming { get; } = new();
 
-    public override int Available => kind == SOCK_DGRAM ? _incoming.First?.Rest.Length ?? 0 : _incoming.Available;
+    protected bool HasMuchRoom => _charged == 0 || 4L * _charged <= Option(SOL_SOCKET, SO_SNDBUF);
 
-    /// <summary>Gets the files that come with the next bytes, if any.</summary>
-    public IReadOnlyList<OpenFile?>? Passed => _incoming.First?.Files;
+    /// <summary>Gets whether what is sent to it says who has sent it.</summary>
+    protected virtual bool WantsCredentials => Option(SOL_SOCKET, SO_PASSCRED) != 0;
 
-    public override Readiness Readiness =>
-        (_waiting?.Count > 0 || _incoming.First is not null ? POLLIN : 0) | (_isReadShut ? POLLIN | POLLRDHUP : 0)
-        | (!IsReachable && HasMuchRoom ? POLLOUT : 0) | (_error != 0 ? POLLERR : 0)
-        | ((_isReadShut && _isWriteShut) || !(IsConnected || IsReachable) ? POLLHUP : 0);
-
-    private bool HasMuchRoom => _peer is not { _incoming.Cost: > 0 and var cost } || 4L * cost <= Option(SO_SNDBUF);
-
-    /// <summary>Creates two ends that are connected.</summary>
-    public static (UnixSocket First, UnixSocket Second) CreatePair(Machine machine, ProgramHost host, int kind)
+    /// <summary>Changes how much of its buffer unread messages take.</summary>
+    public void Charge(int cost)
     {
-        var first = new UnixSocket(machine, host, kind) { IsRealPair = true };
-        return (first, first._peer = new UnixSocket(machine, host, kind) { IsRealPair = true, _peer = first });
+        _charged += cost;
+        if (cost < 0 && HasMuchRoom) Notify(POLLOUT);
     }
 
-    public override int TakeError()
+    public override long Bind(ProgramThread thread, SocketAddress address)
     {
-        (var error, _error) = (_error, 0);
-        return error;
-    }
-
-    public override long Listen(int backlog)
-    {
-        if (IsConnected || Own.Path is null) return kind == SOCK_DGRAM ? -EOPNOTSUPP : -EINVAL;
-        (_waiting, _backlog) = (_waiting ?? [], backlog is < 0 or > MaxBacklog ? MaxBacklog : backlog);
+        if (address.Family != AF_UNIX) return -EINVAL;
+        if (Name is not null) return address.Path is null ? 0 : -EINVAL;
+        var name = address.Path ?? DrawName();
+        if (name[0] == '\0' && FindAbstract(name) is not null) return -EADDRINUSE;
+        if (name[0] != '\0' && CreateFile(thread, name) is < 0 and var error) return error;
+        Name = name;
         Machine.Network.Add(this);
-        Notify();
-        CallBack();
         return 0;
-    }
-
-    public override ConnectionSocket? Accept()
-    {
-        CallBack();
-        return _waiting!.TryDequeue(out var next) ? next : null;
-    }
-
-    public override long Connect(SocketAddress address)
-    {
-        if (address.Family != AF_UNIX || IsReachable) return -EINVAL;
-        if (IsConnected) return -EISCONN;
-        if (Machine.Network.Find<UnixSocket>(Host, address) is not { } listener) return -address.Refusal;
-        if (listener.Kind != kind) return address.File is null ? -ECONNREFUSED : -EPROTOTYPE;
-        if (listener._isReadShut) return -ECONNREFUSED;
-        if (listener._waiting!.Count > listener._backlog)
-        {
-            if (!(listener._turnedAway ??= []).Contains(this)) listener._turnedAway.Add(this);
-            return -EAGAIN;
-        }
-
-        Peer = listener.Own;
-        listener._waiting.Enqueue(_peer = new UnixSocket(Machine, Host, kind) { Own = Peer, Peer = Own, _peer = this });
-        Notify();
-        listener.Notify();
-        return 0;
-    }
-
-    public override long Shutdown(bool reading, bool writing)
-    {
-        Stop(reading, writing);
-        if (kind != SOCK_DGRAM) _peer?.Stop(reading: writing, writing: reading);
-        return 0;
-    }
-
-    /// <summary>Gets whether <c>shutdown</c> has ended the wait for connections.</summary>
-    public bool HasStoppedListening => _isReadShut && !IsNonblocking;
-
-    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
-    {
-        if (_peer is null) return IsStream ? -EINVAL : -ENOTCONN;
-        if (_incoming.First is not { } first) return _error != 0 ? -TakeError() : _isReadShut ? 0 : -EAGAIN;
-
-        if (first.Files is not null) return ReadPassed(thread, flags);
-        var bytes = IsStream ? _incoming.Peek(Length(memory)) : first.Rest;
-        var result = GiveMessage(thread, memory, bytes.Span, flags);
-        if (result >= 0 && !flags.HasFlag(MSG_PEEK)) Remove(bytes.Length);
-        return result;
-    }
-
-    public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
-    {
-        if (_peer is null) return -ENOTCONN;
-        var (length, buffer, sent) = (Length(memory), Option(SO_SNDBUF), 0);
-        if (!IsStream && length > buffer - Reserve) return -EMSGSIZE;
-        if (kind == SOCK_DGRAM && _peer is { _isReadShut: true, _peer: null }) return -ECONNREFUSED;
-        if (_isWriteShut || _peer._isReadShut) return IsStream ? BreakPipe(thread, flags) : -EPIPE;
-        if (IsStream && length == 0) return 0;
-        if (_peer._incoming.Cost >= buffer) return -EAGAIN;
-        var bytes = new byte[Math.Min(length, buffer)];
-        if (thread.Tracee.Gather(memory, bytes) < bytes.Length) return -EFAULT;
-        do
-        {
-            var count = IsStream ? Math.Min(bytes.Length - sent, Math.Min(MaxPiece, buffer / 2)) : bytes.Length;
-            _peer._incoming.Add(count == bytes.Length ? bytes : bytes[sent..(sent + count)]);
-            sent += count;
-        }
-        while (sent < bytes.Length && _peer._incoming.Cost < buffer);
-        Machine.Log.Add(bytes.AsSpan(0, sent));
-        _peer.Notify();
-        return sent;
-    }
-
-    /// <summary>Sends what the kernel has passed over the real descriptors, with the simulated files that went along.</summary>
-    public void Pass(int length, OpenFile?[] files)
-    {
-        foreach (var file in files) file?.AddReference();
-        _peer!._incoming.Add(new byte[length], files);
-        _peer.Notify();
-    }
-
-    /// <summary>Removes what the kernel has given to the program. The rest of a stream's write stays with the kernel.</summary>
-    public void RemovePassed(int length)
-    {
-        var first = _incoming.First!;
-        Remove(IsStream ? Math.Min(length, first.Rest.Length) : first.Rest.Length);
-        if (!first.Rest.IsEmpty) first.Files = [];
     }
 
     protected override void Close()
     {
         Machine.Network.Remove(this);
-        if (kind != SOCK_DGRAM && _incoming.First is not null) _peer?._error = ECONNRESET;
-        Shutdown(reading: true, writing: true);
-        while (_incoming.First is { } unread) Remove(unread.Rest.Length);
-        while (_waiting is not null && _waiting.TryDequeue(out var never))
-        {
-            never._peer?._error = ECONNRESET;
-            never.Close();
-        }
-
-        _peer = null;
-    }
-
-    /// <summary>Only the kernel has the bytes that came with descriptors. A plain read closes these.</summary>
-    private long ReadPassed(ProgramThread thread, MessageFlags flags)
-    {
-        if (thread.Call is not (SystemCall.read or SystemCall.readv or SystemCall.recvfrom) || flags.HasFlag(MSG_WAITALL))
-        {
-            thread.Differs("SCM_RIGHTS", $"lets {thread.Call} fail with EINVAL");
-            return -EINVAL;
-        }
-
-        var received = thread.RunInKernel();
-        if (received >= 0 && !flags.HasFlag(MSG_PEEK)) RemovePassed((int)received);
-        return received;
-    }
-
-    private void Remove(int count)
-    {
-        _incoming.Remove(count);
-        if (_peer is { HasMuchRoom: true }) _peer.Notify();
-    }
-
-    private void Stop(bool reading, bool writing)
-    {
-        (_isReadShut, _isWriteShut) = (_isReadShut || reading, _isWriteShut || writing);
-        Notify();
+        Incoming.Clear();
         CallBack();
     }
 
-    /// <summary>Lets those try again that have found the backlog full.</summary>
-    private void CallBack()
+    /// <summary>Finds the socket of the same type that has an address.</summary>
+    /// <returns>Zero, or a negative error number.</returns>
+    protected long Find(ProgramThread thread, SocketAddress address, out UnixSocket? found)
     {
-        foreach (var socket in _turnedAway ?? []) socket.Notify();
+        found = null;
+        if (address is not { Family: AF_UNIX, Path: { } name }) return -EINVAL;
+        if (name[0] == '\0') return (found = FindAbstract(name)) is null ? -ECONNREFUSED : 0;
+        if (StateOf(thread, name) is not { Mode: var mode, Owner: var (user, group) } state) return -ENOENT;
+        var rights = new Rights(0, (uint)user, (uint)group, (uint)user, (uint)group, mode);
+        if (!rights.Allow(thread, Rights.Write)) return -EACCES;
+        if ((mode & S_IFMT) == S_IFSOCK) found = Others.FirstOrDefault(other => other._file == state.Id);
+        return found is null ? -ECONNREFUSED : found.Kind != Kind ? -EPROTOTYPE : 0;
+    }
+
+    /// <summary>A socket that asks for credentials gets a name before it talks.</summary>
+    protected void BindIfAsking(ProgramThread thread)
+    {
+        if (Name is null && Option(SOL_SOCKET, SO_PASSCRED) != 0) Bind(thread, new SocketAddress(AF_UNIX));
+    }
+
+    /// <summary>Lets a socket try again when this one has room.</summary>
+    protected long TurnAway(UnixSocket other)
+    {
+        if (!(_turnedAway ??= []).Contains(other)) _turnedAway.Add(other);
+        return -EAGAIN;
+    }
+
+    protected void CallBack()
+    {
+        foreach (var socket in _turnedAway ?? []) socket.Notify(POLLOUT);
         _turnedAway = null;
     }
+
+    protected bool IsTooLong(long length) => !IsStream && length > Option(SOL_SOCKET, SO_SNDBUF) - Reserve;
+
+    /// <summary>Sends as much as its buffer has room for to a socket that takes it.</summary>
+    protected long SendTo(UnixSocket receiver, ProgramThread thread, ReadOnlySpan<Block> memory, Envelope? envelope)
+    {
+        var (buffer, sent) = (Option(SOL_SOCKET, SO_SNDBUF), 0);
+        if (_charged >= buffer) return -EAGAIN;
+        if (TakeMessage(thread, memory, Math.Min(Length(memory), buffer)) is not { } bytes) return -EFAULT;
+        if (ReadControl(thread, envelope, out var claimed, out var files) is < 0 and var error) return error;
+        var credentials = claimed
+            ?? (WantsCredentials || receiver.WantsCredentials ? Credentials.Of(thread, false) : Credentials.Unknown);
+        do
+        {
+            var count = IsStream ? Math.Min(bytes.Length - sent, Math.Min(MaxPiece, buffer / 2)) : bytes.Length;
+            receiver.Incoming.Add(new UnixMessage(this, count == bytes.Length ? bytes : bytes[sent..(sent + count)])
+            {
+                Date = IsStream ? 0 : Host.Clock.Date,
+                Credentials = credentials,
+                Files = sent == 0 ? files : null,
+            });
+            sent += count;
+        }
+        while (sent < bytes.Length && _charged < buffer);
+        Machine.Log.Add(bytes.AsSpan(0, sent));
+        receiver.Notify(POLLIN);
+        return sent;
+    }
+
+    /// <summary>Reads the next message, or the next bytes of a stream. There must be some.</summary>
+    protected long GiveNext(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    {
+        var (first, asks) = (Incoming.First!, Option(SOL_SOCKET, SO_PASSCRED) != 0);
+        var (bytes, files) = (first.Rest, first.Files);
+        if (IsStream) (bytes, files) = Incoming.Peek(Length(memory), asks);
+        var result = GiveMessage(thread, memory, bytes.Span, flags, envelope);
+        if (result < 0 && IsStream) return result;
+        if (result >= 0 && envelope is not null)
+        {
+            envelope.Clear();
+            if (first.Sender.Name is not null) envelope.Address = first.Sender.Own;
+            if (!IsStream) AddDate(envelope, first.Date);
+            if (asks) envelope.Add(SOL_SOCKET, SCM_CREDENTIALS, Bytes(first.Credentials));
+            files?.Give(thread, envelope, flags);
+        }
+
+        if (!flags.HasFlag(MSG_PEEK)) Incoming.Remove(bytes.Length);
+        CallBack();
+        return result;
+    }
+
+    private IEnumerable<UnixSocket> Others => Machine.Network.On<UnixSocket>(Host);
+
+    private static long ReadControl(ProgramThread thread, Envelope? envelope, out Credentials? claimed, out PassedFiles? files)
+    {
+        (claimed, files) = (null, null);
+        if (envelope is not { Given.Count: > 0 }) return 0;
+        var descriptors = new List<int>();
+        foreach (var (_, type, content) in envelope.Given.Where(static message => message.Level == SOL_SOCKET))
+        {
+            if (type == SCM_RIGHTS) descriptors.AddRange(MemoryMarshal.Cast<byte, int>(content));
+            else if (type != SCM_CREDENTIALS || content.Length != Credentials.Size) return -EINVAL;
+            else claimed = MemoryMarshal.Read<Credentials>(content);
+        }
+
+        if (descriptors.Count > PassedFiles.MaxCount) return -EINVAL;
+        if (claimed?.CheckFor(thread) is < 0 and var error) return error;
+
+        // They go with the first part of a long write.
+        var passes = descriptors.Count > 0 && thread.Transferred == 0;
+        return passes ? PassedFiles.Take(thread, [.. descriptors], out files) : 0;
+    }
+
+    private static FileState? StateOf(ProgramThread thread, string name) => thread.Sandbox.Files.StateAt(
+        thread.Sandbox.Files.FullPath(thread.Tracee, Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(name))));
+
+    /// <summary>Ends the present call in the kernel, which creates the file by which others find the socket.</summary>
+    private long CreateFile(ProgramThread thread, string name)
+    {
+        const int mode = S_IFSOCK | 0b111_111_111;
+        var path = thread.Buffer();
+        thread.Tracee.Write(path, Field(name, name.Length + 1));
+        thread.Tracee.Registers.Call = SystemCall.mknodat;
+        thread.Tracee.Registers.Arguments = CallArguments.Of([AT_FDCWD, (long)path, mode]);
+        if (thread.RunInKernel() is < 0 and var error) return error == -EEXIST ? -EADDRINUSE : error;
+
+        // The kernel may have given it the number of a removed file.
+        _file = StateOf(thread, name)?.Id;
+        foreach (var other in Others.Where(other => other._file == _file)) other._file = null;
+        return 0;
+    }
+
+    private UnixSocket? FindAbstract(string name) => Others.FirstOrDefault(other => other.Kind == Kind && other.Name == name);
+
+    private string DrawName() => Machine.Network.DrawName() is var name && FindAbstract(name) is null ? name : DrawName();
 }

@@ -22,7 +22,21 @@ internal abstract record IpPacket(int FromPort, int ToPort, ReadOnlyMemory<byte>
 internal sealed record Datagram(int FromPort, int ToPort, ReadOnlyMemory<byte> Bytes)
     : IpPacket(FromPort, ToPort, Bytes)
 {
-    public override string ToString() => $"datagram {FromPort} -> {ToPort}, {Bytes.Length} bytes";
+    /// <summary>Gets its time to live. No router takes from it.</summary>
+    public byte HopLimit { get; init; } = 64;
+
+    /// <summary>Gets its type of service.</summary>
+    public byte TrafficClass { get; init; }
+
+    /// <summary>Gets whether it is "port unreachable" of ICMP, with the beginning of the refused datagram.</summary>
+    public bool IsRefusal { get; init; }
+
+    /// <summary>Creates a datagram to its sender.</summary>
+    public Datagram Reply(ReadOnlyMemory<byte> bytes) =>
+        new(ToPort, FromPort, bytes) { FromAddress = ToAddress, ToAddress = FromAddress };
+
+    public override string ToString() =>
+        $"{(IsRefusal ? "refusal of a " : "")}datagram {FromPort} -> {ToPort}, {Bytes.Length} bytes";
 }
 
 /// <summary>The control flags of a segment.</summary>

@@ -4,11 +4,11 @@ using static System.Buffers.Binary.BinaryPrimitives;
 
 namespace Faultline.Simulation.Transport;
 
-/// <summary>Encodes a packet: its kind, ports and addresses, the other fields of a segment, and the payload.</summary>
+/// <summary>Encodes a packet: its kind, ports and addresses, the other fields of its kind, and the payload.</summary>
 internal sealed class IpPacketCodec : MessageCodec
 {
     private const byte DatagramKind = 0xFF;
-    private const int DatagramHead = 37;
+    private const int DatagramHead = 40;
     private const int SegmentHead = 65;
 
     public override bool Knows(Message message) => message is IpPacket;
@@ -31,6 +31,10 @@ internal sealed class IpPacketCodec : MessageCodec
             WriteInt64LittleEndian(head[53..], segment.Acknowledged);
             WriteInt32LittleEndian(head[61..], segment.Window);
         }
+        else if (packet is Datagram datagram)
+        {
+            (head[37], head[38], head[39]) = (datagram.HopLimit, datagram.TrafficClass, (byte)(datagram.IsRefusal ? 1 : 0));
+        }
 
         output.Advance(length);
         output.Write(packet.Bytes.Span);
@@ -43,6 +47,11 @@ internal sealed class IpPacketCodec : MessageCodec
         var (fromPort, toPort) = (ReadUInt16LittleEndian(bytes[1..]), ReadUInt16LittleEndian(bytes[3..]));
         IpPacket packet = bytes[0] == DatagramKind
             ? new Datagram(fromPort, toPort, bytes[DatagramHead..].ToArray())
+            {
+                HopLimit = bytes[37],
+                TrafficClass = bytes[38],
+                IsRefusal = bytes[39] != 0,
+            }
             : new Segment(
                 fromPort, toPort, ReadUInt64LittleEndian(bytes[37..]), (SegmentKind)bytes[0],
                 ReadInt64LittleEndian(bytes[45..]), ReadInt64LittleEndian(bytes[53..]),

@@ -67,6 +67,9 @@ internal sealed class NetworkStack
     /// <summary>Gets or sets who takes datagrams, with their sender.</summary>
     public Action<NodeId, Datagram>? Datagrams { get; set; }
 
+    /// <summary>Gets or sets who learns that another host has refused a datagram.</summary>
+    public Action<Datagram>? Refusals { get; set; }
+
     /// <summary>Gets or sets who sees a request for a connection before any listener, and says if it is taken.</summary>
     public Func<Segment, bool>? Gateway { get; set; }
 
@@ -129,6 +132,7 @@ internal sealed class NetworkStack
     {
         if (_addresses.IndexOf(packet.To().V4) is >= 0 and var index && index < _addresses.Count - 1) return;
         if (packet is Segment segment) Take(from, segment);
+        else if (packet is Datagram { IsRefusal: true } refusal) Refusals?.Invoke(refusal);
         else Datagrams?.Invoke(from, (Datagram)packet);
         Flush();
     }

@@ -47,6 +47,8 @@ internal sealed class EmulatedSandbox : Sandbox
 
     public override SandboxFiles Files => _files;
 
+    public override Launcher Keeper => _launcher;
+
     public override Tracee Start(string path, ProgramOptions program)
     {
         var thread = _launcher.Start(path, program, StopsAtReads ? CallFilter.WithReads(Filter) : Filter);
@@ -64,6 +66,9 @@ internal sealed class EmulatedSandbox : Sandbox
     }
 
     public override int NumberFor(int real) => _numbers.Own(real);
+
+    public override (int User, int Group)? PretendedIdentity(ProgramProcess process) =>
+        (_processes[process].Identity.User, _processes[process].Identity.Group);
 
     public override void OnCreated(ProgramThread creator, ProgramThread created, int flags)
     {

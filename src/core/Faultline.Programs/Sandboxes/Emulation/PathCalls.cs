@@ -95,7 +95,6 @@ internal sealed class PathCalls(CopiedFiles files)
         SystemCall.readlinkat => ReadLink(call, new(Use.Read, 1, Folder: 0, Follows: false)),
         SystemCall.getdents64 => FileStates.HideEntries(call, call.Run(), files),
         SystemCall.getcwd => Getcwd(call),
-        SystemCall.bind => Bind(call),
         var name when Paths.TryGetValue(name, out var paths) =>
             FileStates.Hide(call, Run(call, paths), files, identity),
         var name when Changes.Contains(name) => IsOwn(call, call.Int(0)) ? call.Run() : -EROFS,
@@ -200,21 +199,6 @@ internal sealed class PathCalls(CopiedFiles files)
         var bytes = Encoding.UTF8.GetBytes(files.FullPath(call.Tracee, "") + "\0");
         if ((ulong)bytes.Length > size) return -ERANGE;
         return call.Tracee.Write(buffer, bytes) ? bytes.Length : -EFAULT;
-    }
-
-    /// <summary>Unix sockets are simulated, so one needs only its file. The real path would be too long for an address.</summary>
-    private long Bind(KernelCall call)
-    {
-        const int socket = S_IFSOCK | 0b111_111_111, pathAt = 2, pathSize = 108;
-        (_, ulong address, int length) = call.Arguments;
-        var text = call.Tracee.ReadText(address + pathAt, Math.Clamp(length - pathAt, 0, pathSize));
-        if (text.Length == 0) return 0;
-        var found = Find(call, new(Use.Create, 0), text);
-        if (found.State is not null) return -EADDRINUSE;
-        if (Prepare(call, 0, Use.Create, text, ref found) is var error and not 0) return -error;
-        var result = call.RunInstead(SystemCall.mknodat, AT_FDCWD, (long)call.Arguments[0], socket, 0);
-        files.Count(found.Real);
-        return result;
     }
 
     /// <summary>An argument that is a path.</summary>
