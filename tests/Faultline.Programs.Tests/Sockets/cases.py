@@ -210,6 +210,25 @@ def case_corks_and_segments():
     a.setsockopt(IPPROTO_TCP, TCP_CORK, 1); start = time.time(); a.send(b"cde")
     show(b.recvmsg, 1, 99); show(lambda: time.time() - start > 0.15); b.recv(9); a.send(b"f"); a.close(); show(b.recv, 9)
 
+def case_urgent_data():
+    def state(): show(lambda: (select.select([b], [], [b], 0) != ([], [], []), events(b), number(b, FIONREAD), number(b, 0x8905)))
+    def send(data, flags=0): a.send(data, flags); time.sleep(0.05); state()
+    for inline in 0, 1:
+        a, b = tcp(); b.setblocking(False); b.setsockopt(SOL_SOCKET, SO_OOBINLINE, inline); show(b.recv, 1, MSG_OOB)
+        send(b"ab!", MSG_OOB); send(b"cd"); show(b.recv, 9, MSG_OOB | MSG_PEEK); show(b.recv, 9); state()
+        show(b.recvmsg, 9, 0, MSG_OOB); show(b.recv, 9, MSG_OOB); show(b.recv, 9, MSG_PEEK); show(b.recv, 9); state()
+        send(b"1", MSG_OOB); send(b"e2", MSG_OOB); send(b"3", MSG_OOB)
+        for _ in range(3): show(b.recv, 9); state()
+
+def case_waiting_for_enough():
+    a, b = tcp(); a.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1); b.setsockopt(SOL_SOCKET, SO_RCVLOWAT, 3); a.send(b"a")
+    show(events, b, 50); show(b.recv, 9, MSG_DONTWAIT | MSG_PEEK)
+    if os.fork() == 0:
+        for part in b"b", b"c", b"d", b"ef": time.sleep(0.02); a.send(part)
+        os._exit(0)
+    show(b.recv, 3); b.setsockopt(SOL_SOCKET, SO_RCVLOWAT, 0); show(b.recv, 3, MSG_PEEK | MSG_WAITALL); os.wait()
+    raw("recv", b.fileno(), None, 9, 0); show(b.recv, 9, MSG_DONTWAIT)
+
 def case_addresses():
     for kind in SOCK_STREAM, SOCK_DGRAM:
         for name in "2001:db8::1", "::ffff:10.9.9.9", "::7f00:1", "::ffff:" + OWN, "::1":

@@ -26,7 +26,7 @@ internal static class SocketControlCalls
                 var inFlight = connection?.Outbound is { } outbound ? outbound.Highest - outbound.Acknowledged : 0;
                 return socket.IsListening ? -EINVAL : Give((int)Math.Max(0, socket.Unsent - inFlight));
             case SIOCATMARK when socket.IsStream:
-                return Give(0);
+                return Give(socket is InternetStream { Urgent.Distance: 0 } ? 1 : 0);
             case SIOCGIFCONF:
                 return List(thread, address);
             case SIOCETHTOOL:

@@ -104,11 +104,12 @@ internal static class SocketMessageCalls
         return isWritten ? answer : -EFAULT;
     }
 
-    /// <summary>Nobody waits for the queue of errors, which a Unix socket does not have.</summary>
+    /// <summary>Nobody waits for an urgent byte, or for the queue of errors, which a Unix socket does not have.</summary>
     private static Answer Receive(
         ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, Envelope? envelope)
     {
-        if (flags.HasFlag(MSG_ERRQUEUE) && socket.Family != AF_UNIX) flags |= MSG_DONTWAIT;
+        if ((flags.HasFlag(MSG_ERRQUEUE) && socket.Family != AF_UNIX) || (flags.HasFlag(MSG_OOB) && socket.IsStream))
+            flags = (flags | MSG_DONTWAIT) & ~MSG_WAITALL;
         return Transfers.Read(thread, socket, memory, flags, envelope);
     }
 

@@ -25,7 +25,7 @@ internal static class SocketOptionCalls
         }
 
         if (option.Write?.Invoke(socket, ref value) is < 0 and var error) return error;
-        if (option.IsPretended && !value.AsSpan().SequenceEqual(ValueOf(socket, level, option)))
+        if (option.IsPretended?.Invoke(socket) == true && !value.AsSpan().SequenceEqual(ValueOf(socket, level, option)))
             thread.Differs(option.Name, "has no effect");
         socket.Options[level, name] = value;
         return 0;

@@ -9,10 +9,13 @@ namespace Faultline.Programs.Calls;
 /// <remarks>Each try of a call goes on after <see cref="ProgramThread.Transferred"/> bytes.</remarks>
 internal static class Transfers
 {
-    /// <summary>Reads. Only with <c>MSG_WAITALL</c> does it wait for more than the first byte.</summary>
+    /// <summary>Reads. Only with <c>MSG_WAITALL</c> or <c>SO_RCVLOWAT</c> does it wait for more than the first byte.</summary>
     public static Answer Read(
         ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope = null) =>
-        Move(thread, file, memory, flags, envelope, writes: false);
+        file is InternetStream stream && thread.Transferred == 0 && stream.IsTooFew(OpenFile.Length(memory), flags)
+            && Waits(thread, file, flags)
+            ? thread.OrWait(file, -EAGAIN, flags)
+            : Move(thread, file, memory, flags, envelope, writes: false);
 
     /// <summary>Writes. Unless the program does not want to wait, a stream takes all bytes.</summary>
     public static Answer Write(

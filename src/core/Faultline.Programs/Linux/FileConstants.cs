@@ -44,6 +44,7 @@ internal enum Readiness
 {
     Nothing = 0,
     POLLIN = 0x1,
+    POLLPRI = 0x2,
     POLLOUT = 0x4,
     POLLERR = 0x8,
     POLLHUP = 0x10,

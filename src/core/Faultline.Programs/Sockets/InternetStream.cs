@@ -8,6 +8,7 @@ namespace Faultline.Programs.Sockets;
 /// <summary>A program's descriptor of a <see cref="TcpSocket"/>: it translates addresses, memory and readiness.</summary>
 internal sealed class InternetStream : SimulatedSocket
 {
+    private UrgentByte? _urgent;
     private bool _asksNameServer;
 
     public InternetStream(Machine machine, ProgramHost host, AddressFamily family)
@@ -19,7 +20,8 @@ internal sealed class InternetStream : SimulatedSocket
         : base(machine, host, family, SOCK_STREAM)
     {
         (Tcp, Cork) = (tcp, new TcpCork(host, tcp));
-        tcp.Changed = NotifyFromOutside;
+        tcp.Changed = OnChanged;
+        FindUrgent();
     }
 
     public TcpSocket Tcp { get; }
@@ -33,13 +35,26 @@ internal sealed class InternetStream : SimulatedSocket
 
     public override bool IsListening => Tcp.State == TcpState.Listen;
 
-    public override int Available => Tcp.Available;
+    public override int Available => Urgent?.Available ?? Tcp.Available;
 
     public override int Unsent => Cork.Held + (Tcp.Connection?.Outbound.Kept ?? 0);
 
     public override Readiness Readiness =>
-        (Tcp.IsReadable ? POLLIN : 0) | (Tcp.IsWritable ? POLLOUT : 0) | (Tcp.IsReadShut ? POLLRDHUP : 0)
-        | (Tcp.IsHungUp ? POLLHUP : 0) | (Tcp.HasError ? POLLERR : 0);
+        (Urgent is { IsWaiting: true } ? POLLPRI : 0) | (IsReadable ? POLLIN : 0) | (Tcp.IsWritable ? POLLOUT : 0)
+        | (Tcp.IsReadShut ? POLLRDHUP : 0) | (Tcp.IsHungUp ? POLLHUP : 0) | (Tcp.HasError ? POLLERR : 0);
+
+    /// <summary>Gets the byte out of band; null if reads have passed the last one.</summary>
+    public UrgentByte? Urgent => _urgent is { Distance: >= 0 } ? _urgent : null;
+
+    private bool IsReadable =>
+        Tcp.Waiting > 0 || Tcp.IsReadShut || Tcp.Available >= LowWater + (Urgent is { IsInTheWay: true } ? 1 : 0);
+
+    /// <summary>Gets <c>SO_RCVLOWAT</c>, as far as the buffer can ever have so much.</summary>
+    private int LowWater => Math.Min(Options.LowWater, (Tcp.Options.ReceiveBuffer ?? Tcp.Options.BufferBytes) / 2);
+
+    /// <summary>Gets whether a read that may wait does so, although some bytes are there.</summary>
+    public bool IsTooFew(long wanted, MessageFlags flags) => Tcp is { Available: > 0, IsReadShut: false } && Urgent is null
+        && Tcp.Available < (flags.HasFlag(MSG_PEEK | MSG_WAITALL) ? wanted : Math.Min(wanted, LowWater));
 
     public override int TakeError() => (int)Tcp.TakeError();
 
@@ -74,6 +89,7 @@ internal sealed class InternetStream : SimulatedSocket
         {
             Cork.Push();
             Tcp.Disconnect();
+            _urgent = null;
             return Finish(TcpError.None);
         }
 
@@ -96,31 +112,39 @@ internal sealed class InternetStream : SimulatedSocket
         return Finish(Tcp.Shutdown(reading, writing));
     }
 
-    /// <summary>There is never urgent data, and no error is queued.</summary>
+    /// <summary>No error is ever queued.</summary>
     public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
-        if ((flags & (MSG_OOB | MSG_ERRQUEUE)) != 0) return flags.HasFlag(MSG_ERRQUEUE) ? -EAGAIN : -EINVAL;
+        if (flags.HasFlag(MSG_ERRQUEUE)) return -EAGAIN;
+        if (flags.HasFlag(MSG_OOB)) return ReceiveUrgent(thread, memory, flags, envelope);
+        if (thread.Transferred > 0 && Urgent is { Distance: 0 }) return 0;
         Host.CatchUp();
-        var wanted = (int)Math.Min(Length(memory), Available);
+        var skipped = Urgent is { IsInTheWay: true } ? 1 : 0;
+        var readable = Urgent is { Distance: > 0 and var distance } ? Math.Min(distance, Tcp.Available) : Tcp.Available;
+        var wanted = (int)Math.Min(Length(memory) + skipped, readable);
+
+        // The bytes stay until the program has them.
         var buffer = ArrayPool<byte>.Shared.Rent(wanted);
-        var error = Tcp.Receive(buffer.AsSpan(0, wanted), flags.HasFlag(MSG_PEEK), out var count);
-        var isGiven = flags.HasFlag(MSG_TRUNC) || thread.Tracee.Scatter(memory, buffer.AsSpan(0, count));
+        var error = Tcp.Receive(buffer.AsSpan(0, wanted), peeks: true, out var count);
+        var isGiven = flags.HasFlag(MSG_TRUNC) || thread.Tracee.Scatter(memory, buffer.AsSpan(skipped..count));
+        if (count > 0 && isGiven && !flags.HasFlag(MSG_PEEK)) Tcp.Receive(buffer.AsSpan(0, count), peeks: false, out _);
         ArrayPool<byte>.Shared.Return(buffer);
         Host.Stack.Flush();
-        if (error == TcpError.None && envelope is not null && Option(IPPROTO_TCP, TCP_INQ) != 0)
+        if (error != TcpError.None || !isGiven) return isGiven ? -(long)error : -EFAULT;
+        if (count == 1 && skipped == 1 && !Tcp.IsReadShut && Length(memory) > 0) return -EAGAIN;
+        if (envelope is not null && Option(IPPROTO_TCP, TCP_INQ) != 0)
         {
             // The end of the stream counts as a byte, so that the program reads on.
             envelope.Clear();
-            envelope.Add(IPPROTO_TCP, TCP_INQ, KernelBytes.Bytes(Math.Max(Available, Tcp.IsReadShut ? 1 : 0)));
+            envelope.Add(IPPROTO_TCP, TCP_INQ, KernelBytes.Bytes(Math.Max(Tcp.Available, Tcp.IsReadShut ? 1 : 0)));
         }
 
-        return error != TcpError.None ? -(long)error : isGiven ? count : -EFAULT;
+        return count - skipped;
     }
 
     public override long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
-        if ((flags & (MSG_OOB | MSG_FASTOPEN)) != 0)
-            return Refuse(thread, flags.HasFlag(MSG_OOB) ? nameof(MSG_OOB) : nameof(MSG_FASTOPEN));
+        if (flags.HasFlag(MSG_FASTOPEN)) return Refuse(thread, nameof(MSG_FASTOPEN));
         foreach (var message in envelope?.Given ?? [])
         {
             if (message is { Level: SOL_SOCKET, Type: not (SCM_RIGHTS or SCM_CREDENTIALS) })
@@ -133,7 +157,7 @@ internal sealed class InternetStream : SimulatedSocket
         var wanted = (int)Math.Min(Length(memory), (Tcp.Connection?.Room ?? 0) + 1);
         var buffer = ArrayPool<byte>.Shared.Rent(wanted);
         var (read, count) = ((int)thread.Tracee.Gather(memory, buffer.AsSpan(0, wanted)), 0);
-        var error = read < 0 ? TcpError.None : Cork.Send(buffer.AsSpan(0, read), flags.HasFlag(MSG_MORE), out count);
+        var error = read < 0 ? TcpError.None : Cork.Send(buffer.AsSpan(0, read), flags, out count);
         Machine.Log.Add(buffer.AsSpan(0, count));
         ArrayPool<byte>.Shared.Return(buffer);
         Host.Stack.Flush();
@@ -164,6 +188,27 @@ internal sealed class InternetStream : SimulatedSocket
         Cork.Push();
         Tcp.Close();
         Host.Stack.Flush();
+    }
+
+    private void OnChanged()
+    {
+        FindUrgent();
+        NotifyFromOutside();
+    }
+
+    private void FindUrgent()
+    {
+        if (Tcp.Connection is not { } connection || connection.UrgentIn == (_urgent?.End ?? 0)) return;
+        Urgent?.StepOver();
+        _urgent = new UrgentByte(this, connection);
+    }
+
+    private long ReceiveUrgent(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    {
+        var value = Urgent?.Take(flags.HasFlag(MSG_PEEK)) ?? -EINVAL;
+        if (value < 0) return value;
+        envelope?.Flags = Length(memory) == 0 ? MSG_OOB | MSG_TRUNC : MSG_OOB;
+        return Length(memory) == 0 ? 0 : thread.Tracee.Scatter(memory, [(byte)value]) ? 1 : -EFAULT;
     }
 
     /// <summary>Ends a call that can change what other threads wait for.</summary>

@@ -27,8 +27,8 @@ internal sealed record SocketOption(
     /// <summary>Gets what setting it does; null if the socket looks it up, or no simulated network could show it.</summary>
     public Writer? Write { get; init; }
 
-    /// <summary>Gets whether it would have an effect on Linux that it does not have here.</summary>
-    public bool IsPretended { get; init; }
+    /// <summary>Gets for which sockets it lacks an effect that it has on Linux; null for none.</summary>
+    public Predicate<SimulatedSocket>? IsPretended { get; init; }
 
     /// <summary>Gets an option that is on or off.</summary>
     public static SocketOption Flag(int number, int first = 0, [CallerArgumentExpression(nameof(number))] string name = "") =>
@@ -41,7 +41,7 @@ internal sealed record SocketOption(
 
     public static SocketOption Pretended(
         int number, int first = 0, [CallerArgumentExpression(nameof(number))] string name = "") =>
-        new(number, first, name) { IsPretended = true };
+        new(number, first, name) { IsPretended = static _ => true };
 
     public static SocketOption ReadOnly(
         int number, Func<SimulatedSocket, int?> read, [CallerArgumentExpression(nameof(number))] string name = "") =>

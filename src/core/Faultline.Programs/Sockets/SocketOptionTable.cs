@@ -39,16 +39,26 @@ internal static class SocketOptionTable
         new(SO_RCVTIMEO) { Size = (16, 16), Write = Timeout(static (options, time) => options.ReceiveTimeout = time) },
         new(SO_SNDTIMEO) { Size = (16, 16), Write = Timeout(static (options, time) => options.SendTimeout = time) },
         new(SO_LINGER) { Size = (8, 8), Write = SetLinger },
+        new SocketOption(SO_RCVLOWAT, 1)
+        {
+            Keep = static count => count < 0 ? int.MaxValue : Math.Max(count, 1),
+            IsPretended = static socket => socket is UnixConnection { IsStream: true },
+        }.For<InternetStream>(static (stream, count) =>
+        {
+            stream.Options.LowWater = count;
+            stream.Notify(POLLIN);
+        }),
+        Flag(SO_OOBINLINE),
         Flag(SO_BROADCAST), Flag(SO_PASSCRED), Flag(SO_TIMESTAMP), Flag(SO_TIMESTAMPNS), Flag(SO_RXQ_OVFL),
 
-        // The network has no routers, queues, checksums or labels, and no urgent data.
-        Flag(SO_DONTROUTE), Flag(SO_OOBINLINE), Flag(SO_NO_CHECK), Flag(SO_PASSSEC), new(SO_PRIORITY), new(SO_MARK),
+        // The network has no routers, queues, checksums or labels.
+        Flag(SO_DONTROUTE), Flag(SO_NO_CHECK), Flag(SO_PASSSEC), new(SO_PRIORITY), new(SO_MARK),
         new(SO_BUSY_POLL), new(SO_INCOMING_CPU, -1),
 
         // No program has the right to administer the network.
         new SocketOption(SO_SNDBUFFORCE).Refused(EPERM), new SocketOption(SO_RCVBUFFORCE).Refused(EPERM),
         new(SO_DEBUG) { Write = static (_, ref value) => ReadInt(value) == 0 ? 0 : -EACCES },
-        Pretended(SO_RCVLOWAT, 1), Pretended(SO_MAX_PACING_RATE, -1), Pretended(SO_BINDTOIFINDEX),
+        Pretended(SO_MAX_PACING_RATE, -1), Pretended(SO_BINDTOIFINDEX),
         Pretended(SO_BINDTODEVICE) with { Size = (0, NameSize), Write = CheckDevice },
     ];
 

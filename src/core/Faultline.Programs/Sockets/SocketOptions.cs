@@ -11,6 +11,9 @@ internal sealed class SocketOptions
     /// <summary>Gets or sets <c>SO_SNDTIMEO</c> in nanoseconds; 0 for none.</summary>
     public long SendTimeout { get; set; }
 
+    /// <summary>Gets or sets <c>SO_RCVLOWAT</c>.</summary>
+    public int LowWater { get; set; } = 1;
+
     /// <summary>Gets or sets the bytes of an option; null if it was never set.</summary>
     public byte[]? this[int level, int name]
     {
@@ -24,5 +27,6 @@ internal sealed class SocketOptions
         _values = _values is null ? null : new(_values),
         ReceiveTimeout = ReceiveTimeout,
         SendTimeout = SendTimeout,
+        LowWater = LowWater,
     };
 }

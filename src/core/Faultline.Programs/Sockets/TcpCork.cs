@@ -18,17 +18,21 @@ internal sealed class TcpCork(ProgramHost host, TcpSocket tcp)
 
     public int Held => _held.Length;
 
-    /// <inheritdoc cref="TcpSocket.Send"/>
-    public TcpError Send(ReadOnlySpan<byte> bytes, bool hasMore, out int count)
+    /// <summary>Sends or holds as many bytes as there is room for. An urgent byte is never held.</summary>
+    public TcpError Send(ReadOnlySpan<byte> bytes, MessageFlags flags, out int count)
     {
-        if (!(hasMore || IsOn || Held > 0) || tcp is not { HasError: false, State: TcpState.Established or TcpState.CloseWait })
+        var (hasMore, isUrgent) = (IsOn || flags.HasFlag(MSG_MORE), flags.HasFlag(MSG_OOB));
+        if (!(hasMore || isUrgent || Held > 0)
+            || tcp is not { HasError: false, State: TcpState.Established or TcpState.CloseWait })
             return tcp.Send(bytes, out count);
 
         // What is held has its room in the buffer.
         var connection = tcp.Connection!;
         count = Math.Min(bytes.Length, connection.Room - Held);
         byte[] all = [.. _held, .. bytes[..count]];
-        var kept = (hasMore || IsOn) && count == bytes.Length ? all.Length % connection.SegmentBytes : 0;
+        var kept = hasMore && !isUrgent && count == bytes.Length ? all.Length % connection.SegmentBytes : 0;
+        if (isUrgent && count > 0)
+            connection.UrgentOut = connection.Outbound.Acknowledged + connection.Outbound.Kept + all.Length;
         connection.Write(all.AsSpan(..^kept));
         _held = all[^kept..];
         if (kept > 0 && !_hasTimer) host.Machine.After(Ceiling, Ring);

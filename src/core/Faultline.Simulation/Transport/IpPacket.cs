@@ -77,6 +77,9 @@ internal sealed record Segment(
     int FromPort, int ToPort, ulong Connection, SegmentKind Kind, long Sequence, long Acknowledged, int Window,
     ReadOnlyMemory<byte> Bytes) : IpPacket(FromPort, ToPort, Bytes)
 {
+    /// <summary>Gets the urgent pointer: the place behind a byte that is out of band; 0 for none.</summary>
+    public long Urgent { get; init; }
+
     /// <summary>Gets whether it only contains an acknowledgement and a window.</summary>
     public bool IsBare => Kind is SegmentKind.None or SegmentKind.Gap && Bytes.IsEmpty;
 

@@ -9,7 +9,7 @@ internal sealed class IpPacketCodec : MessageCodec
 {
     private const byte DatagramKind = 0xFF;
     private const int DatagramHead = 40;
-    private const int SegmentHead = 65;
+    private const int SegmentHead = 73;
 
     public override bool Knows(Message message) => message is IpPacket;
 
@@ -30,6 +30,7 @@ internal sealed class IpPacketCodec : MessageCodec
             WriteInt64LittleEndian(head[45..], segment.Sequence);
             WriteInt64LittleEndian(head[53..], segment.Acknowledged);
             WriteInt32LittleEndian(head[61..], segment.Window);
+            WriteInt64LittleEndian(head[65..], segment.Urgent);
         }
         else if (packet is Datagram datagram)
         {
@@ -55,7 +56,10 @@ internal sealed class IpPacketCodec : MessageCodec
             : new Segment(
                 fromPort, toPort, ReadUInt64LittleEndian(bytes[37..]), (SegmentKind)bytes[0],
                 ReadInt64LittleEndian(bytes[45..]), ReadInt64LittleEndian(bytes[53..]),
-                ReadInt32LittleEndian(bytes[61..]), bytes[SegmentHead..].ToArray());
+                ReadInt32LittleEndian(bytes[61..]), bytes[SegmentHead..].ToArray())
+            {
+                Urgent = ReadInt64LittleEndian(bytes[65..]),
+            };
         message = packet with
         {
             FromAddress = ReadUInt128LittleEndian(bytes[5..]),

@@ -66,6 +66,12 @@ internal sealed partial class TcpConnection
     /// <summary>Gets or sets when its last segment arrives. On an undisturbed link, none overtakes another.</summary>
     public long LastArrival { get; set; }
 
+    /// <summary>Gets or sets the place behind the last urgent byte that is written; 0 for none.</summary>
+    public long UrgentOut { get; set; }
+
+    /// <summary>Gets the same for the bytes of the other end.</summary>
+    public long UrgentIn { get; private set; }
+
     /// <summary>Gets the number of bytes that a write can add.</summary>
     public int Room => Math.Max(0, SendCapacity - Outbound.Kept);
 
@@ -153,7 +159,8 @@ internal sealed partial class TcpConnection
         if (State is not (SynSent or SynRecv))
         {
             var most = Outbound.Kept > SegmentBytes && _stack.IsClear(Peer) ? BurstBytes : SegmentBytes;
-            for (var highest = Outbound.Highest; Outbound.Take(most, !Options.NoDelay) is { } piece;)
+            var delaysSmall = !Options.NoDelay && UrgentOut <= Outbound.Acknowledged;
+            for (var highest = Outbound.Highest; Outbound.Take(most, delaysSmall) is { } piece;)
             {
                 if (_timedPlace < 0 && piece.Sequence >= highest) (_timedPlace, _timedSince) = (piece.Sequence, _stack.Now);
                 Transmit(piece);
@@ -268,6 +275,7 @@ internal sealed partial class TcpConnection
 
     private void TakeBytes(Segment segment)
     {
+        if (segment.Urgent > Inbound.Received) UrgentIn = Math.Max(UrgentIn, segment.Urgent);
         var grown = Inbound.Take(segment);
         (_dataAt, _unacknowledged) = (_stack.Now, _unacknowledged + grown);
         var isOrdinary = grown == segment.Bytes.Length && !Inbound.HasGap && !Inbound.IsComplete;
@@ -316,6 +324,7 @@ internal sealed partial class TcpConnection
         {
             FromAddress = from.Address,
             ToAddress = to.Address,
+            Urgent = sequence < UrgentOut ? UrgentOut : 0,
         };
         _stack.Send(Peer, segment, this);
     }
