@@ -21,7 +21,7 @@ public sealed class KernelNamesTests : IDisposable
     private static readonly string[] NotInHeaders =
     [
         "ERESTARTSYS", "ERESTARTNOINTR", "ERESTARTNOHAND", "SOCK_TYPE_MASK", "PROT_BTI", "MAP_32BIT",
-        "PTRACE_GETREGS", "PTRACE_SETREGS", "PTRACE_POKEUSER",
+        "PTRACE_GETREGS", "PTRACE_SETREGS", "PTRACE_POKEUSER", "IPV6_FLOWINFO_SEND",
     ];
 
     private readonly Compiler _compiler = new();

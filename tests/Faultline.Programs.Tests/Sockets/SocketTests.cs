@@ -16,7 +16,9 @@ public sealed class SocketTests
         u = socket(AF_INET, SOCK_DGRAM); u.bind(("", 7)); u.setsockopt(IPPROTO_IP, 12, 1)  # IP_RECVTTL
         u.setsockopt(IPPROTO_IP, IP_ADD_MEMBERSHIP, inet_aton("239.1.2.3") + bytes(4))
         if os.fork() == 0:
-            while True: text, [(_, _, hops)], _, sender = u.recvmsg(99, 99); u.sendto(b"%b %d" % (text, hops[0]), sender)
+            while True:
+                text, [(_, _, hops)], _, sender = u.recvmsg(99, 99)
+                u.sendto(b"%b %d" % (text, hops[0]), sender)
         s = create_server(("", 7)); c = s.accept()[0]
         try:
             while c.send(c.recv(9)): pass
@@ -32,15 +34,16 @@ public sealed class SocketTests
         ip route add 224.0.0.0/4 dev eth0 && until ip link show eth0 | grep -q "state UP"; do sleep 0.1; done
         """;
 
-    private static readonly string Cases = Path.Combine(Checkout.Root, "tests/Faultline.Programs.Tests/Sockets/cases.py");
+    private static readonly string Cases =
+        Path.Combine(Checkout.Root, "tests/Faultline.Programs.Tests/Sockets/cases.py");
     private static readonly NodeId[] Client = [NodeId.Client(1)];
     private static readonly TimeSpan Start = TimeSpan.FromSeconds(10), End = TimeSpan.FromSeconds(40);
 
     [Fact]
     public void Linux_and_the_simulator_give_the_same_answers()
     {
-        Assert.SkipUnless(File.Exists(Python) && File.Exists("/usr/bin/unshare"), "python3 or unshare is not installed");
-        string[] words = ["-rn", "sh", "-c", $"{Interfaces} && exec {Python} -u \"$0\"", Cases];
+        Assert.SkipUnless(File.Exists(Python) && File.Exists("/usr/bin/unshare"), "python3 or unshare is missing");
+        string[] words = ["-rn", "sh", "-c", $"{Interfaces} && exec {Python} -u \"$0\" 2>&1", Cases];
         using var process = Process.Start(new ProcessStartInfo("unshare", words) { RedirectStandardOutput = true })!;
         var native = process.StandardOutput.ReadToEnd();
         Assert.SkipWhen(native.Length == 0, "namespaces or ip are missing");
@@ -80,10 +83,23 @@ public sealed class SocketTests
             from socket import *
             own = create_server(("", 53)); s = create_connection(("127.0.0.11", 53)); peer = s.getpeername()
             questions = 2 * b"\0\x14id\1\0\0\1\0\0\0\0\0\0\2n1\0\0\1\0\1"
-            s.send(questions[:9]); s.send(questions[9:]); s.shutdown(SHUT_WR)
+            s.send(questions[:9]); s.send(questions[9:])
             def answer(): return list(s.recv(s.recv(2)[1])[-4:])
-            print(peer, answer(), answer(), s.recv(1))
+            print(peer, answer(), answer(), s.shutdown(SHUT_WR) or s.recv(1))
             """));
+
+    [Fact]
+    public void A_host_starts_again_after_it_has_lost_power_with_descriptors_on_their_way() => Assert.Equal(
+        "passed\npassed\n",
+        Simulate(
+            """
+            import fcntl, os, time
+            from socket import *
+            file = os.open("/tmp/lock", os.O_CREAT); fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            s = create_server(("", 8)); a, b = socketpair(); send_fds(a, [b"x"], [file, s.fileno()])
+            print("passed"); time.sleep(999)
+            """,
+            new PowerLossFault { Start = Start, End = End, Nodes = Client }));
 
     [Fact]
     public void Names_fail_at_once_if_unknown_and_for_a_while_in_an_outage() => Assert.Equal(
@@ -103,14 +119,21 @@ public sealed class SocketTests
             new DnsOutageFault { Start = Start, End = End, Nodes = Client }));
 
     [Fact]
-    public void A_reset_strikes_a_program() =>
-        Assert.Equal("ConnectionResetError\n", AskAfterRest(new ConnectionResetFault { Start = Start, End = End, Nodes = Client }));
+    public void A_reset_strikes_a_program() => Assert.Equal(
+        "ConnectionResetError\n",
+        AskAfterRest(new ConnectionResetFault { Start = Start, End = End, Nodes = Client }));
 
     [Theory]
     [InlineData(5, "TimeoutError\n"), InlineData(25, "answered\n")]
     public void An_idle_timeout_strikes_a_program_that_rests_for_longer(int after, string expected) => Assert.Equal(
         expected,
-        AskAfterRest(new IdleTimeoutFault { Start = Start, End = End, Nodes = Client, After = TimeSpan.FromSeconds(after) }));
+        AskAfterRest(new IdleTimeoutFault
+        {
+            Start = Start,
+            End = End,
+            Nodes = Client,
+            After = TimeSpan.FromSeconds(after),
+        }));
 
     private static string AskAfterRest(Fault fault) => Simulate(
         """

@@ -180,12 +180,14 @@ def case_control_messages_of_six():
 def case_queue_of_errors():
     for family, level, option, name in (AF_INET, 0, IP_RECVERR, "127.0.0.1"), (AF_INET6, 41, IPV6_RECVERR, "::1"):
         s = socket(family, SOCK_DGRAM); s.sendto(b"unheard", (name, 9)); show(events, s)
-        s.setsockopt(level, option, 1); s.sendto(b"x", (name, 9)); show(events, s, 300); show(s.recv, 1); show(events, s)
+        s.setsockopt(level, option, 1); s.sendto(b"x", (name, 9)); show(events, s, 300); show(s.recv, 1)
+        show(events, s)
         show(s.recvmsg, 9, 99, MSG_ERRQUEUE); show(s.recvmsg, 9, 99, MSG_ERRQUEUE); show(events, s)
 
 def case_broadcast():
     a, b, c = socket(AF_INET, SOCK_DGRAM), socket(AF_INET, SOCK_DGRAM), socket(AF_INET, SOCK_DGRAM)
-    for s in b, c: s.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1); s.setsockopt(IPPROTO_IP, IP_PKTINFO, 1); s.bind(("", 7000))
+    for s in b, c:
+        s.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1); s.setsockopt(IPPROTO_IP, IP_PKTINFO, 1); s.bind(("", 7000))
     for name in "10.255.255.255", "127.255.255.255":
         a.setsockopt(SOL_SOCKET, SO_BROADCAST, 0); show(a.sendto, b"x", (name, 7000))
         a.setsockopt(SOL_SOCKET, SO_BROADCAST, 1); a.sendto(b"x", (name, 7000)); show(take, b); show(take, c)
@@ -193,7 +195,8 @@ def case_broadcast():
 def case_multicast():
     a, b, c = socket(AF_INET, SOCK_DGRAM), socket(AF_INET, SOCK_DGRAM), socket(AF_INET, SOCK_DGRAM)
     for s in b, c: s.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1); s.bind((GROUP, 7000))
-    def change(option, group=GROUP, at="0.0.0.0"): show(b.setsockopt, IPPROTO_IP, option, inet_aton(group) + inet_aton(at))
+    def change(option, group=GROUP, at="0.0.0.0"):
+        show(b.setsockopt, IPPROTO_IP, option, inet_aton(group) + inet_aton(at))
     def send(): a.sendto(b"x", (GROUP, 7000)); show(take, b); show(c.recv, 9, MSG_DONTWAIT)
     change(IP_DROP_MEMBERSHIP); change(IP_ADD_MEMBERSHIP, OWN); change(IP_ADD_MEMBERSHIP, at="10.9.9.9"); send()
     change(IP_ADD_MEMBERSHIP); change(IP_ADD_MEMBERSHIP, at=OWN); send()
@@ -204,14 +207,17 @@ def case_multicast():
 def case_corks_and_segments():
     a, b = udp(), udp(); a.connect(b.getsockname())
     a.send(b"a", MSG_MORE); show(events, b); a.send(b"b"); show(take, b)
-    a.setsockopt(IPPROTO_UDP, UDP_CORK, 1); a.send(b"c"); a.send(b"d"); a.setsockopt(IPPROTO_UDP, UDP_CORK, 0); show(take, b)
+    a.setsockopt(IPPROTO_UDP, UDP_CORK, 1); a.send(b"c"); a.send(b"d")
+    a.setsockopt(IPPROTO_UDP, UDP_CORK, 0); show(take, b)
     a.setsockopt(IPPROTO_UDP, UDP_SEGMENT, 2); a.send(b"efg"); show(take, b); show(take, b)
     a, b = tcp(); b.setsockopt(IPPROTO_TCP, TCP_INQ, 1); a.send(b"a", MSG_MORE); a.send(b"b"); show(take, b)
     a.setsockopt(IPPROTO_TCP, TCP_CORK, 1); start = time.time(); a.send(b"cde")
-    show(b.recvmsg, 1, 99); show(lambda: time.time() - start > 0.15); b.recv(9); a.send(b"f"); a.close(); show(b.recv, 9)
+    show(b.recvmsg, 1, 99); show(lambda: time.time() - start > 0.15); b.recv(9); a.send(b"f"); a.close()
+    show(b.recv, 9)
 
 def case_urgent_data():
-    def state(): show(lambda: (select.select([b], [], [b], 0) != ([], [], []), events(b), number(b, FIONREAD), number(b, 0x8905)))
+    def state():
+        show(lambda: (len(select.select([], [], [b], 0)[2]), events(b), number(b, FIONREAD), number(b, 0x8905)))
     def send(data, flags=0): a.send(data, flags); time.sleep(0.05); state()
     for inline in 0, 1:
         a, b = tcp(); b.setblocking(False); b.setsockopt(SOL_SOCKET, SO_OOBINLINE, inline); show(b.recv, 1, MSG_OOB)
@@ -270,16 +276,19 @@ def case_buffers():
     a, b = socketpair(); a.send(b"abc"); show(lambda: number(a, SIOCOUTQ) > 0); b.recv(9); show(number, a, SIOCOUTQ)
 
 def case_interfaces():
-    s = socket(); show(lambda: if_nameindex()[:2]); show(if_nametoindex, "eth0"); show(if_indextoname, 1); show(if_indextoname, 9)
+    s = socket(); show(lambda: if_nameindex()[:2]); show(if_nametoindex, "eth0"); show(if_indextoname, 1)
+    show(if_indextoname, 9)
     for name in b"lo", b"eth0", b"none":
         for request in 0x8913, 0x8915, 0x8919, 0x891b, 0x8921, 0x8927, 0x8933:
             show(lambda: fcntl.ioctl(s, request, name.ljust(40, b"\0"))[16:].hex().rstrip("0"))
-    room = ctypes.create_string_buffer(400); size = fcntl.ioctl(s, 0x8912, struct.pack("iP", 400, ctypes.addressof(room)))[0]
+    room = ctypes.create_string_buffer(400)
+    size = fcntl.ioctl(s, 0x8912, struct.pack("iP", 400, ctypes.addressof(room)))[0]
     show(room.raw[:size].replace, b"\0", b""); show(lambda: open("/proc/net/if_inet6").read().split())
 
 def case_netlink():
     s = socket(AF_NETLINK, SOCK_RAW); s.bind((0, 0)); show(lambda: s.getsockname() == (os.getpid(), 0))
-    for words in "-br addr show lo", "-br addr show eth0", "-br link show eth0", "link show none", "-br -6 addr", "route get 192.0.2.1":
+    for words in ("-br addr show lo", "-br addr show eth0", "-br link show eth0", "link show none", "-br -6 addr",
+                  "route get 192.0.2.1"):
         show(lambda: subprocess.getoutput("ip " + words).replace("@other", "").split())
     for words in "route", "route get 10.9.9.9": show(lambda: subprocess.getoutput("ip " + words).split()[:3])
 

@@ -12,7 +12,8 @@ internal static class SocketCalls
     {
         (int domain, int type) = thread.Arguments;
         if (Check(thread) is < 0 and var error) return error;
-        var (machine, host, family, kind) = (thread.Machine, thread.Process.Host, (AddressFamily)domain, type & SOCK_TYPE_MASK);
+        var (machine, host) = (thread.Machine, thread.Process.Host);
+        var (family, kind) = ((AddressFamily)domain, type & SOCK_TYPE_MASK);
         return Open(thread, type, () => (family, kind) switch
         {
             (AF_NETLINK, _) => new RouteSocket(machine, host, kind),
@@ -133,7 +134,8 @@ internal static class SocketCalls
             (AF_UNIX or AF_INET or AF_INET6 or AF_NETLINK, _, _) => (ESOCKTNOSUPPORT, nameof(ESOCKTNOSUPPORT)),
             _ => (EAFNOSUPPORT, nameof(EAFNOSUPPORT)),
         };
-        if (error != 0) thread.Differs(FormattableString.Invariant($"socket({family}, {kind}, {protocol})"), $"fails with {name}");
+        if (error != 0)
+            thread.Differs(FormattableString.Invariant($"socket({family}, {kind}, {protocol})"), $"fails with {name}");
         return -error;
     }
 }

@@ -47,7 +47,8 @@ internal static class SocketControlCalls
         var found = NetworkInterface.Find(
             thread.Process.Host, one => request == SIOCGIFNAME ? one.Index == index : one.Name == name);
         if (found is not { } wanted) return -ENODEV;
-        return thread.Tracee.Write(address, [.. Field(wanted.Name, IFNAMSIZ), .. Describe(request, wanted)!]) ? 0 : -EFAULT;
+        byte[] answer = [.. Field(wanted.Name, IFNAMSIZ), .. Describe(request, wanted)!];
+        return thread.Tracee.Write(address, answer) ? 0 : -EFAULT;
     }
 
     /// <summary>Gets the value of an <c>ifreq</c>; null for a request that has none.</summary>
@@ -73,11 +74,14 @@ internal static class SocketControlCalls
         byte[] bytes =
         [
             .. NetworkInterface.All(thread.Process.Host).Take(list.Buffer == 0 ? int.MaxValue : list.Room / RequestSize)
-                .SelectMany(static one => (byte[])[.. Field(one.Name, IFNAMSIZ), .. AddressOf(one.Address), .. Bytes(0L)]),
+                .SelectMany(EntryOf),
         ];
         var isWritten = list.Buffer == 0 || thread.Tracee.Write(list.Buffer, bytes);
         return isWritten && thread.Tracee.TryWrite(address, bytes.Length) ? 0 : -EFAULT;
     }
+
+    private static byte[] EntryOf(NetworkInterface one) =>
+        [.. Field(one.Name, IFNAMSIZ), .. AddressOf(one.Address), .. Bytes(0L)];
 
     private static byte[] AddressOf(Endpoint address) => new SocketAddress(AF_INET, address).ToBytes();
 

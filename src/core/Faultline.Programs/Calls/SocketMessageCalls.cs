@@ -27,7 +27,9 @@ internal static class SocketMessageCalls
         var envelope = name == 0 ? null : new Envelope();
         var answer = Receive(thread, socket, [new Block(buffer, Math.Min(length, MaxTransfer))], flags, envelope);
         if (envelope is null || answer is not { Kind: AnswerKind.Value, Value: >= 0 }) return answer;
-        return SocketAddress.Write(thread.Tracee, envelope.Address, name, nameLength) is < 0 and var error ? error : answer;
+        return SocketAddress.Write(thread.Tracee, envelope.Address, name, nameLength) is < 0 and var error
+            ? error
+            : answer;
     }
 
     public static Answer Sendmsg(ProgramThread thread, SimulatedSocket socket)
@@ -42,7 +44,9 @@ internal static class SocketMessageCalls
         return ReceiveMessage(thread, socket, message, flags);
     }
 
-    /// <summary>Answers <c>sendmmsg</c> and <c>recvmmsg</c>. <see cref="ProgramThread.Transferred"/> counts messages.</summary>
+    /// <summary>
+    /// Answers <c>sendmmsg</c> and <c>recvmmsg</c>. <see cref="ProgramThread.Transferred"/> counts messages.
+    /// </summary>
     public static Answer Many(ProgramThread thread, SimulatedSocket socket)
     {
         (_, ulong messages, uint count, MessageFlags flags, ulong timeout) = thread.Arguments;
@@ -69,7 +73,8 @@ internal static class SocketMessageCalls
         thread.Transferred = done;
         var isEnough = (done > 0 && flags.HasFlag(MSG_WAITFORONE)) || flags.HasFlag(MSG_ERRQUEUE);
         var answer = thread.OrWait(socket, result, isEnough ? MSG_DONTWAIT : flags, writes);
-        if (answer.Kind == AnswerKind.Wait && limit.Duration > 0) thread.Differs("the timeout of recvmmsg", "has no effect");
+        if (answer.Kind == AnswerKind.Wait && limit.Duration > 0)
+            thread.Differs("the timeout of recvmmsg", "has no effect");
         return answer;
     }
 
@@ -88,7 +93,8 @@ internal static class SocketMessageCalls
         return Transfers.Write(thread, socket, memory, flags, new Envelope { Address = to, Given = given });
     }
 
-    private static Answer ReceiveMessage(ProgramThread thread, SimulatedSocket socket, ulong message, MessageFlags flags)
+    private static Answer ReceiveMessage(
+        ProgramThread thread, SimulatedSocket socket, ulong message, MessageFlags flags)
     {
         if (ReadHeader(thread, message, out var header, out var memory) is < 0 and var error) return error;
         var envelope = new Envelope(header.Control == 0 ? 0 : (int)Math.Min(header.ControlLength, MaxControl));
@@ -104,7 +110,9 @@ internal static class SocketMessageCalls
         return isWritten ? answer : -EFAULT;
     }
 
-    /// <summary>Nobody waits for an urgent byte, or for the queue of errors, which a Unix socket does not have.</summary>
+    /// <summary>
+    /// Nobody waits for an urgent byte, or for the queue of errors, which a Unix socket does not have.
+    /// </summary>
     private static Answer Receive(
         ProgramThread thread, SimulatedSocket socket, Block[] memory, MessageFlags flags, Envelope? envelope)
     {

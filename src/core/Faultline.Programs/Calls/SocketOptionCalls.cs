@@ -4,7 +4,9 @@ using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Calls that read and set the options of sockets. The <see cref="SocketOptionTable"/> says what each does.</summary>
+/// <summary>
+/// Calls that read and set the options of sockets. The <see cref="SocketOptionTable"/> says what each does.
+/// </summary>
 internal static class SocketOptionCalls
 {
     public static Answer Setsockopt(ProgramThread thread, SimulatedSocket socket)
@@ -12,7 +14,7 @@ internal static class SocketOptionCalls
         (_, int level, int name, ulong address, int length) = thread.Arguments;
         if (length < 0) return -EINVAL;
         if (!HasLevel(socket, level)) return socket.Family == AF_UNIX ? -EOPNOTSUPP : -ENOPROTOOPT;
-        if (SocketOptionTable.Find(level, name) is not { } option) return Refuse(thread, level, name);
+        if (SocketOptionTable.Find(level, name) is not { IsMissing: false } option) return Refuse(thread, level, name);
         var isByte = IsByte(level, option, length);
         if (length < option.Size.Least && !isByte) return -EINVAL;
         var value = new byte[isByte ? 1 : Math.Min(length, option.Size.Most)];
@@ -37,10 +39,12 @@ internal static class SocketOptionCalls
         if (!HasLevel(socket, level)) return socket.Family is AF_INET or AF_UNIX ? -EOPNOTSUPP : -ENOPROTOOPT;
         if (!thread.Tracee.TryRead(length, out int room)) return -EFAULT;
         if (room < 0) return -EINVAL;
-        if (SocketOptionTable.Find(level, name) is not { } option) return Refuse(thread, level, name);
+        if (SocketOptionTable.Find(level, name) is not { IsMissing: false } option) return Refuse(thread, level, name);
         if (ValueOf(socket, level, option) is not { } value) return -ENOTCONN;
         room = IsByte(level, option, room) && (uint)ReadInt(value) <= byte.MaxValue ? 1 : Math.Min(room, value.Length);
-        return thread.Tracee.Write(address, value.AsSpan(0, room)) && thread.Tracee.TryWrite(length, room) ? 0 : -EFAULT;
+        return thread.Tracee.Write(address, value.AsSpan(0, room)) && thread.Tracee.TryWrite(length, room)
+            ? 0
+            : -EFAULT;
     }
 
     private static byte[]? ValueOf(SimulatedSocket socket, int level, SocketOption option) => option.Read is { } read
@@ -65,7 +69,9 @@ internal static class SocketOptionCalls
 
     private static long Refuse(ProgramThread thread, int level, int name)
     {
-        thread.Differs(FormattableString.Invariant($"socket option {name} of level {level}"), "fails with ENOPROTOOPT");
+        var known = SocketOptionTable.Find(level, name)?.Name;
+        var what = known ?? FormattableString.Invariant($"socket option {name} of level {level}");
+        thread.Differs(what, "fails with ENOPROTOOPT");
         return -ENOPROTOOPT;
     }
 }

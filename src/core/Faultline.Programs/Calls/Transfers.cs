@@ -9,7 +9,9 @@ namespace Faultline.Programs.Calls;
 /// <remarks>Each try of a call goes on after <see cref="ProgramThread.Transferred"/> bytes.</remarks>
 internal static class Transfers
 {
-    /// <summary>Reads. Only with <c>MSG_WAITALL</c> or <c>SO_RCVLOWAT</c> does it wait for more than the first byte.</summary>
+    /// <summary>
+    /// Reads. Only with <c>MSG_WAITALL</c> or <c>SO_RCVLOWAT</c> does it wait for more than the first byte.
+    /// </summary>
     public static Answer Read(
         ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope = null) =>
         file is InternetStream stream && thread.Transferred == 0 && stream.IsTooFew(OpenFile.Length(memory), flags)
@@ -29,15 +31,18 @@ internal static class Transfers
     /// <param name="flags">The flags of the call.</param>
     /// <param name="writes">Whether <c>SO_SNDTIMEO</c> limits the wait, and not <c>SO_RCVTIMEO</c>.</param>
     public static Answer OrWait(
-        this ProgramThread thread, OpenFile file, long result, MessageFlags flags = MessageFlags.None, bool writes = false)
+        this ProgramThread thread, OpenFile file, long result, MessageFlags flags = MessageFlags.None,
+        bool writes = false)
     {
-        if (result != -EAGAIN || !Waits(thread, file, flags)) return thread.Transferred > 0 ? thread.Transferred : result;
+        if (result != -EAGAIN || !Waits(thread, file, flags))
+            return thread.Transferred > 0 ? thread.Transferred : result;
         var timeout = file.TimeoutOf(writes);
         return thread.Wait(RunState.AwaitsFile, timeout > 0 ? thread.Machine.Now + timeout : 0, file);
     }
 
     private static bool Waits(ProgramThread thread, OpenFile file, MessageFlags flags) =>
-        !file.IsNonblocking && !flags.HasFlag(MSG_DONTWAIT) && (thread.Deadline == 0 || thread.Machine.Now < thread.Deadline);
+        !file.IsNonblocking && !flags.HasFlag(MSG_DONTWAIT)
+        && (thread.Deadline == 0 || thread.Machine.Now < thread.Deadline);
 
     private static Answer Move(
         ProgramThread thread, OpenFile file, Block[] memory, MessageFlags flags, Envelope? envelope, bool writes)
@@ -47,7 +52,8 @@ internal static class Transfers
         while (true)
         {
             // After some bytes, an error waits for the next call.
-            if (thread.Transferred > 0 && file.Readiness.HasFlag(POLLERR) && file.Available == 0) return thread.Transferred;
+            if (thread.Transferred > 0 && file.Readiness.HasFlag(POLLERR) && file.Available == 0)
+                return thread.Transferred;
             var rest = After(memory, (ulong)thread.Transferred);
             var result = envelope is not null && file is SimulatedSocket socket
                 ? writes ? socket.Send(thread, rest, flags, envelope) : socket.Receive(thread, rest, flags, envelope)

@@ -17,7 +17,8 @@ internal static class SocketTable
     private const string Folder = "/proc/net/";
 
     /// <summary>The real list has none where there is no route.</summary>
-    private const string RouteHeading = "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT";
+    private const string RouteHeading =
+        "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT";
 
     /// <summary>Gets whether a file is one of these lists.</summary>
     public static bool Has(string path) => path.StartsWith(Folder, StringComparison.Ordinal)
@@ -31,10 +32,12 @@ internal static class SocketTable
         var (family, kind) = (name[^1] == '6' ? AF_INET6 : AF_INET, name[0] == 't' ? SOCK_STREAM : SOCK_DGRAM);
         var lines = name switch
         {
-            "route" => [RouteLine(ethernet.Network, NetworkInterface.Prefix), RouteLine(Routes.Groups, Routes.GroupPrefix)],
+            "route" =>
+                [RouteLine(ethernet.Network, NetworkInterface.Prefix), RouteLine(Routes.Groups, Routes.GroupPrefix)],
             "unix" => SocketsOf(reader).Where(static one => one.Socket is UnixSocket).Select(UnixLine),
             _ => SocketsOf(reader).Where(one => one.Socket.Family == family && one.Socket.Kind == kind)
-                .Where(static one => one.Socket is { IsListening: true } or { Peer: not null } or DatagramSocket { Own.Port: > 0 })
+                .Where(static one =>
+                    one.Socket is { IsListening: true } or { Peer: not null } or DatagramSocket { Own.Port: > 0 })
                 .Select(InternetLine),
         };
         return string.Join('\n', [name == "route" ? RouteHeading : real.Split('\n')[0], .. lines, ""]);
@@ -43,7 +46,8 @@ internal static class SocketTable
     private static List<Listed> SocketsOf(ProgramProcess reader)
     {
         var (all, known) = (new List<Listed>(), new HashSet<SimulatedSocket>());
-        var threads = reader.Machine.Threads.Where(thread => thread.Process.Host == reader.Host && thread.State != RunState.Zombie);
+        var threads = reader.Machine.Threads
+            .Where(thread => thread.Process.Host == reader.Host && thread.State != RunState.Zombie);
         foreach (var thread in threads.DistinctBy(static thread => thread.Process))
         {
             for (var i = 0; i < thread.Process.Files.Count; i++)
@@ -60,7 +64,8 @@ internal static class SocketTable
     private static string InternetLine(Listed one, int index)
     {
         var (socket, number) = one;
-        var state = (socket as InternetStream)?.Tcp.State ?? (socket.Peer is null ? TcpState.Close : TcpState.Established);
+        var state = (socket as InternetStream)?.Tcp.State
+            ?? (socket.Peer is null ? TcpState.Close : TcpState.Established);
         var ends = $"{Text(socket.Own)} {Text(socket.Peer ?? new SocketAddress(socket.Family))}";
         var queues = Invariant($"{socket.Unsent:X8}:{socket.Available:X8}");
         var rest = socket.IsStream ? "1 0 100 0 0 10 0" : "2 0 0";
@@ -77,8 +82,8 @@ internal static class SocketTable
 
     private static string RouteLine(Endpoint network, int prefix)
     {
-        var mask = Endpoint.OfV4(uint.MaxValue << (32 - prefix), 0);
-        return $"eth0\t{Words(KernelBytes.Four(network))}\t00000000\t0001\t0\t0\t0\t{Words(KernelBytes.Four(mask))}\t0\t0\t0";
+        var mask = Words(KernelBytes.Four(Endpoint.OfV4(uint.MaxValue << (32 - prefix), 0)));
+        return $"eth0\t{Words(KernelBytes.Four(network))}\t00000000\t0001\t0\t0\t0\t{mask}\t0\t0\t0";
     }
 
     private static string Text(SocketAddress address)
@@ -88,7 +93,8 @@ internal static class SocketTable
     }
 
     private static string Words(byte[] bytes) => string.Concat(
-        MemoryMarshal.Cast<byte, uint>(bytes).ToArray().Select(static word => word.ToString("X8", CultureInfo.InvariantCulture)));
+        MemoryMarshal.Cast<byte, uint>(bytes).ToArray()
+            .Select(static word => word.ToString("X8", CultureInfo.InvariantCulture)));
 
     /// <summary>A socket, and the number of the real one behind it, by which readers find its process.</summary>
     /// <remarks>That number is padded, so that a line has the same length in each run.</remarks>

@@ -4,7 +4,9 @@ using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>What a program chooses and learns of a datagram besides its bytes, by options and control messages.</summary>
+/// <summary>
+/// What a program chooses and learns of a datagram besides its bytes, by options and control messages.
+/// </summary>
 /// <param name="Source">The sender's address.</param>
 /// <param name="Interface">Where it leaves if it is for a group; null if the route decides.</param>
 /// <param name="HopLimit">Its time to live.</param>

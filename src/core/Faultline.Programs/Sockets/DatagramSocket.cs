@@ -64,7 +64,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
             return 0;
         }
 
-        if (!TryTakePort()) return -EAGAIN;
+        if (_own.Port == 0 && !TryTakePort()) return -EAGAIN;
         var route = RouteTo(address, DatagramHeader.Of(this, address.Endpoint));
         if (route.Error != 0) return -route.Error;
         if (_own.IsAny) _own = route.Source with { Port = _own.Port };
@@ -79,7 +79,8 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
         return _peer is null ? -ENOTCONN : 0;
     }
 
-    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    public override long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
         if (flags.HasFlag(MSG_ERRQUEUE)) return GiveRefusal(thread, memory, envelope);
         if (Error != 0) return -TakeError();
@@ -99,7 +100,7 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
 
     public override long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
-        if (!TryTakePort()) return -EAGAIN;
+        if (_own.Port == 0 && !TryTakePort()) return -EAGAIN;
         if (flags.HasFlag(MSG_OOB)) return -EOPNOTSUPP;
         (var draft, _corked) = (_corked, null);
         if (draft is null && Begin(thread, envelope, out draft) is < 0 and var error) return error;
@@ -195,7 +196,8 @@ internal sealed class DatagramSocket(Machine machine, ProgramHost host, AddressF
         var (isFour, segment) = (draft.Route.Target.IsV4, draft.Header.SegmentSize);
         var inOnePacket = draft.Route.Interface.Mtu - Headers - (isFour ? 0 : SixExtra);
         if (length > MaxBytes + (isFour ? 0 : SixExtra)) return -EMSGSIZE;
-        if (segment > 0) return Math.Min(segment, length) > inOnePacket ? -EMSGSIZE : length > segment * MaxSegments ? -EINVAL : 0;
+        if (segment > 0 && Math.Min(segment, length) > inOnePacket) return -EMSGSIZE;
+        if (segment > 0) return length > segment * MaxSegments ? -EINVAL : 0;
         if (length <= inOnePacket) return 0;
         var discovery = isFour ? Option(IPPROTO_IP, IP_MTU_DISCOVER) : Option(IPPROTO_IPV6, IPV6_MTU_DISCOVER);
         var staysWhole = discovery is >= IP_PMTUDISC_DO and <= IP_PMTUDISC_INTERFACE

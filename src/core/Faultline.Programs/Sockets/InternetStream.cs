@@ -5,7 +5,9 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>A program's descriptor of a <see cref="TcpSocket"/>: it translates addresses, memory and readiness.</summary>
+/// <summary>
+/// A program's descriptor of a <see cref="TcpSocket"/>: it translates addresses, memory and readiness.
+/// </summary>
 internal sealed class InternetStream : SimulatedSocket
 {
     private UrgentByte? _urgent;
@@ -53,7 +55,8 @@ internal sealed class InternetStream : SimulatedSocket
     private int LowWater => Math.Min(Options.LowWater, (Tcp.Options.ReceiveBuffer ?? Tcp.Options.BufferBytes) / 2);
 
     /// <summary>Gets whether a read that may wait does so, although some bytes are there.</summary>
-    public bool IsTooFew(long wanted, MessageFlags flags) => Tcp is { Available: > 0, IsReadShut: false } && Urgent is null
+    public bool IsTooFew(long wanted, MessageFlags flags) =>
+        Tcp is { Available: > 0, IsReadShut: false } && Urgent is null
         && Tcp.Available < (flags.HasFlag(MSG_PEEK | MSG_WAITALL) ? wanted : Math.Min(wanted, LowWater));
 
     public override int TakeError() => (int)Tcp.TakeError();
@@ -113,7 +116,8 @@ internal sealed class InternetStream : SimulatedSocket
     }
 
     /// <summary>No error is ever queued.</summary>
-    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    public override long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
         if (flags.HasFlag(MSG_ERRQUEUE)) return -EAGAIN;
         if (flags.HasFlag(MSG_OOB)) return ReceiveUrgent(thread, memory, flags, envelope);
@@ -161,7 +165,8 @@ internal sealed class InternetStream : SimulatedSocket
         Machine.Log.Add(buffer.AsSpan(0, count));
         ArrayPool<byte>.Shared.Return(buffer);
         Host.Stack.Flush();
-        return read < 0 ? -EFAULT : error == TcpError.EPIPE ? BreakPipe(thread, flags) : error != 0 ? -(long)error : count;
+        if (read < 0) return -EFAULT;
+        return error == TcpError.EPIPE ? BreakPipe(thread, flags) : error != 0 ? -(long)error : count;
     }
 
     /// <summary>Changes an option, and sends what may be sent now.</summary>

@@ -4,7 +4,9 @@ using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>The groups of multicast that a socket has joined, and the options that name groups and interfaces.</summary>
+/// <summary>
+/// The groups of multicast that a socket has joined, and the options that name groups and interfaces.
+/// </summary>
 internal sealed class Memberships
 {
     /// <summary>The sizes of <c>ip_mreq</c>, <c>ip_mreqn</c>, <c>ipv6_mreq</c> and <c>group_req</c>.</summary>
@@ -23,7 +25,8 @@ internal sealed class Memberships
 
     /// <summary>Gets whether an interface takes the datagrams of a group.</summary>
     public static bool IsJoined(ProgramHost host, Endpoint group, NetworkInterface way) =>
-        group.V4 == AllHosts || host.Machine.Network.On<DatagramSocket>(host).Any(socket => socket.Groups.Has(group, way));
+        group.V4 == AllHosts
+        || host.Machine.Network.On<DatagramSocket>(host).Any(socket => socket.Groups.Has(group, way));
 
     public bool Has(Endpoint group, NetworkInterface way) => _joined.Contains((group.Address, way.Index));
 
@@ -51,7 +54,9 @@ internal sealed class Memberships
         };
         if (joins && !group.IsMulticast()) return -EINVAL;
         var (joined, isChosen) = (udp.Groups._joined, index != 0 || !address.IsAny);
-        var way = isChosen ? Find(socket.Host, address, index) : group.IsV4 ? NetworkInterface.Ethernet(socket.Host) : null;
+        var way = isChosen
+            ? Find(socket.Host, address, index)
+            : group.IsV4 ? NetworkInterface.Ethernet(socket.Host) : null;
         if (way is not { Index: var number }) return joins ? -ENODEV : -EADDRNOTAVAIL;
         if (!joins) return joined.Remove((group.Address, number)) ? 0 : -EADDRNOTAVAIL;
         if (joined.Contains((group.Address, number))) return -EADDRINUSE;

@@ -56,7 +56,8 @@ internal abstract class MessageSocket(Machine machine, ProgramHost host, Address
     /// <summary>Writes as much of a message to the program's memory as there is room for.</summary>
     /// <returns>The result of the call.</returns>
     protected static long GiveMessage(
-        ProgramThread thread, ReadOnlySpan<Block> memory, ReadOnlySpan<byte> content, MessageFlags flags, Envelope? envelope)
+        ProgramThread thread, ReadOnlySpan<Block> memory, ReadOnlySpan<byte> content, MessageFlags flags,
+        Envelope? envelope)
     {
         var count = (int)Math.Min(content.Length, Length(memory));
         if (count < content.Length) envelope?.Flags |= MSG_TRUNC;

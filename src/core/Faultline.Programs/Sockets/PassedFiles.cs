@@ -121,7 +121,9 @@ internal sealed class PassedFiles
             if (!Transfer(SystemCall.recvmsg, Envelope.HeaderSize + (most * sizeof(int)), flags)) return [];
             var control = new byte[Memory.Read<MessageHeader>(Area).ControlLength];
             Memory.Read(Content, control);
-            return Envelope.Parse(control) is [var rights] ? MemoryMarshal.Cast<byte, int>(rights.Content).ToArray() : [];
+            return Envelope.Parse(control) is [var rights]
+                ? MemoryMarshal.Cast<byte, int>(rights.Content).ToArray()
+                : [];
         }
 
         private bool Transfer(SystemCall call, int length, MessageFlags flags)

@@ -13,14 +13,16 @@ internal static class RouteMessages
     /// <summary>Gets all entries of a list, or those of one family.</summary>
     public static byte[][] List(ProgramThread thread, int question, AddressFamily family)
     {
-        var (all, ethernet) = (NetworkInterface.All(thread.Process.Host), NetworkInterface.Ethernet(thread.Process.Host));
+        var (host, all) = (thread.Process.Host, NetworkInterface.All(thread.Process.Host));
         switch (question)
         {
             case RTM_GETLINK:
                 return [.. all.Select(Link)];
             case RTM_GETADDR:
-                return [.. family == AF_INET6 ? [] : all.Select(Address), .. family == AF_INET ? [] : new[] { SixAddress() }];
+                var four = family == AF_INET6 ? [] : all.Select(Address);
+                return family == AF_INET ? [.. four] : [.. four, SixAddress()];
             case RTM_GETROUTE:
+                var ethernet = NetworkInterface.Ethernet(host);
                 return family == AF_INET6 ? [] :
                 [
                     Route(ethernet.Network, NetworkInterface.Prefix, ethernet, ethernet.Address),
@@ -40,9 +42,10 @@ internal static class RouteMessages
         switch (question, request.Length)
         {
             case (RTM_GETLINK, >= LinkSize):
-                var (index, name) = (ReadInt(request.AsSpan(4)), ReadName(ReadAttribute(request, LinkSize, IFLA_IFNAME)));
-                if (NetworkInterface.Find(host, one => index > 0 ? one.Index == index : one.Name == name) is not { } found)
-                    return index > 0 || name.Length > 0 ? ENODEV : EINVAL;
+                var index = ReadInt(request.AsSpan(4));
+                var name = ReadName(ReadAttribute(request, LinkSize, IFLA_IFNAME));
+                var link = NetworkInterface.Find(host, one => index > 0 ? one.Index == index : one.Name == name);
+                if (link is not { } found) return index > 0 || name.Length > 0 ? ENODEV : EINVAL;
                 entry = Link(found);
                 return 0;
             case (RTM_GETROUTE, >= RouteSize):
@@ -71,7 +74,8 @@ internal static class RouteMessages
 
     private static byte[] Address(NetworkInterface one) =>
     [
-        (byte)AF_INET, NetworkInterface.Prefix, IFA_F_PERMANENT, (byte)(one.IsLoopback ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE),
+        (byte)AF_INET, NetworkInterface.Prefix, IFA_F_PERMANENT,
+        (byte)(one.IsLoopback ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE),
         .. Bytes(one.Index), .. Attribute(IFA_ADDRESS, Four(one.Address)), .. Attribute(IFA_LOCAL, Four(one.Address)),
         .. one.IsLoopback ? [] : Attribute(IFA_BROADCAST, Four(one.Broadcast)), .. Attribute(IFA_LABEL, Label(one)),
     ];

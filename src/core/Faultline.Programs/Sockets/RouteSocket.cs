@@ -6,7 +6,9 @@ using static Faultline.Programs.Sockets.KernelBytes;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>Answers a program's questions to the kernel's network code (<c>netlink(7)</c>). Nothing ever changes.</summary>
+/// <summary>
+/// Answers a program's questions to the kernel's network code (<c>netlink(7)</c>). Nothing ever changes.
+/// </summary>
 /// <param name="machine">The simulation in which it was opened.</param>
 /// <param name="host">Its host.</param>
 /// <param name="kind">Its type, which makes no difference.</param>
@@ -45,7 +47,8 @@ internal sealed class RouteSocket(Machine machine, ProgramHost host, int kind)
         return 0;
     }
 
-    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    public override long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
         if (flags.HasFlag(MSG_OOB)) return -EOPNOTSUPP;
         if (!_answers.TryPeek(out var answer)) return -EAGAIN;

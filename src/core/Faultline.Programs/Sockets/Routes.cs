@@ -12,7 +12,9 @@ namespace Faultline.Programs.Sockets;
 internal readonly record struct Route(
     Endpoint Source, Endpoint Target, NetworkInterface Interface, NodeId? Peer, int Error = 0);
 
-/// <summary>The addresses of a host, and where it sends packets: to itself, its network or a group. It has no router.</summary>
+/// <summary>
+/// The addresses of a host, and where it sends packets: to itself, its network or a group. It has no router.
+/// </summary>
 internal static class Routes
 {
     /// <summary>The bits that all IPv4 addresses of multicast have in common.</summary>

@@ -66,14 +66,17 @@ internal abstract class SimulatedSocket(Machine machine, ProgramHost host, Addre
     public virtual long Shutdown(bool reading, bool writing) => -EOPNOTSUPP;
 
     /// <summary>Reads, and fills the envelope if the program wants one.</summary>
-    public abstract long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope);
+    public abstract long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope);
 
     /// <summary>Writes, as the envelope says if the program has given one.</summary>
     public abstract long Send(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope);
 
     /// <summary>Unlike <c>recv</c>, a <c>read</c> of nothing takes no message and does not wait.</summary>
     public sealed override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
-        Length(memory) == 0 && thread.Call is SystemCall.read or SystemCall.readv ? 0 : Receive(thread, memory, flags, null);
+        Length(memory) == 0 && thread.Call is SystemCall.read or SystemCall.readv
+            ? 0
+            : Receive(thread, memory, flags, null);
 
     public sealed override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
         Send(thread, memory, flags, null);

@@ -44,11 +44,13 @@ internal readonly record struct SocketAddress(AddressFamily Family, Endpoint End
         var port = bytes.Length < FourSize ? 0 : BinaryPrimitives.ReadUInt16BigEndian(bytes[2..]);
         return (family, bytes.Length) switch
         {
-            (AF_INET, < FourSize) or (AF_INET6, < SixSize) or (AF_NETLINK, < RouteSize) or (AF_UNIX, > UnixSize) => null,
+            (AF_INET, < FourSize) or (AF_INET6, < SixSize) or (AF_NETLINK, < RouteSize) => null,
+            (AF_UNIX, > UnixSize) => null,
             (AF_INET or AF_UNSPEC, >= FourSize) => new(family, ReadFour(bytes[4..]) with { Port = port }),
             (AF_INET6, _) => new(family, ReadSix(bytes[8..]) with { Port = port }),
             (AF_NETLINK, _) => new(family, new Endpoint((uint)ReadInt(bytes[8..]), ReadInt(bytes[4..]))),
-            (AF_UNIX, > 2) => new(family, Path: bytes[2] == 0 ? Encoding.Latin1.GetString(bytes[2..]) : ReadName(bytes[2..])),
+            (AF_UNIX, > 2) when bytes[2] == 0 => new(family, Path: Encoding.Latin1.GetString(bytes[2..])),
+            (AF_UNIX, > 2) => new(family, Path: ReadName(bytes[2..])),
             _ => new(family),
         };
     }

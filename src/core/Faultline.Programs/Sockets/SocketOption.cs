@@ -18,20 +18,30 @@ internal sealed record SocketOption(
     /// <summary>Gets the fewest and the most bytes that count of a value.</summary>
     public (int Least, int Most) Size { get; init; } = (sizeof(int), sizeof(int));
 
-    /// <summary>Gets the number that Linux keeps for a given one, or null if it refuses that; null for any number.</summary>
+    /// <summary>
+    /// Gets the number that Linux keeps for a given one, or null if it refuses that; null for any number.
+    /// </summary>
     public Func<int, int?>? Keep { get; init; }
 
-    /// <summary>Gets what answers for it, with null if that needs a connection; null if the value that was set does.</summary>
+    /// <summary>
+    /// Gets what answers for it, with null if that needs a connection; null if the value that was set does.
+    /// </summary>
     public Func<SimulatedSocket, byte[]?>? Read { get; init; }
 
-    /// <summary>Gets what setting it does; null if the socket looks it up, or no simulated network could show it.</summary>
+    /// <summary>
+    /// Gets what setting it does; null if the socket looks it up, or no simulated network could show it.
+    /// </summary>
     public Writer? Write { get; init; }
 
     /// <summary>Gets for which sockets it lacks an effect that it has on Linux; null for none.</summary>
     public Predicate<SimulatedSocket>? IsPretended { get; init; }
 
+    /// <summary>Gets whether it is here only for its name, and fails as on a kernel without it.</summary>
+    public bool IsMissing { get; private init; }
+
     /// <summary>Gets an option that is on or off.</summary>
-    public static SocketOption Flag(int number, int first = 0, [CallerArgumentExpression(nameof(number))] string name = "") =>
+    public static SocketOption Flag(
+        int number, int first = 0, [CallerArgumentExpression(nameof(number))] string name = "") =>
         new(number, first, name) { Keep = static value => value == 0 ? 0 : 1 };
 
     /// <summary>Gets an option with limits. If the lower one is -1, that means the default.</summary>
@@ -42,6 +52,9 @@ internal sealed record SocketOption(
     public static SocketOption Pretended(
         int number, int first = 0, [CallerArgumentExpression(nameof(number))] string name = "") =>
         new(number, first, name) { IsPretended = static _ => true };
+
+    public static SocketOption Missing(int number, [CallerArgumentExpression(nameof(number))] string name = "") =>
+        new(number, 0, name) { IsMissing = true };
 
     public static SocketOption ReadOnly(
         int number, Func<SimulatedSocket, int?> read, [CallerArgumentExpression(nameof(number))] string name = "") =>

@@ -3,7 +3,9 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>Holds back the bytes that do not fill a segment, while more are promised (<c>TCP_CORK</c>, <c>MSG_MORE</c>).</summary>
+/// <summary>
+/// Holds back the bytes that do not fill a segment, while more are promised (<c>TCP_CORK</c>, <c>MSG_MORE</c>).
+/// </summary>
 /// <param name="host">The host of the socket.</param>
 /// <param name="tcp">The socket.</param>
 internal sealed class TcpCork(ProgramHost host, TcpSocket tcp)

@@ -26,7 +26,8 @@ internal static class TcpInformation
 
         (bytes[Probes], bytes[Backoff]) = ((byte)connection.Probes, (byte)trip.BackOffs);
         bytes[Retransmits] = outbound.IsInFlight ? bytes[Backoff] : default;
-        (numbers[Rto], numbers[Rtt], numbers[RttVar]) = (Micro(trip.Timeout), Micro(trip.Smoothed), Micro(trip.Deviation));
+        numbers[Rto] = Micro(trip.Timeout);
+        (numbers[Rtt], numbers[RttVar]) = (Micro(trip.Smoothed), Micro(trip.Deviation));
         (numbers[SndMss], numbers[RcvMss], numbers[SndCwnd]) = (size, size, outbound.CongestionWindow / size);
         numbers[Unacked] = (int)((outbound.Highest - outbound.Acknowledged + size - 1) / size);
         numbers[LastDataRecv] = numbers[LastAckRecv] = (int)(connection.Silence / TimeSpan.TicksPerMillisecond);

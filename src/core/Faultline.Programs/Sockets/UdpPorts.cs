@@ -36,7 +36,8 @@ internal sealed class UdpPorts(ProgramHost host)
 
     /// <summary>Gets whether another socket has an address, and does not share it.</summary>
     public bool IsTaken(DatagramSocket socket, Endpoint address) => Sockets.Any(other =>
-        other.Own.Port == address.Port && (other.Covers(address) || address.Covers(other.Own.Endpoint, socket.IsSixOnly))
+        other.Own.Port == address.Port
+        && (other.Covers(address) || address.Covers(other.Own.Endpoint, socket.IsSixOnly))
         && (other.Option(SOL_SOCKET, SO_REUSEADDR) & socket.Option(SOL_SOCKET, SO_REUSEADDR)) == 0
         && (other.Option(SOL_SOCKET, SO_REUSEPORT) & socket.Option(SOL_SOCKET, SO_REUSEPORT)) == 0);
 
@@ -96,7 +97,9 @@ internal sealed class UdpPorts(ProgramHost host)
         }
     }
 
-    /// <summary>Finds the socket with the most exact addresses. Those of <c>SO_REUSEPORT</c> share the senders.</summary>
+    /// <summary>
+    /// Finds the socket with the most exact addresses. Those of <c>SO_REUSEPORT</c> share the senders.
+    /// </summary>
     private DatagramSocket? FindReceiver(Endpoint to, Endpoint from)
     {
         var sockets = Receivers(to, from).ToList();

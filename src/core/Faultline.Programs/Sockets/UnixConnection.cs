@@ -85,7 +85,8 @@ internal sealed class UnixConnection(Machine machine, ProgramHost host, int kind
         return 0;
     }
 
-    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
+    public override long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)
     {
         if (_peer is null) return IsStream ? -EINVAL : -ENOTCONN;
         if (flags.HasFlag(MSG_OOB)) return IsStream ? -EINVAL : -EOPNOTSUPP;

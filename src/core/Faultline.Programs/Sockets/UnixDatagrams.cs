@@ -49,7 +49,8 @@ internal sealed class UnixDatagrams(Machine machine, ProgramHost host) : UnixSoc
         return 0;
     }
 
-    public override long Receive(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope) =>
+    public override long Receive(
+        ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope) =>
         flags.HasFlag(MSG_OOB) ? -EOPNOTSUPP
         : Error != 0 ? -TakeError()
         : Incoming.Count == 0 ? NoDatagram(flags)
@@ -72,7 +73,9 @@ internal sealed class UnixDatagrams(Machine machine, ProgramHost host) : UnixSoc
             return -ECONNREFUSED;
         }
 
-        return receiver.IsReadShut ? -EPIPE : receiver.TurnsAway(this) ? -EAGAIN : SendTo(receiver, thread, memory, envelope);
+        return receiver.IsReadShut
+            ? -EPIPE
+            : receiver.TurnsAway(this) ? -EAGAIN : SendTo(receiver, thread, memory, envelope);
     }
 
     protected override void Close()
@@ -84,7 +87,8 @@ internal sealed class UnixDatagrams(Machine machine, ProgramHost host) : UnixSoc
     private bool Hears(UnixDatagrams sender) => _peer is null || _peer == sender;
 
     /// <summary>Gets whether its queue is full for a sender, which it then calls back.</summary>
-    private bool TurnsAway(UnixDatagrams sender) => Incoming.Count > MaxQueue && _peer != sender && TurnAway(sender) < 0;
+    private bool TurnsAway(UnixDatagrams sender) =>
+        Incoming.Count > MaxQueue && _peer != sender && TurnAway(sender) < 0;
 
     /// <summary>What the former peer has sent is dropped, which it learns if it still talks to this socket.</summary>
     private void ChangePeer(UnixDatagrams? peer)

@@ -95,8 +95,8 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
 
     protected void CallBack()
     {
-        foreach (var socket in _turnedAway ?? []) socket.Notify(POLLOUT);
-        _turnedAway = null;
+        (var sockets, _turnedAway) = (_turnedAway, null);
+        foreach (var socket in sockets ?? []) socket.Notify(POLLOUT);
     }
 
     protected bool IsTooLong(long length) => !IsStream && length > Option(SOL_SOCKET, SO_SNDBUF) - Reserve;
@@ -151,7 +151,8 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
 
     private IEnumerable<UnixSocket> Others => Machine.Network.On<UnixSocket>(Host);
 
-    private static long ReadControl(ProgramThread thread, Envelope? envelope, out Credentials? claimed, out PassedFiles? files)
+    private static long ReadControl(
+        ProgramThread thread, Envelope? envelope, out Credentials? claimed, out PassedFiles? files)
     {
         (claimed, files) = (null, null);
         if (envelope is not { Given.Count: > 0 }) return 0;
@@ -190,7 +191,9 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
         return 0;
     }
 
-    private UnixSocket? FindAbstract(string name) => Others.FirstOrDefault(other => other.Kind == Kind && other.Name == name);
+    private UnixSocket? FindAbstract(string name) =>
+        Others.FirstOrDefault(other => other.Kind == Kind && other.Name == name);
 
-    private string DrawName() => Machine.Network.DrawName() is var name && FindAbstract(name) is null ? name : DrawName();
+    private string DrawName() =>
+        Machine.Network.DrawName() is var name && FindAbstract(name) is null ? name : DrawName();
 }

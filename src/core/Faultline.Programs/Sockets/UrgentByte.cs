@@ -2,7 +2,9 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>The last byte that the other end has sent out of band (<c>MSG_OOB</c>), while reads have not passed it.</summary>
+/// <summary>
+/// The last byte that the other end has sent out of band (<c>MSG_OOB</c>), while reads have not passed it.
+/// </summary>
 /// <remarks>It keeps its place in the stream, the mark. Reads stop there, and then leave it out.</remarks>
 /// <param name="socket">The receiver.</param>
 /// <param name="connection">Its connection.</param>

@@ -34,7 +34,8 @@ internal sealed class IpPacketCodec : MessageCodec
         }
         else if (packet is Datagram datagram)
         {
-            (head[37], head[38], head[39]) = (datagram.HopLimit, datagram.TrafficClass, (byte)(datagram.IsRefusal ? 1 : 0));
+            (head[37], head[38]) = (datagram.HopLimit, datagram.TrafficClass);
+            head[39] = (byte)(datagram.IsRefusal ? 1 : 0);
         }
 
         output.Advance(length);

@@ -18,6 +18,7 @@ internal static class PacketWords
 
     public static string NameOf(IpPacket packet)
     {
+        if (packet is Datagram { IsRefusal: true }) return "refused";
         var bytes = packet.Bytes.Span;
         if (bytes.IsEmpty && packet is Segment segment) return segment.Kind.ToString().ToLowerInvariant();
         return FirstLineOfHttp(bytes) ?? FramesOfHttp2(bytes) ?? string.Create(CultureInfo.InvariantCulture, $"{bytes.Length} bytes");
