@@ -17,8 +17,10 @@ public sealed partial class LessonTests
         [3] = new(@"clients waited [\d.]+\sm?s"),
         [4] = new(@"confirmed ""new"" after [\d.]+\sms, and a later read returned ""old"".*the read returned ""new"""),
         [5] = new(@"from n1 at (4\.9\d s), in the other at \1\..*read 0 old values after the crash, and [1-9]"),
-        [6] = new(@"one liar, 0 of [1-9].* (\d+) of \1 reads got no answer, and 0 of.*in [1-9]\d* of.* (\d+) of \2 reads"),
-        [7] = new(@"of 5\ss, they answered 100%.* server 9[23]\.?\d?%.*99% allows 7\.2\sh.*spent 0% of it, and the server [67]\d\d%"),
+        [6] = new(
+            @"one liar, 0 of [1-9].* (\d+) of \1 reads got no answer, and 0 of.*in [1-9]\d* of.* (\d+) of \2 reads"),
+        [7] = new(@"of 5\ss, they answered 100%.* server 9[23]\.?\d?%.*"
+            + @"99% allows 7\.2\sh.*spent 0% of it, and the server [67]\d\d%"),
         [8] = new(@"users waited (1\d|2\d)\ss.* they waited 0\.\d+\ss"),
         [9] = new("n3 wanted Friday, and all nodes ended with Monday"),
         [10] = new(@"lasted 2(\.\d)?\ss after the cut, and for [12](\.\d)?\ss two.*ended after 0\.2\d?\ss"),
@@ -33,10 +35,14 @@ public sealed partial class LessonTests
     /// <summary>A lesson has none of the engineer's controls and words, and its picture fits the screen.</summary>
     private static async Task AssertCalmAsync(IPage page)
     {
-        await Expect(page.Locator("[name=seed]:visible, [name=system]:visible, #speed:visible, aside:visible")).ToHaveCountAsync(0);
-        Assert.DoesNotMatch("(?i)undecided|undefined|NaN|Infinity|linearizable|epoch", await page.Locator("main").InnerTextAsync());
-        foreach (var part in await page.Locator(":is(#view, #stage, #bar, #drawing, #block, .pair > section):visible").AllAsync())
-            Assert.InRange(await part.EvaluateAsync<double>("part => part.getBoundingClientRect().bottom + scrollY"), 0, 900);
+        await Expect(page.Locator("[name=seed]:visible, [name=system]:visible, #speed:visible, aside:visible"))
+            .ToHaveCountAsync(0);
+        Assert.DoesNotMatch("(?i)undecided|undefined|NaN|Infinity|linearizable|epoch",
+            await page.Locator("main").InnerTextAsync());
+        foreach (var part in await page.Locator(
+            ":is(#view, #stage, #bar, #drawing, #block, .pair > section):visible").AllAsync())
+            Assert.InRange(
+                await part.EvaluateAsync<double>("part => part.getBoundingClientRect().bottom + scrollY"), 0, 900);
     }
 
     /// <summary>The point of a lesson is in its picture, after the step with this number.</summary>
@@ -54,7 +60,8 @@ public sealed partial class LessonTests
                     .ToContainTextAsync($"{await page.Locator("tbody .no-answer").First.InnerTextAsync()} operations");
                 break;
             case (4, 1):
-                await Expect(view.Locator("b")).ToHaveTextAsync(["Confirmed", "The only copy is lost", "Read: the write is gone"]);
+                await Expect(view.Locator("b")).ToHaveTextAsync(
+                    ["Confirmed", "The only copy is lost", "Read: the write is gone"]);
                 break;
             case (6, 1):
                 await GoToTheEndAsync(page);
@@ -71,11 +78,24 @@ public sealed partial class LessonTests
                 await Expect(page.Locator(".chat .typed").First.Locator("small")).Not.ToBeEmptyAsync();
                 await Expect(page.Locator(".chat .typed").Last).ToHaveTextAsync($"u1 {Typed}");
                 break;
+            case (9, 1):
+                await Expect(page.Locator("#drawing text.choice")).ToHaveTextAsync(["Monday is chosen"]);
+                Assert.Equal(0, await page.Locator("#drawing").EvaluateAsync<int>("drawing => drawing.scrollLeft"));
+                break;
+            case (9, 2):
+                await Expect(page.Locator("#drawing text.choice"))
+                    .ToHaveTextAsync(["Monday is chosen", "Friday is chosen"]);
+                break;
             case (10, 1):
-                Assert.Equal(2, await page.EvaluateAsync<int>("[...window.stage.scene.leases.values()].filter(left => left > 0).length"));
+                Assert.Equal(2, await page.EvaluateAsync<int>(
+                    "[...window.stage.scene.leases.values()].filter(left => left > 0).length"));
                 break;
             case (11, 1):
                 await Expect(view.Locator(".names i")).ToHaveCountAsync(310);
+                break;
+            case (12, 2):
+                await Expect(page.Locator("#block")).ToContainTextAsync("Block 5 still holds the old one");
+                await Expect(page.Locator("#block .torn b")).ToHaveTextAsync("Block 5");
                 break;
             case (13, 1):
                 await Expect(view).ToContainTextAsync("the payment is gone");
@@ -86,13 +106,16 @@ public sealed partial class LessonTests
         }
     }
 
-    /// <summary>The share, the budget and the count are one measurement: 99% allow one failure in 100 operations.</summary>
+    /// <summary>
+    /// The share, the budget and the count are one measurement: 99% allow one failure in 100 operations.
+    /// </summary>
     private static async Task AssertBudgetAsync(ILocator server)
     {
         await Expect(server).ToContainTextAsync(new Regex("99%: missed.*90%: kept(?! so far)"));
         var figures = await server.Locator(".sli, .spent").AllInnerTextsAsync();
         double[] numbers =
-            [.. Numeral.Matches(string.Join(' ', figures)).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture))];
+            [.. Numeral.Matches(string.Join(' ', figures)).Select(
+                static one => double.Parse(one.Value, CultureInfo.InvariantCulture))];
         var (share, spent, failed, allowed) = (numbers[0], numbers[1], numbers[2], numbers[3]);
         Assert.Equal(100 * (100 - share), spent, tolerance: 11);
         Assert.Equal(100 * failed / allowed, spent, tolerance: spent / allowed);

@@ -27,8 +27,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
 
         await FollowAsync(page, lesson, isSaved: false);
 
-        // Each has a picture of its own.
-        if (number is not (1 or 2 or 9)) await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
+        await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
         await page.SetViewportSizeAsync(390, 800);
         await page.EvaluateAsync("scrollTo(0, 0)");
         await Expect(page.Locator("#lesson-title")).ToBeInViewportAsync();
@@ -128,9 +127,11 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await Expect(page.Locator("#lesson .answer p").First).ToContainTextAsync(Statements[lesson.Number]);
 
         // A sentence is left out only if it is about a program that the lesson has not run.
-        var left = await page.Locator("[data-says]:empty").EvaluateAllAsync<string[]>("all => all.map(one => one.dataset.says)");
+        var left = await page.Locator("[data-says]:empty").EvaluateAllAsync<string[]>(
+            "all => all.map(one => one.dataset.says)");
         Assert.All(left, sentence => Assert.Contains(
-            Lesson.All.SelectMany(static one => one.Runs).Select(static run => run.Needs).Except(lesson.Runs.Select(static run => run.Needs)),
+            Lesson.All.SelectMany(static one => one.Runs).Select(static run => run.Needs).Except(
+                lesson.Runs.Select(static run => run.Needs)),
             program => sentence.Contains($"{{{program}.", StringComparison.Ordinal)));
     }
 
@@ -211,7 +212,8 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await page.Locator("#bar").PressAsync("ArrowRight");
         await page.Locator("#hosts").GetByRole(AriaRole.Button, new() { Name = host, Exact = true }).ClickAsync();
         await page.RunAndWaitForResponseAsync(
-            () => page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = how, Exact = true }).ClickAsync(), "**/answers");
+            () => page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = how, Exact = true }).ClickAsync(),
+            "**/answers");
     }
 
     /// <summary>On the stage itself, as a student would.</summary>

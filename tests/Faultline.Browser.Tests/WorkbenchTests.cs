@@ -60,7 +60,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         var file = Path.Combine(folder, "greeting.yaml");
         await File.WriteAllTextAsync(file, """
             nodes:
-              command: sh -c 'echo hello; printf "<b>\033[31m\n"; sleep 5'
+              command: sh -c 'echo hello; printf "<b>\033[31m\007\n"; sleep 5'
               ready: output hello
             clients: { command: sleep 4 }
             check: none
@@ -73,7 +73,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         await Expect(page.Locator("[name=clients]")).ToBeDisabledAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "n1", Exact = true }).ClickAsync();
-        await Expect(page.GetByLabel("Output of n1")).ToHaveTextAsync(@"hello <b>\u001B[31m");
+        await Expect(page.GetByLabel("Output of n1")).ToHaveTextAsync(@"hello <b>\u0007");
         await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = "Pause" }).ClickAsync();
         await Expect(page.Locator("#faults")).ToContainTextAsync("pause: n1");
         await Expect(Verdict(page)).ToHaveTextAsync("HELD");

@@ -18,7 +18,8 @@ public sealed class LimitTests : IDisposable
 
     public static TheoryData<string> YamlReaders { get; } =
     [
-        "run x.yaml", "run kv-paxos --faults x.yaml", "run kv-paxos --slo x.yaml", "grade x.yaml --bin /bin/sh --real-time",
+        "run x.yaml", "run kv-paxos --faults x.yaml", "run kv-paxos --slo x.yaml",
+        "grade x.yaml --bin /bin/sh --real-time",
         "node --config x.yaml",
     ];
 
@@ -28,10 +29,12 @@ public sealed class LimitTests : IDisposable
     public void Every_reader_of_yaml_has_the_limits(string command)
     {
         _faultline.Write("x.yaml", Partition + Aliases(12, "n1"));
-        _faultline.Run(command.Split(' ')).IsBadInput("x.yaml, line 13, column 38: aliases expand the file past the limit of 500,000");
+        _faultline.Run(command.Split(' ')).IsBadInput(
+            "x.yaml, line 13, column 38: aliases expand the file past the limit of 500,000");
 
         _faultline.Write("x.yaml", "faults: " + Deep);
-        _faultline.Run(command.Split(' ')).IsBadInput("x.yaml, line 1, column 72: values are nested more than 64 levels deep");
+        _faultline.Run(command.Split(' ')).IsBadInput(
+            "x.yaml, line 1, column 72: values are nested more than 64 levels deep");
 
         Enlarge("x.yaml", 8_000_001);
         _faultline.Run(command.Split(' ')).IsBadInput("x.yaml cannot be read: it is larger than the limit of 8 MB");
@@ -52,7 +55,8 @@ public sealed class LimitTests : IDisposable
             "aliases" => Aliases(12, "n1"),
             "aliases of a long text" => Aliases(4, new string('x', 10_000)),
             "aliases that nest" =>
-                "      - &a0 []\n" + string.Concat(Enumerable.Range(0, 99).Select(static i => $"      - &a{i + 1} [*a{i}]\n")),
+                "      - &a0 []\n"
+                + string.Concat(Enumerable.Range(0, 99).Select(static i => $"      - &a{i + 1} [*a{i}]\n")),
             "an alias of itself" => "      - &a [*a]",
             "nesting" => "      " + Deep,
             "many values" => $"      [{Repeat("n1,", 600_000)}]",
@@ -65,7 +69,8 @@ public sealed class LimitTests : IDisposable
     [Fact]
     public void Aliases_within_the_limits_stand_for_their_values()
     {
-        _faultline.Write("x.yaml", Partition + "      &one [n1]\n    other: [n2]\n  - {kind: crash, start: 0s, end: 1s, nodes: *one}");
+        _faultline.Write("x.yaml",
+            Partition + "      &one [n1]\n    other: [n2]\n  - {kind: crash, start: 0s, end: 1s, nodes: *one}");
 
         Assert.Matches("\"kind\": ?\"crash\"", _faultline.Run("run", "x.yaml", "--json").Output);
     }
@@ -92,7 +97,8 @@ public sealed class LimitTests : IDisposable
     [InlineData("check", "INFO  jepsen.util - 0 :invoke :write ", "1", "it is longer than the limit of 32 MB")]
     [InlineData("check", "r(1,", "1", "it is longer than the limit of 32 MB")]
     [InlineData("check", "[x:=", "1", "it is longer than the limit of 32 MB")]
-    [InlineData("check", """{"data":[[{"events":[[""", "1,", "this operation has more than the limit of 3,000,000 values")]
+    [InlineData("check", """{"data":[[{"events":[[""", "1,",
+        "this operation has more than the limit of 3,000,000 values")]
     [InlineData("slo check --slo 99.9%", Own + "\"", "x", "it is longer than the limit of 32 MB")]
     public void A_line_of_200_MB_in_a_history_is_refused(string command, string start, string filling, string sentence)
     {
@@ -114,13 +120,33 @@ public sealed class LimitTests : IDisposable
     [InlineData("check x", Edn, "nested more than 200 levels")]
     [InlineData("check x", Own, "line 1: ")]
     [InlineData("replay x", """{"plan":{"faults":[{"side":""", "x is not a run file at line 1")]
-    [InlineData("check history --model x.js", "initial = {a:", "x.js is not a valid model: its expressions are nested too deeply")]
+    [InlineData("check history --model x.js", "initial = {a:",
+        "x.js is not a valid model: its expressions are nested too deeply")]
     [InlineData("verify x", """{"note":""", "x, line 1 is not valid evidence")]
     public void Deep_json_is_refused(string command, string start, string sentence)
     {
         _faultline.Write(command.Split(' ')[^1], start + Deep + "}");
 
         _faultline.Run(command.Split(' ')).IsBadInput(sentence);
+    }
+
+    [Theory, Slow]
+    [InlineData("initial = deep()", "x.js is not a valid model: ")]
+    [InlineData("operations = { take: deep }", "x.js failed at `take`")]
+    [InlineData("operations = { take: () => `${deep()}` }", "x.js failed at `take`")]
+    [InlineData("operations = { take: () => deep().flat(Infinity) }", "x.js failed at `take`")]
+    [InlineData("operations = { take: () => eval('1' + '+1'.repeat(1e5)) }", "x.js failed at `take`")]
+    [InlineData("operations = { take: () => 'x'.repeat(4e8).length }", "x.js failed at `take`")]
+    public void What_a_script_builds_does_not_end_the_process(string script, string sentence)
+    {
+        _faultline.Write("x.js", "function deep() { let a = []; for (let i = 0; i < 1e5; i++) a = [a]; return a }\n"
+            + script);
+        _faultline.Write("x", """
+            {"process":0,"type":"invoke","f":"take"}
+            {"process":0,"type":"ok","f":"take","value":1}
+            """);
+
+        RunSmall("check x --model x.js").IsBadInput(sentence);
     }
 
     [Theory]
@@ -139,6 +165,7 @@ public sealed class LimitTests : IDisposable
     [InlineData("verify x", "x", 500_000_001, "x cannot be read: it is larger than the limit of 500 MB")]
     [InlineData("search kv-async --corpus .", "kv-async.json", 500_000_001, "it is larger than the limit of 500 MB")]
     [InlineData("check history --model x.js", "x.js", 8_000_001, "it is larger than the limit of 8 MB")]
+    [InlineData("serve dns x --port 0", "x", 70_000_001, "it is larger than the limit of 70 MB")]
     public void A_large_file_is_refused(string command, string name, long bytes, string sentence)
     {
         _faultline.Write(name, "{ ");
@@ -156,6 +183,15 @@ public sealed class LimitTests : IDisposable
         Enlarge("trace.bin", bytes);
 
         RunSmall("replay run.json").IsBadInput(sentence);
+    }
+
+    [Fact, Slow]
+    public void A_zone_that_does_not_fit_into_the_memory_is_named()
+    {
+        _faultline.Write("x", "$ORIGIN example.org.\n$TTL 60\n@ IN SOA ns a 1 1 1 1 1\n@ IN NS ns\n"
+            + string.Concat(Enumerable.Range(0, 2_700_000).Select(static host => $"h{host} IN A 10.0.0.1\n")));
+
+        RunSmall("serve dns x --port 0").IsBadInput("x needs more than the 536.9 MB of memory");
     }
 
     [Fact, Slow]
@@ -218,7 +254,8 @@ public sealed class LimitTests : IDisposable
     private Outcome RunSmall(string command)
     {
         var outcome = _faultline.RunBehind(["env", "DOTNET_GCHeapHardLimit=0x20000000"], command.Split(' '));
-        var lines = outcome.Errors.Split('\n').Where(static line => !line.StartsWith("reading: ", StringComparison.Ordinal));
+        var lines = outcome.Errors.Split('\n').Where(
+            static line => !line.StartsWith("reading: ", StringComparison.Ordinal));
         return outcome with { Errors = string.Join('\n', lines) };
     }
 }

@@ -17,7 +17,9 @@ public sealed class SearchTests : IDisposable
         {
             Directory.CreateDirectory(_faultline.PathOf(folder));
             var file = Path.Combine(folder, "idle.yaml");
-            _faultline.Write(file, "nodes: {command: sh -c \"echo up; sleep 100\", ready: output up}\nclients: {command: sleep 1}\ncheck: none\nfor: 2s");
+            _faultline.Write(file,
+                "nodes: {command: sh -c \"echo up; sleep 100\", ready: output up}\nclients: {command: sleep 1}\ncheck: "
+                + "none\nfor: 2s");
 
             var outcome = _faultline.RunAlone("search", file, "--runs", "1", "--corpus", "corpus");
 

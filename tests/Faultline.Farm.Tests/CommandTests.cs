@@ -1,5 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Faultline.Farm.Coordinating;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Storage;
 
 namespace Faultline.Farm.Tests;
 
@@ -140,6 +144,36 @@ public sealed class CommandTests : IDisposable
     [Fact]
     public void A_store_that_must_have_TLS_is_not_used_without() =>
         _lab.Run("coordinator", "--listen", _lab.Host, "--store", Postgres() + "?sslmode=require").IsRefused("SSL");
+
+    [Fact]
+    public async Task PostgreSQL_refuses_a_write_of_what_another_coordinator_has_changed_or_deleted()
+    {
+        var useStore = await Stores.OpenAsync(Postgres());
+        using var host = new HostBuilder().UseOrleans(silo =>
+        {
+            useStore(silo);
+            silo.UseLocalhostClustering(Lab.FreePort(), Lab.FreePort());
+        }).Build();
+        await host.StartAsync();
+        var (store, id) = (host.Services.GetRequiredService<IGrainStorage>(), GrainId.Create("page", "a"));
+        GrainState<List<string>> own = new(["first"]), other = new(["second"]);
+        Task Refused() => Assert.ThrowsAsync<InconsistentStateException>(() => store.WriteStateAsync("s", id, other));
+
+        await store.WriteStateAsync("s", id, own);
+        await Refused();
+        await store.ReadStateAsync("s", id, other);
+        await store.WriteStateAsync("s", id, own);
+        await Refused();
+        await store.ReadStateAsync("s", id, other);
+        await store.ClearStateAsync("s", id, own);
+        await Refused();
+        own.State = ["again"];
+        await store.WriteStateAsync("s", id, own);
+        await store.ReadStateAsync("s", id, other);
+
+        Assert.Equal(["again"], other.State);
+        await host.StopAsync();
+    }
 
     public void Dispose() => _lab.Dispose();
 

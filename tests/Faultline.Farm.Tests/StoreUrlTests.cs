@@ -15,7 +15,8 @@ public sealed class StoreUrlTests
     {
         var settings = StoreUrl.ReadPostgres(new Uri($"postgres://farm:a%23b@127.0.0.1:5433/runs{query}"));
 
-        Assert.Equal((mode, "a#b", 5433, "runs"), (settings.SslMode, settings.Password, settings.Port, settings.Database));
+        Assert.Equal((mode, "a#b", 5433, "runs"),
+            (settings.SslMode, settings.Password, settings.Port, settings.Database));
     }
 
     [Theory]
@@ -32,7 +33,8 @@ public sealed class StoreUrlTests
     {
         var url = new Uri(text);
 
-        var error = Assert.Throws<FarmException>(() => url.Scheme == "redis" ? StoreUrl.ReadRedis(url) : StoreUrl.ReadPostgres(url));
+        var error = Assert.Throws<FarmException>(
+            () => url.Scheme == "redis" ? StoreUrl.ReadRedis(url) : StoreUrl.ReadPostgres(url));
 
         Assert.Contains(sentence, error.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", error.Message, StringComparison.Ordinal);

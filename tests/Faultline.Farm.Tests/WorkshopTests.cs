@@ -13,7 +13,16 @@ public sealed class WorkshopTests : IDisposable
     [Fact]
     public async Task A_job_is_kept_as_long_as_its_worker_also_if_another_has_the_same_process_id()
     {
-        var job = new Job { Format = Job.CurrentFormat, Title = "", Build = "", Arguments = [], Files = [], Order = "", Runs = 1 };
+        var job = new Job
+        {
+            Format = Job.CurrentFormat,
+            Title = "",
+            Build = "",
+            Arguments = [],
+            Files = [],
+            Order = "",
+            Runs = 1,
+        };
         using var one = new Workshop(coordinator: null!, _folder);
         using var other = new Workshop(coordinator: null!, _folder);
         var kept = Path.Combine(await one.PrepareAsync(job, CancellationToken.None), "kept");

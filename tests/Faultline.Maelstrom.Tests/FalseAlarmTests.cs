@@ -47,7 +47,8 @@ public sealed class FalseAlarmTests
     public void Values_have_ten_seconds_to_spread(string habit, Verdict verdict)
     {
         var settings = Settings("broadcast", habit);
-        (double Seconds, Operation Operation)[] asked = [(1, new SetAdd("0")), (7, new SetRead()), (11.5, new SetRead())];
+        (double Seconds, Operation Operation)[] asked = [(1, new SetAdd("0")), (7, new SetRead()),
+            (11.5, new SetRead())];
         var script = new WorkloadScript([.. asked.Select(static one => new ScriptedOperation
         {
             Time = TimeSpan.FromSeconds(one.Seconds),
@@ -75,6 +76,7 @@ public sealed class FalseAlarmTests
     [InlineData("lin-kv", "null", 1)]
     [InlineData("lin-kv", "proxy", 3)]
     [InlineData("echo", "nested=190", 1)]
+    [InlineData("echo", "long=3000000", 1)]
     public void Messages_that_the_original_takes_are_taken(string workload, string habit, int nodes) =>
         Assert.Equal(Verdict.Held, Run(Settings(workload, habit, nodes) with { Seed = 2 }).Verdict);
 
@@ -109,12 +111,14 @@ public sealed class FalseAlarmTests
         Assert.StartsWith("""n1, n2, n3 keep sending {"type":"broadcast","message":""", said, StringComparison.Ordinal);
     }
 
-    private static RunReport Run(RunSettings settings) => Runner.Run(RunSetup.Create(settings), new RunOptions()).Report;
+    private static RunReport Run(RunSettings settings) =>
+        Runner.Run(RunSetup.Create(settings), new RunOptions()).Report;
 
     private static RunSettings Settings(string workload, string habit, int nodes = 1, string available = "100")
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        var program = CommandWords.Join(["python3", Path.Combine(AppContext.BaseDirectory, "nodes", "python", "unusual.py"), habit]);
+        var program = CommandWords.Join(
+            ["python3", Path.Combine(AppContext.BaseDirectory, "nodes", "python", "unusual.py"), habit]);
         return MaelstromSettings.Create(
             workload, program, nodes, nodes, TimeSpan.FromSeconds(10),
             new Dictionary<string, string> { [MaelstromSystem.Available] = available });

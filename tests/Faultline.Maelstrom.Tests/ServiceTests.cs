@@ -71,7 +71,8 @@ public sealed class ServiceTests
 
     [Fact]
     public void A_store_whose_last_write_wins_creates_no_key_with_a_cas() => Assert.Contains(
-        "\"code\":20", Ask(new LastWriteStore(), """{"type":"cas","key":"x","from":0,"to":1,"create_if_not_exists":true}"""),
+        "\"code\":20",
+        Ask(new LastWriteStore(), """{"type":"cas","key":"x","from":0,"to":1,"create_if_not_exists":true}"""),
         StringComparison.Ordinal);
 
     [Fact]

@@ -159,7 +159,8 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
     [InlineData("hello", "is not a scenario")]
     [InlineData("""{"system":"kv-async","nodes":"1000"}""", "1000 nodes are not possible")]
     [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1}]}}""", "a load that cannot be read")]
-    [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1,"client":99}]}}""", "does not fit its run of kv-async")]
+    [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1,"client":99}]}}""",
+        "does not fit its run of kv-async")]
     [InlineData("""{"system":"kv-async","load":{"operations":[{"at":1,"client":1,"every":1e-300}]}}""", "does not fit")]
     [InlineData("""{"system":"kv-async","for":"1s","load":{"lines":[{"at":1,"text":"hi"}]}}""", "does not fit")]
     public async Task What_cannot_be_run_is_told_in_a_sentence(string scenario, string expected)
@@ -192,7 +193,8 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
     public async Task All_operations_that_wait_for_over_a_second_count_as_unanswered(string restart, int seconds)
     {
         var run = await RunAsync($$"""
-            {"system":"kv-central","for":"10s","rate":"40","faults":[{"kind":"crash","start":"3s","end":"{{restart}}","nodes":["n1"]}]}
+            {"system":"kv-central","for":"10s","rate":"40",
+             "faults":[{"kind":"crash","start":"3s","end":"{{restart}}","nodes":["n1"]}]}
             """);
 
         var answers = (await GetAsync($"/runs/{run}/answers")).EnumerateArray().ToList();
@@ -206,13 +208,15 @@ public sealed class WebWorkbenchTests : IAsyncLifetime
     public async Task A_read_shows_what_each_node_said_and_what_the_client_took()
     {
         var run = await RunAsync("""
-            {"system":"kv-pbft","clients":"1","for":"1s","load":{"operations":[{"at":0.1,"client":1,"write":"5"},{"at":0.5,"client":1}]},
+            {"system":"kv-pbft","clients":"1","for":"1s",
+             "load":{"operations":[{"at":0.1,"client":1,"write":"5"},{"at":0.5,"client":1}]},
              "faults":[{"kind":"wrong-computation","start":"0.3s","end":"1s","nodes":["n3"],"chance":"100%"}]}
             """);
 
         var poll = Assert.Single((await GetAsync($"/runs/{run}/replies")).GetProperty("polls").EnumerateArray());
 
-        var honest = poll.GetProperty("said").EnumerateObject().ToLookup(static one => one.Value.GetString() == "5", static one => one.Name);
+        var honest = poll.GetProperty("said").EnumerateObject().ToLookup(static one => one.Value.GetString() == "5",
+            static one => one.Name);
         Assert.Equal(["n1", "n2", "n4"], honest[true].Order());
         Assert.Equal(("n3", "5"), (Assert.Single(honest[false]), poll.GetProperty("taken").GetString()));
     }

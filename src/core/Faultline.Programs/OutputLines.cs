@@ -5,8 +5,6 @@ namespace Faultline.Programs;
 /// <summary>Splits what programs write into lines, for each host and each of its two outputs.</summary>
 public sealed class OutputLines
 {
-    private const int MaxLine = 4 << 20;
-
     private readonly Dictionary<(NodeId Host, bool IsError), LineBuffer> _buffers = [];
 
     /// <summary>Adds what a program has written.</summary>
@@ -15,7 +13,8 @@ public sealed class OutputLines
     public IReadOnlyList<string> Add(ProgramOutput output)
     {
         var source = (output.Host, output.IsError);
-        if (!_buffers.TryGetValue(source, out var buffer)) _buffers.Add(source, buffer = new LineBuffer(MaxLine));
+        if (!_buffers.TryGetValue(source, out var buffer))
+            _buffers.Add(source, buffer = new LineBuffer(InputLimits.PrintedLineBytes));
         var lines = new List<string>();
         buffer.Add(output.Content.Span, lines.Add);
         return lines;

@@ -55,7 +55,7 @@ public sealed class TimeBound
         DateTimeOffset? saved = null;
         if (File.Exists(path))
         {
-            var bytes = File.ReadAllBytes(path);
+            var bytes = new FileInfo(path).Length == sizeof(long) ? File.ReadAllBytes(path) : [];
             var time = bytes.Length == sizeof(long) ? BinaryPrimitives.ReadInt64BigEndian(bytes) : -1;
             if (time < 0 || time > DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())
                 throw new InvalidDataException($"{path} does not contain a time bound: use another file");

@@ -67,7 +67,8 @@ public sealed partial record Envelope(
             throw new FormatException("wrote a message whose \"body\" is no object");
 
         // The original's Raft passes a request on to its leader with the client as the sender.
-        if (message.TryGetProperty("src"u8, out var sender) && sender.ValueKind != JsonValueKind.Null) from = sender.ToString();
+        if (message.TryGetProperty("src"u8, out var sender) && sender.ValueKind != JsonValueKind.Null)
+            from = sender.ToString();
 
         // Receivers get it without spaces, as from the original. Most programs write it so.
         var content = body.GetRawText();

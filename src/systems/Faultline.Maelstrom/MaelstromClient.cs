@@ -12,7 +12,8 @@ namespace Faultline.Maelstrom;
 /// <param name="shared">What it shares with the nodes.</param>
 /// <param name="patience">How long it waits for an answer.</param>
 internal sealed class MaelstromClient(
-    HostNames names, MaelstromWorkload workload, ClientTalk talk, NodeId server, Surroundings shared, TimeSpan patience) : Node
+    HostNames names, MaelstromWorkload workload, ClientTalk talk, NodeId server, Surroundings shared,
+    TimeSpan patience) : Node
 {
     private static readonly TimerKind Timeout = new("no answer");
 

@@ -126,7 +126,8 @@ internal sealed class MaelstromNode(
         }
         else if (envelope.From != names.Of(context.Self) && names.Find(envelope.From) is null)
         {
-            Complain(context, $"sent a message from \"{Problem.Shorten(envelope.From)}\", and there is no such node or client", line);
+            Complain(context,
+                $"sent a message from \"{Problem.Shorten(envelope.From)}\", and there is no such node or client", line);
         }
         else if (shared.Services.ContainsKey(envelope.To))
         {
@@ -140,11 +141,13 @@ internal sealed class MaelstromNode(
             if (receiver.IsClient) return;
             context.Emit(Traffic.Count(1));
             arrivals?.Add(receiver);
-            if (shared.Storm.Add(envelope, context.Clock.GetElapsedTime(_started)) is { } storm) context.Emit(Problem.Urgent(storm));
+            if (shared.Storm.Add(envelope, context.Clock.GetElapsedTime(_started)) is { } storm)
+                context.Emit(Problem.Urgent(storm));
         }
         else
         {
-            Complain(context, $"sent a message to \"{Problem.Shorten(envelope.To)}\", and there is no such node or client", line);
+            Complain(context,
+                $"sent a message to \"{Problem.Shorten(envelope.To)}\", and there is no such node or client", line);
         }
     }
 

@@ -32,7 +32,8 @@ internal static class Problem
     public static NodeEvent Urgent(string sentence) => new(NodeEventKind.Note, Digest: UrgentMark, Text: sentence);
 
     /// <summary>Gets whether an event is <see cref="Urgent"/>.</summary>
-    public static bool IsUrgent(in NodeEvent nodeEvent) => nodeEvent is { Kind: NodeEventKind.Note, Digest: UrgentMark };
+    public static bool IsUrgent(in NodeEvent nodeEvent) =>
+        nodeEvent is { Kind: NodeEventKind.Note, Digest: UrgentMark };
 
     /// <summary>Gets the beginning of a line.</summary>
     public static string Shorten(string line) => line.Length <= MaxShown ? line : line[..MaxShown] + "...";

@@ -179,7 +179,9 @@ public sealed partial class Simulation
     internal IEnumerable<string> ToDiskLosses() => ToFaultReports().Reverse().SelectMany(static fault => fault.Details).Take(8)
         .Select(static sentence => sentence.Split(':', 2)).Select(parts => $"  {WithNames(parts[0])}:{parts[1]}");
 
-    /// <summary>The kinds of the plan's faults that have struck: they had an effect, or still keep a host down.</summary>
+    /// <summary>
+    /// The kinds of the plan's faults that have struck: they had an effect, or still keep a host down.
+    /// </summary>
     internal IEnumerable<string> ToStruckKinds() => Plan.Faults.Zip(World.Effects)
         .Where(one => one.Second.Count > 0 || (one.First is OutageFault outage && outage.Start <= Now
             && (outage.Forever || Now < outage.End) && outage.Nodes.Any(id => !World.IsUp(id))))

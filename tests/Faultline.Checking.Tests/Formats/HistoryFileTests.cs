@@ -210,17 +210,21 @@ public sealed class HistoryFileTests
     }
 
     [Theory]
-    [InlineData(":f :put :key x :value 1", ":ok :f :put :key y :value 1", "the key `y`, but its invocation in line 1 has `x`")]
+    [InlineData(":f :put :key x :value 1", ":ok :f :put :key y :value 1",
+        "the key `y`, but its invocation in line 1 has `x`")]
     [InlineData(":f :put :key x :value 1", ":fail :f :put :key y", "the key `y`, but its invocation in line 1 has `x`")]
     [InlineData(":f :put :key x :value 1", ":ok :f :get :key x", "the f `get`, but its invocation in line 1 has `put`")]
-    [InlineData(":f :read :value [1 nil]", ":ok :f :read :value [2 5]", "the key `2`, but its invocation in line 1 has `1`")]
-    [InlineData(":f :send :value [[:send 1 5]]", ":ok :f :send :value [[:send 2 [0 5]]]", "another log than its invocation in line 1")]
+    [InlineData(":f :read :value [1 nil]", ":ok :f :read :value [2 5]",
+        "the key `2`, but its invocation in line 1 has `1`")]
+    [InlineData(":f :send :value [[:send 1 5]]", ":ok :f :send :value [[:send 2 [0 5]]]",
+        "another log than its invocation in line 1")]
     [InlineData(":f :put :key 1 :value 1", ":ok :f :put :key \"1\" :value true", null)]
     [InlineData(":f :put :key x :value 1", ":ok :key nil", null)]
     [InlineData(":f :read :value [1 nil]", ":info :f :read :value [:timeout 5]", null)]
     public void A_completion_must_not_contradict_its_invocation(string invoked, string completed, string? complaint)
     {
-        var error = Record.Exception(() => Read($"{{:process 0 :type :invoke {invoked}}}\n{{:process 0 :type {completed}}}"));
+        var error = Record.Exception(
+            () => Read($"{{:process 0 :type :invoke {invoked}}}\n{{:process 0 :type {completed}}}"));
 
         Assert.Equal(complaint is null ? null : 2, (error as HistoryFormatException)?.Line);
         Assert.Contains(complaint ?? "", error?.Message ?? "", StringComparison.Ordinal);

@@ -160,7 +160,9 @@ public sealed class AnomalyTests
         Assert.Contains(IsolationLevel.Serializable, result.Strongest);
     }
 
-    /// <summary>The unanswered transaction may have aborted. Only a cycle that remains without it is a cycle of writes.</summary>
+    /// <summary>
+    /// The unanswered transaction may have aborted. Only a cycle that remains without it is a cycle of writes.
+    /// </summary>
     [Theory]
     [InlineData("ax1 rx21", "ax2 ax3", Verdict.Held)]
     [InlineData("ax1 ay2|rx12 ry12", "ax2 ay1", Verdict.Held)]
@@ -172,7 +174,8 @@ public sealed class AnomalyTests
         var result = history.Check(new TransactionOptions { Level = IsolationLevel.ReadUncommitted });
 
         Assert.Equal(verdict, result.Result.Verdict);
-        Assert.Equal(Verdict.Broken, history.Check(new TransactionOptions { Level = IsolationLevel.ReadCommitted }).Result.Verdict);
+        Assert.Equal(Verdict.Broken,
+            history.Check(new TransactionOptions { Level = IsolationLevel.ReadCommitted }).Result.Verdict);
     }
 
     [Theory]

@@ -10,9 +10,8 @@ store, values = {}, []
 
 
 def send(source, to, body):
-    rest = (json.dumps({"src": source, "dest": to, "body": body}) + "\n").encode()
-    while rest:
-        rest = rest[os.write(1, rest):]
+    # A blocking write takes all of its bytes.
+    os.write(1, (json.dumps({"src": source, "dest": to, "body": body}) + "\n").encode())
 
 
 def answer_to(body):

@@ -56,7 +56,8 @@ public sealed partial class LessonTests
         var lesson = Numbered(3).With(installed.Split(' ').Contains);
 
         Assert.Equal((last, last), (lesson.Places.Last().Name, lesson.Steps[^1].Shows!.Run));
-        Assert.Equal(installed == "" ? (1, "apt-get install etcd-server") : (2, null), (lesson.Runs.Count, lesson.Lacks));
+        Assert.Equal(installed == "" ? (1, "apt-get install etcd-server") : (2, null),
+            (lesson.Runs.Count, lesson.Lacks));
         Assert.All(lesson.Steps.Index(), step => Assert.NotNull(lesson.AddressAfter(step.Index)));
     }
 
@@ -85,7 +86,8 @@ public sealed partial class LessonTests
         var (rest, load) = ListedLoad.Split(text);
         var scenario = Scenario.Parse(rest, "this run");
         var setup = RunSetup.Create(RunSetup.WithFixedMembers(scenario.Settings), scenario.Plan);
-        return Runner.Run(load?.In(setup, cancellation) ?? setup, new RunOptions { Cancellation = cancellation }).Report;
+        return Runner.Run(load?.In(setup, cancellation) ?? setup,
+            new RunOptions { Cancellation = cancellation }).Report;
     }
 
     [GeneratedRegex(@"\{.+?\}")]

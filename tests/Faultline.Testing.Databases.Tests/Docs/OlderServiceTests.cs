@@ -5,7 +5,7 @@ using OnNet8;
 
 namespace Faultline.Testing.Databases.Tests.Docs;
 
-/// <summary>The two ways that the documentation names for a service whose project targets .NET 8.</summary>
+/// <summary>The two ways that the documentation names for a service whose project targets .NET 8 or 9.</summary>
 public sealed class OlderServiceTests
 {
     [Fact]
@@ -23,17 +23,19 @@ public sealed class OlderServiceTests
         },
         seeds: 2);
 
-    /// <summary>It downloads the runtime of .NET 8.</summary>
-    [Fact(Explicit = true)]
-    public async Task It_runs_on_its_own_runtime_as_a_program()
+    /// <summary>It downloads the runtime.</summary>
+    [Theory(Explicit = true)]
+    [InlineData("8")]
+    [InlineData("9")]
+    public async Task It_runs_on_its_own_runtime_as_a_program(string runtime)
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        var folder = Path.Combine(AppContext.BaseDirectory, "published");
+        var folder = Path.Combine(AppContext.BaseDirectory, "published", runtime);
         string[] words =
         [
             "publish", Path.Combine(Checkout.Root, "tests", "Programs", "OnNet8"), "--self-contained", "-o", folder,
             $"-p:ArtifactsPath={folder}/build", $"-p:NuGetLockFilePath={folder}/build/packages.lock.json",
-            "-p:RestoreLockedMode=false",
+            "-p:RestoreLockedMode=false", $"-p:TargetFramework=net{runtime}.0",
         ];
         using var publish = Process.Start("dotnet", words);
         await publish.WaitForExitAsync();
@@ -42,7 +44,7 @@ public sealed class OlderServiceTests
         var command = CommandWords.Join(
             [$"{folder}/OnNet8", "--urls", "http://*:80", "--hostBuilder:reloadConfigOnChange=false"]);
         await Simulation.CheckAsync(
-            simulation => VisitAsync(simulation, simulation.AddProgram("old", command), runtime: "8"), seeds: 1);
+            simulation => VisitAsync(simulation, simulation.AddProgram("old", command), runtime), seeds: 1);
     }
 
     private static async Task VisitAsync(Simulation simulation, SimulatedHost server, string runtime)

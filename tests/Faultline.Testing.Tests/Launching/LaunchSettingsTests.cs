@@ -63,6 +63,14 @@ public sealed class LaunchSettingsTests
         Assert.StartsWith($"FAULTLINE_PLAN names {path}, which is not a valid fault plan: ", error.Message);
         Assert.EndsWith("use the plan.json of a failed test", error.Message);
 
+        File.WriteAllText(path, """{ "faults": [{ "kind": "crash", "note": """ + new string('[', 100_000));
+        error = Assert.Throws<ArgumentException>(() => Read(("FAULTLINE_PLAN", path)));
+        Assert.Contains("depth of 64", error.Message);
+
+        File.WriteAllText(path, """{ "faults": [] }""".PadRight(8_000_001));
+        error = Assert.Throws<ArgumentException>(() => Read(("FAULTLINE_PLAN", path)));
+        Assert.Contains("it is larger than the limit of 8 MB", error.Message);
+
         File.Delete(path);
         error = Assert.Throws<ArgumentException>(() => Read(("FAULTLINE_PLAN", path)));
         Assert.StartsWith($"FAULTLINE_PLAN names {path}, which cannot be read: ", error.Message);

@@ -13,7 +13,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Faultline.Testing.Tests.Web;
 
-/// <summary>Clients of a factory, and the certificates on both sides, are as the application has configured them.</summary>
+/// <summary>
+/// Clients of a factory, and the certificates on both sides, are as the application has configured them.
+/// </summary>
 [Slow]
 public sealed class ClientSettingsTests
 {

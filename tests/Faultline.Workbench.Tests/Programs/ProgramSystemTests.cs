@@ -120,6 +120,17 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Fact, Slow]
+    public void An_operation_past_the_limit_is_refused_and_not_taken_for_a_log()
+    {
+        const string Command =
+            """python3 -c 'import json; print(json.dumps({"type": "invoke", "f": "write", "value": "x" * 10**7}))'""";
+
+        var error = Assert.Throws<BadInputException>(() => _store.Run("", Command));
+
+        Assert.Contains("it is longer than 4.2 MB", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
     public void A_line_of_a_log_may_have_a_field_twice() => Assert.Equal(
         Verdict.Held,
         _store.Run("", """python3 -c 'print("{\"level\":1,\"level\":2}")'""").Report.Promises.Single(static promise => promise.Name == "invariants").Result.Verdict);

@@ -22,7 +22,9 @@ internal sealed class FormReader(TextScanner input, bool isJson, int operationDe
     /// <summary>Where the current operation begins, and how much of it has been read.</summary>
     private (int Line, int Values, int Characters) _operation;
 
-    /// <summary>Where the latest value begins, or the bracket that ends it. What is missing after it belongs there.</summary>
+    /// <summary>
+    /// Where the latest value begins, or the bracket that ends it. What is missing after it belongs there.
+    /// </summary>
     private (int Line, int Column) _latest;
 
     /// <summary>Reads all forms of the text or, if the text is a single collection, its items.</summary>
@@ -88,11 +90,13 @@ internal sealed class FormReader(TextScanner input, bool isJson, int operationDe
         var (line, column) = _latest = (input.Line, input.Column);
         if (++_depth <= operationDepth) _operation = (line, 0, 0);
         if (_depth > InputLimits.ValueDepth)
-            throw Unreadable($"values are nested more than {InputLimits.ValueDepth} levels deep, which no valid operation is");
+            throw Unreadable(
+                $"values are nested more than {InputLimits.ValueDepth} levels deep, which no valid operation is");
         if (++_operation.Values > InputLimits.OperationValues)
         {
             throw new HistoryFormatException(
-                _operation.Line, $"this operation has more than the limit of {Figures.Count(InputLimits.OperationValues)} "
+                _operation.Line,
+                $"this operation has more than the limit of {Figures.Count(InputLimits.OperationValues)} "
                 + "values: look for a missing bracket, or record smaller values");
         }
 
@@ -139,7 +143,8 @@ internal sealed class FormReader(TextScanner input, bool isJson, int operationDe
     private bool AtEnd((int Line, int Column) open, char close, int count)
     {
         if (!SkipBlanks())
-            throw new HistoryFormatException(open.Line, open.Column, $"this bracket is never closed: a {close} is missing");
+            throw new HistoryFormatException(open.Line, open.Column,
+                $"this bracket is never closed: a {close} is missing");
         if (input.Peek() == close)
         {
             _latest = (input.Line, input.Column);

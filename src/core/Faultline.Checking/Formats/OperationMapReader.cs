@@ -137,7 +137,9 @@ internal sealed class OperationMapReader(TextScanner input, bool isJson, string?
         _invoked[process] = (call.Name, _words.Unwrapped(call).Key);
     }
 
-    /// <summary>A completion may leave out its function and key. Other ones show that the recorder mixes up clients.</summary>
+    /// <summary>
+    /// A completion may leave out its function and key. Other ones show that the recorder mixes up clients.
+    /// </summary>
     private void CheckSame(in OperationMap map, HistoryEntry open)
     {
         if (!_invoked.Remove(open.Process, out var invoked)) return;

@@ -14,7 +14,9 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
     private readonly CycleSearch _search = new(graph, findings.Table, cancellation);
     private readonly HashSet<(LevelBase Base, SideOrder Order)> _broken = [];
 
-    /// <summary>Checks the history as if no transaction with an unknown outcome had committed; null if none was read.</summary>
+    /// <summary>
+    /// Checks the history as if no transaction with an unknown outcome had committed; null if none was read.
+    /// </summary>
     public Lazy<LevelCheck>? Acknowledged { get; init; }
 
     /// <summary>Whether the cycles forbid a level.</summary>
@@ -74,7 +76,8 @@ internal sealed class LevelCheck(DependencyGraph graph, Findings findings, EdgeW
 
         acknowledged.CheckWrites(order);
         if (acknowledged.Forbids(LevelBase.ReadUncommitted, order)) _broken.Add((LevelBase.ReadUncommitted, order));
-        else if (Breaks(LevelBase.ReadCommitted, order)) Tell(AnomalyKind.G0, wanted, components, LevelBase.ReadCommitted);
+        else if (Breaks(LevelBase.ReadCommitted, order))
+            Tell(AnomalyKind.G0, wanted, components, LevelBase.ReadCommitted);
     }
 
     private void CheckCircularFlow(SideOrder order, EdgeKinds wr)

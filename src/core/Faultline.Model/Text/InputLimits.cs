@@ -6,7 +6,9 @@ namespace Faultline.Model.Text;
 /// <remarks>Text that is read as a stream counts one byte for each character.</remarks>
 public static class InputLimits
 {
-    /// <summary>The maximum size of a file that people write, such as a scenario; for YAML, with aliases expanded.</summary>
+    /// <summary>
+    /// The maximum size of a file that people write, such as a scenario; for YAML, with aliases expanded.
+    /// </summary>
     public const int WrittenBytes = 8_000_000;
 
     /// <summary>The maximum size of a DNS zone file.</summary>
@@ -39,6 +41,15 @@ public static class InputLimits
     /// <summary>The maximum size of a message that a program writes as a line.</summary>
     public const int MessageBytes = 16_000_000;
 
+    /// <summary>The maximum size of an operation that a client program prints. Longer lines are split.</summary>
+    public const int PrintedLineBytes = 4 << 20;
+
+    /// <summary>The maximum number of lines that the programs of one host may print in a run.</summary>
+    public const int PrintedLines = 5_000_000;
+
+    /// <summary>The maximum size of all that the programs of one host may print in a run.</summary>
+    public const int PrintedBytes = 500_000_000;
+
     /// <summary>Refuses an input that is too large.</summary>
     /// <param name="bytes">Its size.</param>
     /// <param name="maxBytes">The limit.</param>
@@ -46,7 +57,8 @@ public static class InputLimits
     public static void CheckSize(long bytes, long maxBytes)
     {
         if (bytes <= maxBytes) return;
-        throw new IOException($"it is larger than the limit of {Figures.Bytes(maxBytes)}: check that it is the right input");
+        throw new IOException(
+            $"it is larger than the limit of {Figures.Bytes(maxBytes)}: check that it is the right input");
     }
 
     /// <summary>Reads a whole text. A pipe does not tell its size, so this stops at the limit.</summary>

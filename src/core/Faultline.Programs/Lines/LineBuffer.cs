@@ -5,7 +5,7 @@ namespace Faultline.Programs.Lines;
 
 /// <summary>Splits the bytes that a program writes into lines.</summary>
 /// <param name="maxLine">A program that never ends its line must not fill the memory of this process.</param>
-internal sealed class LineBuffer(int maxLine = 16 << 20)
+internal sealed class LineBuffer(int maxLine = InputLimits.MessageBytes)
 {
     private readonly List<byte> _rest = [];
 

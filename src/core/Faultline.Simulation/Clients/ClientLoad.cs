@@ -8,7 +8,8 @@ namespace Faultline.Simulation.Clients;
 /// </summary>
 /// <remarks>
 /// This is an open load: operations are wanted independently of responses. A client has one open operation at a time. Others wait, up to
-/// <see cref="MaxWaiting"/> per client, and fail unsent beyond that. Those of a <see cref="ClosedWorkload"/> never wait.
+/// <see cref="MaxWaiting"/> per client, and fail unsent beyond that.
+/// Those of a <see cref="ClosedWorkload"/> never wait.
 /// </remarks>
 public sealed class ClientLoad : WorldObserver, ILoadedSystem
 {

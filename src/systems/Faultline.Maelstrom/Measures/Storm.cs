@@ -1,6 +1,8 @@
 namespace Faultline.Maelstrom.Measures;
 
-/// <summary>Finds nodes that forward messages without end. Computing takes no virtual time, so nothing slows them down.</summary>
+/// <summary>
+/// Finds nodes that forward messages without end. Computing takes no virtual time, so nothing slows them down.
+/// </summary>
 /// <remarks>
 /// Once the traffic is far above what operations and timers explain, a sample of it is searched for a message that
 /// several nodes keep sending. The sample waits until then, because it has to parse each message.
@@ -8,7 +10,9 @@ namespace Faultline.Maelstrom.Measures;
 /// <param name="nodes">The number of nodes.</param>
 internal sealed class Storm(int nodes)
 {
-    /// <summary>For each pair of nodes: twice what a broadcast to all with acknowledgements takes, and 20 beats a second.</summary>
+    /// <summary>
+    /// For each pair of nodes: twice what a broadcast to all with acknowledgements takes, and 20 beats a second.
+    /// </summary>
     private const int PerRequest = 4, PerSecond = 20;
 
     private const int SampleSize = 2_000, MaxNamed = 5;
@@ -49,12 +53,14 @@ internal sealed class Storm(int nodes)
     {
         // To send a message once to every other node is no repetition.
         var (body, senders) = _sample.GroupBy(static sent => sent.Body, static sent => sent.From)
-            .Select(same => (same.Key, Senders: same.CountBy(static from => from).Where(from => from.Value >= nodes).ToList()))
+            .Select(same =>
+                (same.Key, Senders: same.CountBy(static from => from).Where(from => from.Value >= nodes).ToList()))
             .MaxBy(static same => same.Senders.Count);
         if (senders.Count < 2) return null;
         var names = senders.Select(static from => from.Key).Order(StringComparer.Ordinal).Take(MaxNamed);
         return $"{string.Join(", ", names)}{(senders.Count > MaxNamed ? " and others" : "")} keep sending {body} "
-            + $"({Figures.Count(_messages)} messages for {Figures.Count(_requests, "request")}); forward only what is new "
+            + $"({Figures.Count(_messages)} messages for {Figures.Count(_requests, "request")}); "
+            + "forward only what is new "
             + "to a node, or the run may never end";
     }
 }

@@ -22,7 +22,9 @@ internal readonly record struct StoreContent(ImmutableSortedDictionary<string, s
         switch (type)
         {
             case "read":
-                return (found is null ? Missing(key) : new JsonObject { ["type"] = "read_ok", ["value"] = Json.Node(found) }, this);
+                return (found is null
+                    ? Missing(key)
+                    : new JsonObject { ["type"] = "read_ok", ["value"] = Json.Node(found) }, this);
             case "write":
                 return (new JsonObject { ["type"] = "write_ok" }, new StoreContent(Values.SetItem(key, Get(request, "value"))));
             default:

@@ -63,7 +63,8 @@ internal abstract class MaelstromWorkload
             var changes = history.Entries.Where(entry => entry.Operation != Last && entry.Outcome != OperationOutcome.Fail);
             var changed = changes.Select(static entry => entry.Invoked.Time).Append(times.Healed).Max();
             List<HistoryEntry> After(TimeSpan time) =>
-                [.. history.Entries.Where(entry => entry.Outcome == OperationOutcome.Ok && entry.Invoked.Time > changed + time)];
+                [.. history.Entries.Where(
+                    entry => entry.Outcome == OperationOutcome.Ok && entry.Invoked.Time > changed + time)];
 
             // Earlier reads count only in a run that has no later ones, such as a shrunk run.
             var reads = After(TimeToSettle) is [_, ..] late ? late : After(TimeToSettle / 2);
@@ -83,7 +84,8 @@ internal abstract class MaelstromWorkload
 
     /// <summary>Gets a field that must be a list. As in the original, null is an empty one: Go writes it so.</summary>
     protected static JsonArray List(JsonObject body, string name) =>
-        (Field(body, name) ?? new JsonArray()) as JsonArray ?? throw new FormatException($"its field \"{name}\" must be a list");
+        (Field(body, name) ?? new JsonArray()) as JsonArray
+            ?? throw new FormatException($"its field \"{name}\" must be a list");
 
     /// <summary>Gets a field that must be an object.</summary>
     protected static JsonObject Map(JsonObject body, string name) =>

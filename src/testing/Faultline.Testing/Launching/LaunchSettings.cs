@@ -154,7 +154,9 @@ internal sealed record LaunchSettings
     {
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllText(path), FaultJson.Default.FaultPlan)
+            using var file = new StreamReader(path);
+            var text = InputLimits.ReadToEnd(file, InputLimits.WrittenBytes);
+            return JsonSerializer.Deserialize(text, FaultJson.Default.FaultPlan)
                 ?? throw new JsonException("it holds nothing");
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -13,10 +13,12 @@ internal static class ReplayCommand
     {
         var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, or their folder");
         var (verbose, json) = (VerboseOption.Create(), JsonOutput.Option());
-        var folder = CommandOption.Create<string?>("--out", "DIR", "Folder for a report of the run (default: no report)");
+        var folder = CommandOption.Create<string?>("--out", "DIR",
+            "Folder for a report of the run (default: no report)");
         var command = new Command("replay", Help) { path, folder, verbose, json };
         command.SetAction((parsed, cancellation) => ReplayAsync(
-            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(verbose), parsed.GetValue(json), cancellation));
+            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(verbose), parsed.GetValue(json),
+            cancellation));
         return command;
     }
 

@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Faultline.App.Screens;
 using Faultline.Serving;
 using Faultline.Workbench;
+using Faultline.Workbench.Files;
 
 namespace Faultline.App.Commands;
 
@@ -50,7 +51,9 @@ internal static class ServeCommand
 
     private static async Task<int> ServeAsync(ServedSystem system, ServeRequest request, CancellationToken cancellation)
     {
-        await using var running = system.Start(request);
+        await using var running = request.Files.Count == 0
+            ? system.Start(request)
+            : InputFile.WithinMemory(string.Join(" with ", request.Files), () => system.Start(request));
         var table = new PlainTable("server", "address");
         foreach (var (what, address) in running.Addresses) table.Add(what, address.ToString());
         table.Write();

@@ -43,7 +43,9 @@ public sealed class ProgressLine : IDisposable
     internal static T DuringRun<T>(Func<RunOptions, T> run, CancellationToken cancellation) =>
         During(line => run(new RunOptions { Progress = line.Show, Notice = line.Note, Cancellation = cancellation }));
 
-    /// <summary>Prints why the work is slow. Other seeds would say the same, so only the first sentence counts.</summary>
+    /// <summary>
+    /// Prints why the work is slow. Other seeds would say the same, so only the first sentence counts.
+    /// </summary>
     internal void Note(string sentence)
     {
         if (Interlocked.Exchange(ref _hasNote, true)) return;

@@ -25,9 +25,11 @@ public sealed record Backup(BackupManifest Manifest, SystemDefinition System, Sa
         try
         {
             using var archive = ZipFile.OpenRead(path);
-            var packed = archive.GetEntry(BackupWriter.ManifestName) ?? throw new InvalidDataException("it has no manifest");
+            var packed = archive.GetEntry(BackupWriter.ManifestName)
+                ?? throw new InvalidDataException("it has no manifest");
             if (packed.Length > InputLimits.WrittenBytes)
-                throw new InvalidDataException($"its manifest is larger than the limit of {Figures.Bytes(InputLimits.WrittenBytes)}");
+                throw new InvalidDataException(
+                    $"its manifest is larger than the limit of {Figures.Bytes(InputLimits.WrittenBytes)}");
             using var entry = packed.Open();
             var manifest = JsonSerializer.Deserialize(entry, BackupJson.Default.BackupManifest)
                 ?? throw new InvalidDataException("its manifest is empty");
@@ -65,7 +67,8 @@ public sealed record Backup(BackupManifest Manifest, SystemDefinition System, Sa
     {
         // An entry expands to no more than its stated length.
         var entry = archive.GetEntry(file.Name) ?? throw new InvalidDataException($"{file.Name} is missing");
-        if (entry.Length != file.Bytes) throw new InvalidDataException($"{file.Name} has another length than the manifest says");
+        if (entry.Length != file.Bytes)
+            throw new InvalidDataException($"{file.Name} has another length than the manifest says");
         using var stream = entry.Open();
         if (file.Bytes >= MappedFile.MinBytes && OperatingSystem.IsLinux()) return ReadLongFile(stream, file);
         var bytes = new byte[file.Bytes];

@@ -141,8 +141,10 @@ public sealed record ClusterView(SystemDefinition System, SystemOptions Options,
         if (HasMajority || (Needed == Voters.Count && CanServe))
         {
             if (!CanServe) yield return "no leader yet";
-            if (Nodes.Where(static node => node.State == "leads").Select(static node => node.Node).ToList() is { Count: > 1 } leaders)
-                yield return $"{Names(leaders)} each consider themselves leader: not all have heard of the latest election";
+            var leaders = Nodes.Where(static node => node.State == "leads").Select(static node => node.Node).ToList();
+            if (leaders.Count > 1)
+                yield return $"{Names(leaders)} each consider themselves leader: "
+                    + "not all have heard of the latest election";
             if (Nodes.Where(static node => node.State == "down").Select(static node => node.Node).ToList() is { Count: > 0 } missing)
                 yield return $"{Names(missing)} {(missing.Count == 1 ? "is" : "are")} down: `faultline cluster up` starts what is down";
             yield break;

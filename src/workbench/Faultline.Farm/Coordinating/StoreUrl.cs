@@ -4,7 +4,9 @@ using StackExchange.Redis;
 
 namespace Faultline.Farm.Coordinating;
 
-/// <summary>Reads the URL of a store. A part without an effect is refused: it may be what keeps data apart or secret.</summary>
+/// <summary>
+/// Reads the URL of a store. A part without an effect is refused: it may be what keeps data apart or secret.
+/// </summary>
 /// <remarks>No error repeats a part of the URL that may belong to a password.</remarks>
 internal static class StoreUrl
 {
@@ -70,7 +72,8 @@ internal static class StoreUrl
 
     private static SslMode SslModeOf(string name) => SslModes.TryGetValue(name, out var mode)
         ? mode
-        : throw new FarmException($"sslmode in --store cannot be \"{name}\": write one of {string.Join(", ", SslModes.Keys)}");
+        : throw new FarmException(
+            $"sslmode in --store cannot be \"{name}\": write one of {string.Join(", ", SslModes.Keys)}");
 
     private static FarmException Unknown(string name, string known) =>
         new($"--store has the parameter \"{name}\", which would have no effect: {known}");
@@ -79,8 +82,10 @@ internal static class StoreUrl
     {
         // A password with one of these signs ends the address early, and its rest then looks like other parts.
         if (url.Fragment.Length > 0 || url.PathAndQuery.Contains('@', StringComparison.Ordinal))
-            throw new FarmException("--store has # or @ after its address: write # / ? @ in a password as %23 %2F %3F %40");
-        string?[] parts = [.. url.UserInfo.Split(':', 2).Select(static part => part.Length > 0 ? Uri.UnescapeDataString(part) : null)];
+            throw new FarmException(
+                "--store has # or @ after its address: write # / ? @ in a password as %23 %2F %3F %40");
+        string?[] parts = [
+            .. url.UserInfo.Split(':', 2).Select(static part => part.Length > 0 ? Uri.UnescapeDataString(part) : null)];
         return (parts[0], parts.ElementAtOrDefault(1));
     }
 

@@ -59,7 +59,8 @@ internal static class Stores
         catch (Exception error) when (error is RedisException or RedisCommandException or TimeoutException)
         {
             throw new FarmException(
-                $"Redis at {url.Authority} cannot be used: start it, or correct the address, password and database in --store",
+                $"Redis at {url.Authority} cannot be used: "
+                + "start it, or correct the address, password and database in --store",
                 error);
         }
 

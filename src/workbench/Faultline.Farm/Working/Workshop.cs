@@ -61,7 +61,9 @@ internal sealed class Workshop(Connection coordinator, string path) : IDisposabl
         return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 
-    /// <summary>Takes the folder of a job, until the result is disposed of or the process ends; null if it is taken.</summary>
+    /// <summary>
+    /// Takes the folder of a job, until the result is disposed of or the process ends; null if it is taken.
+    /// </summary>
     /// <remarks>A process id would not do: in containers that share the folder, each worker is process 1.</remarks>
     private static FileStream? TryLock(string folder)
     {
@@ -107,7 +109,8 @@ internal sealed class Workshop(Connection coordinator, string path) : IDisposabl
         foreach (var folder in Directory.GetDirectories(_jobs))
         {
             using var abandoned = folder == own ? null : TryLock(folder);
-            if ((folder == own || abandoned is not null) && Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
+            if ((folder == own || abandoned is not null) && Directory.Exists(folder))
+                Directory.Delete(folder, recursive: true);
         }
     }
 }

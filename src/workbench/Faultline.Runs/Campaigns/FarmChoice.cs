@@ -41,7 +41,7 @@ public sealed record FarmChoice(string Host, string Title)
     /// <summary>The build of a system on this machine, with the installed programs that it starts.</summary>
     internal static string BuildOf(SystemDefinition system, RunSettings settings) =>
         BuildIdentity.Of(system) + string.Concat(RunEngine.Of(system).InstalledFiles(settings).Distinct()
-            .Select(static file => $", {file} {StableHash.Of(File.ReadAllBytes(file)):x16}"));
+            .Select(static file => $", {file} {FileHash.Of(file):x16}"));
 
     /// <summary>Sends this program with an order, and follows the campaign to its end.</summary>
     /// <exception cref="FarmException">The farm cannot be used.</exception>

@@ -50,8 +50,7 @@ internal sealed class ScriptModel : SequentialModel<string>
             Initial = step.Engine.Evaluate("JSON.stringify(initial)").ToString();
             _idle.Add(step);
         }
-        catch (Exception error) when (error is JintException or Acornima.ParseErrorException
-            or InsufficientExecutionStackException or OutOfMemoryException)
+        catch (Exception error) when (IsOfScript(error))
         {
             throw new BadInputException($"{path} is not a valid model: {Words(error)}", error);
         }
@@ -73,7 +72,7 @@ internal sealed class ScriptModel : SequentialModel<string>
             _idle.Add(step);
             return !found.IsUndefined();
         }
-        catch (JintException error)
+        catch (Exception error) when (IsOfScript(error))
         {
             throw new ArgumentException($"{_path} failed at `{operation}` in the state {state}: {Words(error)}", error);
         }
@@ -89,11 +88,18 @@ internal sealed class ScriptModel : SequentialModel<string>
 
     private Step NewStep()
     {
-        var engine = new Engine(static options => options
-            .LimitRecursion(DeepestCall).MaxStatements(MaxStatements).LimitMemory(MaxBytes).LocalTimeZone(TimeZoneInfo.Utc));
+        var engine = new Engine(static options =>
+        {
+            options.LimitRecursion(DeepestCall).MaxStatements(MaxStatements).LimitMemory(MaxBytes);
+            options.LocalTimeZone(TimeZoneInfo.Utc);
+            options.Constraints.StackOverflowGuard = true;
+        });
         engine.Execute(Before).Execute(_script, _path);
         return new Step(engine, engine.Evaluate(After));
     }
+
+    private static bool IsOfScript(Exception error) => error is JintException or Acornima.ParseErrorException
+        or InsufficientExecutionStackException or OutOfMemoryException;
 
     private static string Words(Exception error) => error switch
     {

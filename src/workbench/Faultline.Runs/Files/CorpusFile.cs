@@ -31,7 +31,8 @@ public sealed record CorpusFile
         if (!File.Exists(path)) return [];
         try
         {
-            var file = InputFile.ReadRecorded(path, static text => JsonSerializer.Deserialize(text, RunJson.Default.CorpusFile));
+            var file = InputFile.ReadRecorded(path,
+                static text => JsonSerializer.Deserialize(text, RunJson.Default.CorpusFile));
             if (file?.Format == CurrentFormat) return file.Runs;
         }
         catch (JsonException)

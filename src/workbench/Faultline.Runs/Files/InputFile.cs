@@ -33,11 +33,13 @@ public static class InputFile
         {
             return work();
         }
-        catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
+        catch (Exception error)
+            when (error is not BadInputException && error.GetBaseException() is OutOfMemoryException)
         {
             var memory = Figures.Bytes(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
             throw new BadInputException(
-                $"{path} needs more than the {memory} of memory that are available: give a smaller file, or more memory",
+                $"{path} needs more than the {memory} of memory that are available: "
+                + "give a smaller file, or more memory",
                 error);
         }
     }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Faultline.Programs;
 
 namespace Faultline.Workbench.Programs;
@@ -8,9 +7,6 @@ namespace Faultline.Workbench.Programs;
 /// <param name="heard">Takes each line of a log with its host and time; null for nobody.</param>
 internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? heard = null)
 {
-    /// <summary>The most lines and bytes that a host may print in a run.</summary>
-    private const long MaxLines = 5_000_000, MaxBytes = 500_000_000;
-
     private readonly Dictionary<NodeId, (long Lines, long Bytes)> _printed = [];
     private readonly OutputLines _lines = new();
 
@@ -36,8 +32,8 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     {
         var (lines, bytes) = _printed.GetValueOrDefault(output.Host);
         (lines, bytes) = _printed[output.Host] = (lines + output.Content.Span.Count((byte)'\n'), bytes + output.Content.Length);
-        if (lines <= MaxLines && bytes <= MaxBytes) return;
-        var limit = string.Create(CultureInfo.InvariantCulture, $"{MaxLines:N0} lines or {MaxBytes / 1_000_000} MB");
+        if (lines <= InputLimits.PrintedLines && bytes <= InputLimits.PrintedBytes) return;
+        var limit = $"{Figures.Count(InputLimits.PrintedLines, "line")} or {Figures.Bytes(InputLimits.PrintedBytes)}";
         throw new BadInputException($"{output.Host} has printed more than {limit}: let it print less") { IsPastLimit = true };
     }
 }

@@ -9,9 +9,6 @@ namespace Faultline.Workbench.Programs;
 /// <param name="clients">The number of clients.</param>
 internal sealed class PrintedHistory(int clients)
 {
-    /// <summary>Longer lines come from <see cref="Faultline.Programs.OutputLines"/> in parts.</summary>
-    private const int WholeLine = 4_000_000;
-
     private const int MaxShown = 200;
 
     private static readonly JsonDocumentOptions Limited =
@@ -37,7 +34,8 @@ internal sealed class PrintedHistory(int clients)
         if (!line.StartsWith('{')) return false;
 
         // An operation past a limit must be refused. In the log, it would be missing from the history without a word.
-        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(line), new JsonReaderOptions { MaxDepth = int.MaxValue });
+        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(line),
+            new JsonReaderOptions { MaxDepth = int.MaxValue });
         var (hasType, hasFunction) = (false, false);
         try
         {
@@ -104,11 +102,14 @@ internal sealed class PrintedHistory(int clients)
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            var reason = MayBeCut(line) ? $"it is longer than {Figures.Bytes(WholeLine)}" : error.Message.TrimEnd('.');
+            var reason = MayBeCut(line)
+                ? $"it is longer than {Figures.Bytes(InputLimits.PrintedLineBytes)}"
+                : error.Message.TrimEnd('.');
             var shown = line.Length > MaxShown ? line[..MaxShown] + "..." : line;
             throw new BadInputException($"{client} prints an operation that cannot be read ({reason}): {shown}", error);
         }
     }
 
-    private static bool MayBeCut(string line) => Encoding.UTF8.GetByteCount(line) > WholeLine;
+    /// <summary>Longer lines come from <see cref="Faultline.Programs.OutputLines"/> in parts.</summary>
+    private static bool MayBeCut(string line) => Encoding.UTF8.GetByteCount(line) > InputLimits.PrintedLineBytes;
 }

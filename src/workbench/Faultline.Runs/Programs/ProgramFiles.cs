@@ -1,4 +1,5 @@
 using Faultline.Programs;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Programs;
@@ -12,7 +13,7 @@ internal static class ProgramFiles
     public static ulong DigestOf(ProgramSystem system) => system.Nodes.Concat(system.Clients)
         .SelectMany(static one => one.Arguments.Prepend(one.Name).Select(word => Path.Combine(one.Folder, word)))
         .Prepend(Path.GetFullPath(system.Path)).Distinct().Where(File.Exists)
-        .Select(static path => StableHash.Of(File.ReadAllBytes(path)))
+        .Select(FileHash.Of)
         .Aggregate(StableHash.Start, static (hash, file) => StableHash.Mix(hash, file));
 
     /// <summary>Gets the programs of all hosts, and the one that an option names, which a script may start.</summary>

@@ -38,7 +38,8 @@ internal sealed class LimitedParser(string text, Func<Mark, string, Exception> r
                 break;
             case AnchorAlias alias:
                 Add(_anchors.TryGetValue(alias.Value, out var named) ? named : throw refuse(
-                    alias.Start, $"*{alias.Value} needs a value &{alias.Value} that ends before it; quote it if it is text"));
+                    alias.Start,
+                    $"*{alias.Value} needs a value &{alias.Value} that ends before it; quote it if it is text"));
                 break;
             case NodeEvent start:
                 _anchors.Remove(start.Anchor);
@@ -58,7 +59,8 @@ internal sealed class LimitedParser(string text, Func<Mark, string, Exception> r
     private void Close()
     {
         var (start, before) = _open.Pop();
-        var size = new Size(_size.Values - before.Values, _size.Characters - before.Characters, _size.Depth - _open.Count);
+        var size = new Size(_size.Values - before.Values, _size.Characters - before.Characters,
+            _size.Depth - _open.Count);
         if (!start.Anchor.IsEmpty) _anchors[start.Anchor] = size;
         _size = _size with { Depth = Math.Max(_size.Depth, before.Depth) };
     }
@@ -66,9 +68,11 @@ internal sealed class LimitedParser(string text, Func<Mark, string, Exception> r
     private void Add(Size size)
     {
         _size = new Size(
-            _size.Values + size.Values, _size.Characters + size.Characters, Math.Max(_size.Depth, _open.Count + size.Depth));
+            _size.Values + size.Values, _size.Characters + size.Characters,
+            Math.Max(_size.Depth, _open.Count + size.Depth));
         if (_size.Depth > InputLimits.FileDepth)
-            throw refuse(Current!.Start, $"values are nested more than {InputLimits.FileDepth} levels deep: remove levels");
+            throw refuse(Current!.Start,
+                $"values are nested more than {InputLimits.FileDepth} levels deep: remove levels");
         var limit = _size.Values > InputLimits.FileValues ? Figures.Count(InputLimits.FileValues, "value")
             : _size.Characters > InputLimits.WrittenBytes ? Figures.Bytes(InputLimits.WrittenBytes)
             : null;

@@ -7,7 +7,9 @@ namespace Faultline.Workbench.Scenarios;
 /// <summary>A mapping in a YAML file whose entries are read one by one; every error names the file, the line and the column.</summary>
 public sealed class YamlMap
 {
-    /// <summary>Errors quote values, which may be as long as the file. So much of their beginning and end is kept.</summary>
+    /// <summary>
+    /// Errors quote values, which may be as long as the file. So much of their beginning and end is kept.
+    /// </summary>
     private const int KeptStart = 200, KeptEnd = 1_000;
 
     private YamlMap(string path, YamlMappingNode node) => (Path, Node) = (path, node);
@@ -148,7 +150,9 @@ public sealed class YamlMap
         }
     }
 
-    /// <summary>The library places some errors at the start of the file. None is before what it has read well.</summary>
+    /// <summary>
+    /// The library places some errors at the start of the file. None is before what it has read well.
+    /// </summary>
     private static BadInputException SyntaxError(string path, string text, Mark reached, Exception error)
     {
         var found = error as YamlException;
@@ -158,10 +162,12 @@ public sealed class YamlMap
         {
             var indent = line.AsSpan(0, line.Length - line.AsSpan().TrimStart(" \t").Length);
             if (indent.IndexOf('\t') is >= 0 and var column && !string.IsNullOrWhiteSpace(line))
-                return Bad(path, new Mark(0, number + 1, column + 1), "this is a tab, and YAML is indented with spaces");
+                return Bad(path, new Mark(0, number + 1, column + 1),
+                    "this is a tab, and YAML is indented with spaces");
         }
 
-        return Bad(path, mark, "is not YAML: " + (found?.Message.TrimEnd('.') ?? "look for a bracket that is not closed"));
+        return Bad(path, mark,
+            "is not YAML: " + (found?.Message.TrimEnd('.') ?? "look for a bracket that is not closed"));
     }
 
     /// <summary>Detects invisible or lookalike characters from copied web pages; null if there are none.</summary>

@@ -52,7 +52,9 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
             : Cause(FaultRole.PartOfCause, [needed[^1]]);
     }
 
-    /// <summary>Finds faults that break the guarantee only together; null if one is enough, or if it is unknown.</summary>
+    /// <summary>
+    /// Finds faults that break the guarantee only together; null if one is enough, or if it is unknown.
+    /// </summary>
     protected FaultCause? FindJoint()
     {
         if (Begun() is not { Count: > 1 and <= MaxJoint } begun || !AreEnough(begun)) return null;

@@ -9,7 +9,8 @@ export async function answersOf(run) {
 }
 
 // The share that was answered within a second, in words. It is rounded down, so that 100% means all.
-export const shareOf = answers => `${Math.floor(1000 * answers.filter(({ kind }) => kind !== "none").length / (answers.length || 1)) / 10}%`;
+export const shareOf = answers =>
+  `${Math.floor(1000 * answers.filter(({ kind }) => kind !== "none").length / (answers.length || 1)) / 10}%`;
 
 // Nobody notices a shorter wait.
 const noticed = 0.15;
@@ -29,7 +30,8 @@ export function pulsesOf(answers, time) {
 
 // The spans of time in which clients waited, and none of them got an answer. Two that nearly touch are one.
 export function silencesOf(answers, end) {
-  const times = [0, ...answers.filter(one => one.isAnswered).map(one => one.ended).sort((one, other) => one - other), end];
+  const times = [0,
+    ...answers.filter(one => one.isAnswered).map(one => one.ended).sort((one, other) => one - other), end];
   const silences = [];
   times.slice(1).forEach((until, place) => {
     if (until - times[place] < noticed) return;
@@ -43,14 +45,17 @@ export function silencesOf(answers, end) {
 
 // The guarantees that forbid wrong answers. Progress only asks for some answer after the last fault.
 const aboutAnswers = outcome => outcome.guarantees.filter(({ name }) => name !== "progress");
-export const failureOf = outcome => aboutAnswers(outcome).find(({ verdict }) => verdict === "broken" || verdict === "exceeded");
+export const failureOf = outcome =>
+  aboutAnswers(outcome).find(({ verdict }) => verdict === "broken" || verdict === "exceeded");
 export const isSafe = outcome => aboutAnswers(outcome).every(({ verdict }) => verdict === "held");
 
 // A fault that lasts until the end leaves only one thing open: whether clients recover from it.
-export const isHeldSoFar = (run, outcome) => outcome.verdict === "undecided" && isSafe(outcome) && run.faults.some(({ end }) => end >= run.seconds);
+export const isHeldSoFar = (run, outcome) => outcome.verdict === "undecided" && isSafe(outcome)
+  && run.faults.some(({ end }) => end >= run.seconds);
 
 export const verdict = (kind, words) => make("strong", { className: `verdict ${kind}` }, words);
-export const verdictOf = (run, outcome) => isHeldSoFar(run, outcome) ? verdict("held", "HELD SO FAR") : verdict(outcome.verdict, outcome.verdict.toUpperCase());
+export const verdictOf = (run, outcome) => isHeldSoFar(run, outcome) ? verdict("held", "HELD SO FAR")
+  : verdict(outcome.verdict, outcome.verdict.toUpperCase());
 
 // The same for somebody who has not met guarantees yet.
 export const plainVerdictOf = outcome => failureOf(outcome) ? verdict("broken", "Wrong answers")

@@ -10,7 +10,8 @@ const timeOf = id => new Date(epoch + Number(partOf(id, parts[0]))).toISOString(
 
 export const bitsOf = id => make("span", { className: "bits" }, ...parts.map(part => {
   const [[name, length], value] = [part, partOf(id, part)];
-  return make("span", { className: `bits-${name}` }, make("small", {}, `${name} ${name === "time" ? timeOf(id) : value}`), value.toString(2).padStart(length, "0"));
+  return make("span", { className: `bits-${name}` },
+    make("small", {}, `${name} ${name === "time" ? timeOf(id) : value}`), value.toString(2).padStart(length, "0"));
 }));
 
 // The latest id of the node whose clock was moved; n1 is machine 0. If it is not new, the earlier one stands below it.
@@ -20,19 +21,26 @@ export class Ids {
     const given = answers.filter(({ what }) => what === "id").sort((one, other) => one.ended - other.ended);
     const first = new Map(given.toReversed().map(one => [one.value, one]));
     const repeated = given.filter(one => first.get(one.value) !== one);
-    Object.assign(this, { element, node, first, ids: given.filter(({ value }) => `n${partOf(value, parts[1]) + 1n}` === node) });
+    Object.assign(this,
+      { element, node, first, ids: given.filter(({ value }) => `n${partOf(value, parts[1]) + 1n}` === node) });
     this.events = repeated.slice(0, 1).map(({ ended, client, value }) =>
-      ({ time: ended, text: `${client} gets an id that ${first.get(value).client} got at ${clock(first.get(value).ended, 1)}.`, isWrong: true }));
+      ({ time: ended,
+        text: `${client} gets an id that ${first.get(value).client} got at ${clock(first.get(value).ended, 1)}.`,
+        isWrong: true }));
     if (run.faults.length === 0) return;
-    found(run.scenario.options.mistake ? "trusting" : "careful", { repeated: `${repeated.length.toLocaleString("en")} of ${given.length.toLocaleString("en")}` });
+    found(run.scenario.options.mistake ? "trusting" : "careful",
+      { repeated: `${repeated.length.toLocaleString("en")} of ${given.length.toLocaleString("en")}` });
   }
 
   draw({ time }) {
     const latest = this.ids.findLast(({ ended }) => ended <= time + 1e-6);
     if (!latest) return;
     const earlier = this.first.get(latest.value);
-    const row = (words, { client, ended, value }) => [make("p", {}, `${words}, for ${client} at ${clock(ended, 2)}: ${value}`), bitsOf(value)];
-    show(this.element, `${latest.value} ${latest.ended}`, () => [make("div", { className: earlier === latest ? "ids" : "ids wrong" },
-      ...row(`The latest id of ${this.node}`, latest), ...earlier === latest ? [] : row("The same id before", earlier))]);
+    const row = (words, { client, ended, value }) =>
+      [make("p", {}, `${words}, for ${client} at ${clock(ended, 2)}: ${value}`), bitsOf(value)];
+    show(this.element, `${latest.value} ${latest.ended}`,
+      () => [make("div", { className: earlier === latest ? "ids" : "ids wrong" },
+      ...row(`The latest id of ${this.node}`, latest),
+      ...earlier === latest ? [] : row("The same id before", earlier))]);
   }
 }

@@ -30,7 +30,8 @@ async function start() {
   // A thousand nodes with ten connections each would take a minute.
   if (nodes.length > 100) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
   form.querySelector("button").disabled = true;
-  $("#tree").replaceChildren(make("p", { className: "note" }, `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`));
+  $("#tree").replaceChildren(make("p", { className: "note" },
+    `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`));
   try {
     run = await ask(`/runs${run ? `?replaces=${run.run}` : ""}`, JSON.stringify(scenario));
     [forgery, selected] = [null, null];
@@ -59,7 +60,8 @@ function tell() {
   const chain = tree.blocks.filter(block => block.isInChain);
   const refused = tree.blocks.filter(block => block.problem).length;
   if (forgery?.mined === 0) found("", { refused: `${refused} of ${tree.blocks.length}` });
-  else if (forgery) found("", { mined: countOf(forgery.mined, "block"), hashes: tree.hashes.toLocaleString("en"), left: refused });
+  else if (forgery)
+    found("", { mined: countOf(forgery.mined, "block"), hashes: tree.hashes.toLocaleString("en"), left: refused });
   $("#summary").textContent = refused > 0
     ? `Nodes refuse ${countOf(refused, "block")}, and ignore this version of the past.`
     : `${chain.length} blocks in the chain, ${tree.blocks.length - chain.length} abandoned. One in ${clock((chain.at(-1).found - chain[0].found) / (chain.length - 1) / 60, 0).replace("s", "min")} on average.`
@@ -123,18 +125,24 @@ function draw() {
   });
   blocks.forEach((block, place) => {
     if (!block) return;
-    const kind = block.problem ? "refused" : lesson?.view === "shares" ? ["first", "second", "stranger"][ownerOf(block.miner)] : block.isInChain || block.isOpen ? sideOf(block) : "left";
+    const kind = block.problem ? "refused"
+      : lesson?.view === "shares" ? ["first", "second", "stranger"][ownerOf(block.miner)]
+      : block.isInChain || block.isOpen ? sideOf(block) : "left";
     const box = svg("g", {
       class: `block kind-${kind} of-${sideOf(block)}`, role: "img",
-      "aria-label": `Block ${block.height} of ${block.miner}${block.isInChain || block.isOpen ? "" : ", abandoned"}${block.problem ? ", refused" : ""}`,
+      "aria-label": `Block ${block.height} `
+        + `of ${block.miner}${block.isInChain || block.isOpen ? "" : ", abandoned"}${block.problem ? ", refused" : ""}`,
     }, svg("rect", { x: x(block), y: y(place), width, height, rx: 5 }),
       svg("text", { x: x(block) + width / 2, y: y(place) + 18, "text-anchor": "middle" }, block.problem ? `${block.height} ×` : String(block.height)));
     drawing.append(box);
-    if (block.hash === growth?.paid?.hash) box.append(svg("text", { x: x(block) + width / 2, y: y(place) + height + 13, "text-anchor": "middle", class: "small" }, "payment"));
+    if (block.hash === growth?.paid?.hash)
+      box.append(svg("text",
+        { x: x(block) + width / 2, y: y(place) + height + 13, "text-anchor": "middle", class: "small" }, "payment"));
 
     // Blocks can be edited unless a lesson is about something else.
     if (lesson?.view) return;
-    for (const [name, value] of Object.entries({ tabindex: 0, role: "button", "aria-pressed": place === selected })) box.setAttribute(name, value);
+    for (const [name, value] of Object.entries({ tabindex: 0, role: "button", "aria-pressed": place === selected }))
+      box.setAttribute(name, value);
     box.addEventListener("click", () => select(place));
     box.addEventListener("keydown", event => {
       if (!["Enter", " "].includes(event.key)) return;
@@ -151,7 +159,8 @@ function draw() {
 
 // Adds the line from which blocks are final, two charts, and the names of the rows.
 function annotate(drawing, chain, x, bottom, hasBranches) {
-  const names = [["chain", 30], ["minutes", bottom + 70], ["hashes", bottom + 160], ...hasBranches ? [["abandoned", 30 + rowHeight]] : []];
+  const names = [["chain", 30], ["minutes", bottom + 70], ["hashes", bottom + 160],
+    ...hasBranches ? [["abandoned", 30 + rowHeight]] : []];
   const final = chain.at(-confirmations);
   if (final) {
     drawing.append(svg("line", { x1: x(final) + width + 7, x2: x(final) + width + 7, y1: 4, y2: bottom - 6, class: "final" }),
@@ -196,14 +205,20 @@ function select(place) {
     forge({ edited: place, text: text.value, mined: 0 });
   });
   const facts = [["Found", `by ${block.miner} after ${clock(block.found)}`], ["Hash", block.hash], ["Previous block", block.previous], ["Hash of its content", block.content]];
-  panel.replaceChildren(make("h2", {}, `Block ${block.height}`), neighbours(place),
-    ...lesson ? [] : [make("dl", { className: "known" }, ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]))]);
+  let shown = place;
+  for (let mined = 1; isEdited && mined < forgery.mined && childOf(shown) >= 0; mined++) shown = childOf(shown);
+  panel.replaceChildren(make("h2", {}, `Block ${block.height}`),
+    make("p", { className: "told-step" }, eventAt(shown, isEdited)), neighbours(shown),
+    ...lesson ? [] : [make("dl", { className: "known" },
+      ...facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]))]);
   if (block.problem) panel.append(make("p", { className: "cause" }, `Nodes refuse it. ${block.problem}`));
   panel.append(edit);
   if (forgery) {
     panel.append(make("p", {}, button(forgery.mined === 0 ? "Mine the edited block again" : "Mine the next block as well", () => forge({ ...forgery, mined: forgery.mined + 1 })),
       button("Undo", () => forge(null))),
-    make("p", { className: "note" }, (forgery.mined > 0 ? `${tree.hashes.toLocaleString("en")} attempts so far, for ${countOf(forgery.mined, "block")}. ` : "")
+    make("p", { className: "note" }, (forgery.mined > 0
+      ? `${tree.hashes.toLocaleString("en")} attempts so far, for ${countOf(forgery.mined, "block")}. `
+      : "")
       + "A fingerprint, or hash, proves work if it begins with enough zeros."));
   }
   panel.hidden = false;
@@ -211,17 +226,36 @@ function select(place) {
   panel.scrollIntoView({ block: "nearest" });
 }
 
+// The place of the block that follows one; -1 if none does.
+function childOf(place) {
+  const inChain = tree.blocks.findIndex(block => block.parent === place && block.isInChain);
+  return inChain >= 0 ? inChain : tree.blocks.findIndex(block => block.parent === place);
+}
+
+// What has just happened to a block, and what that means for the next one.
+function eventAt(place, isEdited) {
+  const [{ height }, next] = [tree.blocks[place], tree.blocks[childOf(place)]];
+  if (!isEdited) return "Each block holds the fingerprint of the block before it.";
+  const done = forgery.mined === 0
+    ? `You changed block ${height}, and so its fingerprint.`
+    : `You mined block ${height} again, and it has a new fingerprint.`;
+  return next ? `${done} Block ${next.height} still holds the old one.` : done;
+}
+
 // A block between the one before it and the one after it, each with the fingerprint that ties it to its neighbour.
 function neighbours(place) {
   const { blocks } = tree;
-  const children = blocks.filter(block => block.parent === place);
-  const three = [blocks[blocks[place].parent], blocks[place], children.find(block => block.isInChain) ?? children[0]].filter(Boolean);
-  const print = (name, hash, isRight) => [make("dt", {}, name), make("dd", { className: isRight ? "right" : "wrong" }, make("code", {}, hash.slice(0, 10)))];
+  const three = [blocks[blocks[place].parent], blocks[place], blocks[childOf(place)]].filter(Boolean);
+  const print = (name, hash, isRight) =>
+    [make("dt", {}, name), make("dd", { className: isRight ? "right" : "wrong" }, make("code", {}, hash.slice(0, 10)))];
   return make("div", { className: "neighbours" }, ...three.map((block, at) => {
     const [before, after] = [blocks[block.parent], three[at + 1]];
-    return make("div", { className: block === blocks[place] ? "chosen" : "" }, make("b", {}, `Block ${block.height}`), make("dl", {},
-      ...print("previous fingerprint", block.previous, !before || before.hash === block.previous),
-      make("dt", {}, "content"), make("dd", {}, blocks[forgery?.edited] === block ? forgery.text : `payments, found by ${block.miner}`),
+    const isTied = !before || before.hash === block.previous;
+    const className = `${block === blocks[place] ? "chosen" : ""} ${isTied ? "" : "torn"}`;
+    return make("div", { className }, make("b", {}, `Block ${block.height}`), make("dl", {},
+      ...print("previous fingerprint", block.previous, isTied),
+      make("dt", {}, "content"),
+      make("dd", {}, blocks[forgery?.edited] === block ? forgery.text : `payments, found by ${block.miner}`),
       ...print("own fingerprint", block.hash, !after || after.previous === block.hash)));
   }));
 }

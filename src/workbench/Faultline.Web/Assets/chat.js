@@ -1,7 +1,8 @@
 // The window of one user of a chat: the messages that this client has read or sent by a time of the run.
 import { make, moment } from "./page.js";
 
-// Simulated users write only numbers. Each stands for one of these. A line of the reader follows its number and a colon.
+// Simulated users write only numbers. Each stands for one of these.
+// A line of the reader follows its number and a colon.
 const remarks = ["Hello!", "Anybody there?", "Lunch at noon?", "Good idea.", "On my way.", "See you soon.", "The build is green.", "Thanks!", "Coffee?", "One moment.", "Done."];
 const shown = 5;
 
@@ -33,7 +34,8 @@ export class ChatWindow {
         const [writer, number] = text.split(".").map(Number);
         const typed = text.match(/^\d+: (.*)/)?.[1];
         return make("li", { className: typed ? "own typed" : author === user ? "own" : "", title: `Message ${text}` },
-          make("b", {}, author), ` ${typed ?? remarks[(4 * writer + number) % remarks.length]}`, make("small", {}, fateOf(line)));
+          make("b", {}, author), ` ${typed ?? remarks[(4 * writer + number) % remarks.length]}`,
+          make("small", {}, fateOf(line)));
       })));
   }
 }

@@ -7,7 +7,7 @@ import { Hearing } from "./hearing.js";
 import { Lanes } from "./lanes.js";
 import { Latencies } from "./latencies.js";
 import { did, found, lesson, prediction } from "./lesson.js";
-import { $, attempt, clock, fromLink, keepLink, make, speedText } from "./page.js";
+import { $, attempt, clock, fromLink, keepLink, make, speedText, span } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
 import { isRecorded, record } from "./recording.js";
@@ -132,7 +132,7 @@ async function open(next, { isMoved = false } = {}) {
   $("#cut-name").textContent = faultNames[unmoved.runs[0].faults[0]?.kind] ?? "Partition";
   if (!isMoved) cut.value = fault ? fault.end - fault.start : 0;
   const length = isMoved ? Number(cut.value) : fault ? fault.end - fault.start : 0;
-  $("#cut-text").value = length > 0 ? clock(length, 0) : "none";
+  $("#cut-text").value = length >= 120 ? span(length) : length > 0 ? clock(length, 0) : "none";
   Promise.all(sides.map(side => side.followed)).then(() => {
     if (!view || turn !== opened || !sides.every(side => side.answers)) return;
     view.open(sides.map(side => ({ ...side })));
@@ -145,7 +145,8 @@ async function open(next, { isMoved = false } = {}) {
 }
 
 function show(side, run, scenario) {
-  Object.assign(side, { run, player: Object.assign(new Player(run), { time: side.player?.time ?? 0 }), answers: null, lanes: null, chat: null, story: null });
+  Object.assign(side, { run, player: Object.assign(new Player(run), { time: side.player?.time ?? 0 }), answers: null,
+    lanes: null, chat: null, story: null });
   Object.assign(side.player, { speed: speed(), playing });
   side.element.querySelector(".chat").hidden = !isChat(run);
   side.stage = new Stage(side.element.querySelector(".small-stage"), run, { isPlain: Boolean(lesson) });
@@ -172,7 +173,9 @@ async function follow(side, run) {
       side.element.querySelector("thead th").textContent = side.lanes.cut ? "In the partition" : "Operations";
       const share = `${shareOf(answers)} answered within 1\u00a0s.`;
       if (lesson) teach(side, outcome);
-      result.replaceChildren(...lesson ? [make("p", {}, "In the whole run: ", plainVerdictOf(outcome), `, ${share}`)] : [
+      result.replaceChildren(...lesson
+        ? [make("p", {}, "In the whole run: ", plainVerdictOf(outcome), `, ${share}`)]
+        : [
         make("p", {}, verdictOf(run, outcome), ` ${share} Median latency ${outcome.median}.`),
         ...outcome.cause ? [make("p", { className: "cause" }, outcome.cause)] : []]);
       return count(side);
@@ -185,11 +188,14 @@ async function follow(side, run) {
 // Tells the events of one side, and gives the lesson the figures that its table has at the end.
 function teach(side, outcome) {
   const { element, run, answers, lanes } = side;
-  const events = [...faultEventsOf(run), ...view?.isQuiet ? [] : [...leaderEventsOf(run, outcome), ...crowdEventsOf(run, answers)]];
+  const events = [...faultEventsOf(run),
+    ...view?.isQuiet ? [] : [...leaderEventsOf(run, outcome), ...crowdEventsOf(run, answers)]];
   side.story = new Story(element.querySelector(".story"), [{ time: 0, text: "All is well." }, ...events], 2);
-  const total = kind => lanes.groups.reduce((sum, group) => sum + lanes.count(group, run.seconds)[kind], 0).toLocaleString("en");
+  const total = kind =>
+    lanes.groups.reduce((sum, group) => sum + lanes.count(group, run.seconds)[kind], 0).toLocaleString("en");
   const longest = longestOf(waitsOf(run, answers));
-  found(side === sides[0] ? "first" : "second", { none: total("none"), old: total("old"), longest: longest ? waitOf(run, longest) : "no noticeable time" });
+  found(side === sides[0] ? "first" : "second",
+    { none: total("none"), old: total("old"), longest: longest ? waitOf(run, longest) : "no noticeable time" });
 }
 
 function count({ lanes, element, player }) {
@@ -267,7 +273,8 @@ function frame(now) {
       lanes?.draw(player.time, stage.colours);
       if (!stage.isStale(player.time, player.part(), answers)) continue;
       const scene = player.scene();
-      stage.draw({ ...scene, pulses: answers ? pulsesOf(answers, player.time) : scene.pulses, cuts: cutsOf(run, player.time), liars: liarsOf(run, player.time) });
+      stage.draw({ ...scene, pulses: answers ? pulsesOf(answers, player.time) : scene.pulses,
+        cuts: cutsOf(run, player.time), liars: liarsOf(run, player.time) });
       chat?.draw(player.time);
       story?.draw(player.time);
       if (player !== sides[0].player) continue;

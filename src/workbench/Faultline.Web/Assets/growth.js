@@ -9,10 +9,13 @@ const speed = 480;
 export class Growth {
   // redraw is called when the blocks that exist have changed.
   constructor(element, sideOf, redraw) {
-    Object.assign(this, { sideOf, redraw, list: make("ol", { className: "story", ariaLive: "polite" }), payment: make("p", { className: "payment" }), clock: make("output") });
-    this.bar = make("input", { type: "range", id: "when", step: "any", ariaLabel: "Time in the run", oninput: () => this.play(false) });
+    Object.assign(this, { sideOf, redraw, list: make("ol", { className: "story", ariaLive: "polite" }),
+      payment: make("p", { className: "payment" }), clock: make("output") });
+    this.bar = make("input",
+      { type: "range", id: "when", step: "any", ariaLabel: "Time in the run", oninput: () => this.play(false) });
     this.button = Object.assign(button("Play", () => this.play(!this.isPlaying)), { className: "main" });
-    element.replaceChildren(this.list, this.payment, make("div", { className: "player" }, this.button, make("label", { className: "wide" }, this.bar), this.clock));
+    element.replaceChildren(this.list, this.payment,
+      make("div", { className: "player" }, this.button, make("label", { className: "wide" }, this.bar), this.clock));
   }
 
   open({ faults: [fault], seconds }, { blocks }) {
@@ -30,11 +33,15 @@ export class Growth {
       { time: 0, text: "All ten miners extend one chain." },
       ...fault ? [
         { time: start, text: "n1, n2 and n3 are cut off from the other seven." },
-        ...[...first, ...second].map(block => ({ time: block.found, text: `The ${who(block)} find block ${block.height}.` })),
+        ...[...first, ...second]
+          .map(block => ({ time: block.found, text: `The ${who(block)} find block ${block.height}.` })),
         { time: end, text: "The network is whole again." },
-        { time: this.settled, tag: "joined", isWrong: lost.length > 0, text: `All follow the longer chain, and drop ${countOf(lost.length, "block")}.` }] : [],
+        { time: this.settled, tag: "joined", isWrong: lost.length > 0,
+          text: `All follow the longer chain, and drop ${countOf(lost.length, "block")}.` }] : [],
     ], 3);
-    if (fault) found("", { "first.blocks": countOf(first.length, "block"), "second.blocks": second.length, abandoned: countOf(lost.length, "block") });
+    if (fault)
+      found("", { "first.blocks": countOf(first.length, "block"), "second.blocks": second.length,
+        abandoned: countOf(lost.length, "block") });
     Object.assign(this.bar, { min: start - 1200, max: Math.min(seconds, this.settled + 1800) });
     [this.bar.value, this.blocks, this.drawn] = [this.bar.min, blocks, null];
     this.play(false);
@@ -44,7 +51,9 @@ export class Growth {
   get time() { return Number(this.bar.value); }
 
   // A block as nodes see it now: none if it is not found yet.
-  now(block) { return block.found > this.time ? null : block.isInChain ? block : { ...block, isOpen: this.time < this.settled }; }
+  now(block) {
+    return block.found > this.time ? null : block.isInChain ? block : { ...block, isOpen: this.time < this.settled };
+  }
 
   play(plays) {
     cancelAnimationFrame(this.frame);
@@ -71,7 +80,9 @@ export class Growth {
     const confirmations = this.branch.filter(block => block.height >= paid.height && block.found <= time).length;
     const isGone = paid && !paid.isInChain && time >= this.settled;
     const words = confirmations === 0 ? "" : `Block ${paid.height} pays ${paid.miner} for finding it. `
-      + (isGone ? "That block is dropped: the payment is gone." : `The payment stands, ${countOf(confirmations, "block")} deep${paid.isInChain && time >= this.settled ? " or more" : ""}.`);
+      + (isGone ? "That block is dropped: the payment is gone."
+        : `The payment stands, ${countOf(confirmations, "block")} `
+        + `deep${paid.isInChain && time >= this.settled ? " or more" : ""}.`);
     show(this.payment, words, () => [make("span", { className: isGone ? "wrong" : "right" }, words)]);
     const drawn = `${this.blocks.filter(block => block.found <= time).length} ${time >= this.settled}`;
     if (drawn !== this.drawn) this.redraw();

@@ -1,4 +1,5 @@
-// Leads through the run of a lesson: tells its events, shows the lesson's own picture, and finds the figures of its answer.
+// Leads through the run of a lesson: tells its events, shows the lesson's own picture,
+// and finds the figures of its answer.
 import { answersOf, isSafe, pulsesOf } from "./answers.js";
 import { Ids } from "./bits.js";
 import { Leases } from "./leases.js";
@@ -6,10 +7,13 @@ import { did, found, lesson } from "./lesson.js";
 import { Loss } from "./loss.js";
 import { Majority } from "./majority.js";
 import { $, span } from "./page.js";
-import { Story, crowdEventsOf, failureEventOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf } from "./story.js";
+import {
+  Story, crowdEventsOf, failureEventOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf,
+} from "./story.js";
 import { Votes } from "./votes.js";
 
-// A view is made with its element and the run. Its draw(scene) may give more for the stage, and its events replace those of clients.
+// A view is made with its element and the run. Its draw(scene) may give more for the stage,
+// and its events replace those of clients.
 const views = { ids: Ids, leases: Leases, loss: Loss, majority: Majority, votes: Votes };
 
 // What a lesson is told about each action: the system and its options.
@@ -60,7 +64,8 @@ export class Guide {
       if (tag) did(...about(run), tag, isSafe(outcome) ? "safe" : "");
       if (isWrong) did(...about(run), "wrong");
     }
-    const told = { ...scene, pulses: pulsesOf(answers, scene.time), says: this.isListed ? this.says(scene.time) : null };
+    const told = { ...scene, pulses: pulsesOf(answers, scene.time),
+      says: this.isListed ? this.says(scene.time) : null };
     return { ...told, ...this.view?.draw(told) };
   }
 
@@ -71,9 +76,11 @@ export class Guide {
       if (asked > time) break;
       if (!what || says.get(client)?.isOpen) continue;
       const isOpen = ended > time + 1e-6;
-      const [asking, answered] = { read: ["reads", `read "${value}"`], list: ["lists", `${value} missing`] }[what] ?? [`writes "${value}"`, `wrote "${value}"`];
+      const [asking, answered] = { read: ["reads", `read "${value}"`], list: ["lists", `${value} missing`] }[what]
+        ?? [`writes "${value}"`, `wrote "${value}"`];
       const text = isOpen ? `${asking} ...` : isAnswered ? answered : "no answer";
-      if (!isOpen || asked < time - 0.05 || !says.has(client)) says.set(client, { text, isOpen, isWrong: !isOpen && kind === "old" });
+      if (!isOpen || asked < time - 0.05 || !says.has(client))
+        says.set(client, { text, isOpen, isWrong: !isOpen && kind === "old" });
     }
     return says;
   }

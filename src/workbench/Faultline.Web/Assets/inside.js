@@ -6,8 +6,10 @@ const shortState = 25;
 // facts is a sentence about the host, and inside is what the server knows of it.
 export function showInside(panel, run, host, facts, inside) {
   if (run.hasPrograms) {
-    const output = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `Output of ${host}` }, inside.state.join("\n") || "None yet.");
-    panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, facts), ...lastEvent(inside), make("h3", {}, "Output"), output);
+    const output = make("pre", { className: "told state", tabIndex: 0, ariaLabel: `Output of ${host}` },
+      inside.state.join("\n") || "None yet.");
+    panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, facts), ...lastEvent(inside),
+      make("h3", {}, "Output"), output);
     output.scrollTop = output.scrollHeight;
     return;
   }
@@ -18,14 +20,18 @@ export function showInside(panel, run, host, facts, inside) {
     ...lines.map(([line, isNew]) => isNew ? make("mark", {}, `${line}\n`) : `${line}\n`),
     ["", "Disk", ...inside.disk, "", "Pending", ...inside.pending].join("\n"));
   panel.replaceChildren(make("h2", { id: "host-title" }, host), make("p", {}, facts),
-    make("dl", { className: "known" }, ...inside.facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])),
+    make("dl", { className: "known" },
+      ...inside.facts.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)])),
     ...lastEvent(inside),
     make("details", { open: lines.length <= shortState }, make("summary", {}, "All fields"),
-      ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"), make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
+      ...changed.length > 0 && lines.length > shortState ? [make("p", { className: "note" }, "It changed:"),
+        make("pre", { className: "told" }, changed.slice(0, 8).join("\n"))] : [],
       fields));
 }
 
-const lastEvent = ({ last }) => last ? [make("p", { className: "note" }, `Last event, at ${clock(last.time, 6)}: ${last.lines.join("; ")}.`)] : [];
+const lastEvent = ({ last }) => last
+  ? [make("p", { className: "note" }, `Last event, at ${clock(last.time, 6)}: ${last.lines.join("; ")}.`)]
+  : [];
 
 // The lines of a state by the names above them: each level is indented by two spaces.
 function valuesOf(lines) {

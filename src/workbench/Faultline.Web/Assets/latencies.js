@@ -8,9 +8,12 @@ const placeOf = seconds => `${Math.max(0, Math.min(100, 100 * Math.log10(seconds
 // A node of a block chain answers reads at once, from old blocks. They would flatter it.
 function measure(all, time) {
   const answers = all.filter(({ what }) => what !== "read");
-  const waits = answers.filter(one => one.isAnswered && one.ended <= time).map(one => one.ended - one.asked).sort((one, other) => one - other);
-  const longest = Math.max(0, ...answers.filter(one => one.asked <= time).map(one => Math.min(one.ended, time) - one.asked));
-  return { median: waits[Math.floor(waits.length / 2)], longest, count: waits.length, given: answers.filter(one => !one.isAnswered && one.ended <= time).length };
+  const waits = answers.filter(one => one.isAnswered && one.ended <= time).map(one => one.ended - one.asked)
+    .sort((one, other) => one - other);
+  const longest = Math.max(0,
+    ...answers.filter(one => one.asked <= time).map(one => Math.min(one.ended, time) - one.asked));
+  return { median: waits[Math.floor(waits.length / 2)], longest, count: waits.length,
+    given: answers.filter(one => !one.isAnswered && one.ended <= time).length };
 }
 
 const ratioOf = ([one, other]) => Number((other.median / one.median).toPrecision(2)).toLocaleString("en");
@@ -24,18 +27,24 @@ export class Latencies {
   open(sides) {
     this.sides = sides;
     const all = sides.map(({ run, answers }) => measure(answers, run.seconds));
-    if (all.every(({ count }) => count > 0)) found("", { "first.median": span(all[0].median), "second.median": span(all[1].median), ratio: ratioOf(all) });
+    if (all.every(({ count }) => count > 0))
+      found("", { "first.median": span(all[0].median), "second.median": span(all[1].median), ratio: ratioOf(all) });
   }
 
   draw(time) {
     const all = this.sides.map(({ answers }) => measure(answers, time));
-    const notes = all.map(({ count, longest, given }) => `${count} confirmed${given > 0 ? `, ${given} given up` : ""}. Longest wait: ${span(longest)}.`);
+    const notes = all.map(({ count, longest, given }) =>
+      `${count} confirmed${given > 0 ? `, ${given} given up` : ""}. Longest wait: ${span(longest)}.`);
     show(this.element, `${notes} ${all.map(({ median }) => median)}`, () => [
       make("h2", {}, "The typical time until a write is confirmed"),
       make("div", { className: "halves times" }, ...all.map(({ median }, place) => make("div", {},
-        make("p", {}, lesson.titles[place]), make("strong", {}, median ? span(median) : "waiting"), make("p", { className: "note" }, notes[place])))),
-      ...all.map(({ median }, place) => make("div", { className: `meter side-${place}` }, make("i", { style: `width: ${median ? placeOf(median) : 0}` }))),
-      make("p", { className: "scale" }, ...marks.map(([seconds, words]) => make("span", { style: `left: ${placeOf(seconds)}` }, words))),
-      make("p", { className: "ratio" }, all.every(({ median }) => median) ? `The block chain takes ${ratioOf(all)} times as long.` : "")]);
+        make("p", {}, lesson.titles[place]), make("strong", {}, median ? span(median) : "waiting"),
+        make("p", { className: "note" }, notes[place])))),
+      ...all.map(({ median }, place) => make("div", { className: `meter side-${place}` },
+        make("i", { style: `width: ${median ? placeOf(median) : 0}` }))),
+      make("p", { className: "scale" },
+        ...marks.map(([seconds, words]) => make("span", { style: `left: ${placeOf(seconds)}` }, words))),
+      make("p", { className: "ratio" },
+        all.every(({ median }) => median) ? `The block chain takes ${ratioOf(all)} times as long.` : "")]);
   }
 }

@@ -25,21 +25,24 @@ export class Leases {
       ...over ? [{ time: over.time, text: `By the clock of ${run.nodes[holder]}, its lease ends.` }] : [],
       ...double.slice(0, 1).map(({ time }) => ({ time, text: "Two nodes believe that they hold the lease." })),
     ];
-    if (over) found(run.faults.some(({ drift }) => drift) ? "slow" : "right", { lease: span(over.time - cut), overlap: span(double.length * step) });
+    if (over) found(run.faults.some(({ drift }) => drift) ? "slow" : "right",
+      { lease: span(over.time - cut), overlap: span(double.length * step) });
   }
 
   draw({ time }) {
     const { element, run, samples, full } = this;
     const passed = samples.filter(sample => sample.time <= time);
     const band = place => {
-      const colours = passed.map(sample => !(sample.left[place] > 0) ? "transparent" : isDouble(sample) ? "var(--broken)" : "var(--held)");
+      const colours = passed.map(sample => !(sample.left[place] > 0) ? "transparent"
+        : isDouble(sample) ? "var(--broken)" : "var(--held)");
       const stops = [...colours, "transparent"].flatMap((colour, at) => colour === colours[at - 1] ? []
         : [colours[at - 1] ?? colour, colour].map(one => `${one} ${100 * at / samples.length}%`));
       return make("i", { style: `background-image: linear-gradient(90deg, ${stops})` });
     };
     show(element, `${run.run} ${passed.length}`, () => [
       make("p", { className: "note" }, "Who believes that it holds the lease. Red: two at once."),
-      make("div", { className: "bands" }, ...run.nodes.flatMap((node, place) => [make("span", {}, node), band(place)]))]);
+      make("div", { className: "bands" },
+        ...run.nodes.flatMap((node, place) => [make("span", {}, node), band(place)]))]);
     const now = time <= samples.at(-1).time ? passed.at(-1) : null;
     return { leases: new Map(run.nodes.map((node, place) => [node, (now?.left[place] ?? 0) / full])) };
   }

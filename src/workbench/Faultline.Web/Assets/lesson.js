@@ -1,4 +1,5 @@
-// The lesson beside a stage: waits for the reader's prediction, ticks off each step, and puts the figures of the runs into its answer.
+// The lesson beside a stage: waits for the reader's prediction, ticks off each step,
+// and puts the figures of the runs into its answer.
 import { make, show } from "./page.js";
 import { recorder, saved } from "./recording.js";
 import { saveButton } from "./save.js";
@@ -7,7 +8,8 @@ const panel = document.querySelector("#lesson");
 const key = `lesson ${panel?.dataset.lesson}`;
 
 // What the lesson asks of its page; null on a page without one.
-export const lesson = panel && { view: panel.dataset.view, controls: panel.dataset.controls.split("|"), titles: panel.dataset.titles.split("|") };
+export const lesson = panel && { view: panel.dataset.view, controls: panel.dataset.controls.split("|"),
+  titles: panel.dataset.titles.split("|") };
 
 // A lesson can lead over several pages, so what was done is kept while the window is open. A hidden copy keeps nothing.
 const state = { reply: "", ticks: [], figures: {}, ...recorder ? {} : JSON.parse(sessionStorage.getItem(key) ?? "{}") };
@@ -45,7 +47,8 @@ function update() {
   });
   for (const sentence of panel.querySelectorAll("[data-says]")) {
     const parts = sentence.dataset.says.split(/[{}]/).map((part, place) => place % 2 ? state.figures[part] : part);
-    show(sentence, parts.join("|"), () => parts.includes(undefined) ? [] : [...parts.map((part, place) => place % 2 ? make("b", {}, part) : part), " "]);
+    show(sentence, parts.join("|"), () => parts.includes(undefined) ? []
+      : [...parts.map((part, place) => place % 2 ? make("b", {}, part) : part), " "]);
   }
   if (!recorder) sessionStorage.setItem(key, JSON.stringify(state));
   if (state.reply) resolve();
@@ -65,7 +68,8 @@ if (panel) {
     update();
   });
   for (const control of document.querySelectorAll("[data-control]")) {
-    if (control.dataset.control && lesson.controls.includes(control.dataset.control)) control.removeAttribute("data-control");
+    if (control.dataset.control && lesson.controls.includes(control.dataset.control))
+      control.removeAttribute("data-control");
   }
   for (const place of panel.querySelectorAll(".places a")) if (place.href === location.href) place.ariaCurrent = "page";
   for (const choice of panel.querySelectorAll("[data-reply]")) choice.disabled = false;

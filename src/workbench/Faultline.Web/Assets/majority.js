@@ -13,7 +13,8 @@ export class Majority {
     const { element, nodes } = this;
     const [up, needed] = [nodes.filter(node => hosts.get(node)?.up).length, Math.floor(nodes.length / 2) + 1];
     show(element, up, () => [make("p", { className: `majority ${up < needed ? "wrong" : "right"}` },
-      make("span", { ariaHidden: "true" }, ...nodes.map((_, place) => make("i", { className: `${place < up ? "up" : ""} ${place === needed ? "spare" : ""}` }))),
+      make("span", { ariaHidden: "true" }, ...nodes.map((_, place) =>
+        make("i", { className: `${place < up ? "up" : ""} ${place === needed ? "spare" : ""}` }))),
       `${up} of ${nodes.length} up, ${needed} needed${up < needed ? ": no majority" : ""}`)]);
   }
 }

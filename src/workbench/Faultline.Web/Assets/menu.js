@@ -30,7 +30,8 @@ const faultsOfNode = [
 ];
 
 // Programs cannot be made to lie, and only their clients have a node of their own.
-const isOffered = (words, run) => words !== (run.hasPrograms ? "Lie" : "Cut off with its client") && (!lesson || lesson.controls.includes(words));
+const isOffered = (words, run) => words !== (run.hasPrograms ? "Lie" : "Cut off with its client")
+  && (!lesson || lesson.controls.includes(words));
 
 const faultsOfLink = [
   ["Cut", (from, to) => ({ kind: "partial-partition", cuts: [`${from}|${to}`] })],
@@ -73,8 +74,11 @@ export class Menu {
     const faults = run.nodes.includes(host) ? faultsOfNode.filter(([words]) => isOffered(words, run)) : [];
     const other = make("select", {}, ...run.nodes.concat(run.clients.slice(0, 12)).filter(one => one !== host).map(one => make("option", {}, one)));
     this.open(host, place, [
-      make("p", {}, ...this.ends(run, time, host), ...faults.map(([words, fault, title]) => this.does(words, () => this.inject(fault(host, run, time)), title))),
-      ...other.length > 0 && !lesson ? [make("p", {}, make("label", {}, "Link to ", other), " ", ...this.linkFaults(host, () => other.value))] : [],
+      make("p", {}, ...this.ends(run, time, host),
+        ...faults.map(([words, fault, title]) => this.does(words, () => this.inject(fault(host, run, time)), title))),
+      ...other.length > 0 && !lesson
+        ? [make("p", {}, make("label", {}, "Link to ", other), " ", ...this.linkFaults(host, () => other.value))]
+        : [],
     ]);
   }
 

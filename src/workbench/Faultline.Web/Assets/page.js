@@ -28,7 +28,8 @@ export const countOf = (count, noun) => `${count.toLocaleString("en")} ${noun}${
 
 // A length of time in a sentence.
 export function span(seconds) {
-  const [size, unit] = seconds >= 7200 ? [3600, "h"] : seconds >= 120 ? [60, "min"] : seconds >= 0.1 || seconds === 0 ? [1, "s"] : [0.001, "ms"];
+  const [size, unit] = seconds >= 7200 ? [3600, "h"] : seconds >= 120 ? [60, "min"]
+    : seconds >= 0.1 || seconds === 0 ? [1, "s"] : [0.001, "ms"];
   return `${seconds / size >= 100 ? Math.round(seconds / size) : Number((seconds / size).toPrecision(2))}\u00a0${unit}`;
 }
 

@@ -76,7 +76,8 @@ function show(place) {
   $("#disagreement").hidden = !step.problem;
   $("#disagreement").textContent = step.problem ?? "";
   if (step.problem) did("broken");
-  if (at > 0 && at + 1 === round.steps.length && new Set(actions.proposals.map(one => one.node)).size > 1 && !actions.ignoresAccepted) {
+  if (at > 0 && at + 1 === round.steps.length && new Set(actions.proposals.map(one => one.node)).size > 1
+    && !actions.ignoresAccepted) {
     const chosen = new Set(step.acceptors.map(acceptor => acceptor.chosen));
     const rival = actions.proposals.map(one => `n${one.node}`).findLast(node => !chosen.has(wishes[node]));
     if (chosen.size === 1 && !chosen.has(null)) found("", { rival, wish: wishes[rival], chosen: [...chosen][0] });
@@ -98,13 +99,17 @@ function show(place) {
 
 // ---- the drawing: a line for each node, a column for each step, an arrow for each message
 
-const [column, row, top] = [66, 84, 42];
+const [row, top, labelWidth] = [84, 70, 58];
 
 function draw() {
-  const width = Math.max(column * (at + 1.4), $("#drawing").clientWidth);
-  const [x, y] = [step => 14 + column * step, node => top + row * (node - 1)];
+  // The columns shrink, so that the whole round stays in view.
+  const room = $("#drawing").clientWidth;
+  const column = Math.max(11, Math.min(66, Math.floor((room - 44) / (at + 1))));
+  const width = Math.max(column * (at + 1) + 44, room);
+  const [x, y] = [step => 28 + column * step, node => top + row * (node - 1)];
   const drawing = svg("svg", { width, height: top + 2 * row + 42, role: "presentation" });
   for (const node of [1, 2, 3]) drawing.append(svg("line", { x1: 0, x2: width, y1: y(node), y2: y(node), class: "life" }));
+  drawing.append(...bands(x, y, width), ...choices(x, width));
   for (const { from, to, name, text, sent, arrived, isLost } of round.messages) {
     if (sent > at) break;
     const isHere = arrived !== null && arrived <= at;
@@ -119,21 +124,65 @@ function draw() {
     line.append(svg("title", {}, `n${from} to n${to}: ${text}`));
     drawing.append(line);
     if (isLost) drawing.append(svg("text", { x: x2 - 5, y: y2 + 6, class: "lost" }, "×"));
-    else drawing.append(svg("path", { d: "M0,0 l-10,-4 v8 z", transform: `translate(${x2},${y2}) rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`, class: `head way-${kinds.indexOf(name)}` }));
+    else drawing.append(svg("path", { d: "M0,0 l-10,-4 v8 z",
+      transform: `translate(${x2},${y2}) rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`,
+      class: `head way-${kinds.indexOf(name)}` }));
   }
   round.steps.slice(1, at + 1).forEach(({ node }, place) =>
-    drawing.append(svg("circle", { cx: x(place + 1), cy: y(Number(node.slice(1))), r: place + 1 === at ? 8 : 5, class: "done" })));
+    drawing.append(svg("circle", { cx: x(place + 1), cy: y(Number(node.slice(1))), r: place + 1 === at ? 7 : 4, class: "done" })));
 
-  // Each step is labelled with what it sends, and with the value in that, or else the ballot.
-  for (const [sent, messages] of Map.groupBy(round.messages.filter(one => one.sent <= at), one => one.sent)) {
+  drawing.append(...labels(x, y));
+  $("#drawing").replaceChildren(drawing);
+  $("#drawing").scrollLeft = width;
+}
+
+// The line of a node has the colour of the value that it has accepted.
+function bands(x, y, width) {
+  return round.steps.slice(0, at + 1).flatMap(({ acceptors }, step) => acceptors.flatMap(({ value }, index) => {
+    const [x1, x2, y1] = [x(step), step === at ? width : x(step + 1), y(index + 1)];
+    return value ? [svg("line", { x1, x2, y1, y2: y1, class: `band day-${value}` })] : [];
+  }));
+}
+
+// A value is chosen in the first step by which two of the three nodes have accepted it in one ballot.
+function choices(x, width) {
+  const [voters, chosen] = [new Map(), new Map()];
+  round.steps.slice(0, at + 1).forEach(({ acceptors }, step) => acceptors.forEach(({ value, ballot }, node) => {
+    if (!value) return;
+    voters.set(ballot, new Set(voters.get(ballot)).add(node));
+    if (voters.get(ballot).size > 1 && !chosen.has(value)) chosen.set(value, x(step));
+  }));
+  return [...chosen].flatMap(([value, left], place) => {
+    const where = { x: Math.max(70, Math.min(left, width - 70)), y: place % 2 ? 29 : 14 };
+    return [
+      svg("line", { x1: left, x2: left, y1: where.y + 4, y2: top + 2 * row + 10, class: `choice day-${value}` }),
+      svg("text", { ...where, class: `label choice day-${value}` }, `${value} is chosen`),
+    ];
+  });
+}
+
+// A step is labelled with what it sends, and with the value in that, or else the ballot.
+// Where labels would cover each other, those that bring a value to a proposer or from it come first.
+function labels(x, y) {
+  const sending = Map.groupBy(round.messages.filter(one => one.sent <= at), one => one.sent);
+  const all = [...sending].map(([sent, messages]) => {
     const { from, text } = messages.find(one => one.name === "Accept") ?? messages[0];
     const [name, ballot] = text.split(/,? /);
     const value = Object.values(wishes).find(wish => text.includes(wish));
-    const label = (words, down, style) => svg("text", { x: x(sent), y: y(from) + down + (from === 3 ? 22 : -26), class: `label ${style}` }, words);
-    drawing.append(label(name, 0, ""), label(value ?? ballot, 13, value ? "value" : ""));
+    const rank = name === "Accept" ? 0 : name === "Promise" && value ? 1 : 2;
+    return { left: x(sent), from, name, ballot, value, rank };
+  });
+  const kept = [];
+  for (const one of all.sort((first, second) => first.rank - second.rank)) {
+    if (!kept.some(other => other.from === one.from && Math.abs(other.left - one.left) < labelWidth)) kept.push(one);
   }
-  $("#drawing").replaceChildren(drawing);
-  $("#drawing").scrollLeft = width;
+  return kept.flatMap(({ left, from, name, ballot, value }) => {
+    const above = y(from) + (from === 3 ? 22 : -26);
+    return [
+      svg("text", { x: left, y: above, class: "label" }, name),
+      svg("text", { x: left, y: above + 13, class: `label ${value ? "value" : ""}` }, value ?? ballot),
+    ];
+  });
 }
 
 // ---- buttons

@@ -154,7 +154,9 @@ function openMenu(host) {
   if (lesson && (isAsking() || !lesson.controls.includes("hosts") || !run.nodes.includes(host))) return;
 
   // A fault at the very end would show nothing: a slow reader continues just after the last change.
-  if (lesson && player.time > player.end - 2) go(Math.max(opening, ...run.faults.flatMap(({ start, end }) => [start + 1, end + 1]).filter(time => time < player.end - 2)));
+  if (lesson && player.time > player.end - 2)
+    go(Math.max(opening,
+      ...run.faults.flatMap(({ start, end }) => [start + 1, end + 1]).filter(time => time < player.end - 2)));
   select(host);
   if (!saved) menu.openHost(host, run, player.time, stage.places.get(host));
 }
@@ -191,7 +193,9 @@ function factsOf(host) {
 function listFaults() {
   $("#faults").replaceChildren(...run.faults.map((fault, place) => {
     const effect = outcome?.faults[place]?.effect;
-    return make("li", {}, `${fault.kind}${fault.liars.length > 0 ? " (a lie)" : ""}: ${fault.where}, ${moment(fault.start)} to ${moment(fault.end)}${effect ? ` (${effect})` : ""} `,
+    return make("li", {},
+      `${fault.kind}${fault.liars.length > 0 ? " (a lie)" : ""}: ${fault.where}, ${moment(fault.start)} `
+      + `to ${moment(fault.end)}${effect ? ` (${effect})` : ""} `,
       live(button("End now", () => heal(place), "End this fault at the current time"),
         button("Remove", () => change(faults => faults.splice(place, 1)), "Run as if this fault had never been")));
   }));
@@ -234,7 +238,8 @@ async function watchOutcome(name) {
   }
   const { violation } = outcome;
   const isFailure = violation !== undefined && violation !== null;
-  headline(verdictOf(run, outcome), `: ${isHeldSoFar(run, outcome) ? "End the fault to see whether clients recover." : outcome.meaning} `,
+  headline(verdictOf(run, outcome),
+    `: ${isHeldSoFar(run, outcome) ? "End the fault to see whether clients recover." : outcome.meaning} `,
     ...isFailure ? [button(`Go to ${moment(violation)}`, () => go(Math.max(0, violation - 0.005)), "Go to the violation")] : [],
     ...isFailure && !run.hasScript ? [button("Why?", explainFailure, "Find the smallest run that still fails, and show all its messages")] : []);
   const percent = Math.floor(outcome.availability * 10000) / 100;
@@ -268,7 +273,8 @@ async function teach(result, settled) {
   [outcome, guide] = [result, begin()];
   const { time } = guide.wrong ?? {};
   player.stopAt = time ?? null;
-  headline("In the whole run: ", plainVerdictOf(outcome), ...guide.wrong ? [" ", button("Go to the first", () => go(time))] : []);
+  headline("In the whole run: ", plainVerdictOf(outcome),
+    ...guide.wrong ? [" ", button("Go to the first", () => go(time))] : []);
   settled.resolve();
 }
 
@@ -542,10 +548,12 @@ function draw(now) {
   }
   if (player && stage.isStale(player.time, player.playing, player.part(), outcome, selected, drag?.to)) {
     const scene = player.scene();
-    stage.draw({ ...guide?.draw(scene) ?? scene, cuts: cutsOf(run, player.time), clocks: clocksOf(run, player.time), liars: liarsOf(run, player.time), selected, link: drag });
+    stage.draw({ ...guide?.draw(scene) ?? scene, cuts: cutsOf(run, player.time), clocks: clocksOf(run, player.time),
+      liars: liarsOf(run, player.time), selected, link: drag });
     $("#stalled").hidden = !lacksMajority(stage.scene);
     drawTimeline(bar, { run, outcome, time: player.time, colours: stage.colours, isPlain: stage.isPlain });
-    $("#time").value = lesson ? `${clock(player.time, 1)} of ${clock(player.end, 0)}` : `${clock(player.time)} of ${clock(player.end)}`;
+    $("#time").value = lesson ? `${clock(player.time, 1)} of ${clock(player.end, 0)}`
+      : `${clock(player.time)} of ${clock(player.end)}`;
     bar.ariaValueNow = (player.time / player.end).toFixed(3);
     bar.ariaValueText = clock(player.time);
     const label = player.playing ? "Pause" : "Play";
@@ -575,7 +583,9 @@ await attempt(async () => {
   await open(scenario, { at: opening });
 
   // Real programs are slow to run again, so a lesson leaves time to break them at the right moment.
-  prediction.then(() => { player.playing = player.time < player.end && !(lesson && run.hasPrograms && run.faults.length === 0); });
+  prediction.then(() => {
+    player.playing = player.time < player.end && !(lesson && run.hasPrograms && run.faults.length === 0);
+  });
   if (given?.build && given.build !== run.build)
     remark(`This link was made with version ${given.build}. This is another one, so the run can take another course.`);
 });

@@ -63,7 +63,8 @@ async function pageAt(place, modules) {
 async function addModule(name, modules) {
   if (name in modules) return;
   const needed = [];
-  modules[name] = (await textAt(`/assets/${name}`)).replace(/^(import .* from )"\.\/(.+)";$/gm, (_, start, other) => `${start}"${needed[needed.push(other) - 1]}";`);
+  modules[name] = (await textAt(`/assets/${name}`)).replace(/^(import [^;]* from )"\.\/(.+)";$/gm,
+    (_, start, other) => `${start}"${needed[needed.push(other) - 1]}";`);
   for (const other of needed) await addModule(other, modules);
 }
 

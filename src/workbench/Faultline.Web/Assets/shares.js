@@ -13,11 +13,17 @@ export function showShares(element, { nodes, scenario }, { blocks }) {
   const first = scenario.options["first-share"] / 10;
   const number = value => value.toLocaleString("en");
   const bar = (title, counts, unit = "") => [make("b", {}, title), make("div", {},
-    make("div", { className: "split" }, ...counts.flatMap((count, owner) => count > 0 ? [make("i", { className: `owner-${owner}`, style: `flex-grow: ${count}` })] : [])),
-    make("p", { className: "legend" }, ...counts.map((count, owner) => make("span", { className: `owner owner-${owner}` }, `${owners[owner]}: ${number(count)}${unit}`))))];
+    make("div", { className: "split" }, ...counts.flatMap((count, owner) => count > 0
+      ? [make("i", { className: `owner-${owner}`, style: `flex-grow: ${count}` })]
+      : [])),
+    make("p", { className: "legend" }, ...counts.map((count, owner) =>
+      make("span", { className: `owner owner-${owner}` }, `${owners[owner]}: ${number(count)}${unit}`))))];
   element.replaceChildren(
-    make("p", { className: "names", role: "img", ariaLabel: `${number(nodes.length)} names` }, ...nodes.map(name => make("i", { className: `owner-${ownerOf(name)}` }))),
-    make("div", { className: "shares" }, ...bar("Names", names), ...bar("Computing power", [first, 100 - first, 0], "%"), ...bar("Blocks found", mined)));
-  if (names[2] > 0) found("stranger", { names: `${number(names[2])} of ${number(nodes.length)}`, blocks: `${mined[2]} of ${blocks.length}` });
+    make("p", { className: "names", role: "img", ariaLabel: `${number(nodes.length)} names` },
+      ...nodes.map(name => make("i", { className: `owner-${ownerOf(name)}` }))),
+    make("div", { className: "shares" }, ...bar("Names", names),
+      ...bar("Computing power", [first, 100 - first, 0], "%"), ...bar("Blocks found", mined)));
+  if (names[2] > 0) found("stranger",
+    { names: `${number(names[2])} of ${number(nodes.length)}`, blocks: `${mined[2]} of ${blocks.length}` });
   if (first > 10) found("n1", { power: `${first}%`, blocks: `${mined[0]} of ${blocks.length}` });
 }

@@ -34,8 +34,10 @@ export class Stage {
     canvas.height = Math.round(this.height * scale);
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
     Object.assign(this, arrange(cast, this.width, this.height, this.isPlain ? 1.7 : undefined));
-    this.radius = Math.max(7, Math.min(24, this.isPlain ? this.height / 11 : 24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
-    this.clientRadius = Math.max(3, Math.min(this.isPlain ? Math.max(8, Math.min(12, this.height / 19)) : 9, this.room * 4.2 / Math.max(cast.clients.length, 8)));
+    this.radius = Math.max(7,
+      Math.min(24, this.isPlain ? this.height / 11 : 24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
+    this.clientRadius = Math.max(3, Math.min(this.isPlain ? Math.max(8, Math.min(12, this.height / 19)) : 9,
+      this.room * 4.2 / Math.max(cast.clients.length, 8)));
   }
 
   // The host at a point, if any.
@@ -67,13 +69,15 @@ export class Stage {
 
   // Whether it must be drawn, given all that its scene depends on. A stage that stands still costs nothing.
   isStale(...causes) {
-    if (this.canvas.clientWidth > 0 && (this.canvas.clientWidth !== this.width || this.canvas.clientHeight !== this.height)) this.fit();
+    if (this.canvas.clientWidth > 0
+      && (this.canvas.clientWidth !== this.width || this.canvas.clientHeight !== this.height)) this.fit();
     const isSame = this.drawn?.every((cause, place) => cause === causes[place]);
     this.drawn = causes;
     return !isSame;
   }
 
-  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, liars, leases, says, selected, link }
+  // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, liars, leases, says,
+  // selected, link }
   draw(scene) {
     this.scene = scene;
     const { context: pen, colours, cast } = this;
@@ -139,8 +143,10 @@ export class Stage {
     const labels = [];
 
     // A name is left out where it would cover a host, the words above one, or another name.
-    const isFree = (x, y, width) => !labels.some(([left, top, size]) => Math.abs(top - y) < 12 && x < left + size && left < x + width)
-      && ![...places.values()].some(([left, top]) => Math.abs(top - y - 8) < this.radius + 20 && x < left + this.radius && left - this.radius < x + width);
+    const isFree = (x, y, width) =>
+      !labels.some(([left, top, size]) => Math.abs(top - y) < 12 && x < left + size && left < x + width)
+      && ![...places.values()].some(([left, top]) => Math.abs(top - y - 8) < this.radius + 20 && x < left + this.radius
+        && left - this.radius < x + width);
     for (const [sent, arrived, from, to, name, isLost] of messages) {
       if (sent > time) break;
       const end = arrived < 0 ? sent + 1 : arrived;
@@ -177,7 +183,8 @@ export class Stage {
     pen.fill();
     pen.globalAlpha = 1;
     if (selected === host) this.ring(x, y, this.clientRadius + 4);
-    if (this.clientRadius >= 8) this.text(host, x, y + 3, pulse === "none" || pulse === "unknown" ? "#000" : colours[pulse ? "--ground" : "--muted"], this.clientRadius > 10 ? 11 : 9);
+    if (this.clientRadius >= 8) this.text(host, x, y + 3, pulse === "none" || pulse === "unknown" ? "#000"
+      : colours[pulse ? "--ground" : "--muted"], this.clientRadius > 10 ? 11 : 9);
   }
 
   node(host, { hosts, pulses, liars, selected }) {
@@ -199,8 +206,10 @@ export class Stage {
     if (radius < 12) return;
     this.text(host, x, y + (index > 0 ? 0 : 4), colours[lies ? "--card" : up ? "--ink" : "--broken"], 13);
     if (index > 0) this.text(index.toLocaleString("en"), x, y + 13, colours[lies ? "--card" : "--muted"], 9.5);
-    const role = !up ? "down" : lies ? leads ? "lying leader" : "liar" : leads && (this.isPlain || this.width < 500 ? "leader" : leads.replace("becomes ", ""));
-    if (role) this.text(role, x, y - radius - (this.scene.leases ? 13 : 6), colours[up && !lies ? "--held" : "--broken"], this.isPlain && radius > 18 ? 13 : 11);
+    const role = !up ? "down" : lies ? leads ? "lying leader" : "liar"
+      : leads && (this.isPlain || this.width < 500 ? "leader" : leads.replace("becomes ", ""));
+    if (role) this.text(role, x, y - radius - (this.scene.leases ? 13 : 6),
+      colours[up && !lies ? "--held" : "--broken"], this.isPlain && radius > 18 ? 13 : 11);
     if (pulse && !this.isPlain) {
       pen.fillStyle = colours[results[pulse]];
       pen.fillRect(x + radius - 2, y - radius, 6, 6);
@@ -223,7 +232,8 @@ export class Stage {
     if (Math.abs(ahead) >= 0.05) this.text(`clock ${Math.abs(ahead).toFixed(1)} s ${ahead > 0 ? "ahead" : "behind"}`, left, top + radius + 21, colour, 11);
   }
 
-  // What is left of a lease, from 0 to 1, as an arc around its holder. It is made of lines, which a saved picture has too.
+  // What is left of a lease, from 0 to 1, as an arc around its holder. It is made of lines,
+  // which a saved picture has too.
   lease(host, left) {
     const { context: pen, colours, radius } = this;
     const [x, y] = this.places.get(host);

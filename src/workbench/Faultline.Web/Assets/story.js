@@ -11,38 +11,50 @@ const faultWords = {
   partition: ({ side }) => [`${doing(side, "is", "are")} cut off from the others.`, whole],
   "partial-partition": ({ cuts }) => [[...Map.groupBy(cuts.map(cut => cut.split(/[|>]/)), ([from]) => from)]
     .map(([from, pairs]) => `${from} is cut off from ${listOf(pairs.map(([, to]) => to))}.`).join(" "), whole],
-  "wrong-computation": ({ nodes }) => [`${doing(nodes, "begins", "begin")} to lie.`, `${doing(nodes, "tells", "tell")} the truth again.`],
-  "clock-jump": ({ nodes }, { jump }) => [`The clock of ${listOf(nodes)} jumps ${jump < 0 ? "back" : "ahead"} by ${span(Math.abs(jump))}.`, `The clock of ${listOf(nodes)} is right again.`],
-  "clock-drift": ({ nodes }, { drift }) => [`The clock of ${listOf(nodes)} slips: it runs at ${Math.round(100 + 100 * drift)}% of its speed.`, `The clock of ${listOf(nodes)} keeps time again.`],
+  "wrong-computation": ({ nodes }) =>
+    [`${doing(nodes, "begins", "begin")} to lie.`, `${doing(nodes, "tells", "tell")} the truth again.`],
+  "clock-jump": ({ nodes }, { jump }) =>
+    [`The clock of ${listOf(nodes)} jumps ${jump < 0 ? "back" : "ahead"} by ${span(Math.abs(jump))}.`,
+    `The clock of ${listOf(nodes)} is right again.`],
+  "clock-drift": ({ nodes }, { drift }) =>
+    [`The clock of ${listOf(nodes)} slips: it runs at ${Math.round(100 + 100 * drift)}% of its speed.`,
+    `The clock of ${listOf(nodes)} keeps time again.`],
 };
 
 // An event has a time and a text. Its tag ticks off the steps of a lesson that wait for it.
 export const faultEventsOf = run => run.faults.flatMap((fault, place) => {
-  const [begins, ends] = faultWords[fault.kind]?.(run.scenario.faults[place], fault) ?? [`A fault begins: ${fault.kind}.`, "The fault ends."];
+  const [begins, ends] = faultWords[fault.kind]?.(run.scenario.faults[place], fault)
+    ?? [`A fault begins: ${fault.kind}.`, "The fault ends."];
   return [{ time: fault.start, text: begins }, ...fault.end < run.seconds ? [{ time: fault.end, text: ends }] : []];
 });
 
 export const firstFaultOf = run => Math.min(...run.faults.map(fault => fault.start));
 
 export const leaderEventsOf = (run, outcome) => outcome.events.filter(([, , text]) => text.startsWith("becomes leader"))
-  .map(([time, node]) => time > firstFaultOf(run) ? { time, text: `${node} takes over as leader.`, tag: "elected" } : { time, text: `${node} leads.` });
+  .map(([time, node]) => time > firstFaultOf(run) ? { time, text: `${node} takes over as leader.`, tag: "elected" }
+    : { time, text: `${node} leads.` });
 
-export const waitOf = (run, { from, until }) => span(until - from) + (until >= run.seconds ? ", until the run ended" : "");
+export const waitOf = (run, { from, until }) =>
+  span(until - from) + (until >= run.seconds ? ", until the run ended" : "");
 
 // A short silence long after a fault is only a client that tries a node in vain.
 export const waitsOf = (run, answers) => silencesOf(answers, run.seconds)
-  .filter(({ from, until }) => until > firstFaultOf(run) && (until - from > 0.5 || run.faults.some(({ start }) => Math.abs(from - start) < 1)));
+  .filter(({ from, until }) =>
+    until > firstFaultOf(run) && (until - from > 0.5 || run.faults.some(({ start }) => Math.abs(from - start) < 1)));
 export const longestOf = waits => waits.toSorted((one, other) => other.until - other.from - (one.until - one.from))[0];
 
 // Of many operations, only what changes for clients is told.
 export function crowdEventsOf(run, answers) {
   const waits = waitsOf(run, answers);
   const old = answers.find(({ kind }) => kind === "old");
-  const alone = answers.find(({ kind, asked }) => kind === "none" && !waits.some(({ from, until }) => from - 1 <= asked && asked <= until));
+  const alone = answers.find(({ kind, asked }) =>
+    kind === "none" && !waits.some(({ from, until }) => from - 1 <= asked && asked <= until));
   return [
     ...waits.flatMap(wait => [
       { time: Math.max(wait.from, firstFaultOf(run)) + 0.05, text: "No client gets an answer." },
-      ...wait.until < run.seconds ? [{ time: wait.until, text: `Clients get answers again, after ${waitOf(run, wait)}.` }] : []]),
+      ...wait.until < run.seconds
+        ? [{ time: wait.until, text: `Clients get answers again, after ${waitOf(run, wait)}.` }]
+        : []]),
     ...alone?.client ? [{ time: alone.asked + 1, text: `${alone.client} has had no answer for a second.` }] : [],
     ...old ? [{ time: old.ended, text: `${old.client} reads an old value.`, isWrong: true }] : [],
   ];
@@ -51,7 +63,8 @@ export function crowdEventsOf(run, answers) {
 // Each of a few operations is told, unless its client has just got the same.
 export function operationEventsOf(answers) {
   const before = new Map();
-  return answers.filter(({ what, ended }) => what && ended < Infinity).flatMap(({ ended, client, kind, isAnswered, what, value }) => {
+  return answers.filter(({ what, ended }) => what && ended < Infinity)
+    .flatMap(({ ended, client, kind, isAnswered, what, value }) => {
     const isWrong = kind === "old";
     const text = !isAnswered ? `${client} gives up its ${what}: no answer came.`
       : what === "list" ? `${client} lists all values: ${value} confirmed writes are missing.`
@@ -64,7 +77,8 @@ export function operationEventsOf(answers) {
 // What the check has found, if no other event says it.
 export function failureEventOf(outcome) {
   const failure = failureOf(outcome);
-  return failure && { time: outcome.violation ?? 0, text: `A check finds a wrong answer: ${failure.name} does not hold.`, isWrong: true };
+  return failure && { time: outcome.violation ?? 0,
+    text: `A check finds a wrong answer: ${failure.name} does not hold.`, isWrong: true };
 }
 
 export class Story {

@@ -1,4 +1,5 @@
-// The bar below the stage: what clients got over the whole run, with its faults and violations. A plain one gives nothing away.
+// The bar below the stage: what clients got over the whole run, with its faults and violations.
+// A plain one gives nothing away.
 
 export function drawTimeline(bar, { run, outcome, time, colours, isPlain }) {
   const scale = devicePixelRatio || 1;

@@ -21,7 +21,9 @@ export class Votes {
     const starved = reads.find(({ isAnswered, ended }) => !isAnswered && ended < Infinity);
     this.events = [
       ...fooled ? [{ time: fooled.time, text: `${fooled.client} believes a lie.`, isWrong: true }] : [],
-      ...starved ? [{ time: starved.ended, text: `${starved.client} gives up a read, because too few nodes agree.` }] : [],
+      ...starved
+        ? [{ time: starved.ended, text: `${starved.client} gives up a read, because too few nodes agree.` }]
+        : [],
     ];
 
     // The figures are those of the time in which all liars lie.
@@ -46,12 +48,15 @@ export class Votes {
     const groups = Map.groupBy(run.nodes.filter(node => node in said), node => said[node]);
     const marked = (value, words) => make("span", { className: value === truth ? "right" : "wrong" }, words);
     show(element, JSON.stringify(poll), () => [make("p", { className: "votes" },
-      ...[...groups].flatMap(([value, nodes]) => [marked(value, `${doing(nodes, "says", "say")} ${quoted(value)}.`), " "]),
-      taken === null ? make("b", {}, `Too few agree, so ${client} waits.`) : make("b", {}, marked(taken, `${client} takes ${quoted(taken)}${taken === truth ? "." : `, but the truth is ${truth}.`}`)))]);
+      ...[...groups].flatMap(([value, nodes]) =>
+        [marked(value, `${doing(nodes, "says", "say")} ${quoted(value)}.`), " "]),
+      taken === null ? make("b", {}, `Too few agree, so ${client} waits.`) : make("b", {},
+        marked(taken, `${client} takes ${quoted(taken)}${taken === truth ? "." : `, but the truth is ${truth}.`}`)))]);
     const bubble = (host, verb, value) => [host, { text: `${verb} ${quoted(value)}`, isWrong: value !== truth }];
     return {
       hosts: equals,
-      says: new Map([...Object.entries(said).map(([node, value]) => bubble(node, "says", value)), taken === null ? [client, { text: "waits" }] : bubble(client, "takes", taken)]),
+      says: new Map([...Object.entries(said).map(([node, value]) => bubble(node, "says", value)),
+        taken === null ? [client, { text: "waits" }] : bubble(client, "takes", taken)]),
       ...taken !== null && taken !== truth && { pulses: new Map([...pulses, [client, "old"]]) },
     };
   }

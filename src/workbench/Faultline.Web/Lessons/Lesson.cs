@@ -27,7 +27,8 @@ namespace Faultline.Web.Lessons;
 internal sealed partial record Lesson(
     int Number, string Title, string Question, IReadOnlyList<LessonChoice> Choices, IReadOnlyList<LessonStep> Steps,
     IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null, LessonPage? LastPage = null,
-    IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null, string Terms = "")
+    IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null,
+    string Terms = "")
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
     public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);
@@ -54,7 +55,8 @@ internal sealed partial record Lesson(
         {
             var text = string.Join(' ', [
                 Title, Question, Figure.Replace(Answer, ""), Terms, .. Titles ?? [],
-                .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"), .. Steps.Select(static step => step.Text),
+                .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"),
+                .. Steps.Select(static step => step.Text),
             ]);
             return Glossary.Where(word => Regex.IsMatch(text, $@"\b{word.Key}(s|es|d|ed|r|rs)?\b", RegexOptions.IgnoreCase));
         }
@@ -76,11 +78,15 @@ internal sealed partial record Lesson(
     /// <summary>The next lesson; null for the last one.</summary>
     public Lesson? Next => All.FirstOrDefault(lesson => lesson.Number == Number + 1);
 
-    /// <summary>Finds the lesson with a number of an address, as this machine can teach it; null if there is none.</summary>
+    /// <summary>
+    /// Finds the lesson with a number of an address, as this machine can teach it; null if there is none.
+    /// </summary>
     public static Lesson? Find(string? number) =>
         All.FirstOrDefault(lesson => lesson.Number.ToString(CultureInfo.InvariantCulture) == number)?.With(IsInstalled);
 
-    /// <summary>Keeps the runs and steps of the first real program that is installed, and leaves out the others.</summary>
+    /// <summary>
+    /// Keeps the runs and steps of the first real program that is installed, and leaves out the others.
+    /// </summary>
     public Lesson With(Func<string, bool> isInstalled)
     {
         string[] programs = [.. Runs.Select(static run => run.Needs).OfType<string>()];
@@ -90,7 +96,9 @@ internal sealed partial record Lesson(
         {
             Runs = [.. Runs.Where(run => run.Needs is null || run.Needs == kept)],
             Steps = [.. Steps.Where(step => step.Needs is null || step.Needs == kept)],
-            Lacks = kept is null ? SystemRegistry.InstalledSummaries.FirstOrDefault(one => one.Name == programs[0])?.Install : null,
+            Lacks = kept is null
+                ? SystemRegistry.InstalledSummaries.FirstOrDefault(one => one.Name == programs[0])?.Install
+                : null,
         };
     }
 
@@ -126,7 +134,8 @@ internal sealed record LessonChoice(string Text, string Reply);
 /// <param name="Shows">What "Show me" opens; null for a step that needs no such link, also not in a saved page.</param>
 /// <param name="Needs">The installed system without which the step is left out; null for none.</param>
 /// <param name="IsLive">Whether a saved page leaves it out.</param>
-internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null, string? Needs = null, bool IsLive = false);
+internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null, string? Needs = null,
+    bool IsLive = false);
 
 /// <summary>A step that has been done: a prepared run with faults, or the lesson's own page with settings.</summary>
 /// <param name="Run">The name of the run.</param>
@@ -146,7 +155,8 @@ internal sealed record LessonPage(string Name, string Address);
 /// <param name="Change">The setting in which a second run beside it differs; null for no second run.</param>
 /// <param name="Needs">The installed system without which the run is left out; null for none.</param>
 internal sealed record PreparedRun(
-    string Name, JsonElement Scenario, double At = 0, double Speed = -2, string Expect = "held", JsonElement? Change = null,
+    string Name, JsonElement Scenario, double At = 0, double Speed = -2, string Expect = "held",
+    JsonElement? Change = null,
     string? Needs = null)
 {
     /// <summary>The address that opens it in a lesson; its fragment has the form that the page itself writes.</summary>

@@ -22,9 +22,11 @@ internal static class AnswersJson
         var lastList = onlyGrows ? sent.LastOrDefault(static one => one.Entry.Result is Elements).Entry : null;
         var rows = sent.Where(one => one.Answered is not null || one.Entry.Scheduled < lastJudged)
             .Select(one => one.Entry == lastList ? RowOfList(one, sent) : RowOf(one))
-            .Concat(Unsent(run.Report.Wanted, sent).Where(time => time < lastJudged).Select(static time => new Row(time)));
+            .Concat(
+                Unsent(run.Report.Wanted, sent).Where(time => time < lastJudged).Select(static time => new Row(time)));
         FramesJson.Write(output, [.. rows.OrderBy(static row => row.Wanted)], static row =>
-            [row.Wanted.TotalSeconds, row.Ended?.TotalSeconds ?? -1, row.Client, row.Kind, row.IsAnswered, row.What, row.Value]);
+            [row.Wanted.TotalSeconds, row.Ended?.TotalSeconds ?? -1, row.Client, row.Kind, row.IsAnswered,
+                row.What, row.Value]);
     }
 
     /// <summary>What a store has said to a read.</summary>
@@ -56,7 +58,11 @@ internal static class AnswersJson
                 .Select(static one => one.Entry.Operation).OfType<SetAdd>().Select(static add => add.Value),
         ];
         var missing = confirmed.Except(((Elements)read.Entry.Result!).Values).Count();
-        var row = RowOf(read) with { What = "list", Value = FormattableString.Invariant($"{missing} of {confirmed.Length}") };
+        var row = RowOf(read) with
+        {
+            What = "list",
+            Value = FormattableString.Invariant($"{missing} of {confirmed.Length}"),
+        };
         return missing > 0 ? row with { Kind = "old" } : row;
     }
 

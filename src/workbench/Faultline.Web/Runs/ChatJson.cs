@@ -37,7 +37,8 @@ internal static class ChatJson
         }
 
         var messages = lines.Take(MaxMessages).Select(static one => new JsonArray(
-            one.Value.Seen, one.Value.Number, one.Value.Author, Printable.Line(one.Key), one.Value.Confirmed, one.Value.GivenUp));
+            one.Value.Seen, one.Value.Number, one.Value.Author, Printable.Line(one.Key), one.Value.Confirmed,
+            one.Value.GivenUp));
         return new JsonObject { ["user"] = user, ["messages"] = new JsonArray([.. messages]), ["waits"] = new JsonArray([.. Waits(own)]) };
     }
 
@@ -59,7 +60,8 @@ internal static class ChatJson
     private static double EndOf(HistoryEntry entry) => entry.Completed.Time.TotalSeconds;
 
     /// <summary>A message in the window. It has no number until the chat has confirmed it.</summary>
-    private sealed record Line(double Seen, string Author, long Number = 0, double Confirmed = Never, double GivenUp = Never)
+    private sealed record Line(double Seen, string Author, long Number = 0, double Confirmed = Never,
+        double GivenUp = Never)
     {
         public Line Confirm(long number, HistoryEntry by) => this with { Number = number, Confirmed = EndOf(by) };
     }

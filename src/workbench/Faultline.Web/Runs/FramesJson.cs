@@ -61,7 +61,9 @@ internal static class FramesJson
         }
     }
 
-    /// <summary>Writes rows of values. Texts may come from nodes and programs, so none keeps a control character.</summary>
+    /// <summary>
+    /// Writes rows of values. Texts may come from nodes and programs, so none keeps a control character.
+    /// </summary>
     public static void Write<T>(Utf8JsonWriter output, IReadOnlyList<T> rows, Func<T, object?[]> cells)
     {
         output.WriteStartArray();

@@ -12,7 +12,8 @@ namespace Faultline.Web.Runs;
 /// <summary>Operations that a lesson lists in the entry <c>load</c>, which scenario files do not have.</summary>
 /// <param name="Operations">Reads and writes of one key, in the place of random operations; null for none.</param>
 /// <param name="Lines">What the first user of a chat types, beside the random operations; null for nothing.</param>
-internal sealed record ListedLoad(IReadOnlyList<ListedOperation>? Operations = null, IReadOnlyList<TypedLine>? Lines = null)
+internal sealed record ListedLoad(IReadOnlyList<ListedOperation>? Operations = null,
+    IReadOnlyList<TypedLine>? Lines = null)
 {
     private const string Entry = "load";
     private const string Key = "x";
@@ -22,7 +23,8 @@ internal sealed record ListedLoad(IReadOnlyList<ListedOperation>? Operations = n
     /// <exception cref="BadInputException">The load cannot be read.</exception>
     public static (string Scenario, ListedLoad? Load) Split(string scenario)
     {
-        if (!scenario.StartsWith('{') || !scenario.Contains($"\"{Entry}\":", StringComparison.Ordinal)) return (scenario, null);
+        if (!scenario.StartsWith('{') || !scenario.Contains($"\"{Entry}\":", StringComparison.Ordinal))
+            return (scenario, null);
         try
         {
             var entries = JsonNode.Parse(scenario)!.AsObject();
@@ -80,7 +82,9 @@ internal sealed record ListedLoad(IReadOnlyList<ListedOperation>? Operations = n
     }
 
     private static TimeSpan TimeIn(RunSetup setup, double seconds) =>
-        seconds >= 0 && seconds <= setup.Settings.Duration.TotalSeconds ? TimeSpan.FromSeconds(seconds) : throw Misfit(setup);
+        seconds >= 0 && seconds <= setup.Settings.Duration.TotalSeconds
+            ? TimeSpan.FromSeconds(seconds)
+            : throw Misfit(setup);
 
     private static BadInputException Misfit(RunSetup setup) =>
         new($"The load of this link does not fit its run of {setup.System.Name}: open the lesson again.");
