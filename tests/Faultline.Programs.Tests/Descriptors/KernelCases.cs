@@ -73,7 +73,7 @@ internal static partial class KernelCases
           char folder[] = "/tmp/faultline-case-XXXXXX";
           printf("%s:", name);
           chdir(mkdtemp(folder));
-          join(CHILD(closefrom(3); alarm(100); body()));
+          join(CHILD(closefrom(3); signal(SIGPIPE, SIG_DFL); alarm(100); body()));
           DIR *entries = opendir(".");
           for (struct dirent *entry; (entry = readdir(entries));) remove(entry->d_name);
           closedir(entries);

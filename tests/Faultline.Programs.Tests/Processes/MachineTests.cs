@@ -34,6 +34,14 @@ public sealed class MachineTests : IDisposable
     }
 
     [Fact]
+    public void A_program_does_not_inherit_the_signals_that_the_simulator_ignores()
+    {
+        var program = new ProgramOptions("grep") { Arguments = ["-E", "^Sig(Blk|Ign)", "/proc/self/status"] };
+
+        Assert.Equal("SigBlk:\t0000000000000000\nSigIgn:\t0000000000000000\n", Simulated.Run(program).Output);
+    }
+
+    [Fact]
     public void Many_differences_take_few_lines()
     {
         ProgramDifference[] all =

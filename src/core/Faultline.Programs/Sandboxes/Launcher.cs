@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes;
@@ -24,8 +25,15 @@ internal sealed class Launcher
         _free = _area = (ulong)Process.Inject(
             SystemCall.mmap, 0, AreaSize, Mapping.ReadWrite, Mapping.PrivateAnonymous, -1, 0);
 
-        // Whoever started this process may have left files open.
+        // Whoever started this process may have left files open, and signals ignored: .NET does so with SIGPIPE.
         Call(SystemCall.close_range, 3, uint.MaxValue, 0);
+        var ignored = SignalMasks.Read(Process).Ignored;
+        for (var signal = 1; signal <= SIGRTMAX; signal++)
+        {
+            if ((ignored & Signals.Bit(signal)) != 0) SetAction(signal, SIG_DFL);
+        }
+
+        Process.Blocked = 0;
     }
 
     private Launcher(Tracee process, ulong area) => (Process, _area, _free) = (process, area, area);
@@ -73,7 +81,7 @@ internal sealed class Launcher
     }
 
     /// <summary>Lets nobody ask for the exit codes of its children, among which are the processes whose parents have ended.</summary>
-    public void IgnoreChildren() => SetChildSignal(SIG_IGN);
+    public void IgnoreChildren() => SetAction(SIGCHLD, SIG_IGN);
 
     /// <summary>Starts a program, which stops before its first instruction.</summary>
     /// <param name="path">The program's file.</param>
@@ -122,7 +130,7 @@ internal sealed class Launcher
         // Its parent may hold descriptors for other programs.
         Call(SystemCall.close_range, 3, uint.MaxValue, 0);
         for (var descriptor = 0; descriptor < 3; descriptor++) OpenPipe(descriptor);
-        SetChildSignal(SIG_DFL);
+        SetAction(SIGCHLD, SIG_DFL);
         Check(Call(SystemCall.chdir, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");
         Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
         if (program.Memory > 0)
@@ -147,7 +155,7 @@ internal sealed class Launcher
         Call(SystemCall.close_range, reader, writer, 0);
     }
 
-    /// <summary>Sets what happens when a child process ends. Programs inherit it.</summary>
-    private void SetChildSignal(long action) =>
-        Call(SystemCall.rt_sigaction, SIGCHLD, Put(action, 0, 0, 0), 0, sizeof(long));
+    /// <summary>Sets what happens when a signal comes. Programs inherit it.</summary>
+    private void SetAction(int signal, long action) =>
+        Call(SystemCall.rt_sigaction, signal, Put(action, 0, 0, 0), 0, sizeof(long));
 }
