@@ -64,6 +64,21 @@ public sealed class ProgramMachineTests : IDisposable
         Assert.Equal(0, _faultline.RunBehind(inside, "run", "--", "touch", "new", "/var/tmp/new").ExitCode);
     }
 
+    [Fact]
+    public void The_doctor_says_no_where_proc_shows_other_processes()
+    {
+        string[] inside = ["/usr/bin/unshare", "-rpf", "sh", "-c", "\"$@\"; exit", "sh"];
+        Assert.SkipUnless(File.Exists(inside[0]), "unshare is not installed");
+        using var probe = Process.Start(inside[0], ["-rpf", "true"]);
+        probe.WaitForExit();
+        Assert.SkipUnless(probe.ExitCode == 0, "this machine allows no user namespaces");
+
+        var doctor = _faultline.RunBehind(inside, "doctor");
+
+        Assert.Equal(1, doctor.ExitCode);
+        Assert.StartsWith("no: /proc shows another namespace", doctor.Output, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _faultline.Dispose();
 
     private static void AssertNamed(JsonNode result) => Assert.Single(

@@ -38,6 +38,10 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
         // In the first process of a container, .NET waits for all children, and would take their stops from the tracer.
         if (Libc.Call(SystemCall.getpid) == 1)
             return new("the first process of a container cannot trace others: add `--init` to `docker run`", false);
+
+        // The tracer finds its programs there by their numbers, which would lead to other processes.
+        if (SandboxFiles.LinkTarget("/proc/self") != FormattableString.Invariant($"{Libc.Call(SystemCall.getpid)}"))
+            return new("/proc shows another namespace: mount it anew, as `unshare --mount-proc` does", false);
         try
         {
             return Try(static () => new KernelSandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []));

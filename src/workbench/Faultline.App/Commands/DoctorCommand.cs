@@ -19,7 +19,7 @@ internal static class DoctorCommand
     private static int Examine()
     {
         var found = MachineCheck.Result;
-        if (found.Obstacle is { } obstacle)
+        if ((found.Obstacle ?? TryRun()) is { } obstacle)
         {
             Terminal.Line("no: " + obstacle);
             return ExitCode.Broken;
@@ -48,5 +48,22 @@ internal static class DoctorCommand
         }
 
         return ExitCode.Held;
+    }
+
+    /// <summary>Runs a shell that starts a process and waits, which needs more than an empty sandbox.</summary>
+    /// <returns>Why that fails; null if it does not.</returns>
+    private static string? TryRun()
+    {
+        var shell = new ProgramOptions("/bin/sh") { Arguments = ["-c", "/bin/sh -c : & wait $!"], Folder = "/" };
+        try
+        {
+            return ProgramRunner.Run(new ProgramCluster { Clients = [shell] }).ExitCode == 0
+                ? null
+                : "a shell fails in the simulator: see why with `faultline run -- sh -c date`";
+        }
+        catch (ProgramException error)
+        {
+            return error.Message;
+        }
     }
 }
