@@ -209,6 +209,22 @@ public sealed class DescriptorTests
           for (struct dirent *entry; (entry = readdir(entries));)
             if (*entry->d_name != '.') stat(entry->d_name, &state), R(state.st_ino == entry->d_ino);
         }
+        static void times_of(char *name) {
+          struct stat state;
+          stat(name, &state);
+          for (int i = 0; i < 2; i++) {
+            long seconds = i ? state.st_mtime : state.st_atime;
+            labs(seconds - time(0)) < 1000 ? printf(" now") : printf(" %ld", seconds);
+          }
+        }
+        CASE(file_times) {
+          struct timespec now = { 0, UTIME_NOW }, kept = { 0, UTIME_OMIT }, past = { 7 }, future = { 2000000000 };
+          struct timespec wishes[][2] = { { past, future }, { now, past }, { past, now }, { future, kept }, { now, now } };
+          int file = create("a", "");
+          symlink("a", "link");
+          for (int i = 0; i < 10; i++) utimensat(AT_FDCWD, i < 5 ? "a" : "link", wishes[i % 5], 0), times_of("a");
+          futimens(file, wishes[0]), write(file, "x", 1), close(file), times_of("a");
+        }
         CASE(the_host) {
           struct sysinfo all;
           char name[99], text[99];

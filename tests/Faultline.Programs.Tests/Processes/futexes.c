@@ -113,7 +113,28 @@ CASE(processes_meet_at_a_shared_futex_with_two_addresses) {
   CHECK(status_of(child, 0) == 0);
 }
 
+static void *wake_the_second(void *unused) {
+  while (futex(words + 1, FUTEX_WAKE_PRIVATE, 1, 0, 0, 0) == 0) usleep(100);
+  return 0;
+}
+
+CASE(a_thread_waits_at_several_futexes) {
+  struct futex_waitv both[] = { { 0, (long)words, FUTEX_32 }, { 0, (long)(words + 1), FUTEX_32 | FUTEX_PRIVATE_FLAG } };
+  if (syscall(SYS_futex_waitv, both, 0, 0, 0, 0) < 0 && errno == ENOSYS && !getenv("SIMULATED")) return;
+  FAILS(syscall(SYS_futex_waitv, both, 2, 0, &MS(1), CLOCK_MONOTONIC), ETIMEDOUT);
+  pthread_t waker = start(wake_the_second, 0);
+  CHECK(syscall(SYS_futex_waitv, both, 2, 0, 0, 0) == 1 && futex(words, FUTEX_WAKE, 1, 0, 0, 0) == 0);
+  pthread_join(waker, 0);
+  both[1].val = 1;
+  FAILS(syscall(SYS_futex_waitv, both, 2, 0, 0, 0), EAGAIN);
+  both[1].flags = 0;
+  FAILS(syscall(SYS_futex_waitv, both, 2, 0, 0, 0), EINVAL);
+}
+
 CASE(bad_arguments_are_refused) {
+  FAILS(futex((int *)8, FUTEX_WAKE, 1, 0, 0, 0), EFAULT);
+  FAILS(futex(words, FUTEX_CMP_REQUEUE, 1, 1, (int *)8, 0), EFAULT);
+  CHECK(futex((int *)8, FUTEX_WAKE_PRIVATE, 1, 0, 0, 0) == 0);
   FAILS(futex((int *)((char *)words + 1), FUTEX_WAKE, 1, 0, 0, 0), EINVAL);
   FAILS(futex(words, FUTEX_WAIT_BITSET, 0, 0, 0, 0), EINVAL);
   FAILS(futex(words, FUTEX_WAIT, 0, (long)&(struct timespec){ 0, 1000000000 }, 0, 0), EINVAL);

@@ -17,7 +17,8 @@ internal static class ControlCalls
                 return LockCalls.SetLock(thread);
             case (F_GETLK or F_OFD_GETLK, _):
                 return LockCalls.GetLock(thread);
-            case (F_SETLEASE or F_NOTIFY, _):
+            case (F_SETLEASE, _) when value != F_UNLCK:
+            case (F_NOTIFY, _) when (value & ~DN_MULTISHOT) != 0:
                 // The kernel would send signals by itself, and let other programs wait.
                 thread.Differs(command == F_NOTIFY ? "F_NOTIFY" : "F_SETLEASE", "fails with EINVAL");
                 return -EINVAL;

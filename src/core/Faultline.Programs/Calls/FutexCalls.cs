@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 
@@ -6,6 +7,9 @@ namespace Faultline.Programs.Calls;
 /// <summary>The call with which threads wait for each other: locks, conditions and joins rest on it.</summary>
 internal static class FutexCalls
 {
+    /// <summary>The flag of <c>futex_waitv</c> for a word of 32 bits, which is the only size that Linux has.</summary>
+    private const uint WordOf32Bits = 2;
+
     /// <summary>Gets the operation of a thread's present call, without its flags.</summary>
     public static int CommandOf(ProgramThread thread) => thread.Int(1) & ~(FUTEX_PRIVATE_FLAG | FUTEX_CLOCK_REALTIME);
 
@@ -21,6 +25,13 @@ internal static class FutexCalls
         var mayTakeDate = command is FUTEX_WAIT_BITSET or FUTEX_WAIT_REQUEUE_PI or FUTEX_LOCK_PI2;
         if ((operation & FUTEX_CLOCK_REALTIME) != 0 && !mayTakeDate) return -ENOSYS;
         if (address % sizeof(int) != 0) return -EINVAL;
+        var hasSecond = command is FUTEX_REQUEUE or FUTEX_CMP_REQUEUE or FUTEX_WAKE_OP
+            or FUTEX_WAIT_REQUEUE_PI or FUTEX_CMP_REQUEUE_PI;
+        if (hasSecond && second % sizeof(int) != 0) return -EINVAL;
+
+        // A private futex is only an address, which need not have memory.
+        if ((operation & FUTEX_PRIVATE_FLAG) == 0 && !(Exists(address) && (!hasSecond || Exists(second))))
+            return -EFAULT;
         var key = KeyOf(thread, address);
         switch (command)
         {
@@ -38,6 +49,9 @@ internal static class FutexCalls
                 return thread.Wait(RunState.AwaitsFutex, end);
             case FUTEX_WAKE or FUTEX_WAKE_BITSET:
                 return queues.Wake(key, Math.Max(1, value), command == FUTEX_WAKE ? FUTEX_BITSET_MATCH_ANY : third);
+            case FUTEX_CMP_REQUEUE or FUTEX_CMP_REQUEUE_PI when !Exists(address):
+            case FUTEX_WAKE_OP when !Exists(second):
+                return -EFAULT;
             case FUTEX_CMP_REQUEUE or FUTEX_CMP_REQUEUE_PI when thread.Tracee.Read<uint>(address) != third:
                 return -EAGAIN;
             case FUTEX_REQUEUE or FUTEX_CMP_REQUEUE:
@@ -57,6 +71,37 @@ internal static class FutexCalls
             default:
                 return -ENOSYS;
         }
+
+        bool Exists(ulong word) => thread.Tracee.TryRead(word, out int _);
+    }
+
+    /// <summary>Waits at several futexes. The result is the index of the one that has woken the thread.</summary>
+    public static Answer FutexWaitv(ProgramThread thread)
+    {
+        (ulong address, uint count, int flags, ulong timeout, int clock) = thread.Arguments;
+        if (flags != 0 || count is 0 or > FUTEX_WAITV_MAX || address == 0) return -EINVAL;
+        if (timeout != 0 && clock is not (CLOCK_REALTIME or CLOCK_MONOTONIC)) return -EINVAL;
+        var time = timeout == 0 ? 0 : thread.ReadValidTime(timeout);
+        if (time < 0) return time;
+        var words = new AwaitedWord[count];
+        var bytes = MemoryMarshal.AsBytes(words.AsSpan());
+        if (thread.Tracee.Read(address, bytes) < bytes.Length) return -EFAULT;
+        if (!Array.TrueForAll(words, static word => word.IsValid)) return -EINVAL;
+        foreach (var word in words)
+        {
+            if (!thread.Tracee.TryRead(word.Address, out uint found)) return -EFAULT;
+            if (found != word.Value) return -EAGAIN;
+        }
+
+        foreach (var (index, word) in words.Index())
+        {
+            var key = FutexKey.Of(thread, word.Address, isPrivate: (word.Flags & FUTEX_PRIVATE_FLAG) != 0);
+            thread.Machine.Futexes.Add(key, thread, FUTEX_BITSET_MATCH_ANY, result: index);
+        }
+
+        thread.FollowsDate = clock == CLOCK_REALTIME;
+        var end = timeout == 0 ? 0 : new ProgramClock(thread.Process.Host, thread.FollowsDate).Due(time, true);
+        return thread.Wait(RunState.AwaitsFutex, end);
     }
 
     /// <summary>Gets when the present call gives up; 0 for never, or a negative error number.</summary>
@@ -96,5 +141,12 @@ internal static class FutexCalls
             FUTEX_OP_CMP_GT => old > compared,
             _ => old >= compared,
         };
+    }
+
+    /// <summary>The kernel's <c>futex_waitv</c>.</summary>
+    private readonly record struct AwaitedWord(ulong Value, ulong Address, uint Flags, uint Reserved)
+    {
+        public bool IsValid => (Flags & ~FUTEX_PRIVATE_FLAG) == WordOf32Bits && Reserved == 0
+            && Value <= uint.MaxValue && Address % sizeof(int) == 0;
     }
 }

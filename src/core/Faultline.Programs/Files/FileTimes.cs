@@ -14,6 +14,8 @@ namespace Faultline.Programs.Files;
 /// </remarks>
 internal sealed class FileTimes
 {
+    private static readonly TimeValue Kept = new(0, UTIME_OMIT);
+
     /// <summary>Which arguments of a call are paths, and which the folders where these begin; null for the working folder.</summary>
     private static readonly Dictionary<SystemCall, (int? Folder, int Path)[]> Paths = new()
     {
@@ -111,14 +113,30 @@ internal sealed class FileTimes
         using var file = change.Path is { } path
             ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(change.Descriptor), O_PATH);
-        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state || state.Changed < thread.Machine.RealStart) return;
-        thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, change.Date));
+        if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state) return;
+        if (state.IsLink && change.Path is not null)
+        {
+            // Most calls change the file to which it leads.
+            using var target = thread.Sandbox.Files.Open(change.Path, O_PATH);
+            if (target is not null && SandboxFiles.PathOf(target) is var real && thread.Sandbox.Files.IsOnDisk(real))
+                Set(thread, change with { Path = thread.Sandbox.Files.PathOf(real) });
+        }
+
+        // Any other time has been corrected before, or is the program's own wish.
+        var (first, last) = (thread.Machine.RealStart, RealClock.Date);
+        TimeValue Corrected(long time) => time >= first && time <= last ? TimeValue.Nanoseconds(change.Date) : Kept;
+        var (accessed, changed) = (Corrected(state.Accessed), Corrected(state.Changed));
+        if (accessed != Kept || changed != Kept)
+            thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, accessed, changed));
     }
 
     /// <summary>Sets the time of a file, in nanoseconds since 1970.</summary>
-    public static unsafe void Set(SafeFileHandle file, long date)
+    public static void Set(SafeFileHandle file, long date) =>
+        Set(file, TimeValue.Nanoseconds(date), TimeValue.Nanoseconds(date));
+
+    private static unsafe void Set(SafeFileHandle file, TimeValue accessed, TimeValue changed)
     {
-        var times = stackalloc TimeValue[2] { TimeValue.Nanoseconds(date), TimeValue.Nanoseconds(date) };
+        var times = stackalloc TimeValue[2] { accessed, changed };
         byte none = 0;
         _ = Libc.Call(SystemCall.utimensat, file.DangerousGetHandle(), (long)&none, (long)times, AT_EMPTY_PATH);
     }

@@ -12,6 +12,7 @@ internal static class DescriptorConstants
     public const int F_GETFL = 3, F_GETLK = 5, F_SETLK = 6, F_SETLKW = 7, F_OFD_GETLK = 36, F_OFD_SETLK = 37;
     public const int F_OFD_SETLKW = 38, F_NOTIFY = 1026, F_SETLEASE = 1024, F_SETPIPE_SZ = 1031, F_GETPIPE_SZ = 1032;
     public const int F_UNLCK = 2, O_ASYNC = 0x2000, LOCK_NB = 4, CLOSE_RANGE_UNSHARE = 2;
+    public const uint DN_MULTISHOT = 0x80000000;
 
     // pipe(7), splice(2), readv(2), lseek(2), getrandom(2)
     public const int PIPE_BUF = 4096, SPLICE_F_NONBLOCK = 2, SPLICE_F_GIFT = 8, SEEK_SET = 0, SEEK_CUR = 1;
@@ -36,8 +37,8 @@ internal static class DescriptorConstants
     public const int GETNCNT = 14, GETZCNT = 15, SETVAL = 16, SETALL = 17;
     public const int MSG_NOERROR = 0x1000, MSG_EXCEPT = 0x2000, MSG_COPY = 0x4000, MQ_PRIO_MAX = 32768;
 
-    // getrlimit(2)
-    public const int RLIMIT_NOFILE = 7;
+    // getrlimit(2), utimensat(2)
+    public const int RLIMIT_NOFILE = 7, UTIME_OMIT = (1 << 30) - 2;
 
     /// <summary>Gets the flag that x64 and Arm64 have swapped with <c>O_DIRECTORY</c>.</summary>
     public static int O_DIRECT => O_DIRECTORY == 0x10000 ? 0x4000 : 0x10000;

@@ -7,7 +7,7 @@ internal static class FutexConstants
     public const int FUTEX_WAIT_BITSET = 9, FUTEX_WAKE_BITSET = 10;
     public const int FUTEX_LOCK_PI = 6, FUTEX_UNLOCK_PI = 7, FUTEX_TRYLOCK_PI = 8, FUTEX_LOCK_PI2 = 13;
     public const int FUTEX_WAIT_REQUEUE_PI = 11, FUTEX_CMP_REQUEUE_PI = 12;
-    public const int FUTEX_PRIVATE_FLAG = 128, FUTEX_CLOCK_REALTIME = 256;
+    public const int FUTEX_PRIVATE_FLAG = 128, FUTEX_CLOCK_REALTIME = 256, FUTEX_WAITV_MAX = 128;
     public const uint FUTEX_BITSET_MATCH_ANY = uint.MaxValue;
 
     // The content of a futex that names its owner

@@ -66,7 +66,8 @@ internal static class FutexOwners
     {
         foreach (var waiter in owner.Machine.Threads)
         {
-            if (waiter.State != RunState.AwaitsFutex || waiter.Process.Host != owner.Process.Host) continue;
+            if (waiter is not { State: RunState.AwaitsFutex, Call: SystemCall.futex }) continue;
+            if (waiter.Process.Host != owner.Process.Host) continue;
             var command = FutexCalls.CommandOf(waiter);
             var isLock = command is FUTEX_LOCK_PI or FUTEX_LOCK_PI2 or FUTEX_WAIT_REQUEUE_PI;
             if (!isLock && (waiter.Int(2) & FUTEX_WAITERS) == 0) continue;

@@ -11,18 +11,19 @@ internal sealed class FutexQueues(Machine machine)
     private readonly Dictionary<FutexKey, List<Waiter>> _queues = [];
 
     /// <summary>Puts a thread that is about to wait at the end of a queue.</summary>
-    public void Add(FutexKey key, ProgramThread thread, uint bits) => Add(key, new Waiter(thread, bits, thread.Waits));
+    public void Add(FutexKey key, ProgramThread thread, uint bits, int result = 0) =>
+        Add(key, new Waiter(thread, bits, thread.Waits, result));
 
     /// <summary>Wakes threads that wait for a futex, in the order in which they came.</summary>
     /// <returns>Their number.</returns>
     public int Wake(FutexKey key, int count = int.MaxValue, uint bits = FUTEX_BITSET_MATCH_ANY)
     {
         var woken = 0;
-        for (; woken < count && TakeFirst(key, bits) is { Thread: var thread }; woken++)
+        for (; woken < count && TakeFirst(key, bits) is { Thread: var thread, Result: var result }; woken++)
         {
             Invariant.Holds(thread.State == RunState.AwaitsFutex, $"a futex wakes only those who wait at it: {thread}");
-            machine.Log.Add(machine.Now, thread.Index, LogEvent.Result, 0);
-            thread.Complete(0);
+            machine.Log.Add(machine.Now, thread.Index, LogEvent.Result, result);
+            thread.Complete(result);
         }
 
         return woken;
@@ -65,7 +66,8 @@ internal sealed class FutexQueues(Machine machine)
     /// <param name="Thread">The thread.</param>
     /// <param name="Bits">The groups of wakers whom it hears.</param>
     /// <param name="Waits">The number of its waits that had ended before.</param>
-    private sealed record Waiter(ProgramThread Thread, uint Bits, int Waits)
+    /// <param name="Result">What its call returns if this futex wakes it.</param>
+    private sealed record Waiter(ProgramThread Thread, uint Bits, int Waits, int Result)
     {
         public bool IsOutdated => !Thread.IsStillIn(Waits);
     }

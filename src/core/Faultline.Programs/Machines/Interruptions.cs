@@ -97,7 +97,7 @@ internal static class Interruptions
             or SystemCall.msgrcv or SystemCall.io_pgetevents => -ERESTARTNOHAND,
         SystemCall.futex when FutexCalls.CommandOf(thread) is not (FUTEX_WAIT or FUTEX_WAIT_BITSET) => -ERESTARTNOINTR,
         SystemCall.futex => thread.Deadline == 0 ? -ERESTARTSYS : -ERESTARTNOHAND,
-        SystemCall.mq_timedsend or SystemCall.mq_timedreceive => -ERESTARTSYS,
+        SystemCall.mq_timedsend or SystemCall.mq_timedreceive or SystemCall.futex_waitv => -ERESTARTSYS,
 
         // A socket with a timeout is never tried again.
         _ => thread.Deadline == 0 ? -ERESTARTSYS : -EINTR,

@@ -19,6 +19,10 @@ internal readonly struct FileState
     [FieldOffset(48)]
     public readonly long Size;
 
+    /// <summary>The last reading, in seconds since 1970.</summary>
+    [FieldOffset(72)]
+    public readonly long Accessed;
+
     /// <summary>The last change of the content, in seconds since 1970.</summary>
     [FieldOffset(88)]
     public readonly long Changed;

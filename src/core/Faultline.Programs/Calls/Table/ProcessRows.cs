@@ -205,7 +205,7 @@ internal static class ProcessRows
         new(landlock_add_rule, 445, 445, Missing),
         new(landlock_restrict_self, 446, 446, Missing),
         new(process_mrelease, 448, 448, Missing),
-        new(futex_waitv, 449, 449, Missing),
+        new(futex_waitv, 449, 449, Full, FutexCalls.FutexWaitv),
         new(set_mempolicy_home_node, 450, 450, Missing),
         new(cachestat, 451, 451, Missing),
         new(fchmodat2, 452, 452, Missing),
