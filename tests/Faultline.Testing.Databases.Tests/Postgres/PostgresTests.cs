@@ -46,8 +46,8 @@ public sealed class PostgresTests
             const string keepAlive = "-c tcp_keepalives_idle=3 -c tcp_keepalives_interval=2 -c tcp_keepalives_count=3";
             simulation.AddPostgres("db");
             simulation.AddClient();
+            SimulatedHost[] holders = [Hold("plain", 1, ""), Hold("careful", 2, keepAlive)];
             await using var database = await OpenAsync();
-            SimulatedHost[] holders = [Hold("plain", 1, Database), Hold("careful", 2, $"{Database};Options={keepAlive}")];
             await Task.Delay(TimeSpan.FromSeconds(1));
 
             foreach (var holder in holders) simulation.LosePower(holder);
@@ -60,10 +60,9 @@ public sealed class PostgresTests
             Task<IEnumerable<int>> LocksAsync() =>
                 database.QueryAsync<int>("select objid::int from pg_locks where locktype = 'advisory' order by 1");
 
-            SimulatedHost Hold(string name, int key, string server) => simulation.AddHost(name, async _ =>
+            SimulatedHost Hold(string name, int key, string options) => simulation.AddHost(name, async _ =>
             {
-                await using var connection = new NpgsqlConnection(server);
-                await connection.OpenAsync();
+                await using var connection = await OpenAsync($"{Database};Options={options}");
                 await connection.ExecuteAsync($"select pg_advisory_lock({key})");
                 await Task.Delay(Timeout.Infinite);
             });
@@ -300,11 +299,11 @@ public sealed class PostgresTests
         }
     }
 
-    internal static async Task<NpgsqlConnection> OpenAsync()
+    internal static async Task<NpgsqlConnection> OpenAsync(string server = Database)
     {
         while (true)
         {
-            var database = new NpgsqlConnection(Database);
+            var database = new NpgsqlConnection(server);
             try
             {
                 await database.OpenAsync();
