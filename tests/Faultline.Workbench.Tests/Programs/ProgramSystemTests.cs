@@ -236,7 +236,7 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Theory]
-    [InlineData("disk-corruption", "disk-corruption cannot strike programs")]
+    [InlineData("flood", "flood cannot strike programs")]
     [InlineData("equivocate", "equivocate cannot strike programs")]
     public void Faults_that_cannot_strike_programs_are_refused(string faults, string reason)
     {

@@ -69,9 +69,9 @@ public sealed class LayerTests
     [Fact]
     public void The_model_sees_nothing() => Assert.Empty(References("Faultline.Model"));
 
-    /// <summary>What projects share is public. These few pairs would have to publish every wire format or column for one user.</summary>
+    /// <summary>What projects share is public. These few pairs would have to publish every wire format, column or socket of the kernel for one user.</summary>
     [Fact]
-    public void Only_three_projects_open_their_inside_to_another()
+    public void Only_these_projects_open_their_inside_to_another()
     {
         var friends = Checkout.Files("src", ".csproj").Concat(Checkout.Files("apps", ".csproj")).SelectMany(path =>
             XDocument.Load(path).Descendants("InternalsVisibleTo").Select(friend => friend.Attribute("Include")!.Value)
@@ -80,7 +80,11 @@ public sealed class LayerTests
                 .Select(friend => $"{Path.GetFileNameWithoutExtension(path)} to {friend}"));
 
         Assert.Equal(
-            ["Faultline.Internet to Faultline.Serving", "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Runs"],
+            [
+                "Faultline.Internet to Faultline.Serving", "Faultline.Programs to Faultline.Testing",
+                "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Runs",
+                "Faultline.Simulation to Faultline.Testing",
+            ],
             friends.Order(StringComparer.Ordinal));
     }
 

@@ -127,7 +127,8 @@ internal static class DiskCalls
         var (files, parts) = (thread.Sandbox.Files, new List<FileRange>());
         foreach (var region in MemoryRegion.Of(thread.Tracee))
         {
-            var (start, end) = (Math.Max(address, region.Memory.Address), Math.Min(address + length, region.Memory.Address + region.Memory.Length));
+            var start = Math.Max(address, region.Memory.Address);
+            var end = Math.Min(address + length, region.Memory.Address + region.Memory.Length);
             if (start >= end || !region.IsShared || !files.IsOnDisk(region.Path)) continue;
             var offset = (long)(region.Offset + (start - region.Memory.Address));
             if (disk.Find(files.OpenChanged(files.PathOf(region.Path))) is { } file)

@@ -235,7 +235,8 @@ internal sealed class HostDisk : IDisposable
             paths.AddRange(_files.Values.Where(static file => file.LastWrite is not null).Select(static file => file.Path));
         else
             _paths.Visit((path, file) => paths.Add(file is { Length: > 0 } ? path : null));
-        paths.RemoveAll(path => path is null || (fault.File is { } name && !path.EndsWith("/" + name.TrimStart('/'), StringComparison.Ordinal)));
+        paths.RemoveAll(path => path is null
+            || (fault.File is { } name && !path.EndsWith("/" + name.TrimStart('/'), StringComparison.Ordinal)));
         if (paths.Count == 0 || Find(Files.OpenOwn(_random.Pick(paths)!)) is not { } file) return;
 
         // Only what is on the disk can be damaged there.
@@ -256,7 +257,8 @@ internal sealed class HostDisk : IDisposable
         _host.ReplaceSandbox();
         _host.Clock.Boot();
         _paths.Restore(files ?? []);
-        effect.Describe($"{_host.Host.Id}: the disk came back as it was {(files is null ? "before the run" : PowerFailure.At(time.Ticks))}");
+        var when = files is null ? "before the run" : PowerFailure.At(time.Ticks);
+        effect.Describe($"{_host.Host.Id}: the disk came back as it was {when}");
     });
 
     /// <summary>Forgets all changes, and closes all files.</summary>

@@ -7,7 +7,7 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>Files of <c>/proc</c> and <c>/sys</c> whose numbers change all the time, such as the free memory: here they stand still.</summary>
+/// <summary>Files of <c>/proc</c> and <c>/sys</c> whose numbers change, such as the free memory. Here they do not.</summary>
 /// <remarks>The times at which the host and its processes started are virtual: programs tell processes apart by them.</remarks>
 internal static partial class FixedText
 {
@@ -67,7 +67,8 @@ internal static partial class FixedText
         if (path == "/proc/net/dev") return FixInterfaces(content);
         if (Listing().IsMatch(path)) return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
         if (path.Contains("/smaps", StringComparison.Ordinal)) return Pages().Replace(content, "${name} 0 kB");
-        if (path.StartsWith("/sys/", StringComparison.Ordinal) || path.StartsWith("/proc/net/", StringComparison.Ordinal) || path == "/proc/PID/io")
+        if (path.StartsWith("/sys/", StringComparison.Ordinal) || path.StartsWith("/proc/net/", StringComparison.Ordinal)
+            || path == "/proc/PID/io")
             return Numbers().Replace(Columns().Replace(content, " "), "0");
         if (path == RandomId) return $"{Version4(reader.Machine.RandomBytes(16))}\n";
         if (path.EndsWith("/mountinfo", StringComparison.Ordinal)) return Renumber(content);

@@ -77,7 +77,8 @@ internal static class CallFilter
     }
 
     private static bool AlwaysStops(SystemCallRow row) =>
-        row is { Handler: not null, Call: not (SystemCall.mmap or SystemCall.pread64 or SystemCall.preadv) } or { Support: Support.Missing };
+        row is { Handler: not null, Call: not (SystemCall.mmap or SystemCall.pread64 or SystemCall.preadv) }
+            or { Support: Support.Missing };
 
     private static uint NumberOf(SystemCall call) => (uint)Processor.Own.NumberOf(call)!.Value;
 

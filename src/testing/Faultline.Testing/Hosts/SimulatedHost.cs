@@ -10,8 +10,8 @@ namespace Faultline.Testing.Hosts;
 /// <summary>A simulated machine: a name, an address, clocks, a disk, and a process that runs ordinary async code.</summary>
 /// <remarks>
 /// Its clocks, files, connections and clients belong to the current process. When the process dies, all of them stop at once: its code
-/// never runs again, not even a <c>finally</c> block, and the kernel closes its connections. Its files remain; after a power loss only what was
-/// synced. Static fields survive a restart, so do not keep state in them.
+/// never runs again, not even a <c>finally</c> block, and the kernel closes its connections. Its files remain; after a
+/// power loss only what was synced. Static fields survive a restart, so do not keep state in them.
 /// </remarks>
 public sealed class SimulatedHost
 {

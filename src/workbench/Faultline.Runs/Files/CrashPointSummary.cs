@@ -15,7 +15,10 @@ public sealed record CrashPointSummary(string Verdict, int Points, int States, I
     /// <returns>The summary.</returns>
     public static CrashPointSummary From(CrashPointReport report) => new(
         RunSummary.NameOf(report.Verdict), report.Points, report.States,
-        [.. report.NotHeld.Select(static state => new CrashStateSummary(RunSummary.NameOf(state.Verdict), state.Reason, state.Disk, state.Fault))]);
+        [
+            .. report.NotHeld.Select(static state =>
+                new CrashStateSummary(RunSummary.NameOf(state.Verdict), state.Reason, state.Disk, state.Fault)),
+        ]);
 }
 
 /// <summary>A state of a disk after which not all guarantees held.</summary>

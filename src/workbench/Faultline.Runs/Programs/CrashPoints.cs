@@ -46,7 +46,11 @@ public static class CrashPoints
     public static CrashPointReport Run(RunSettings settings, Action<int> progress, CancellationToken cancellation)
     {
         if (!settings.HasPrograms)
-            throw new BadInputException($"--crash-points is for programs, and {settings.System} has none: use `faultline prove` or `search`");
+        {
+            throw new BadInputException(
+                $"--crash-points is for programs, and {settings.System} has none: use `faultline prove` or `search`");
+        }
+
         var setup = RunSetup.Create(settings, FaultPlan.Empty);
         var (points, states, notHeld) = (0, 0, new List<CrashState>());
         RunReport Try(PowerLossFault fault) =>
