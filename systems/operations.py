@@ -8,7 +8,7 @@ import socket
 import sys
 import time
 
-CLIENT = socket.gethostname()
+CLIENT = os.environ.get("CLIENT") or socket.gethostname()
 SCRIPT = os.environ.get("SCRIPT", "random")
 UNTIL = float(os.environ.get("UNTIL", "inf"))  # From this second on, no fault strikes.
 START = time.monotonic() - (time.time() - 1767225600)  # Each run begins on 1 January 2026.
@@ -75,9 +75,9 @@ def operate(f, value, act, **more):
     print(json.dumps({"type": "invoke", "f": f, "value": value, **more}), flush=True)
     try:
         result, type = act(), "ok"
-    except Refused:
-        result, type = None, "fail"
-    except OSError:  # A write may still take effect.
-        result, type = None, "fail" if value is None else "info"
-    print(json.dumps({"type": type, "f": f, "value": result if value is None or isinstance(result, list) else value, **more}), flush=True)
+    except (Refused, OSError) as error:  # Unless it was refused, a write may still take effect.
+        result, type = None, "fail" if value is None or isinstance(error, Refused) else "info"
+        more["error"] = str(error) or error.__class__.__name__
+    shown = result if value is None or isinstance(result, list) else value
+    print(json.dumps({"type": type, "f": f, "value": shown, **more}), flush=True)
     return result

@@ -36,3 +36,4 @@ clients:
 
 faults: crash,partition,pause
 for: 30s
+allow: disk-crashes # etcd panics on purpose after an error of its disk.

@@ -50,3 +50,7 @@ faults: crash,partition
 for: 100s
 calm: 10s
 quiet: 60s
+
+# A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+# Galera aborts on purpose if it cannot join.
+allow: [no-recovery, endless-clients, signals, disk-crashes]

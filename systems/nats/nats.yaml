@@ -22,6 +22,7 @@ nodes:
     {program} --name {name} --config {config} --addr 0.0.0.0 --port 4222
     --cluster_name nats --cluster nats://0.0.0.0:6222 --routes nats://n1:6222,nats://n2:6222,nats://n3:6222
   ready: port 4222
+  leader: output new stream leader
 
 clients:
   count: 3

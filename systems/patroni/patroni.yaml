@@ -39,3 +39,7 @@ faults:
 for: 75s
 calm: 10s
 quiet: 35s
+
+# A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+# PostgreSQL aborts on purpose after a failed sync.
+allow: [no-recovery, endless-clients, disk-crashes]

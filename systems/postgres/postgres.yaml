@@ -51,3 +51,7 @@ faults: crash,partition
 for: 70s
 calm: 4s
 quiet: 40s
+
+# A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+# PostgreSQL aborts on purpose after a failed sync.
+allow: [no-recovery, endless-clients, disk-crashes]

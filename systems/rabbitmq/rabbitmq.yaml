@@ -43,3 +43,6 @@ faults:
 for: 90s
 calm: 14s
 quiet: 45s
+
+# A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+allow: [no-recovery, endless-clients]

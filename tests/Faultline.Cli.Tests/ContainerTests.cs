@@ -23,7 +23,7 @@ public sealed class ContainerTests : IDisposable
         os.execvp(sys.argv[1], sys.argv[1:])
         """;
 
-    private static readonly string[] Inside = ["/usr/bin/python3", "-c", Container];
+    internal static readonly string[] Inside = ["/usr/bin/python3", "-c", Container];
 
     private readonly Faultline _faultline = new();
 

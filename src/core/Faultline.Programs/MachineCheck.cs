@@ -44,7 +44,7 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
             return new("/proc shows another namespace: mount it anew, as `unshare --mount-proc` does", false);
         try
         {
-            return Try(static () => new KernelSandbox("n1", "", memory: 1, hasTemporaryFiles: false, folders: []));
+            return Try(static () => new KernelSandbox("n1", "", memory: 1, FileView.Plain, folders: []));
         }
         catch (Exception error) when (error is ProgramException or IOException or UnauthorizedAccessException)
         {
@@ -56,7 +56,7 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     {
         try
         {
-            return Try(static () => new EmulatedSandbox("n1", "", hasTemporaryFiles: false)) with
+            return Try(static () => new EmulatedSandbox("n1", "", FileView.Plain)) with
             {
                 RemedyForNamespaces = Permissions.RemedyForSandbox,
             };

@@ -19,6 +19,36 @@ public sealed record ProgramCluster
     /// </summary>
     public IReadOnlyList<ProgramOptions> Clients { get; init; } = [];
 
+    /// <summary>Gets a command that runs once on c1 when the nodes are ready, before the clients; null for none.</summary>
+    public ProgramOptions? Setup { get; init; }
+
+    /// <summary>Gets a command that runs once on c1 when <see cref="StopsClients"/> has ended them; null for none.</summary>
+    public ProgramOptions? Finally { get; init; }
+
+    /// <summary>Gets whether the clients get <c>SIGTERM</c> at the limit, and then time to end.</summary>
+    public bool StopsClients { get; init; }
+
+    /// <summary>
+    /// Gets the time by which the clients should start. If they start later, the faults and the limit are postponed by
+    /// the whole seconds between. Default: null, faults strike at their own times.
+    /// </summary>
+    public TimeSpan? ReadyBy { get; init; }
+
+    /// <summary>Gets the crashes at which the run ends. Default: none.</summary>
+    public CrashKinds EndsAt { get; init; }
+
+    /// <summary>Gets whether the run goes on after a node has ended with an exit code other than 0.</summary>
+    public bool OutlastsNodes { get; init; }
+
+    /// <summary>Gets the time that the clients have to end, and that <see cref="Finally"/> has.</summary>
+    public TimeSpan Overtime { get; init; }
+
+    /// <summary>
+    /// Gets the function that says whether a verdict needs more time. It is asked when the clients have ended, or else
+    /// from the limit on, for at most twice the <see cref="Overtime"/>.
+    /// </summary>
+    public Func<ClusterState, bool> IsUnsettled { get; init; } = static _ => false;
+
     /// <summary>Gets the seed: the order of threads, random numbers and delays follow from it.</summary>
     public ulong Seed { get; init; } = 1;
 
@@ -54,6 +84,9 @@ public sealed record ProgramCluster
 
     /// <summary>Gets a writer that takes a line for each system call, to compare two runs; null for none.</summary>
     public TextWriter? Calls { get; init; }
+
+    /// <summary>Gets how somebody follows the run; null if nobody does.</summary>
+    public ProgramWatch? Watch { get; init; }
 }
 
 /// <summary>What a program has written at once.</summary>
@@ -61,4 +94,15 @@ public sealed record ProgramCluster
 /// <param name="Host">The program's host.</param>
 /// <param name="IsError">Whether it was written to the standard error.</param>
 /// <param name="Content">The bytes.</param>
-public readonly record struct ProgramOutput(TimeSpan Time, NodeId Host, bool IsError, ReadOnlyMemory<byte> Content);
+public readonly record struct ProgramOutput(TimeSpan Time, NodeId Host, bool IsError, ReadOnlyMemory<byte> Content)
+{
+    /// <summary>Gets which of the programs and commands that were started on the host has written it.</summary>
+    public int Start { get; init; }
+}
+
+/// <summary>A cluster at the end of its run, or in its overtime.</summary>
+/// <param name="Now">The virtual time.</param>
+/// <param name="Limit">The limit of the run, after any delay.</param>
+/// <param name="Plan">The faults, after any delay.</param>
+/// <param name="Running">The clients that have not ended.</param>
+public sealed record ClusterState(TimeSpan Now, TimeSpan Limit, FaultPlan Plan, IReadOnlyList<NodeId> Running);

@@ -67,11 +67,56 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets a text that a node writes when it is ready; null if listening at a port says so.</summary>
     public string? ReadyText { get; init; }
 
+    /// <summary>Gets a command that succeeds on a node when it is ready; null if a port or a text says so.</summary>
+    public ProgramOptions? ReadyCommand { get; init; }
+
+    /// <summary>Gets whether it is a shell that runs a line. All its processes then get the request to end.</summary>
+    public bool IsShellLine { get; init; }
+
+    /// <summary>Gets when it starts again after its own end. Default: never.</summary>
+    public RestartRule Restart { get; init; }
+
+    /// <summary>Gets the command for each start after the first; null for the same.</summary>
+    public ProgramOptions? Later { get; init; }
+
+    /// <summary>Gets the other programs of its host. Each starts when the one before it is ready.</summary>
+    public IReadOnlyList<ProgramOptions> Beside { get; init; } = [];
+
+    /// <summary>Gets the nodes that must be ready before its host's first start.</summary>
+    public IReadOnlyList<NodeId> After { get; init; } = [];
+
+    /// <summary>Gets the programs by which the next fault <c>deploy</c> replaces those of its host; null for the same.</summary>
+    public ProgramOptions? Upgrade { get; init; }
+
+    /// <summary>Gets a command that must succeed before a node starts that has been absent; null for none.</summary>
+    public ProgramOptions? Join { get; init; }
+
+    /// <summary>Gets a command that runs before a node becomes absent; null for none.</summary>
+    public ProgramOptions? Leave { get; init; }
+
+    /// <summary>Gets a text that a node writes when it becomes the leader; null for none.</summary>
+    public string? LeaderText { get; init; }
+
+    /// <summary>Gets a command that succeeds on a node while it is the leader; null for none.</summary>
+    public ProgramOptions? LeaderCommand { get; init; }
+
+    /// <summary>Gets this program, and then all others that can run on its host.</summary>
+    public IEnumerable<ProgramOptions> WithOthers => Beside.Concat(Commands)
+        .Concat(new[] { Later, Upgrade, ReadyCommand, LeaderCommand, Join, Leave }.OfType<ProgramOptions>())
+        .SelectMany(static other => other.WithOthers).Prepend(this);
+
+    /// <summary>Gets the commands that the run starts on its host.</summary>
+    internal IReadOnlyList<ProgramOptions> Commands { get; init; } = [];
+
+    /// <summary>Gets the arguments of all programs of its host, and the words of their lines for a shell.</summary>
+    public IEnumerable<string> Words => WithOthers.SelectMany(static one =>
+        one.IsShellLine ? one.Arguments[^1].Split(' ', '\n', '\'', '"', ';') : one.Arguments);
+
     /// <summary>Gets the folders in which it is likely to write: its own, the usual ones, and those that its arguments name.</summary>
     internal IEnumerable<string> LikelyFolders =>
     [
         Folder, "/var/tmp", Environment.GetValueOrDefault("HOME", Folder),
-        .. Arguments.Select(static word => word[(word.IndexOf('=', StringComparison.Ordinal) + 1)..]).Where(Path.IsPathRooted)
+        .. Words.Select(static word => word[(word.IndexOf('=', StringComparison.Ordinal) + 1)..]).Where(Path.IsPathRooted)
             .Select(static path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!),
     ];
 
@@ -88,11 +133,4 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Returns whether a variable differs from one window to the next, and says nothing about the program.</summary>
     internal static bool IsIncidental(string variable) =>
         Incidental.Contains(variable) || Array.Exists(IncidentalFamilies, family => variable.StartsWith(family, StringComparison.Ordinal));
-
-    /// <summary>
-    /// Returns whether the program uses files in <c>/tmp</c>. Others do not see what is there: leftovers would make a difference between
-    /// runs.
-    /// </summary>
-    internal bool NeedsTemporaryFiles(string file) =>
-        Array.Exists([file, Folder + "/", .. Arguments], static word => word.Contains("/tmp/", StringComparison.Ordinal));
 }

@@ -16,6 +16,21 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets the nodes for which the clients have waited in vain; none if the clients have started.</summary>
     public IReadOnlyList<NodeId> NotReady { get; init; } = [];
 
+    /// <summary>Gets what the command for readiness has last written on the first of those nodes.</summary>
+    public string LastProbe { get; init; } = "";
+
+    /// <summary>Gets how far the run came.</summary>
+    public RunPhase Phase { get; init; }
+
+    /// <summary>Gets the time by which a long set-up has postponed the faults and the limit.</summary>
+    public TimeSpan Delay { get; init; }
+
+    /// <summary>Gets the clients that had not ended.</summary>
+    public IReadOnlyList<NodeId> Running { get; init; } = [];
+
+    /// <summary>Gets the crash at which the run ended; null for none.</summary>
+    public ProgramCrash? Crash { get; init; }
+
     /// <summary>Gets the effect of each fault, in the order of the plan.</summary>
     public IReadOnlyList<FaultEffect> Effects { get; init; } = [];
 
@@ -54,6 +69,28 @@ public sealed record ProgramDifference(string Program, string What, string Outco
     /// <summary>Gets whether runtimes only try it, and lose nothing but speed without it.</summary>
     [JsonIgnore]
     public bool IsProbe => What is "rseq" or "clone3";
+}
+
+/// <summary>The parts of a run of programs, in their order.</summary>
+public enum RunPhase
+{
+    /// <summary>The nodes start.</summary>
+    Starting,
+
+    /// <summary>The command for the set-up runs.</summary>
+    SettingUp,
+
+    /// <summary>The clients run.</summary>
+    Serving,
+
+    /// <summary>The clients have been asked to end, so that the last command can run.</summary>
+    Stopping,
+
+    /// <summary>The last command runs.</summary>
+    Finishing,
+
+    /// <summary>The last command has ended.</summary>
+    Finished,
 }
 
 /// <summary>Why a run of programs ended.</summary>

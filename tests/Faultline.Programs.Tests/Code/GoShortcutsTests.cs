@@ -87,8 +87,10 @@ public sealed class GoShortcutsTests : IDisposable
 
         Assert.Equal(0, result.ExitCode);
         Assert.Equal(result.TraceHash, ProgramRunner.Run(cluster, TestContext.Current.CancellationToken).TraceHash);
-        return calls.ToString().Split('\n').Select(static line => line.Split(' ')).Where(static words => words is [_, _, "Call", _])
-            .CountBy(static words => int.Parse(words[3], provider: null)).ToDictionary();
+        return calls.ToString().Split('\n').Select(static line => line.Split(' '))
+            .Select(static words => words is [not "#", _, _, var call, ..] ? call.Split('(')[0] : "")
+            .Where(static name => Enum.IsDefined(typeof(Linux.SystemCall), name))
+            .CountBy(static name => Calls.SystemCallTable.Of(Enum.Parse<Linux.SystemCall>(name)).X64).ToDictionary();
     }
 
     private string Compile(string source)

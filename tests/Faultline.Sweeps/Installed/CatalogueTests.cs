@@ -17,6 +17,11 @@ public sealed class BeanstalkdTests() : InstalledSystem("beanstalkd")
     public static TheoryData<string> Scenarios => ScenariosOf("beanstalkd");
 }
 
+public sealed class ConsulTests() : InstalledSystem("consul")
+{
+    public static TheoryData<string> Scenarios => ScenariosOf("consul");
+}
+
 public sealed class EtcdTests() : InstalledSystem("etcd")
 {
     public static TheoryData<string> Scenarios => ScenariosOf("etcd");
@@ -25,6 +30,11 @@ public sealed class EtcdTests() : InstalledSystem("etcd")
 public sealed class GaleraTests() : InstalledSystem("galera")
 {
     public static TheoryData<string> Scenarios => ScenariosOf("galera");
+}
+
+public sealed class MongodbTests() : InstalledSystem("mongodb")
+{
+    public static TheoryData<string> Scenarios => ScenariosOf("mongodb");
 }
 
 public sealed class NatsTests() : InstalledSystem("nats")

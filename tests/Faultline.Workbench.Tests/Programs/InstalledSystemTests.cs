@@ -17,7 +17,7 @@ public sealed class InstalledSystemTests : IDisposable
         Assert.Contains("etcd", SystemRegistry.Names);
         Assert.All(SystemRegistry.Installed, static installed =>
         {
-            Assert.StartsWith("apt-get install ", installed.Install, StringComparison.Ordinal);
+            Assert.Matches("^(apt-get|micromamba) install ", installed.Install);
             Assert.Contains(installed.System.Options, static option => option.Name == "program");
             Assert.True(RunSetup.DefaultsOf(installed.System.Name).HasPrograms);
         });
@@ -127,7 +127,7 @@ public sealed class InstalledSystemTests : IDisposable
 
         var error = Assert.Throws<BadInputException>(() => Runner.Run(RunSetup.Create(settings), new RunOptions()));
 
-        Assert.Matches("does not start with this program: the program of n. ended at .* with exit code 1: no such setting$", error.Message);
+        Assert.Matches(@"does not start with this program, .* with exit code 1\. The log of n. has:\s+no such setting$", error.Message);
     }
 
     [Fact, Slow]
@@ -170,7 +170,7 @@ public sealed class InstalledSystemTests : IDisposable
 
     [Theory]
     [InlineData("name: { default: a, summary: b }", "name must be a name such as fast-reads")]
-    [InlineData("fast: yes", "fast must be a name such as fast-reads, with `default`, `summary` and perhaps `values`")]
+    [InlineData("fast: yes", "an option is declared here: write `fast: {default: VALUE, summary: TEXT}`")]
     [InlineData("fast: { default: a }", "the entry summary is missing")]
     [InlineData("fast: { default: a, summary: b, type: colour }", "type cannot be \"colour\": write text, number, file or script")]
     [InlineData("fast: { default: a, summary: b, type: number }", "line 2, column 20: option fast cannot be \"a\"")]

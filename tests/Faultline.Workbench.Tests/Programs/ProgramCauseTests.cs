@@ -31,7 +31,7 @@ public sealed class ProgramCauseTests : IDisposable
 
         Assert.False(report.Faults[0].IsInert);
         Assert.Equal((FaultRole.Cause, "crash"), (report.Cause?.Role, Assert.Single(report.Cause!.Faults).Kind));
-        Assert.Contains("Cause: crash of n1 from 2s to 3s.", FailureCause.Of(report), StringComparison.Ordinal);
+        Assert.Contains("Cause: crash of store from 2s to 3s.", FailureCause.Of(report), StringComparison.Ordinal);
 
         // A run that is too dear is not repeated.
         var large = run with { Report = run.Report with { Events = ProgramCauseSearch.MaxEvents } };

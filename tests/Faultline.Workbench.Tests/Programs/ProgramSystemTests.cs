@@ -123,7 +123,7 @@ public sealed class ProgramSystemTests : IDisposable
     public void An_operation_past_the_limit_is_refused_and_not_taken_for_a_log()
     {
         const string Command =
-            """python3 -c 'import json; print(json.dumps({"type": "invoke", "f": "write", "value": "x" * 10**7}))'""";
+            """python3 -c 'import json; print(json.dumps(dict(type="invoke", f="write", value="x" * 10**7)))'""";
 
         var error = Assert.Throws<BadInputException>(() => _store.Run("", Command));
 
@@ -155,7 +155,7 @@ public sealed class ProgramSystemTests : IDisposable
             sleep 100
             """);
         var path = Path.Combine(_store.Folder, "set.yaml");
-        File.WriteAllText(path, "nodes:\n  command: 'true'\nclients:\n  command: sh client.sh\ncheck: set-elements\nfaults: none\n");
+        File.WriteAllText(path, "nodes:\n  command: 'true'\nclients:\n  command: sh client.sh\ncheck: set-elements\nfaults: none\nallow: endless-clients");
         ProgramStore.SkipWhereImpossible();
 
         var result = Runner.Run(RunSetup.Create(Scenario.Read(path).Settings), new RunOptions()).Report.Promises[0].Result;
@@ -183,14 +183,9 @@ public sealed class ProgramSystemTests : IDisposable
     }
 
     [Fact]
-    public void Clients_that_wait_in_vain_are_a_finding()
-    {
-        var run = _store.Run("", "true", ready: "port 81");
-
-        var finding = run.Report.Promises.Single(static promise => promise.Name == "invariants").Result;
-        Assert.Equal(Verdict.Broken, finding.Verdict);
-        Assert.Contains("n1 (store) did not get ready", finding.Detail, StringComparison.Ordinal);
-    }
+    public void Clients_that_wait_in_vain_are_a_mistake_in_the_set_up() => Assert.Contains(
+        "store did not get ready",
+        Assert.Throws<BadInputException>(() => _store.Run("", "true", ready: "port 81")).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("none")]

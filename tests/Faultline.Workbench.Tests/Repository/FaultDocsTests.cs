@@ -7,7 +7,7 @@ public sealed class FaultDocsTests
     /// <summary>The table row of each kind.</summary>
     private static readonly string[] Lines = [.. FaultKinds.All.Select(static kind =>
     {
-        var entries = FaultJson.EntriesOf(kind.Name).Where(static entry => entry.Name is not ("start" or "end" or "forever" or "when" or "lasts"))
+        var entries = FaultJson.EntriesOf(kind.Name).Where(static entry => entry.Name is not ("start" or "end" or "forever" or "when" or "lasts" or "aim"))
             .Select(static entry => entry.IsRequired ? $"`{entry.Name}`" : $"`{entry.Name}`?");
         HostFeatures[] hosts = [HostFeatures.OfNodes, HostFeatures.OfServices, HostFeatures.OfPrograms];
         var strikes = string.Join(" | ", hosts.Select(features => kind.CanStrike(features) ? "yes" : "no"));

@@ -51,6 +51,7 @@ internal static class CallDispatch
     private static void Handle(ProgramThread thread)
     {
         thread.Process.Host.Running = thread;
+        thread.Machine.Log.Text?.BeforeAnswer(thread);
         var row = SystemCallTable.Of(thread.Call);
         var answer = row.Handler is null || (row.Emulated == Emulated.Refused && thread.Sandbox is EmulatedSandbox)
             ? Refuse(thread, row)

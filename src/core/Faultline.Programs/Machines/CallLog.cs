@@ -1,12 +1,10 @@
-using System.Globalization;
-
 namespace Faultline.Programs.Machines;
 
 /// <summary>What programs do, as a hash: two runs with the same hash have done the same.</summary>
-/// <param name="writer">Gets each line as well, to find the first difference between two runs; null for none.</param>
+/// <param name="writer">Gets the same as lines for people; null for none.</param>
 internal sealed class CallLog(TextWriter? writer)
 {
-    public TextWriter? Writer { get; } = writer;
+    public CallText? Text { get; } = writer is null ? null : new CallText(writer);
 
     /// <summary>Gets the hash of all that has been added.</summary>
     public ulong Hash { get; private set; } = StableHash.Start;
@@ -19,7 +17,7 @@ internal sealed class CallLog(TextWriter? writer)
     public void Add(long now, int thread, LogEvent what, long value)
     {
         Hash = StableHash.Mix(StableHash.Mix(StableHash.Mix(Hash, (ulong)now), ((ulong)thread << 8) | (ulong)what), (ulong)value);
-        Writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{now} {thread} {what} {value}"));
+        Text?.Add(thread, what, value);
     }
 
     /// <summary>Adds data that programs exchange.</summary>
@@ -27,7 +25,7 @@ internal sealed class CallLog(TextWriter? writer)
     {
         var hash = StableHash.Of(data);
         Hash = StableHash.Mix(Hash, hash);
-        Writer?.WriteLine(string.Create(CultureInfo.InvariantCulture, $"  data {hash:x16}"));
+        Text?.Add(hash);
     }
 }
 

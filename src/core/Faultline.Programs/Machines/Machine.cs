@@ -57,6 +57,11 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets when the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
     public long RealStart { get; } = RealClock.Date - 1;
 
+    public RealPeriod RealPeriod { get; } = new();
+
+    /// <summary>Gets the folder for the results of the run, which programs do not see; null for none.</summary>
+    public string? Results { get; init; }
+
     /// <summary>Gets or sets what gives the programs their turns, if other code drives the world.</summary>
     public WorldTurns? Turns { get; set; }
 
@@ -94,6 +99,7 @@ internal sealed class Machine(World world, CallLog log)
         process.Threads.Add(thread);
         Threads.Add(thread);
         Runnable.Add(thread);
+        Log.Text?.Add(thread);
         return thread;
     }
 

@@ -29,11 +29,11 @@ internal sealed class ProgramHost : IDisposable
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
-        var hasTemporaryFiles = program.NeedsTemporaryFiles(ProgramFile);
+        var view = FileView.Of(program, ProgramFile, machine.Results);
         var stopsAtReads = HostDisk.MayFailReads(machine, id);
         _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
-            ? new KernelSandbox(Name, _names, fileSpace, hasTemporaryFiles, program.LikelyFolders) { StopsAtReads = stopsAtReads }
-            : new EmulatedSandbox(Name, _names, hasTemporaryFiles) { StopsAtReads = stopsAtReads };
+            ? new KernelSandbox(Name, _names, fileSpace, view, program.LikelyFolders) { StopsAtReads = stopsAtReads }
+            : new EmulatedSandbox(Name, _names, view) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
         Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
@@ -88,6 +88,9 @@ internal sealed class ProgramHost : IDisposable
 
     /// <summary>Gets or sets its thread that runs or ran last, or whose call is being answered.</summary>
     public ProgramThread? Running { get; set; }
+
+    /// <summary>Gets or sets what is called when any of its processes has ended.</summary>
+    public Action<ProgramProcess>? ProcessEnded { get; set; }
 
     /// <summary>Gets its files as faults see them; null if none is planned for its disk.</summary>
     public HostDisk? Disk { get; }

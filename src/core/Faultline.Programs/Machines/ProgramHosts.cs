@@ -2,6 +2,7 @@ using Faultline.Programs.Disks;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
@@ -26,16 +27,19 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="calls">Takes a line for each system call; null for nobody.</param>
     /// <param name="cancellation">Ends the programs.</param>
     /// <param name="epoch">The date on which the run begins, if other code in the world has one.</param>
+    /// <param name="watch">How somebody follows the run; null if nobody does.</param>
     public ProgramHosts(
         World world, Action<ProgramOutput> output, TextWriter? calls, CancellationToken cancellation,
-        DateTimeOffset? epoch = null)
+        DateTimeOffset? epoch = null, ProgramWatch? watch = null)
     {
         _output = output;
         Machine = new Machine(world, new CallLog(calls))
         {
             Epoch = ((epoch ?? OwnEpoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
+            Results = watch?.Results,
         };
         Runner = Do(() => new ThreadRunner(Machine, cancellation));
+        if (watch?.Notice is { } notice) Runner.Watchdog.Standstill = new Standstill(notice);
         world.Observe(this);
     }
 
@@ -48,7 +52,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
 
     /// <summary>Gets what belongs to the real machine: its threads, and the writer of calls.</summary>
     public IEnumerable<object> Shared =>
-        Machine.Log.Writer is { } calls ? [_tracer, Runner.Watchdog, calls] : [_tracer, Runner.Watchdog];
+        Machine.Log.Text?.Writer is { } calls ? [_tracer, Runner.Watchdog, calls] : [_tracer, Runner.Watchdog];
 
     /// <summary>Gives a host its sandbox and its program, which does not start yet.</summary>
     /// <param name="id">The host.</param>
@@ -97,8 +101,10 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     }
 
     /// <summary>To follow unsynced writes costs time. Only other code can begin a fault that is not planned.</summary>
-    private bool HasDiskFaults(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.OfType<HostFault>()
-        .Any(fault => fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault && fault.Nodes.Contains(id));
+    private bool HasDiskFaults(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.Any(fault =>
+        (fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault
+            && (((HostFault)fault).Nodes.Contains(id) || (fault.Aim is not null && !id.IsClient)))
+        || (fault.When is { Event: Moment.Sync or Moment.Disk } moment && (moment.Node ?? id) == id));
 
     /// <summary>Lets faults strike a disk on the tracer's thread.</summary>
     private sealed class TracedDisk(ProgramHosts hosts, HostDisk disk) : IRealFiles

@@ -11,7 +11,12 @@ namespace Faultline.Programs.Machines;
 /// <param name="files">Its open files.</param>
 internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, ProgramProcess? parent, DescriptorTable files)
 {
+    private readonly ProgramProcess? _root = parent?.Root;
+
     public Machine Machine { get; } = machine;
+
+    /// <summary>Gets its oldest ancestor, which the simulation has started.</summary>
+    public ProgramProcess Root => _root ?? this;
 
     public ProgramHost Host { get; } = host;
 
@@ -84,6 +89,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     public Action? Ended { get; set; }
 
     public int ExitCode { get; set; }
+
+    /// <summary>Gets or sets the signal of which it has died; 0 for none.</summary>
+    public int FatalSignal { get; set; }
 
     /// <summary>Gets or sets the virtual time at which it ended.</summary>
     public long EndedAt { get; set; }

@@ -71,7 +71,9 @@ internal static class ThreadEnds
         thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Exit, status.ExitCode);
         process.Files.Release();
         TimerCalls.StopAll(process);
+        process.FatalSignal = status.FatalSignal;
         process.Ended?.Invoke();
+        process.Host.ProcessEnded?.Invoke(process);
         process.ReturnMemory();
     }
 

@@ -60,6 +60,7 @@ internal sealed class ThreadRunner : IDisposable
     {
         thread.Process.Host.Running = thread;
         _times.BeforeTurn(thread);
+        _machine.Log.Text?.BeforeTurn(thread);
         thread.Sandbox.BeforeTurn(thread);
         var (now, clock, process) = (_machine.Now, thread.Clock, thread.Process);
         process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
@@ -91,6 +92,7 @@ internal sealed class ThreadRunner : IDisposable
         Watchdog.Dispose();
         foreach (var host in _machine.Hosts) host.Dispose();
         _processor?.Dispose();
+        _machine.Log.Text?.EndLine();
     }
 
     private static bool EndsBeforeOthers(ProgramThread thread) =>

@@ -9,21 +9,25 @@ namespace Faultline.Programs.Machines;
 /// <summary>Adds new threads and processes to the machine, and prepares new programs.</summary>
 internal static class ThreadStarts
 {
-    /// <summary>Starts the program of a host.</summary>
+    /// <summary>Starts a program on a host.</summary>
     /// <param name="machine">The simulation.</param>
     /// <param name="host">The host.</param>
+    /// <param name="program">The program.</param>
     /// <param name="files">Its standard files.</param>
-    public static ProgramProcess Start(Machine machine, ProgramHost host, DescriptorTable files)
+    public static ProgramProcess Start(Machine machine, ProgramHost host, ProgramOptions program, DescriptorTable files)
     {
-        var tracee = host.Sandbox.Start(host.ProgramFile, host.Program);
+        var file = program.FindFile();
+        var tracee = host.Sandbox.Start(file, program);
         var process = new ProgramProcess(machine, host, tracee.Id, null, files)
         {
-            Name = Path.GetFileName(host.ProgramFile),
+            Name = Path.GetFileName(file),
         };
         process.Leader = machine.AddThread(tracee, process);
         process.OwnId = process.Leader.OwnId = ReadNumber(process.Leader);
         if (host.Sandbox is KernelSandbox sandbox && sandbox.IsReadOnly(host.Program.Folder))
             process.Leader.Differs(host.Program.Folder, "is read-only");
+        if (Path.TrimEndingDirectorySeparator(host.Program.Folder) == FileView.TemporaryFolder)
+            process.Leader.Differs(FileView.TemporaryFolder, "is the working folder, and its files can change the run");
         Begin(process.Leader);
         return process;
     }

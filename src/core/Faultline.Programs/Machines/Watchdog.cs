@@ -43,6 +43,9 @@ internal sealed unsafe class Watchdog : IDisposable
     /// </summary>
     public TimeSpan? Computed { get; private set; }
 
+    /// <summary>Gets or sets what says why virtual time hardly passes; null if nobody listens.</summary>
+    public Standstill? Standstill { get; set; }
+
     /// <summary>Ends the run if it was cancelled.</summary>
     public void ThrowIfCancelled() => _cancellation.ThrowIfCancellationRequested();
 
@@ -83,6 +86,7 @@ internal sealed unsafe class Watchdog : IDisposable
         while (!_end.Wait(Tick))
         {
             if (_isWatching) _ = Libc.Call(SystemCall.tgkill, Environment.ProcessId, _tracer, Signals.Wake);
+            if (_watched is { } thread) Standstill?.Look(thread);
         }
     }
 
@@ -117,7 +121,7 @@ internal sealed unsafe class Watchdog : IDisposable
         var number = File.ReadAllText(thread.Tracee.ProcessFile("syscall")).Split(' ')[0];
         if (!int.TryParse(number, CultureInfo.InvariantCulture, out var call)) return;
         throw new ProgramException(
-            $"{thread.Process.Name} waits in the real kernel, in {Processor.Own.CallOf(call)}: "
+            $"{Standstill.Describe(thread)} waits in the real kernel, in {Processor.Own.CallOf(call)}: "
             + "this wait is not simulated, so virtual time cannot go on");
     }
 

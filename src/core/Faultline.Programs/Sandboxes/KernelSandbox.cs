@@ -19,6 +19,7 @@ internal sealed class KernelSandbox : Sandbox
     public const string Root = Workshop + "/root";
     private const string HostNames = Workshop + "/hosts";
     private const string Resolver = Workshop + "/resolver";
+    private const string Masks = Workshop + "/masks";
 
     /// <summary>File systems that hold files of users; others belong to the kernel.</summary>
     private static readonly string[] DiskTypes =
@@ -51,14 +52,17 @@ internal sealed class KernelSandbox : Sandbox
     /// </summary>
     private readonly List<(string Place, bool HasLayer)> _places = [];
 
+    /// <summary>The disks in the order of their mounts. The kernel numbers them for the whole machine.</summary>
+    private readonly List<DeviceNumber> _devices;
+
     /// <summary>Creates the sandbox.</summary>
     /// <param name="hostName">The name of its machine.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
     /// <param name="memory">The space for changed files in MiB.</param>
-    /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
+    /// <param name="view">Which files its programs see.</param>
     /// <param name="folders">Where programs are likely to write.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
-    public KernelSandbox(string hostName, string names, int memory, bool hasTemporaryFiles, IEnumerable<string> folders)
+    public KernelSandbox(string hostName, string names, int memory, FileView view, IEnumerable<string> folders)
     {
         var asRoot = Libc.Call(SystemCall.geteuid) == 0;
         var parts = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET
@@ -70,11 +74,14 @@ internal sealed class KernelSandbox : Sandbox
 
         // The root of a user namespace has no more rights to this machine's files and mounts than an ordinary user.
         var ownsMachine = asRoot && !IsInUserNamespace();
-        SetUpFiles(memory, hasTemporaryFiles, names, ownsMachine, ownsMachine ? [] : [.. folders.SelectMany(WayTo)]);
+        SetUpFiles(memory, view, names, ownsMachine, ownsMachine ? [] : [.. folders.SelectMany(WayTo)]);
         if (asRoot) DropRights();
         _first.Call(SystemCall.sethostname, _first.Text(hostName), hostName.Length);
         _first.IgnoreChildren();
         Files = new MountedFiles(_first.Process);
+        _devices = [.. File.ReadLines(_first.Process.ProcessFile("mountinfo"))
+            .Select(static line => Array.ConvertAll(line.Split(' ')[2].Split(':'), uint.Parse))
+            .Select(static halves => new DeviceNumber(halves[0], halves[1])).Distinct()];
     }
 
     public override SandboxFiles Files { get; }
@@ -90,6 +97,13 @@ internal sealed class KernelSandbox : Sandbox
     public bool IsReadOnly(string folder) =>
         _places.FindLast(one => (folder + "/").StartsWith(one.Place.TrimEnd('/') + "/", StringComparison.Ordinal))
             is { Place: not null, HasLayer: false };
+
+    /// <summary>Numbers disks as <c>/proc/self/mountinfo</c> does for programs.</summary>
+    public override DeviceNumber DeviceFor(DeviceNumber real)
+    {
+        if (!_devices.Contains(real)) _devices.Add(real);
+        return new DeviceNumber(0, (uint)_devices.IndexOf(real) + 1);
+    }
 
     public override void WriteNames(string names) => WriteFile(NamesFile, OwnNames + names);
 
@@ -125,13 +139,14 @@ internal sealed class KernelSandbox : Sandbox
     }
 
     /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
-    private void SetUpFiles(int memory, bool hasTemporaryFiles, string names, bool asRoot, string[] ways)
+    private void SetUpFiles(int memory, FileView view, string names, bool asRoot, string[] ways)
     {
         MountAt("/", null, null, MS_PRIVATE | MS_REC, null);
         var places = Disks();
         MountAt(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
         MakeFolder(Root);
         if (!asRoot) places = MakeFolders(places);
+        var masked = AddMasks(view.Hidden, places);
         for (var i = 0; i < places.Count; i++)
         {
             var (place, layer) = (places[i], $"{Workshop}/{i}");
@@ -142,7 +157,8 @@ internal sealed class KernelSandbox : Sandbox
                 MakeFolder($"{layer}/changes{way[place.Length..]}", (int)new DirectoryInfo(way).UnixFileMode);
 
             // Without xino, a folder has one number in its listing and another in its state.
-            var options = $"lowerdir={place},upperdir={layer}/changes,workdir={layer}/work,userxattr,xino=on";
+            var lower = masked.Contains(i) ? $"{Masks}/{i}:{place}" : place;
+            var options = $"lowerdir={lower},upperdir={layer}/changes,workdir={layer}/work,userxattr,xino=on";
             _places.Add((place, TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) >= 0));
             if (!_places[^1].HasLayer)
             {
@@ -151,7 +167,7 @@ internal sealed class KernelSandbox : Sandbox
             }
         }
 
-        if (!hasTemporaryFiles) TryMountAt(Root + "/tmp", "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
+        if (view.Temporary is { } entries) AddTemporaryFolder(memory, entries);
         WriteFile(HostNames, OwnNames + names);
         TryMountAt(Root + NamesFile, HostNames, null, MS_BIND, null);
         WriteFile(Resolver, NameServer.Settings);
@@ -168,6 +184,57 @@ internal sealed class KernelSandbox : Sandbox
 
         Launcher.Check(_first.Call(SystemCall.chroot, _first.Text(Root)), "the root folder cannot be changed");
         _first.Call(SystemCall.chdir, _first.Text("/"));
+    }
+
+    /// <summary>Makes layers that cover files. They have a disk of their own, so that no other file gets another number.</summary>
+    /// <returns>Which places have one.</returns>
+    private HashSet<int> AddMasks(string[] hidden, List<string> places)
+    {
+        var masked = new HashSet<int>();
+        MakeFolder(Masks);
+        MountAt(Masks, "tmpfs", "tmpfs", 0, null);
+        foreach (var path in hidden)
+        {
+            var i = places.FindLastIndex(place => path.StartsWith(place.TrimEnd('/') + "/", StringComparison.Ordinal));
+            if (i < 0 || SandboxFiles.IsKernels(path)) continue;
+            var (layer, start) = ($"{Masks}/{i}", places[i].TrimEnd('/').Length);
+            if (masked.Add(i)) MakeFolder(layer);
+            foreach (var way in WayTo(Path.GetDirectoryName(path)!).Where(way => way.Length > Math.Max(start, 1)))
+            {
+                if (SandboxFiles.StateOf(way) is not { } state) continue;
+                var copy = layer + way[start..];
+                MakeFolder(copy);
+                _first.Call(SystemCall.fchownat, AT_FDCWD, _first.Text(copy), state.Owner.User, state.Owner.Group, 0);
+                _first.Call(SystemCall.fchmodat, AT_FDCWD, _first.Text(copy), state.Mode & ~S_IFMT);
+            }
+
+            // For an overlay, the device 0 means that the layers below have no such file.
+            _first.Call(SystemCall.mknodat, AT_FDCWD, _first.Text(layer + path[start..]), S_IFCHR, 0);
+        }
+
+        return masked;
+    }
+
+    /// <summary>Covers <c>/tmp</c> with an empty folder, which gets some of its entries.</summary>
+    private void AddTemporaryFolder(int memory, string[] entries)
+    {
+        const string folder = Workshop + FileView.TemporaryFolder;
+        MakeFolder(folder);
+        MountAt(folder, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
+        foreach (var entry in entries)
+        {
+            if (SandboxFiles.LinkTarget(entry) is { } target)
+            {
+                MakeLink(Workshop + entry, target);
+                continue;
+            }
+
+            if (Directory.Exists(entry)) MakeFolder(Workshop + entry);
+            else WriteFile(Workshop + entry, "");
+            TryMountAt(Workshop + entry, Root + entry, null, MS_BIND | MS_REC, null);
+        }
+
+        TryMountAt(Root + FileView.TemporaryFolder, folder, null, MS_BIND | MS_REC, null);
     }
 
     /// <summary>Adds the devices that mean nothing but themselves. Disks, for example, are missing.</summary>

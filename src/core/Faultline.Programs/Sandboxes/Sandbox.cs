@@ -45,6 +45,9 @@ internal abstract class Sandbox : IDisposable
     /// <summary>Gets the number that programs see for one that the kernel tells the threads in the sandbox.</summary>
     public virtual int NumberFor(int real) => real;
 
+    /// <summary>Gets the number that programs see for a disk.</summary>
+    public virtual DeviceNumber DeviceFor(DeviceNumber real) => real;
+
     /// <summary>Gets who a process believes to be; null if the kernel knows.</summary>
     public virtual (int User, int Group)? PretendedIdentity(ProgramProcess process) => null;
 

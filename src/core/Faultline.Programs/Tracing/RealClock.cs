@@ -18,7 +18,8 @@ internal static class RealClock
         }
     }
 
-    private static unsafe TimeValue Read(int clock)
+    /// <summary>Reads one of the kernel's clocks.</summary>
+    public static unsafe TimeValue Read(int clock)
     {
         TimeValue time;
         _ = Libc.GetClock(clock, &time);

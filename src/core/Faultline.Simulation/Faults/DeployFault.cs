@@ -37,6 +37,7 @@ public sealed record DeployFault : OutageFault
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
         if (host.IsUp) Leave(host, world, effect)();
+        else host.LeftFor ??= this;
         return static () => { };
     }
 }

@@ -82,6 +82,16 @@ public abstract record Fault
     [JsonPropertyOrder(1)]
     public TimeSpan? Lasts { get; init; }
 
+    /// <summary>
+    /// The node that takes the place of the fault's first node when it strikes; the two swap places. Only for Linux
+    /// programs. Default: null, the fault strikes the nodes that it names.
+    /// </summary>
+    [JsonPropertyOrder(1)]
+    public FaultAim? Aim { get; init; }
+
+    /// <summary>The first node of a fault that can be aimed; null for others.</summary>
+    internal virtual NodeId? First => null;
+
     /// <summary>The name of the fault kind.</summary>
     [JsonIgnore]
     public virtual string Kind => KindsByType[GetType()];
@@ -124,6 +134,8 @@ public abstract record Fault
         if (When is null && Lasts is not null) return "only a fault that waits for a moment has `lasts`: add `when`, or set its end";
         if (When is not null && End <= Start) return "it waits for a moment: give it an end, after which it does not strike any more";
         if (Lasts <= TimeSpan.Zero) return "it lasts no time: give `lasts` a duration above zero";
+        if (Aim is not null && First is null) return "only a fault that takes nodes down or cuts them off can be aimed";
+        if (Aim == FaultAim.Event && When is null) return "it is aimed at the host of an event: add `when`";
         if (When?.Validate(cluster) is { } never) return never;
         return ValidateCore(cluster);
     }
@@ -137,9 +149,10 @@ public abstract record Fault
     /// <returns>The variants; empty if there is nothing simpler.</returns>
     public virtual IEnumerable<Fault> Simpler(Cluster cluster)
     {
+        if (Aim is not null) yield return this with { Aim = null };
         if (When is not null)
         {
-            yield return this with { When = null, Lasts = null };
+            if (Aim != FaultAim.Event) yield return this with { When = null, Lasts = null };
             foreach (var simpler in When.Simpler()) yield return this with { When = simpler };
             if (Lasts > RoundTime.Step) yield return this with { Lasts = RoundTime.Half(Lasts.Value) };
         }
@@ -184,6 +197,13 @@ public abstract record Fault
         When = null,
         Lasts = null,
     };
+
+    /// <summary>The fault with its actual nodes, once its aim is known.</summary>
+    internal Fault AimedAt(NodeId target) =>
+        Renamed(host => host == First ? target : host == target ? First!.Value : host) with { Aim = null };
+
+    /// <summary>The fault with other names for its hosts.</summary>
+    private protected virtual Fault Renamed(Func<NodeId, NodeId> rename) => this;
 
     /// <summary>Starts the fault.</summary>
     /// <param name="world">The world that it strikes.</param>

@@ -122,6 +122,18 @@ public sealed record FaultPlan(IReadOnlyList<Fault> Faults)
                 yield return new FaultPlan([.. Faults.Take(i), simpler, .. Faults.Skip(i + 1)]);
     }
 
+    /// <summary>Gets the same faults at later times, except for nodes that join late.</summary>
+    /// <param name="delay">The time that is added.</param>
+    /// <returns>The plan.</returns>
+    public FaultPlan Postponed(TimeSpan delay) => this with
+    {
+        Faults =
+        [
+            .. Faults.Select(fault =>
+                fault.NotYetThere.Count > 0 ? fault : fault with { Start = fault.Start + delay, End = fault.End + delay }),
+        ],
+    };
+
     /// <inheritdoc cref="Validate"/>
     [Obsolete("Use Validate.")]
     public string? Objection(Cluster cluster, TimeSpan? duration = null, NetworkGraph? graph = null) =>

@@ -47,9 +47,14 @@ public abstract record OutageFault : HostFault
     [JsonIgnore]
     public override IReadOnlyList<NodeId> Lost => Forever ? Nodes : [];
 
+    internal override NodeId? First => Nodes is [{ IsClient: false } first, ..] ? first : null;
+
+    private protected override Fault Renamed(Func<NodeId, NodeId> rename) => this with { Nodes = [.. Nodes.Select(rename)] };
+
     /// <summary>Asks a process to end, and takes it down then. The returned action starts the next one.</summary>
-    private protected static Action Leave(Host host, World world, FaultEffect effect)
+    private protected Action Leave(Host host, World world, FaultEffect effect)
     {
+        host.LeftFor = this;
         if (host.IsUp)
         {
             world.Steps.RequestShutdown(host);
@@ -135,7 +140,7 @@ public sealed record PowerLossFault : OutageFault
         });
         var giveUp = world.Await(
             new Moment { Event = Moment.Disk, Node = random.Pick(Nodes), Count = 1 + random.Below(1 + random.Below(mostSteps)) },
-            () => world.Events.At(world.Events.Now, strike));
+            _ => world.Events.At(world.Events.Now, strike));
         world.Events.At(world.Events.Now + Math.Max(0, (End - Start).Ticks / 2), strike);
         return () =>
         {

@@ -35,7 +35,7 @@ public enum HostFeatures
     Copies = 256,
 
     /// <summary>The features of a host in a cluster of Linux programs.</summary>
-    OfPrograms = Sectors,
+    OfPrograms = Sectors | Shutdown | LateStart,
 
     /// <summary>The features of a host of a .NET service in a test.</summary>
     OfServices = Routers | Messages | Sectors | Steps | Shutdown,

@@ -121,6 +121,11 @@ public sealed record PartitionFault : Fault
         var partial => partial with { Forever = Forever, When = When, Lasts = Lasts },
     };
 
+    internal override NodeId? First => Side is [{ IsClient: false } first, ..] ? first : null;
+
+    private protected override Fault Renamed(Func<NodeId, NodeId> rename) =>
+        this with { Side = [.. Side.Select(rename)], Other = [.. Other.Select(rename)] };
+
     private PartitionFault Without(Func<NodeId, bool> gone) => this with
     {
         Side = [.. Side.Where(host => !gone(host))],

@@ -1,8 +1,9 @@
 using Faultline.Simulation.Disks;
+using Faultline.Simulation.Moments;
 
 namespace Faultline.Simulation.Faults;
 
-/// <summary>The forms of disk faults that only the real files of Linux programs know.</summary>
+/// <summary>The forms of faults that only Linux programs know.</summary>
 internal static class ProgramFaults
 {
     /// <summary>Gets why a fault cannot strike nodes or services; null if it can.</summary>
@@ -11,11 +12,21 @@ internal static class ProgramFaults
         IoErrorFault { Operations: { } operations } when operations.Contains(DiskOperation.Write) => "`write`",
         DiskCorruptionFault { Damage: >= SectorDamage.Cut } corruption => $"`{corruption.DamageWord}`",
         DiskLossFault { Age: not null } => "`age`",
+        { Aim: not null } => "`aim`",
+        { When.Event: Moment.Prints } => "`prints`",
         _ => null,
     } is { } form ? $"{form} of {fault.Kind} is only for Linux programs: leave it out" : null;
 
     /// <summary>Gets a kind that draws them too. The faults of nodes stay as they were released.</summary>
     public static FaultKind WithAllForms(FaultKind kind) => kind with { Draw = draw => Vary(kind.Draw(draw), draw.Random) };
+
+    /// <summary>Gets a kind that aims half of its faults at the leader.</summary>
+    public static FaultKind AtTheLeader(FaultKind kind) => kind with
+    {
+        Draw = draw => kind.Draw(draw) is var fault && fault is { First: not null } && draw.Random.Below(2) == 0
+            ? fault with { Aim = FaultAim.Leader }
+            : fault,
+    };
 
     private static Fault? Vary(Fault? fault, Prng random) => fault switch
     {

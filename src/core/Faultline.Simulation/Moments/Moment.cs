@@ -33,8 +33,12 @@ public sealed record Moment
     /// <summary>A timer fires; the type is its name in traces, such as <c>election timeout</c>.</summary>
     public const string Timer = "timer";
 
+    /// <summary>A Linux program prints a line; the type is a text that the line contains.</summary>
+    public const string Prints = "prints";
+
     /// <summary>The names of all events.</summary>
-    public static IReadOnlyList<string> Events { get; } = [Start, Election, Report, Message, Arrival, Sync, Request, Timer, Disk];
+    public static IReadOnlyList<string> Events { get; } =
+        [Start, Election, Report, Message, Arrival, Sync, Request, Timer, Disk, Prints];
 
     /// <summary>The event: one of <see cref="Events"/>.</summary>
     public required string Event { get; init; }
@@ -58,6 +62,7 @@ public sealed record Moment
     {
         ArgumentNullException.ThrowIfNull(cluster);
         if (!Events.Contains(Event)) return $"it cannot wait for \"{Event}\": the events are {string.Join(", ", Events)}";
+        if (Event == Prints && string.IsNullOrEmpty(Type)) return "it waits for a line: write `when: {prints: TEXT}`";
         if (Count < 1) return $"it cannot wait for {Count} events: give 1 or more";
         if (Peer is not null && Event is not (Message or Arrival)) return $"only a message or an arrival has a peer, not a {Event}";
         foreach (var id in new[] { Node, Peer }.OfType<NodeId>())
@@ -65,6 +70,9 @@ public sealed record Moment
                 return $"it waits for {id}, which is not in this run";
         return null;
     }
+
+    /// <summary>Gets the event with which a host says that it has printed a text that a fault waits for.</summary>
+    internal static NodeEvent EventOfPrinting(string text) => new(NodeEventKind.Note, Text: $"has printed \"{text}\"");
 
     /// <summary>Gets moments that are easier to meet or to read. Shrinking tries them.</summary>
     /// <returns>The moments; empty if there is nothing simpler.</returns>
@@ -74,7 +82,7 @@ public sealed record Moment
         if (Count > 2) yield return this with { Count = Count / 2 };
         if (Peer is not null) yield return this with { Peer = null };
         if (Node is not null && Peer is null) yield return this with { Node = null };
-        if (Type is not null) yield return this with { Type = null };
+        if (Type is not null && Event != Prints) yield return this with { Type = null };
     }
 
     /// <summary>The moment in words, such as <c>message 2 of type Accept from n2 to n3</c>.</summary>
@@ -82,7 +90,7 @@ public sealed record Moment
     public override string ToString()
     {
         var words = Count is null or 1 ? Event : FormattableString.Invariant($"{Event} {Count}");
-        if (Type is not null) words += $" of type {Type}";
+        if (Type is not null) words += Event == Prints ? $" \"{Type}\"" : $" of type {Type}";
         var (of, to) = Event switch
         {
             Message => ("from", "to"),

@@ -6,8 +6,8 @@ namespace Faultline.Simulation.Moments;
 
 /// <summary>Waits for a moment, and reports it once.</summary>
 /// <param name="moment">The moment.</param>
-/// <param name="come">Called within the step in which the moment comes.</param>
-internal sealed class MomentWatch(Moment moment, Action come) : WorldObserver
+/// <param name="come">Called within the step in which the moment comes, with its host.</param>
+internal sealed class MomentWatch(Moment moment, Action<NodeId> come) : WorldObserver
 {
     private int _left = moment.Count ?? 1;
 
@@ -22,13 +22,13 @@ internal sealed class MomentWatch(Moment moment, Action come) : WorldObserver
 
     public override void OnTrace(in TraceEntry entry)
     {
-        if (_left > 0 && IsMet(moment, entry) && --_left == 0) come();
+        if (_left > 0 && IsMet(moment, entry) && --_left == 0) come(entry.Host);
     }
 
     private static TraceKind KindOf(Moment moment) => moment.Event switch
     {
         Moment.Start => TraceKind.Started,
-        Moment.Election or Moment.Report => TraceKind.Said,
+        Moment.Election or Moment.Report or Moment.Prints => TraceKind.Said,
         Moment.Message => TraceKind.Sent,
         Moment.Arrival => TraceKind.Arrived,
         Moment.Sync or Moment.Disk => TraceKind.DiskAsked,
@@ -41,6 +41,7 @@ internal sealed class MomentWatch(Moment moment, Action come) : WorldObserver
     {
         Moment.Start => true,
         Moment.Election => what is NodeEvent { Kind: NodeEventKind.BecameLeader },
+        Moment.Prints => Moment.EventOfPrinting(moment.Type!).Equals(what),
         Moment.Sync or Moment.Disk when what is DiskStep step => (step.IsSync || moment.Event == Moment.Disk)
             && (moment.Type is null || step.File?.Name == moment.Type),
         Moment.Sync or Moment.Disk => what is DiskRequest { Kind: not StorageRequest.Read } request

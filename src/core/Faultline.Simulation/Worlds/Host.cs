@@ -43,6 +43,9 @@ internal sealed class Host(NodeId id, int index, SimulatedDisk disk)
     /// <summary>Takes the host down when its process has ended, which was asked to; null if it was not.</summary>
     public Action? Ending { get; set; }
 
+    /// <summary>The fault that has last asked its process to end, until the next process has taken notice.</summary>
+    public Fault? LeftFor { get; set; }
+
     /// <summary>The effects of the faults that keep the host down; a message that finds it down counts for the first.</summary>
     public List<FaultEffect> OutageEffects { get; } = [];
 

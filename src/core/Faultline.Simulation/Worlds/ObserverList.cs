@@ -13,6 +13,9 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
 
     public IReadOnlyList<WorldObserver> All => _all;
 
+    /// <summary>Gets the node that has become leader last; none before the first election.</summary>
+    public NodeId Leader { get; private set; }
+
     /// <summary>Gets or sets what turns each step into those that observers get; null to leave them as they are.</summary>
     public Action<TraceEntry>? Translator { get; set; }
 
@@ -75,6 +78,7 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
 
     public void Said(NodeId node, in NodeEvent nodeEvent)
     {
+        if (nodeEvent.Kind == NodeEventKind.BecameLeader) Leader = node;
         foreach (var observer in _all) observer.OnNodeEvent(new TimeSpan(events.Now), node, nodeEvent);
     }
 

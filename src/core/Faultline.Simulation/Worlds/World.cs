@@ -51,7 +51,9 @@ public sealed class World
             if (Hosts[place] is { IsTwin: false } host && !notYetThere.Contains(host.Id))
                 Events.Start(host);
         Effects = [.. options.Plan.Faults.Select(static _ => new FaultEffect())];
-        foreach (var (fault, effect) in options.Plan.Faults.Zip(Effects)) Schedule(fault, effect);
+        foreach (var (fault, effect) in options.Plan.Faults.Zip(Effects))
+            if (!options.HoldsPlan || fault.NotYetThere.Count > 0)
+                Schedule(fault, effect);
     }
 
     /// <summary>The virtual time since the start.</summary>
@@ -277,7 +279,7 @@ public sealed class World
 
     /// <summary>Does something once, within the step in which a moment comes.</summary>
     /// <returns>An action that ends the wait.</returns>
-    internal Action Await(Moment moment, Action come)
+    internal Action Await(Moment moment, Action<NodeId> come)
     {
         MomentWatch? watch = null;
         void GiveUp()
@@ -286,10 +288,10 @@ public sealed class World
             _diskWatches = [.. _diskWatches.Where(other => other != watch)];
         }
 
-        watch = new MomentWatch(moment, () =>
+        watch = new MomentWatch(moment, host =>
         {
             GiveUp();
-            come();
+            come(host);
         });
         Observers.AddTracer(watch);
         if (watch.Wants(TraceKind.DiskAsked)) _diskWatches = [.. _diskWatches, watch];
@@ -305,6 +307,14 @@ public sealed class World
         return watches != _diskWatches;
     }
 
+    /// <summary>Schedules the faults that were held back: all but those that keep a host away from the start.</summary>
+    internal void Release(TimeSpan delay)
+    {
+        foreach (var (fault, effect) in _options.Plan.Postponed(delay).Faults.Zip(Effects))
+            if (fault.NotYetThere.Count == 0)
+                Schedule(fault, effect);
+    }
+
     private void Schedule(Fault fault, FaultEffect effect)
     {
         if (fault.When is { } moment) Events.At(fault.Start.Ticks, WaitingOf(fault, moment, effect));
@@ -313,14 +323,14 @@ public sealed class World
 
     private void StrikeAt(TimeSpan time, Fault fault, FaultEffect effect) => Events.At(time.Ticks, BeginningOf(fault, effect, heal =>
     {
-        if (!fault.Forever) Events.At(fault.End.Ticks, EndOf(fault, heal));
+        if (!fault.Forever) Events.At(fault.End.Ticks, EndOf(fault.Aim is null ? fault : effect.Struck!, heal));
     }));
 
     private WorldAction WaitingOf(Fault fault, Moment moment, FaultEffect effect) => new($"{fault.Kind} waits for {moment}", () =>
     {
-        var giveUp = Await(moment, () =>
+        var giveUp = Await(moment, host =>
         {
-            effect.Struck = fault.Struck(Now);
+            effect.Struck = fault.Aim == FaultAim.Event ? fault.Struck(Now).AimedAt(host) : fault.Struck(Now);
             StrikeAt(Now, effect.Struck, effect);
         });
         Events.At(fault.End.Ticks, new WorldAction($"{fault.Kind} waits no more", giveUp));
@@ -329,6 +339,12 @@ public sealed class World
     private WorldAction BeginningOf(Fault fault, FaultEffect effect, Action<Action> begun) =>
         new($"{fault.Kind} begins: {fault.Where}", () =>
         {
+            if (fault.Aim == FaultAim.Leader)
+            {
+                if (Observers.Leader.IsNone) return;
+                fault = effect.Struck = fault.AimedAt(Observers.Leader);
+            }
+
             Observers.Tell(TraceKind.FaultBegan, default, what: fault);
             begun(fault.Begin(this, effect));
         });

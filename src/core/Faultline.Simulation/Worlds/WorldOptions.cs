@@ -81,4 +81,7 @@ public sealed record WorldOptions
     /// false.
     /// </summary>
     public bool CarryBytes { get; init; }
+
+    /// <summary>Whether the faults wait for <see cref="World.Release"/>.</summary>
+    internal bool HoldsPlan { get; init; }
 }

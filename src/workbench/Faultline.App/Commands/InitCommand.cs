@@ -9,29 +9,45 @@ internal static class InitCommand
 {
     public const string Help = "Write a sample service, as a start for testing your own programs.";
 
-    private static readonly string[] Files = ["store.yaml", "store.py", "client.py"];
+    private const string SystemFile = "store.yaml";
+
+    /// <summary>The first is the one that the sample's file names.</summary>
+    private static readonly Client[] Clients =
+    [
+        new("python", "client.py", "python3 client.py", Build: null),
+        new("go", "client.go", "./client", "go build client.go"),
+        new("javascript", "client.js", "node client.js", Build: null),
+        new("java", "Client.java", "java Client", "javac Client.java"),
+    ];
 
     public static Command Create()
     {
         var folder = new Argument<string>("folder") { Description = "Where to write them", DefaultValueFactory = static _ => "." };
-        var command = new Command("init", Help) { folder };
-        command.SetAction(parsed => Write(parsed.GetValue(folder)!));
+        var names = string.Join(", ", Clients.Select(static client => client.Language));
+        var language = CommandOption.Create("--language", "NAME", $"Language of the client: {names} (default: python)", "python");
+        var command = new Command("init", Help) { folder, language };
+        command.SetAction(parsed => Write(
+            parsed.GetValue(folder)!,
+            Array.Find(Clients, client => client.Language.Equals(parsed.GetValue(language), StringComparison.OrdinalIgnoreCase))
+                ?? throw new BadInputException($"--language cannot be \"{parsed.GetValue(language)}\": there are {names}")));
         return command;
     }
 
-    private static int Write(string folder)
+    private static int Write(string folder, Client client)
     {
         if (folder.Length == 0) throw new BadInputException("the folder has no name: write one, or . for this one");
-        var paths = Array.ConvertAll(Files, file => folder == "." ? file : Path.Combine(folder, file));
+        string[] files = [SystemFile, "store.py", client.File, "faultline.schema.json"];
+        var paths = Array.ConvertAll(files, file => folder == "." ? file : Path.Combine(folder, file));
         if (Array.Find(paths, Path.Exists) is { } taken) throw new BadInputException($"{taken} exists already: name another folder");
         try
         {
             Directory.CreateDirectory(folder);
-            foreach (var (name, path) in Files.Zip(paths))
+            foreach (var (name, path) in files.Zip(paths))
             {
-                using var content = typeof(InitCommand).Assembly.GetManifestResourceStream($"init/{name}")!;
-                using var file = new FileStream(path, FileMode.CreateNew);
-                content.CopyTo(file);
+                using var content = new StreamReader(typeof(InitCommand).Assembly.GetManifestResourceStream($"init/{name}")!);
+                using var file = new StreamWriter(new FileStream(path, FileMode.CreateNew));
+                var text = content.ReadToEnd();
+                file.Write(name == SystemFile ? text.Replace(Clients[0].Start, client.Start, StringComparison.Ordinal) : text);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -40,8 +56,11 @@ internal static class InitCommand
         }
 
         Terminal.Line($"wrote {string.Join(", ", paths)}");
+        if (client.Build is { } build) Terminal.Line($"first build the client in that folder, with `{build}`");
         Terminal.Line(Words.Text($"the service has a mistake; find it with `faultline run {paths[0]} --seeds 1..20`"));
         Terminal.Line($"then name your own programs in {paths[0]}");
         return ExitCode.Held;
     }
+
+    private sealed record Client(string Language, string File, string Start, string? Build);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using Faultline.Workbench;
+using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.App.Commands;
@@ -46,12 +47,12 @@ internal static class OptionValues
             $"{option.Name} cannot be \"{parsed.GetValue(option)}\": write one of {string.Join(", ", names)}");
 
     /// <summary>Parses the value of <c>--faults</c>; null if the option is missing.</summary>
-    public static FaultChoice? Faults(ParseResult parsed)
+    public static FaultChoice? Faults(ParseResult parsed, RunSettings? run = null)
     {
         if (parsed.GetValue<string?>("--faults") is not { } text) return null;
         try
         {
-            return FaultChoice.Parse(text);
+            return run is null ? FaultChoice.Parse(text) : FaultChoice.Parse(text, run);
         }
         catch (BadInputException error) when (!Scenario.IsFile(text))
         {
@@ -79,7 +80,9 @@ internal static class OptionValues
         : throw new BadInputException($"--set {text}: write a name and a value, such as --set reads=lease");
 
     /// <summary>Reads a program of an installed system. It starts in the system's folder, where a relative path has no meaning.</summary>
-    public static string Program(string text) => text.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(text) : text;
+    public static string Program(string text) => File.Exists(text) && text.Contains(',', StringComparison.Ordinal)
+        ? throw new BadInputException($"--program takes a comma for the start of another version: rename {text}")
+        : string.Join(',', text.Split(',').Select(static one => one.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(one) : one));
 
     /// <summary>Parses an IP address.</summary>
     /// <exception cref="BadInputException">It is none.</exception>

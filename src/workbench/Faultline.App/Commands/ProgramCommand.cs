@@ -21,36 +21,39 @@ internal static class ProgramCommand
         var seeds = CommandOption.Create<string?>(
             "--seeds", "FIRST..LAST", "Run a range of seeds in parallel, and show the first one whose exit code is not 0");
         var duration = CommandOption.Create<string?>("--for", "TIME", "Virtual time after which the program is ended (default: none)");
-        var calls = CommandOption.Create<string?>("--calls", "FILE", "Write each system call to a file, to compare two runs");
+        var calls = new CallOptions();
         var processors = CommandOption.Create<string?>(
             "--processors", "N", "Number of processors that the program sees, or a range such as 1..8 (default: 1)");
         var json = JsonOutput.Option();
         var arguments = CommandArgument.OneOrMore("PROGRAM", "The program and its arguments, after --");
         var command = new Command("run", "Run a Linux program in virtual time: the same run from the same seed.")
         {
-            seed, seeds, duration, processors, calls, json, arguments,
+            seed, seeds, duration, processors, calls.Calls, calls.Twice, json, arguments,
         };
         command.SetAction((parsed, cancellation) =>
         {
-            var words = parsed.GetValue(arguments)!;
+            var (words, asked) = (parsed.GetValue(arguments)!, calls.Read(parsed));
+            if (asked.Twice && parsed.GetValue(seeds) is not null)
+                throw new BadInputException("--twice is for one seed: leave out --seeds");
             var program = new ProgramOptions(words[0])
             {
                 Arguments = words[1..],
                 Environment = ProgramOptions.ShellVariables,
                 Processors = Processors(parsed.GetValue(processors) ?? "1"),
-                Input = Console.IsInputRedirected ? Console.OpenStandardInput() : Stream.Null,
+                Input = Console.IsInputRedirected && !asked.Twice ? Console.OpenStandardInput() : Stream.Null,
             };
             var options = new ProgramCluster
             {
                 Clients = [program],
                 Seed = parsed.GetValue(seed),
                 Limit = OptionValues.Time(parsed, duration) ?? TimeSpan.MaxValue,
+                Watch = new ProgramWatch { Notice = Words.Note },
             };
             var first = parsed.GetValue(seeds) is { } range
                 ? FindFailure(options, CampaignSeeds.Parse(range), cancellation)
                 : options.Seed;
             return Task.FromResult(first is { } shown
-                ? Run(options with { Seed = shown }, parsed.GetValue(calls), parsed.GetValue(json), cancellation)
+                ? Run(options with { Seed = shown }, asked, parsed.GetValue(json), cancellation)
                 : ExitCode.Held);
         });
         return command;
@@ -99,39 +102,26 @@ internal static class ProgramCommand
         }
     }
 
-    private static int Run(ProgramCluster options, string? calls, bool isJson, CancellationToken cancellation)
+    private static int Run(ProgramCluster options, CallRequest calls, bool isJson, CancellationToken cancellation)
     {
         // With --json, standard output has the result alone.
         using var errors = Console.OpenStandardError();
         using var output = isJson ? errors : Console.OpenStandardOutput();
-        using var writer = calls is null ? null : OpenCalls(calls);
         var time = Stopwatch.StartNew();
-        options = options with
-        {
-            Output = written => (written.IsError ? errors : output).Write(written.Content.Span),
-            Calls = writer,
-        };
-        var result = Simulate(options, cancellation);
+        var shown = options with { Output = written => (written.IsError ? errors : output).Write(written.Content.Span) };
+        var (result, repetition) = calls.Run(
+            (writer, isFirst) => Simulate((isFirst ? shown : options) with { Calls = writer }, cancellation), HashOf);
         if (isJson) Terminal.Data(Json(result));
         else Terminal.Error(Summary(options, result, time.Elapsed));
-        return result.ExitCode ?? (result.End == ProgramEnd.TimeLimit ? ExitCode.Held : ExitCode.Broken);
+        var code = result.ExitCode ?? (result.End == ProgramEnd.TimeLimit ? ExitCode.Held : ExitCode.Broken);
+        return repetition?.Show(code) ?? code;
     }
 
-    private static StreamWriter OpenCalls(string path)
-    {
-        try
-        {
-            return new StreamWriter(path);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new BadInputException($"{path} cannot be written: {error.Message}");
-        }
-    }
+    private static string HashOf(ProgramResult result) => result.TraceHash.ToString("x16", CultureInfo.InvariantCulture);
 
     private static string Json(ProgramResult result) => new JsonObject
     {
-        ["traceHash"] = result.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
+        ["traceHash"] = HashOf(result),
         ["exitCode"] = result.ExitCode,
         ["virtualSeconds"] = result.VirtualTime.TotalSeconds,
         ["end"] = result.End.ToString().ToLowerInvariant(),

@@ -14,8 +14,11 @@ internal static class ResultFolder
     public static RunFolder Of(string? named, string usual, string? traceHash = null)
     {
         if (named is not null) return new RunFolder(named);
-        var folder = new RunFolder(Path.Combine("faultline-out", usual));
+        var folder = new RunFolder(PathOf(null, usual));
         if (folder.MakeRoom(traceHash) is { } aside) Words.Note($"the result before this one is now in {aside}");
         return folder;
     }
+
+    /// <summary>Gets the path that <see cref="Of"/> chooses, without moving anything.</summary>
+    public static string PathOf(string? named, string usual) => named ?? Path.Combine("faultline-out", usual);
 }

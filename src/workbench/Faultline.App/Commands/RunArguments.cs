@@ -39,7 +39,7 @@ internal sealed class RunArguments
 
     private readonly Option<string?> _program = CommandOption.Create<string?>(
         "--program", "PATH",
-        "Program of an installed system such as etcd: another version, or your own build (default: the installed one)");
+        "Program of a system such as etcd: another version, or OLD,NEW for a rolling upgrade (default: the installed one)");
 
     private readonly Option<bool> _shrink = CommandOption.Switch(
         "--shrink", "After a failure, find the smallest run that still fails, and write it to the subfolder shrunk");
@@ -78,7 +78,7 @@ internal sealed class RunArguments
         var what = parsed.GetValue(_what) ?? SystemRegistry.Own[0].Name;
         var scenario = Scenario.IsFile(what) ? Scenario.Read(what) : null;
         var written = scenario?.Settings ?? RunSetup.DefaultsOf(what);
-        var faults = OptionValues.Faults(parsed);
+        var faults = OptionValues.Faults(parsed, written);
         var settings = Changed(parsed, faults?.In(written) ?? written);
         var plan = faults is null ? scenario?.Plan : faults.Plan;
         if (plan is not null) settings = RunSetup.WithFixedMembers(settings);
@@ -175,6 +175,9 @@ internal sealed record RunRequest(
     /// <summary>Whether the exit code says that an objective was missed.</summary>
     public bool RequiresSlo { get; init; }
 
+    /// <summary>What is asked about the system calls of programs.</summary>
+    public CallRequest Calls { get; init; }
+
     /// <summary>Gets the exit code of the command.</summary>
     /// <param name="verdict">The verdict on the guarantees.</param>
     /// <param name="isMet">Whether all objectives were met; null if there was nothing to measure.</param>
@@ -185,9 +188,10 @@ internal sealed record RunRequest(
     }
 
     /// <summary>Gets the folder for the result of a run.</summary>
-    public RunFolder Folder(CompletedRun run)
-    {
-        var name = Settings.HasPrograms ? Path.GetFileNameWithoutExtension(Settings.System) : Settings.System;
-        return ResultFolder.Of(Out, $"{name}-{run.Report.Settings.Seed}", run.Report.IsReal ? null : run.Report.TraceHash);
-    }
+    public RunFolder Folder(CompletedRun run) =>
+        ResultFolder.Of(Out, FolderName(run.Report.Settings.Seed), run.Report.IsReal ? null : run.Report.TraceHash);
+
+    /// <summary>Gets the name of the usual folder for the run of a seed.</summary>
+    public string FolderName(ulong seed) =>
+        $"{(Settings.HasPrograms ? Path.GetFileNameWithoutExtension(Settings.System) : Settings.System)}-{seed}";
 }

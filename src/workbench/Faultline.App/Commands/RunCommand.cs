@@ -27,7 +27,9 @@ internal static class RunCommand
             "--require-expected", "With a scenario file: exit with 0 if the verdict is the expected one, and with 1 otherwise");
         var (slo, required) = (ObjectiveOptions.Slo(), ObjectiveOptions.RequireSlo());
         var crashPoints = CommandOption.Switch("--crash-points", CrashPointRuns.Help);
-        foreach (var option in (Option[])[slo, required, real, expected, crashPoints]) command.Add(option);
+        var calls = new CallOptions();
+        foreach (var option in (Option[])[slo, required, real, expected, crashPoints, calls.Calls, calls.Twice])
+            command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
@@ -35,7 +37,12 @@ internal static class RunCommand
             {
                 RequiresExpected = parsed.GetValue(expected),
                 RequiresSlo = parsed.GetValue(required),
+                Calls = calls.Read(parsed),
             };
+            if (request.Calls != default && !request.Settings.HasPrograms)
+                throw new BadInputException("--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
+            if (request.Calls != default && (request.Seeds is not null || parsed.GetValue(real) || parsed.GetValue(crashPoints)))
+                throw new BadInputException("--calls and --twice are for one run: leave out --seeds, --real and --crash-points");
             var objectives = parsed.GetValue(slo)!.Length > 0 ? ObjectiveOptions.Read(parsed, slo) : request.Scenario?.Objectives;
             if (objectives is not null) request = request with { Objectives = objectives };
             if (request is { RequiresSlo: true, Objectives.Objectives.Count: 0 })
@@ -68,14 +75,49 @@ internal static class RunCommand
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
         Rehearsal.Begin(setup);
-        var run = Waited.For(Simulate(request, setup, cancellation));
+        var (run, repetition) = setup.Settings.HasPrograms
+            ? SimulatePrograms(request, setup, cancellation)
+            : (Simulate(request, setup, cancellation), null);
+        run = Waited.For(run);
         var folder = request.Folder(run);
         run = Waited.For(await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false));
         var screen = ScreenOf(request, run, folder);
         if (!request.Json) screen.Show();
         var shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(RunSummary.From(run.Report) with { Shrunk = shrunk, Expected = request.Scenario?.Expect });
-        return request.ExitCodeOf(run.Report.Verdict, RunObjectives.AreMet(run.Report));
+        var code = request.ExitCodeOf(run.Report.Verdict, RunObjectives.AreMet(run.Report));
+        return repetition?.Show(code) ?? code;
+    }
+
+    /// <summary>Runs programs, whose logs are written meanwhile. They stay if the run has no result.</summary>
+    private static (CompletedRun, Repetition?) SimulatePrograms(RunRequest request, RunSetup setup, CancellationToken cancellation)
+    {
+        var folder = ResultFolder.PathOf(request.Out, request.FolderName(setup.Settings.Seed));
+        using var logs = new UnfinishedLogs(folder);
+        CompletedRun Run(TextWriter? calls, bool isFirst) => ProgressLine.During(line => Runner.Run(setup, new RunOptions
+        {
+            Progress = line.Show,
+            Notice = sentence =>
+            {
+                line.Dispose();
+                Words.Note(logs.HasLines ? $"{sentence}; the logs so far are in {logs.Folder}" : sentence);
+            },
+            Calls = calls,
+            Output = isFirst ? logs.Add : null,
+            Results = folder,
+            Cancellation = cancellation,
+        }));
+        try
+        {
+            var (run, repetition) = request.Calls.Run(Run, static run => run.Report.TraceHash);
+            run = run.With(request.Objectives, cancellation);
+            logs.IsKept = false;
+            return (run, repetition);
+        }
+        catch (OperationCanceledException error) when (logs.HasLines)
+        {
+            throw new StoppedException($"the logs so far are in {logs.Folder}", error);
+        }
     }
 
     private static CompletedRun Simulate(RunRequest request, RunSetup setup, CancellationToken cancellation) => ProgressLine.DuringRun(

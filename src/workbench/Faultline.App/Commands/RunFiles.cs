@@ -18,6 +18,9 @@ internal static class RunFiles
     {
         // A long history takes as long to write as its decisive moments to record.
         var files = Task.Run(() => folder.Write(run), CancellationToken.None);
+
+        // Programs run again to find the cause, and only whole results are hidden from them.
+        if (run.Setup.Settings.HasPrograms) await files.ConfigureAwait(false);
         try
         {
             return await WriteReportAsync(run, folder, cancellation).ConfigureAwait(false);

@@ -30,7 +30,7 @@ internal static class ReplayScreen
         if (result.IsSame)
         {
             Terminal.Error($"the same run: {Figures.Count(now.Events)} events, trace hash {now.TraceHash}");
-            if (!result.HasFingerprints)
+            if (!result.HasFingerprints && !now.Settings.HasPrograms)
                 Words.Note("trace.bin is missing, so only the trace hash was compared");
             return;
         }
@@ -38,6 +38,16 @@ internal static class ReplayScreen
         Terminal.Error(
             $"NOT THE SAME RUN: the trace hash is {now.TraceHash}, and {recorded.Result.TraceHash} was recorded "
             + $"({Figures.Count(now.Events)} events now, {Figures.Count(recorded.Events)} then)");
+        if (now.Settings.HasPrograms)
+        {
+            // Their trace.bin has no events.
+            Terminal.Error(result.Run.Warning is not null
+                ? "the note below may be the reason; `run` with --twice names the first call that differs"
+                : "a program, a file that it reads or an environment variable may have changed; if not, `run` with "
+                    + "--twice names the first call that differs");
+            return;
+        }
+
         if (result.Run.Divergence is { } divergence)
         {
             Terminal.Error(
@@ -55,8 +65,6 @@ internal static class ReplayScreen
             Terminal.Error("trace.bin is missing, so the first different event is unknown");
         }
 
-        Terminal.Error(now.Settings.HasPrograms
-            ? "if the programs, their files and the environment variables are as they were, please report this with run.json"
-            : "if nobody edited the file, this is a bug in determinism: please report it with both files");
+        Terminal.Error("if nobody edited the file, this is a bug in determinism: please report it with both files");
     }
 }

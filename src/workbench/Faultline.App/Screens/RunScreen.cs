@@ -76,7 +76,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (Report.Attack is { } attack) ShowReason($"attack: {attack}");
         if (!IsShrunkNext || isVerbose)
         {
-            if (Report.Cause is { } cause) ShowReason(FailureCause.Sentence(cause));
+            if (Report.Cause is { } cause) ShowReason(run.Setup.Naming.Rename(FailureCause.Sentence(cause)));
             ShowDisks();
             foreach (var guarantee in Report.Promises) EvidenceScreen.Show(guarantee.Name, guarantee.Result);
         }

@@ -76,8 +76,13 @@ internal sealed class StepSession(Stepper stepper, TimeSpan? violation)
     public void Where()
     {
         foreach (var entry in stepper.Last)
-            Terminal.Line(
-                $"#{Number(entry.Event)} {Duration.Format(entry.Time)} {TraceWords.Of(entry).ReplaceLineEndings(" ")}");
+        {
+            // What a program prints stays as it is.
+            var words = TraceWords.Of(entry).ReplaceLineEndings(" ").Split(" prints ", 2);
+            words[0] = stepper.Setup.Naming.Rename(words[0]);
+            Terminal.Line($"#{Number(entry.Event)} {Duration.Format(entry.Time)} {string.Join(" prints ", words)}");
+        }
+
         if (stepper.Last.Count == 0)
             Terminal.Line(stepper.Position == 0 ? "nothing has happened yet" : "an event without an effect on a node");
         if (stepper.Finding is { } finding)
@@ -173,7 +178,7 @@ internal sealed class StepSession(Stepper stepper, TimeSpan? violation)
         {
             string[] lines = [.. stepper.OutputOf(id).TakeLast(MaxListed)];
             foreach (var line in lines) Terminal.Line(line);
-            if (lines.Length == 0) Terminal.Line($"{id} has printed nothing yet");
+            if (lines.Length == 0) Terminal.Line($"{words[0]} has printed nothing yet");
             return;
         }
 
@@ -254,10 +259,10 @@ internal sealed class StepSession(Stepper stepper, TimeSpan? violation)
 
     private void Ended() => Terminal.Line(stepper.Finding is null ? "the run is at its end" : "the run stopped");
 
-    private NodeId NodeOf(string text) => NodeId.TryParse(text, out var id) && stepper.Setup.Hosts.Has(id)
+    private NodeId NodeOf(string text) => stepper.Setup.Naming.Find(text) is { } id && stepper.Setup.Hosts.Has(id)
         ? id
         : throw new BadInputException($"there is no {text} in this run: there are "
-            + string.Join(' ', stepper.Setup.Hosts.Nodes.Concat(stepper.Setup.Hosts.Clients)));
+            + string.Join(' ', stepper.Setup.Hosts.Nodes.Concat(stepper.Setup.Hosts.Clients).Select(stepper.Setup.Naming.NameOf)));
 
     private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
 

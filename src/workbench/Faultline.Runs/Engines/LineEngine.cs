@@ -41,7 +41,7 @@ internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) :
     private ProgramNotes RunPrograms(RunSetup setup, RunOptions options, World world, TimeSpan? until) =>
         ProgramRun.Guard(() =>
         {
-            var log = new ClientLog(clients: 0);
+            var log = new ClientLog(history: null);
             using var programs = LineRun.Create(world, lines, setup.Cluster, log.Add, options.Cancellation);
             var watch = new MaelstromWatch(world, setup.Cluster, options.Notice);
             world.Observe(watch);

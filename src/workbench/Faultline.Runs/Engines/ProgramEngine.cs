@@ -1,6 +1,7 @@
 using System.Globalization;
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -23,6 +24,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     public override bool IsRecorded => true;
 
+    public override string Invariants => "no program crashes, fails or hangs";
+
     public override FaultFreeTimes Times => system.Times;
 
     /// <summary>None: programs take seconds to repeat, which only the cause of a failure is worth.</summary>
@@ -38,6 +41,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             return Refusal(impossible);
         if (settings.Clients is < 1 or > most)
             return $"{settings.Clients} clients are not possible: a run of programs has 1 to {most}";
+        if (plan is { Places.Count: > 0 } && Idle(plan, settings) is { } idle) return idle;
         var taken = system.Defaults with
         {
             Clients = settings.Clients,
@@ -60,7 +64,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override bool HasClientHosts(Cluster cluster) => true;
 
     /// <summary>Leaves out the kinds that cannot strike, and refuses them if the user has named them.</summary>
-    /// <remarks>Few programs promise to survive damage to their data, so no group includes those kinds.</remarks>
+    /// <remarks>Few programs promise to survive damage to their data, so no group includes those kinds, nor <c>absent</c>.</remarks>
     public override IReadOnlyList<FaultKind> KindsOf(RunSettings settings, Cluster cluster)
     {
         var kinds = settings.Profile?.Rated() ?? FaultKinds.OfProfile(settings.Faults);
@@ -69,9 +73,32 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             : settings.Faults.Split(',', StringSplitOptions.TrimEntries);
         return kinds.FirstOrDefault(kind => !CanStrike(kind) && named.Contains(kind.Name)) is { } impossible
             ? throw new BadInputException(Refusal(impossible))
-            : [.. kinds.Where(kind => CanStrike(kind) && (!kind.DamagesDisks || named.Contains(kind.Name)))
-                .Select(ProgramFaults.WithAllForms)];
+            : [
+                .. kinds.Where(CanStrike)
+                    .Where(kind => named.Contains(kind.Name) || !(kind.DamagesDisks || kind.Name == AbsentFault.Name))
+                    .Where(kind => kind.Name != DeployFault.Name || Upgrades(settings) == 0).Select(ProgramFaults.WithAllForms)
+                    .Select(kind => system.KnowsLeader ? ProgramFaults.AtTheLeader(kind) : kind),
+            ];
     }
+
+    /// <summary>Each upgrade is a rolling restart of all nodes. Together they take the middle of the time for faults.</summary>
+    public override FaultPlan Complete(FaultPlan drawn, RunSettings settings, Cluster hosts)
+    {
+        var (count, start) = (Upgrades(settings), settings.Profile?.Calm ?? system.Times.Calm);
+        var (time, random) = (system.Times.EndIn(settings) - start, Prng.Stream(settings.Seed, "upgrades"));
+        if (count == 0) return drawn;
+        if (time <= TimeSpan.Zero) throw new BadInputException("the run is too short for an upgrade: give a longer --for");
+        var upgrades = Enumerable.Range(0, count).Select(turn =>
+        {
+            NodeId[] nodes = [.. hosts.Nodes];
+            random.Shuffle<NodeId>(nodes);
+            var from = start + (time * (turn + 0.2) / count);
+            return new DeployFault { Start = from, End = from + (time * 0.7 / count), Nodes = nodes };
+        });
+        return new FaultPlan([.. drawn.Faults.Concat(upgrades).OrderBy(static fault => fault.Start)]);
+    }
+
+    public override HostNaming NamingIn(RunSettings settings) => system.With(settings).Naming;
 
     public override IEnumerable<string> InstalledFiles(RunSettings settings) => ProgramRun.Guard(() =>
         ProgramFiles.Started(system.With(settings), settings).Select(static program => program.FindFile()).ToList());
@@ -91,6 +118,29 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         ProgramCauseSearch.Find(run, options);
+
+    private int Upgrades(RunSettings settings) => system.With(settings).Nodes.Max(Upgrades);
+
+    private static int Upgrades(ProgramOptions node) => node.Upgrade is { } next ? 1 + Upgrades(next) : 0;
+
+    /// <summary>Says why a fault that a user has listed can never strike, or an upgrade never happen; null if they can.</summary>
+    private string? Idle(FaultPlan plan, RunSettings settings)
+    {
+        if (system.Allowed.Has(Allowances.IdleFaults)) return null;
+        foreach (var (fault, (file, line, column, _)) in plan.Faults.Zip(plan.Places))
+        {
+            var reason = fault.When?.Event is Moment.Report or Moment.Timer or Moment.Request
+                ? $"programs have no event `{fault.When.Event}`: wait for a line with `when: {{prints: TEXT}}`"
+                : !system.KnowsLeader && (fault.When?.Event == Moment.Election || fault.Aim == FaultAim.Leader)
+                    ? "nobody knows the leader: give the nodes an entry such as `leader: output TEXT`"
+                : null;
+            if (reason is not null) return $"{file}, line {line}, column {column}: this {fault.Kind} cannot strike, as {reason}";
+        }
+
+        return Upgrades(settings) > 0 && !plan.Faults.Any(static fault => fault is DeployFault)
+            ? $"{plan.Places[0].File} lists no `deploy`, so no node would be upgraded: add one"
+            : null;
+    }
 
     private bool CanStrike(FaultKind kind) => kind.CanStrike(Features);
 

@@ -2,6 +2,7 @@ using Faultline.Programs.Lines;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Shrinking;
 using Faultline.Workbench.Traces;
 
@@ -21,6 +22,9 @@ internal abstract class RunEngine
 
     /// <summary>Whether a run records all its steps, because nobody can see or copy the state of its nodes.</summary>
     public abstract bool IsRecorded { get; }
+
+    /// <summary>What the guarantee <c>invariants</c> states.</summary>
+    public virtual string Invariants => "no node fails an assertion";
 
     /// <summary>The times without faults that the system itself asks for; null for none.</summary>
     public virtual FaultFreeTimes? Times => null;
@@ -52,6 +56,12 @@ internal abstract class RunEngine
 
     /// <summary>Gets the kinds of faults that the settings ask for, as they suit the system.</summary>
     public abstract IReadOnlyList<FaultKind> KindsOf(RunSettings settings, Cluster cluster);
+
+    /// <summary>Adds the faults that a run has whatever its seed draws.</summary>
+    public virtual FaultPlan Complete(FaultPlan drawn, RunSettings settings, Cluster hosts) => drawn;
+
+    /// <summary>Gets the names of the hosts of a run.</summary>
+    public virtual HostNaming NamingIn(RunSettings settings) => HostNaming.None;
 
     /// <summary>Gets the installed files that a run starts. Other machines must have the same.</summary>
     public virtual IEnumerable<string> InstalledFiles(RunSettings settings) => [];

@@ -30,7 +30,8 @@ public sealed class RunFolder(string path)
         if (!Directory.Exists(Path) || !Directory.EnumerateFileSystemEntries(Path).Any()) return null;
         var run = System.IO.Path.Combine(Path, RunName);
         if (traceHash is not null && File.Exists(run) && File.ReadAllText(run).Contains(traceHash, StringComparison.Ordinal)) return null;
-        var time = Directory.GetLastWriteTimeUtc(Path).ToString("yyyy-MM-dd'T'HHmmss", CultureInfo.InvariantCulture);
+        var time = File.GetLastWriteTimeUtc(File.Exists(run) ? run : Path)
+            .ToString("yyyy-MM-dd'T'HHmmss", CultureInfo.InvariantCulture);
         var aside = $"{Path}.{time}";
         for (var number = 2; Directory.Exists(aside); number++) aside = $"{Path}.{time}-{number}";
         try
@@ -52,7 +53,9 @@ public sealed class RunFolder(string path)
         Write(TraceName, stream => stream.Write(MemoryMarshal.AsBytes(run.Fingerprints.AsSpan())));
         Write(HistoryName, stream => HistoryJson.Write(run.Report.History, stream));
         WriteText(RunName, output => output.Write(RunFile.From(run).ToJson()));
-        foreach (var (host, log) in run.Logs) WriteText(host + ".log", output => output.Write(log));
+        foreach (var (host, log) in run.Logs)
+            foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())
+                WriteText(name + ".log", output => output.Write(log));
         if (run.Report.Evidence.Count > 0) WriteText(EvidenceName, output => output.Write(string.Join('\n', run.Report.Evidence) + "\n"));
         else File.Delete(System.IO.Path.Combine(Path, EvidenceName));
     }

@@ -3,14 +3,12 @@ using Faultline.Programs;
 namespace Faultline.Workbench.Programs;
 
 /// <summary>Sorts what programs print: the operations of clients go to a history, and all else to logs.</summary>
-/// <param name="clients">The number of clients.</param>
+/// <param name="history">Takes the operations; null if no client is a program.</param>
 /// <param name="heard">Takes each line of a log with its host and time; null for nobody.</param>
-internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? heard = null)
+internal sealed class ClientLog(PrintedHistory? history, Action<NodeId, TimeSpan, string>? heard = null)
 {
     private readonly Dictionary<NodeId, (long Lines, long Bytes)> _printed = [];
     private readonly OutputLines _lines = new();
-
-    public PrintedHistory History { get; } = new(clients);
 
     public HostLogs Logs { get; } = new(heard);
 
@@ -19,11 +17,11 @@ internal sealed class ClientLog(int clients, Action<NodeId, TimeSpan, string>? h
     public void Add(ProgramOutput output)
     {
         Count(output);
-        var mayBeHistory = output.Host.IsClient && !output.IsError;
+        var mayBeHistory = output.Host.IsClient && !output.IsError && history is not null;
         var invoked = new HashSet<int>();
         foreach (var line in _lines.Add(output))
         {
-            if (mayBeHistory && PrintedHistory.IsOperation(line)) History.Add(output.Host, output.Time, line, invoked);
+            if (mayBeHistory && history!.IsOperation(line)) history.Add(output, line, invoked);
             else Logs.Add(output.Host, output.Time, line);
         }
     }

@@ -20,8 +20,18 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
     public bool IsScript => Type == ScriptType;
 
     /// <summary>Reads the entry <c>options</c> of a file.</summary>
-    public static IReadOnlyList<DeclaredOption> ReadAll(YamlMap file) =>
-        file.Map("options") is { } entries ? [.. entries.Node.Children.Select(entry => Read(file, entry.Key, entry.Value))] : [];
+    /// <param name="file">The file.</param>
+    /// <param name="builtIn">The object of its built-in clients, which take a script; null if it has none.</param>
+    public static IReadOnlyList<DeclaredOption> ReadAll(YamlMap file, BuiltInClient.ObjectKind? builtIn)
+    {
+        DeclaredOption[] own = [.. file.Map("options")?.Node.Children.Select(entry => Read(file, entry.Key, entry.Value)) ?? []];
+        if (builtIn is null) return own;
+        if (Array.Exists(own, static option => option.Option.Name is ScriptType or "value"))
+            throw file.ErrorAt("options", "the built-in client has the names script and value: give this option another");
+        var summary = $"The operations of the clients, such as \"5s c1 {builtIn.Change}, 7s c1 read\"";
+        var script = new SystemOption(ScriptType, ClientScript.Random, summary, []) { IsText = true };
+        return [.. own, new DeclaredOption(script, ScriptType, [builtIn.Change, "read"])];
+    }
 
     /// <summary>Gets its value in a run, as the user wrote it.</summary>
     public string WrittenIn(RunSettings settings) => settings.Options.GetValueOrDefault(Option.Name, Option.Default);
@@ -53,8 +63,10 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
 
     private static DeclaredOption Read(YamlMap file, YamlNode name, YamlNode entry)
     {
-        if (entry is not YamlMappingNode mapping || !Name().IsMatch(name.ToString()))
+        if (!Name().IsMatch(name.ToString()))
             throw file.Error(name, $"{name} must be a name such as fast-reads, with `default`, `summary` and perhaps `values`");
+        if (entry is not YamlMappingNode mapping)
+            throw file.Error(entry, $"an option is declared here: write `{name}: {{default: VALUE, summary: TEXT}}`");
         var map = file.Within(mapping);
         map.AllowOnly("default", "summary", "values", "type");
         string[] values = [.. map.List("values").Select(static one => one.ToString())];

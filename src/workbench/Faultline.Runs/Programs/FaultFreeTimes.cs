@@ -17,3 +17,16 @@ internal sealed record FaultFreeTimes(TimeSpan Calm, TimeSpan Quiet)
     /// <summary>Gets the time at which the quiet time of a run begins.</summary>
     public TimeSpan EndIn(RunSettings run) => run.Duration - QuietIn(run);
 }
+
+/// <summary>Says whether faults wait until the nodes are ready and set up.</summary>
+internal enum FaultStart
+{
+    /// <summary>They strike at their times.</summary>
+    OnTime,
+
+    /// <summary>Those that a seed draws wait, and those of a list strike at their times.</summary>
+    DrawnAfterSetUp,
+
+    /// <summary>All wait.</summary>
+    AfterSetUp,
+}

@@ -1,13 +1,16 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Faultline.Programs;
 using Faultline.Simulation.Clients;
 
 namespace Faultline.Workbench.Programs;
 
 /// <summary>Joins the operations that client programs print into one history.</summary>
 /// <param name="clients">The number of clients.</param>
-internal sealed class PrintedHistory(int clients)
+/// <param name="liveness">Is told of each operation.</param>
+internal sealed partial class PrintedHistory(int clients, Liveness liveness)
 {
     private const int MaxShown = 200;
 
@@ -18,7 +21,7 @@ internal sealed class PrintedHistory(int clients)
     private readonly List<ScriptedOperation> _invocations = [];
 
     /// <summary>The number of each process. Modulo the number of clients, it is that of its client, less one.</summary>
-    private readonly Dictionary<(string Host, string? Process), int> _processes = [];
+    private readonly Dictionary<(NodeId Host, int Start, string? Process), int> _processes = [];
 
     private readonly int[] _nextProcess = [.. Enumerable.Range(0, clients)];
 
@@ -28,10 +31,18 @@ internal sealed class PrintedHistory(int clients)
     /// <summary>The same as steps of a <see cref="ClientScript"/>, named by <c>step</c> or <c>f</c>.</summary>
     public IReadOnlyList<ScriptedOperation> Invocations => _invocations;
 
+    public Liveness Liveness => liveness;
+
+    /// <summary>Whether a line that only looks like an operation goes to the log.</summary>
+    public bool SkipsBadLines { get; init; }
+
+    /// <summary>The end of a sentence that quotes the last error of an operation; empty if there is none.</summary>
+    public string LastError { get; private set; } = "";
+
     /// <summary>Gets whether a line is meant as an operation.</summary>
-    public static bool IsOperation(string line)
+    public bool IsOperation(string line)
     {
-        if (!line.StartsWith('{')) return false;
+        if (!line.AsSpan().TrimStart().StartsWith('{')) return false;
 
         // An operation past a limit must be refused. In the log, it would be missing from the history without a word.
         var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(line),
@@ -48,22 +59,22 @@ internal sealed class PrintedHistory(int clients)
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            if (!MayBeCut(line)) return false;
+            if (!MayBeCut(line)) return !SkipsBadLines && Type().IsMatch(line);
         }
 
-        return hasType && hasFunction;
+        return hasType && (hasFunction || (!SkipsBadLines && Invocation().IsMatch(line)));
     }
 
     /// <summary>Adds an operation.</summary>
-    /// <param name="client">The client that has printed it.</param>
-    /// <param name="time">The virtual time.</param>
+    /// <param name="output">Who has printed it, and when.</param>
     /// <param name="line">The operation.</param>
     /// <param name="invoked">The processes that have begun an operation in the same write.</param>
     /// <exception cref="BadInputException">It cannot be read, or it comes too late.</exception>
-    public void Add(NodeId client, TimeSpan time, string line, HashSet<int> invoked)
+    public void Add(ProgramOutput output, string line, HashSet<int> invoked)
     {
+        var (client, time) = (output.Host, output.Time);
         var operation = ReadOperation(client, line);
-        var key = (client.ToString(), operation["process"]?.ToString());
+        var key = (client, output.Start, operation["process"]?.ToString());
         if (!_processes.TryGetValue(key, out var process))
         {
             ref var next = ref _nextProcess[-client.Number - 1];
@@ -84,6 +95,9 @@ internal sealed class PrintedHistory(int clients)
                 + "as with `fflush(stdout)` or `print(..., flush=True)`");
         }
 
+        liveness.Add(client, process, time, type, $"{operation["f"]}");
+        if (operation["error"] is { } error) LastError = $"; the last error is \"{Printable.Line(Shown($"{error}"))}\"";
+
         // What has no answer may still take effect, so its process must not go on.
         if (type == "info") _processes.Remove(key);
         operation["process"] = process;
@@ -98,18 +112,28 @@ internal sealed class PrintedHistory(int clients)
             // Only writing shows half a character.
             var operation = JsonNode.Parse(line, documentOptions: Limited)!.AsObject();
             _ = operation.ToJsonString();
-            return operation["type"] is not null ? operation : throw new JsonException("Its type is null.");
+            return operation["type"] is null ? throw new JsonException("Its type is null.")
+                : operation.ContainsKey("f") ? operation
+                : throw new JsonException("It has no field f.");
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             var reason = MayBeCut(line)
                 ? $"it is longer than {Figures.Bytes(InputLimits.PrintedLineBytes)}"
-                : error.Message.TrimEnd('.');
-            var shown = line.Length > MaxShown ? line[..MaxShown] + "..." : line;
-            throw new BadInputException($"{client} prints an operation that cannot be read ({reason}): {shown}", error);
+                : error.Message.Split(" LineNumber:")[0].TrimEnd('.');
+            throw new BadInputException($"{client} prints an operation that cannot be read ({reason}): {Shown(line)}", error);
         }
     }
 
-    /// <summary>Longer lines come from <see cref="Faultline.Programs.OutputLines"/> in parts.</summary>
+    /// <summary>Longer lines come from <see cref="OutputLines"/> in parts.</summary>
     private static bool MayBeCut(string line) => Encoding.UTF8.GetByteCount(line) > InputLimits.PrintedLineBytes;
+
+    private static string Shown(string text) => text.Length > MaxShown ? text[..MaxShown] + "..." : text;
+
+    /// <summary>The type and the function of an operation, with any quotes or none.</summary>
+    [GeneratedRegex("""^(?=.*\btype["':\s]+(invoke|ok|fail|info)\b).*[{,\s]["':]?f["':\s]""")]
+    private static partial Regex Type();
+
+    [GeneratedRegex("\"type\"\\s*:\\s*\"invoke\"")]
+    private static partial Regex Invocation();
 }

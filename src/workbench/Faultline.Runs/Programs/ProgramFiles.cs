@@ -10,27 +10,39 @@ internal static class ProgramFiles
     private const string Option = ProgramSystem.ProgramOption;
 
     /// <summary>Identifies a system's file and those that its commands name. If they change, so does a run.</summary>
-    public static ulong DigestOf(ProgramSystem system) => system.Nodes.Concat(system.Clients)
-        .SelectMany(static one => one.Arguments.Prepend(one.Name).Select(word => Path.Combine(one.Folder, word)))
+    public static ulong DigestOf(ProgramSystem system) => system.Nodes.Concat(OfClients(system))
+        .SelectMany(static one => one.WithOthers.Select(static each => each.Name).Concat(one.Words)
+            .Select(word => Path.Combine(one.Folder, word)))
         .Prepend(Path.GetFullPath(system.Path)).Distinct().Where(File.Exists)
         .Select(FileHash.Of)
         .Aggregate(StableHash.Start, static (hash, file) => StableHash.Mix(hash, file));
 
     /// <summary>Gets the programs of all hosts, and the one that an option names, which a script may start.</summary>
     public static IEnumerable<ProgramOptions> Started(ProgramSystem system, RunSettings settings) =>
-        system.Nodes.Concat(system.Clients).Concat(system.Declared.Where(static one => one.Option.Name == Option)
-            .Select(one => system.Nodes[0] with { Name = one.WrittenIn(settings) }));
+        OfNodes(system, settings).Concat(OfClients(system));
 
     /// <summary>Says which program is missing, and how to install it; null if all are there.</summary>
     public static string? Missing(ProgramSystem system, RunSettings settings)
     {
-        if (system.Install is not { } install) return null;
-        if (Missing(Started(system, settings).Except(system.Clients)) is not { } missing)
-            return Missing(system.Clients) is { } why ? $"the clients of {system.Name} cannot start: {why}" : null;
+        // A program that starts later must not be missed only then.
+        if (system.Install is not { } install)
+            return Missing(system.Nodes.SelectMany(static node => node.WithOthers.Skip(1)).Concat(Once(system)));
+        if (Missing(OfNodes(system, settings)) is not { } missing)
+            return Missing(OfClients(system)) is { } why ? $"the clients of {system.Name} cannot start: {why}" : null;
         return settings.Options.ContainsKey(Option)
             ? $"--{Option}: {missing}"
             : $"{system.Name} is not installed: run `{install}`, or give the path of your own build with --{Option}";
     }
+
+    private static IEnumerable<ProgramOptions> OfNodes(ProgramSystem system, RunSettings settings) =>
+        system.Nodes.SelectMany(static node => node.WithOthers).Concat(system.Declared
+            .Where(static one => one.Option.Name == Option).SelectMany(one => one.WrittenIn(settings).Split(','))
+            .Select(name => system.Nodes[0] with { Name = name }));
+
+    private static IEnumerable<ProgramOptions> OfClients(ProgramSystem system) => system.Clients.Concat(Once(system));
+
+    private static IEnumerable<ProgramOptions> Once(ProgramSystem system) =>
+        new[] { system.Setup, system.Finally }.OfType<ProgramOptions>();
 
     private static string? Missing(IEnumerable<ProgramOptions> programs)
     {

@@ -11,9 +11,6 @@ namespace Faultline.Workbench.Programs;
 /// <summary>Runs a system of programs, and checks what its clients have printed.</summary>
 internal static class ProgramRun
 {
-    /// <summary>The exit code with which programs say that they were used wrongly (<c>EX_USAGE</c>).</summary>
-    private const int WrongUse = 64;
-
     /// <summary>The beginning of a step in which a program prints a line.</summary>
     public const string Printed = "prints ";
 
@@ -26,11 +23,29 @@ internal static class ProgramRun
         var watch = Stopwatch.StartNew();
         system = system.With(setup.Settings);
         var steps = new Recording(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
-        var log = new ClientLog(system.Clients.Count, (host, time, line) => steps.OnTrace(new TraceEntry(
+        var printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
+        {
+            SkipsBadLines = system.Allowed.Has(Allowances.BadLines),
+        };
+        var log = new ClientLog(printed, (host, time, line) => steps.OnTrace(new TraceEntry(
             steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: Printed + line))));
+        string? stall = null;
         var cluster = new ProgramCluster
         {
+            Setup = system.Setup,
+            Finally = system.Finally,
+            StopsClients = system.StopsClients,
+            ReadyBy = ReadyBy(system, setup),
+            EndsAt = system.Allowed.Forbidden,
+            OutlastsNodes = system.Allowed.Has(Allowances.Exits),
+            Overtime = system.Recovery,
+            IsUnsettled = state =>
+            {
+                var checking = setup.Promises.Count == 0 && !system.StopsClients ? state.Limit : (TimeSpan?)null;
+                (var isOpen, stall) = printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
+                return isOpen;
+            },
             Nodes = system.Nodes,
             Clients = system.Clients,
             Seed = setup.Settings.Seed,
@@ -38,7 +53,9 @@ internal static class ProgramRun
             Plan = setup.Plan,
             Latency = setup.Settings.Latency,
             DiskModel = setup.Settings.DiskModel,
-            Output = log.Add,
+            Output = options.Output + log.Add,
+            Calls = options.Calls,
+            Watch = new ProgramWatch { Notice = options.Notice, Results = options.Results },
             Observer = steps,
             Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
         };
@@ -46,11 +63,13 @@ internal static class ProgramRun
         if (options.Observer is { } observer)
             foreach (var step in steps.Entries)
                 observer.OnTrace(step);
-        var history = ReadHistory(system, log.History.Text);
+        var history = ReadHistory(system, printed.Text);
+        var command = CommandLine.Of(setup);
+        setup = setup.Postponed(result.Delay);
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = EndOf(system, setup, result, log),
+            End = new ProgramEnding(system, setup, result, printed, log.Logs).Judge(stall),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
@@ -59,8 +78,16 @@ internal static class ProgramRun
             Duration = result.VirtualTime,
             Clock = watch,
         };
-        var report = finished.Report(static _ => { }, new CheckTerms(options.CheckLimits, options.Cancellation)) with
+        var report = finished.Report(static _ => { }, new CheckTerms(options.CheckLimits, options.Cancellation));
+        var naming = system.Naming;
+        report = report with
         {
+            Command = command,
+            Faults =
+            [
+                .. report.Faults.Select(fault =>
+                    fault with { Where = naming.Rename(fault.Where), Details = [.. fault.Details.Select(naming.Rename)] }),
+            ],
             TraceHash = result.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             Events = result.Events,
             Differences = result.Differences,
@@ -70,7 +97,7 @@ internal static class ProgramRun
             Logs = log.Logs.Texts,
             Steps = steps,
             Warning = result.Warning,
-            Invocations = log.History.Invocations,
+            Invocations = printed.Invocations,
         };
     }
 
@@ -87,6 +114,17 @@ internal static class ProgramRun
         }
     }
 
+    /// <summary>Gets the time by which the plan expects the set-up to have ended; null if it does not wait for that.</summary>
+    /// <remarks>A run is recorded with its faults postponed. Such a list is not postponed again, so its replay is the same.</remarks>
+    private static TimeSpan? ReadyBy(ProgramSystem system, RunSetup setup) => (system.Start, setup.HasDrawnPlan) switch
+    {
+        (FaultStart.DrawnAfterSetUp, true) when setup.Settings.Profile?.Calm is null => system.Times.Calm,
+        (FaultStart.AfterSetUp, true) => setup.Settings.Profile?.Calm ?? system.Times.Calm,
+        (FaultStart.AfterSetUp, false) => setup.Plan.Faults.Where(static fault => fault.NotYetThere.Count == 0)
+            .Select(static fault => fault.Start).DefaultIfEmpty(setup.Settings.Duration).Min(),
+        _ => null,
+    };
+
     private static History ReadHistory(ProgramSystem system, string text)
     {
         if (text.Length == 0) return History.Empty;
@@ -99,41 +137,5 @@ internal static class ProgramRun
             var line = error.Line > 0 ? text.Split('\n')[error.Line - 1] : "";
             throw new BadInputException($"the clients of {system.Name} print what is no history: {error.Message}: {line}", error);
         }
-    }
-
-    private static RunEnd EndOf(ProgramSystem system, RunSetup setup, ProgramResult result, ClientLog log)
-    {
-        if (result.Exits.FirstOrDefault(static exit => exit.ExitCode != 0) is { } failed)
-        {
-            var words = log.Logs.LastWords(failed.Host.ToString());
-            if (failed is { Host.IsClient: true, ExitCode: WrongUse } && words.Length > 0)
-                throw new BadInputException($"client {failed.Host} refuses its input: {words}");
-            var end = $"the program of {system.Describe(failed.Host)} ended at {Duration.Format(failed.Time)} "
-                + $"with exit code {failed.ExitCode}" + (words.Length > 0 ? $": {words}" : "");
-
-            // Only the program can tell whether it accepts a value such as a file with its configuration.
-            var suspects = system.Declared
-                .Where(option => option.Values.Count == 0 && setup.Settings.Options.ContainsKey(option.Option.Name))
-                .Select(static option => option.Option.Name).ToList();
-            if (suspects.Count > 0 && result.NotReady.Count > 0 && setup.Plan.Faults.All(fault => fault.Start > failed.Time))
-                throw new BadInputException($"{system.Name} does not start with this {string.Join(" and ", suspects)}: {end}");
-            return new RunEnd(end, failed.Time, IsStopped: false);
-        }
-
-        var notReady = $"no client has started, because {string.Join(" and ", result.NotReady.Select(system.Describe))} did not get ready";
-
-        // Few systems promise to form a cluster under faults.
-        if (result.NotReady.Count > 0 && result.Effects.Any(static effect => effect.Count > 0))
-        {
-            return new RunEnd(null, null, IsStopped: false)
-            {
-                Obstacle = $"{notReady} under faults: try --faults none, or give the nodes more time without faults with the entry `calm`",
-            };
-        }
-
-        var finding = result.NotReady.Count > 0 ? $"{notReady}: a node is ready when it listens at a port, or as its entry `ready` says"
-            : result.End == ProgramEnd.Deadlock ? "every program waits, and nothing can wake one: a deadlock"
-            : null;
-        return new RunEnd(finding, finding is null ? null : result.VirtualTime, IsStopped: false);
     }
 }

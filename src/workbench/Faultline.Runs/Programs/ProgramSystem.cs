@@ -13,7 +13,7 @@ namespace Faultline.Workbench.Programs;
 internal sealed class ProgramSystem : SystemDefinition
 {
     /// <summary>The settings in a scenario file that runs of programs have.</summary>
-    public static readonly string[] Settings = ["seed", "for", "faults", "latency"];
+    public static readonly string[] Settings = ["seed", "for", "faults", "latency", "diskModel"];
 
     /// <summary>The option of <see cref="InstalledSystems">installed systems</see> that names the program.</summary>
     public const string ProgramOption = "program";
@@ -71,6 +71,34 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>The program of each client.</summary>
     public required IReadOnlyList<ProgramOptions> Clients { get; init; }
 
+    /// <summary>The command that runs when the nodes are ready; null for none.</summary>
+    public ProgramOptions? Setup { get; init; }
+
+    /// <summary>The command that runs after the faults and the clients; null for none.</summary>
+    public ProgramOptions? Finally { get; init; }
+
+    /// <summary>Whether the clients are asked to end when the time of the run is over.</summary>
+    public bool StopsClients { get; init; }
+
+    /// <summary>Whether faults wait for the set-up.</summary>
+    public FaultStart Start { get; init; }
+
+    /// <summary>The time after the last fault within which the clients must be served again.</summary>
+    public TimeSpan Recovery { get; init; }
+
+    /// <summary>The troubles that the file accepts.</summary>
+    public required Allowances Allowed { get; init; }
+
+    /// <summary>The names of its hosts.</summary>
+    public HostNaming Naming => field ??= new HostNaming(
+        Nodes.Select(static (node, place) => (Id: NodeId.Node(place + 1), node.HostName))
+            .Concat(Clients.Select(static (client, place) => (Id: NodeId.Client(place + 1), client.HostName)))
+            .Where(static host => host.HostName is not null).ToDictionary(static host => host.Id, static host => host.HostName!),
+        Nodes.Count);
+
+    /// <summary>Whether it says how to tell the leader.</summary>
+    public bool KnowsLeader => Nodes.Any(static node => node.LeaderText is not null || node.LeaderCommand is not null);
+
     /// <summary>The data model of the clients' operations; null to detect it.</summary>
     public string? Model { get; init; }
 
@@ -105,10 +133,6 @@ internal sealed class ProgramSystem : SystemDefinition
     public static BadInputException HasNoInside(string system) =>
         new($"{system} has programs, whose inner state nobody knows: use `run`, `search`, `compare`, `replay`, `shrink` or `step`");
 
-    /// <summary>Gets the names of a host for messages: the one in reports, and its own.</summary>
-    public string Describe(NodeId host)
-    {
-        var program = host.IsClient ? Clients[-host.Number - 1] : Nodes[host.Number - 1];
-        return program.HostName is { } name ? $"{host} ({name})" : host.ToString();
-    }
+    /// <inheritdoc cref="HostNaming.NameOf"/>
+    public string NameOf(NodeId host) => Naming.NameOf(host);
 }

@@ -16,7 +16,10 @@ internal static partial class ProgramSystemReader
 
     /// <summary>The entries that only such files have, or that mean something else there.</summary>
     public static readonly string[] Entries =
-        ["nodes", "clients", "check", "model", "initial", "options", "install", "variables", "calm", "quiet"];
+    [
+        "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install", "variables", "calm",
+        "quiet", "recovery", "allow",
+    ];
 
     /// <summary>The maximum number of nodes, and of clients.</summary>
     public const int MaxPrograms = 99;
@@ -24,7 +27,7 @@ internal static partial class ProgramSystemReader
     /// <summary>The value of <c>check</c> with which only the exit codes of programs count.</summary>
     private const string NoCheck = "none";
 
-    private const int MaxPort = 65_535;
+    private static readonly TimeSpan UsualRecovery = TimeSpan.FromSeconds(30);
 
     /// <summary>The variables of programs whose runs must repeat in any shell.</summary>
     private static readonly Dictionary<string, string> FixedVariables = new()
@@ -45,7 +48,8 @@ internal static partial class ProgramSystemReader
     {
         if (!HasPrograms(file))
             throw new BadInputException($"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
-        var options = DeclaredOption.ReadAll(file);
+        var builtIn = BuiltInClient.KindIn(file);
+        var options = DeclaredOption.ReadAll(file, builtIn);
         var times = new FaultFreeTimes(Time(file, "calm"), Time(file, "quiet"));
         OrderedDictionary<string, string> texts = new()
         {
@@ -53,29 +57,67 @@ internal static partial class ProgramSystemReader
         };
         foreach (var option in options) texts.Add(option.Option.Name, run is null ? option.Option.Default : option.ValueIn(run));
         _ = Guarantees(file, texts);
-        var variables = Variables(file);
-        ProgramOptions[] nodes =
-            [.. Hosts(file, "nodes").Select((host, place) => ReadProgram(host, NodeId.Node(place + 1), texts, variables))];
-        var clients = new List<ProgramOptions>();
-        foreach (var (place, host) in Hosts(file, "clients", run?.Clients).Index())
-        {
-            var node = place % nodes.Length;
-            texts["node"] = nodes[node].HostName ?? NodeId.Node(node + 1).ToString();
-            clients.Add(ReadProgram(host, NodeId.Client(place + 1), texts, variables));
-        }
-
-        var names = nodes.Concat(clients).Select(static program => program.HostName).OfType<string>();
+        var versions = texts.GetValueOrDefault(ProgramSystem.ProgramOption)?.Split(',') ?? [""];
+        if (versions.Length > 1) texts[ProgramSystem.ProgramOption] = versions[0];
+        var (values, variables) = (new Placeholders(texts), Variables(file));
+        var (nodes, clients) = (Hosts(file, "nodes"), Hosts(file, "clients", run?.Clients));
+        var names = nodes.Concat(clients).Select(static host => host.Name).OfType<string>();
         if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
             throw file.ErrorAt("nodes", $"two hosts have the name {twice.Key}: give each its own");
+        Placeholders OfClient(Host client) =>
+            client.With(values.With(("node", nodes[(-client.Id.Number - 1) % nodes.Count].Called)));
+        var once = new HostReader(file, OfClient(clients[0]), clients[0].Reader(OfClient(clients[0]), variables).Variables);
+        var (setup, last) = (once.Command("setup"), once.Command("finally"));
         return new ProgramSystem(file, name ?? file.Path)
         {
             Declared = options,
             Times = times,
-            Nodes = nodes,
-            Clients = clients,
-            Model = file.Text("model") is { } model ? Model(file, model) : null,
-            Initial = file.Text("initial"),
+            Nodes = [.. nodes.Select(node => ReadNode(node, nodes, versions, values, variables))],
+            Clients = [.. clients.Select(client => client.Reader(OfClient(client), variables).Read(client.Name))],
+            Setup = setup,
+            Finally = last,
+            StopsClients = last is not null || builtIn is not null,
+            Start = StartOf(file, isSetUp: (setup ?? last) is not null || builtIn is not null),
+            Recovery = file.Value("recovery", times.Quiet > UsualRecovery ? times.Quiet : UsualRecovery, TryTime, Duration.Form),
+            Allowed = Allowances.Read(file),
+            Model = file.Text("model") is { } model ? Model(file, model) : builtIn?.Model,
+            Initial = file.Text("initial") ?? builtIn?.Initial,
         };
+    }
+
+    /// <summary>Reads a node, with each version that a <c>deploy</c> gives it.</summary>
+    private static ProgramOptions ReadNode(
+        Host node, List<Host> nodes, string[] versions, Placeholders values, IReadOnlyDictionary<string, string> variables)
+    {
+        var first = node.Reader(node.With(values), variables);
+        if (first.HasUpgrade && versions.Length > 1)
+            throw node.Map.ErrorAt("upgrade", $"this node has an upgrade of its own: give one --{ProgramSystem.ProgramOption}");
+        var upgrade = first.HasUpgrade ? first.Read(node.Name, isUpgraded: true) : null;
+        foreach (var version in versions[1..].Reverse())
+        {
+            var changed = node.With(values.With((ProgramSystem.ProgramOption, version)));
+            upgrade = node.Reader(changed, variables).Read(node.Name) with { Upgrade = upgrade };
+        }
+
+        var after = node.Map.Words("after").SelectMany(name =>
+            nodes.FindAll(other => other.Called == name || other.Map.Text("name") == name || $"{other.Id}" == name) switch
+            {
+                [_, ..] found when found.TrueForAll(other => other.Id < node.Id) => found,
+                _ => throw node.Map.ErrorAt("after", $"after cannot have \"{name}\": name nodes that stand above this one"),
+            });
+        return first.Read(node.Name) with { Upgrade = upgrade, After = [.. after.Select(static other => other.Id)] };
+    }
+
+    /// <summary>A file that names <c>calm</c> or <c>{until}</c> relies on times from the start of the run.</summary>
+    private static FaultStart StartOf(YamlMap file, bool isSetUp)
+    {
+        var until = file.Node.AllNodes.OfType<YamlScalarNode>()
+            .FirstOrDefault(static text => text.Value?.Contains("{until}", StringComparison.Ordinal) == true);
+        if (until is not null && (file.Find("setup") ?? file.Find("finally")) is not null)
+            throw file.Error(until, "{until} is not known before the set-up: move the last operations to `finally`");
+        return until is not null || (file.Find("calm") is not null && !isSetUp) ? FaultStart.OnTime
+            : isSetUp ? FaultStart.AfterSetUp
+            : FaultStart.DrawnAfterSetUp;
     }
 
     private static string Model(YamlMap file, string name)
@@ -96,10 +138,15 @@ internal static partial class ProgramSystemReader
     /// <summary>Reads the names of the guarantees that are checked on what the clients have done.</summary>
     public static string[] Guarantees(YamlMap file, IReadOnlyDictionary<string, string> options)
     {
-        if (file.Text("check") is not { } written) return ["linearizable"];
-        var text = Placeholder().Replace(written, found => options.GetValueOrDefault(found.Value[1..^1], found.Value));
-        if (text == NoCheck) return [];
-        var names = text.Split(',', StringSplitOptions.TrimEntries);
+        if (file.Find("check") is null) return [BuiltInClient.KindIn(file)?.Check ?? "linearizable"];
+        string[] names =
+        [
+            .. file.Words("check").SelectMany(word => options.Aggregate(
+                word, static (text, option) => text.Replace($"{{{option.Key}}}", option.Value, StringComparison.Ordinal))
+                .Split(',', StringSplitOptions.TrimEntries)),
+        ];
+        if (names is [NoCheck]) return [];
+        if (names is []) throw file.ErrorAt("check", $"check is empty: write {NoCheck}, or a guarantee such as linearizable");
         var known = GuaranteeRegistry.OfHistories.Select(static one => one.Name).ToList();
         return names.FirstOrDefault(name => !known.Contains(name)) is { } unknown
             ? throw file.ErrorAt("check", $"check cannot be \"{unknown}\": write {NoCheck}, or one of {string.Join(", ", known)}")
@@ -110,10 +157,9 @@ internal static partial class ProgramSystemReader
     /// <param name="file">The file.</param>
     /// <param name="entry">The entry that has them.</param>
     /// <param name="wanted">Their number; null for that of the file. The last ones are left out, or the last kind has more.</param>
-    /// <returns>The entry of each host, and what follows its name.</returns>
-    private static List<(YamlMap Map, string Suffix)> Hosts(YamlMap file, string entry, int? wanted = null)
+    private static List<Host> Hosts(YamlMap file, string entry, int? wanted = null)
     {
-        var hosts = new List<(YamlMap, string)>();
+        var hosts = new List<Host>();
         var kinds = file.Find(entry) switch
         {
             YamlMappingNode one => [one],
@@ -124,12 +170,15 @@ internal static partial class ProgramSystemReader
         foreach (var kind in kinds)
         {
             var map = file.Within(kind, $"each of {entry} must be a mapping with a command");
-            map.AllowOnly(entry == "nodes"
-                ? ["name", "count", "command", "environment", "processors", "ready"]
-                : ["name", "count", "command", "environment", "processors"]);
+            map.AllowOnly(entry == "nodes" ? HostReader.OfNode : HostReader.OfClient);
             var count = map.Value("count", 1, Parsers.Whole(1, MaxPrograms), $"a number from 1 to {MaxPrograms}");
             if (wanted is { } all && ReferenceEquals(kind, kinds[^1])) count = Math.Max(count, all - hosts.Count);
-            for (var i = 1; i <= count; i++) hosts.Add((map, count == 1 ? "" : $"{i}"));
+            var name = map.Text("name") is { } own ? CheckName(map, own) : null;
+            for (var i = 1; i <= count; i++)
+            {
+                var id = entry == "nodes" ? NodeId.Node(hosts.Count + 1) : NodeId.Client(hosts.Count + 1);
+                hosts.Add(new Host(id, map, name is null || count == 1 ? name : $"{name}{i}"));
+            }
         }
 
         if (hosts.Count > MaxPrograms)
@@ -137,80 +186,10 @@ internal static partial class ProgramSystemReader
         return hosts[..(wanted ?? hosts.Count)];
     }
 
-    private static ProgramOptions ReadProgram(
-        (YamlMap Map, string Suffix) entry, NodeId host, IReadOnlyDictionary<string, string> options,
-        IReadOnlyDictionary<string, string> variables)
-    {
-        var (map, suffix) = entry;
-        var command = map.Find("command") ?? throw map.ErrorAt("command", "the entry command is missing");
-        var name = map.Text("name") is { } own ? CheckName(map, own) + suffix : null;
-        var words = command is YamlSequenceNode list
-            ? [.. list.Children.Select(static word => word.ToString())]
-            : Split(map, command, map.Text("command")!);
-        if (words.Count == 0) throw map.Error(command, "command is empty: write the program and its arguments");
-        OrderedDictionary<string, string> texts = new()
-        {
-            ["name"] = name ?? host.ToString(),
-            ["number"] = host.ToString()[1..],
-            ["address"] = ProgramCluster.AddressOf(host).ToString(),
-        };
-        foreach (var (option, value) in options) texts.Add(option, value);
-        var environment = variables.ToDictionary();
-
-        // Whoever buffers the lines of a history mixes up their order.
-        environment.TryAdd("PYTHONUNBUFFERED", "1");
-        foreach (var (variable, value) in map.Texts("environment"))
-            environment[variable] = Fill(map, map.Find("environment")!, value, texts);
-        var (port, text) = Ready(map);
-        return new ProgramOptions(Fill(map, command, words[0], texts))
-        {
-            Arguments = [.. words.Skip(1).Select(word => Fill(map, command, word, texts))],
-            Environment = environment,
-            Folder = Path.GetDirectoryName(Path.GetFullPath(map.Path))!,
-            HostName = name,
-            Processors = map.Value("processors", ProcessorCount.One, ProcessorCount.TryParse, ProcessorCount.Form),
-            ReadyPort = port,
-            ReadyText = text,
-        };
-    }
-
     /// <summary>Names such as n1 are taken.</summary>
     private static string CheckName(YamlMap map, string name) => HostName().IsMatch(name) && !UsualName().IsMatch(name)
         ? name
         : throw map.Refusal("name", "letters and digits, but no name such as n1 or c1");
-
-    /// <summary>Reads when a node is ready.</summary>
-    private static (int? Port, string? Text) Ready(YamlMap map)
-    {
-        if (map.Text("ready") is not { } ready) return (null, null);
-        var words = ready.Split(' ', 2, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-        return words switch
-        {
-            ["port", var number] when Parsers.Whole(1, MaxPort)(number, out var port) => (port, null),
-            ["output", var text] => (null, text),
-            _ => throw map.Refusal("ready", "`port 8080`, or `output` and a text that the program prints"),
-        };
-    }
-
-    /// <summary>Puts the host's own name, number and address into a text, and the values of options.</summary>
-    private static string Fill(YamlMap map, YamlNode place, string text, OrderedDictionary<string, string> texts) =>
-        Placeholder().Replace(text, found => texts.TryGetValue(found.Value[1..^1], out var value)
-            ? value
-            : throw map.Error(place, $"there is no {found.Value}: write {Choice([.. texts.Keys.Select(static name => $"{{{name}}}")])}"));
-
-    private static string Choice(string[] words) => $"{string.Join(", ", words[..^1])} or {words[^1]}";
-
-    private static IReadOnlyList<string> Split(YamlMap map, YamlNode place, string command)
-    {
-        try
-        {
-            return CommandWords.Split(command);
-        }
-        catch (FormatException error)
-        {
-            throw map.Error(place, error.Message);
-        }
-    }
 
     private static bool TryTime(string text, out TimeSpan time) => Duration.TryParse(text, out time) && time >= TimeSpan.Zero;
 
@@ -220,7 +199,15 @@ internal static partial class ProgramSystemReader
     [GeneratedRegex("^[nc][0-9]*$")]
     private static partial Regex UsualName();
 
-    /// <summary>A word in braces, but not <c>{{.Name}}</c>, <c>${name}</c> or <c>%{name}</c>, which mean something to programs.</summary>
-    [GeneratedRegex(@"(?<![{$%])\{[a-z][a-z-]*\}(?!\})")]
-    private static partial Regex Placeholder();
+    /// <summary>A host, with its entry and its own name, if it has one.</summary>
+    private sealed record Host(NodeId Id, YamlMap Map, string? Name)
+    {
+        public string Called => Name ?? Id.ToString();
+
+        public Placeholders With(Placeholders values) => values.With(
+            ("name", Called), ("number", Id.ToString()[1..]), ("address", ProgramCluster.AddressOf(Id).ToString()));
+
+        public HostReader Reader(Placeholders values, IReadOnlyDictionary<string, string> variables) =>
+            new(Map, values, variables);
+    }
 }

@@ -28,7 +28,8 @@ public static class Replay
         ArgumentNullException.ThrowIfNull(file);
         ArgumentNullException.ThrowIfNull(options);
         var expected = file.IsOfThisBuild ? RunFolder.ReadFingerprints(path) : null;
-        var run = Runner.Run(setup, options with { Expected = expected });
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path));
+        var run = Runner.Run(setup, options with { Expected = expected, Results = folder });
         return new ReplayResult(file, run, expected is not null);
     }
 }

@@ -25,10 +25,10 @@ internal static class GuaranteeChecks
         }
 
         var invariants = end.Finding is { } finding ? new CheckResult(Verdict.Broken, finding) { ShownAt = end.FoundAt }
-            : end.Obstacle is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle)
+            : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle)
             : new CheckResult(Verdict.Held, "none was broken");
         reports.Add(new PromiseReport(
-            Invariants, "no node fails an assertion",
+            Invariants, setup.Engine.Invariants,
             excess?.Excuse(invariants, end.FoundAt, isProgress: false) ?? invariants));
         return reports;
     }
@@ -48,4 +48,7 @@ internal sealed record RunEnd(string? Finding, TimeSpan? FoundAt, bool IsStopped
 {
     /// <summary>Why no client has started, if that is nobody's mistake. Such a run decides nothing.</summary>
     public string? Obstacle { get; init; }
+
+    /// <summary>Why the run has tested too little to hold, although its clients have started; null if it has not.</summary>
+    public string? Doubt { get; init; }
 }

@@ -1,4 +1,5 @@
 using Faultline.Checking.Linearizability;
+using Faultline.Programs;
 using Faultline.Simulation.Worlds;
 using Faultline.Workbench.Stepping;
 
@@ -27,6 +28,15 @@ public sealed record RunOptions
 
     /// <summary>Called with a sentence that says why the run does not get on; null for none.</summary>
     public Action<string>? Notice { get; init; }
+
+    /// <summary>Takes a line for each system call of Linux programs; null for none.</summary>
+    public TextWriter? Calls { get; init; }
+
+    /// <summary>Called with what Linux programs print; null for none.</summary>
+    public Action<ProgramOutput>? Output { get; init; }
+
+    /// <summary>The folder for the results of the run, which Linux programs do not see; null for none.</summary>
+    public string? Results { get; init; }
 
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;

@@ -5,6 +5,7 @@ using Faultline.Simulation.Networks;
 using Faultline.Simulation.Worlds;
 using Faultline.Workbench.Engines;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Runs;
 
@@ -45,6 +46,7 @@ public sealed class RunSetup
             Kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts,
             settings.Profile?.Calm ?? times?.Calm ?? Calm,
             settings.Duration - Longer(quiet, times?.QuietIn(settings) ?? settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
+        if (plan is null) Plan = Engine.Complete(Plan, settings, Hosts);
         if (Plan.Validate(Hosts, settings.Duration, Graph) is { } objection) throw new BadInputException(objection);
         if (Plan.Faults.Any(static fault => fault is PowerLossFault { NewAddress: true }))
             throw new BadInputException("only a .NET service in a test can get a new address: remove `newAddress`");
@@ -61,7 +63,7 @@ public sealed class RunSetup
     }
 
     /// <summary>The settings.</summary>
-    public RunSettings Settings { get; }
+    public RunSettings Settings { get; private set; }
 
     /// <summary>The system.</summary>
     public SystemDefinition System { get; }
@@ -104,6 +106,9 @@ public sealed class RunSetup
 
     /// <summary>Whether nodes are programs, whose state nobody can see or copy.</summary>
     public bool HasPrograms => Engine.IsRecorded;
+
+    /// <summary>The names that the file of a system gives its hosts.</summary>
+    public HostNaming Naming => field ??= Engine.NamingIn(Settings);
 
     /// <summary>The hashes that all miners compute in a second; zero for a system without proof of work.</summary>
     public double HashesPerSecond => ProofOfWork.HashesPerSecond(System, Cluster);
@@ -190,6 +195,15 @@ public sealed class RunSetup
         var happened = (RunSetup)MemberwiseClone();
         happened.Plan = Plan with { Faults = faults };
         return happened;
+    }
+
+    /// <summary>The same run with its faults and its end later, as after a long set-up.</summary>
+    internal RunSetup Postponed(TimeSpan delay)
+    {
+        if (delay == TimeSpan.Zero) return this;
+        var later = AsItHappened(Plan.Postponed(delay).Faults);
+        later.Settings = Settings with { Duration = Settings.Duration + delay };
+        return later;
     }
 
     /// <summary>Gets the smallest number of nodes from 3 up with which a system goes on when one is lost.</summary>

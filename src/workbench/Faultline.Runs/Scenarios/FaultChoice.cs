@@ -1,4 +1,5 @@
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Engines;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using YamlDotNet.RepresentationModel;
@@ -16,9 +17,21 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
     /// <param name="text">Kinds and groups joined by commas, or a file with a profile or plan.</param>
     /// <returns>The selection.</returns>
     /// <exception cref="BadInputException">A name is unknown, or the file is invalid.</exception>
-    public static FaultChoice Parse(string text)
+    public static FaultChoice Parse(string text) => Parse(text, HostNaming.None);
+
+    /// <summary>Parses the value of <c>--faults</c> for a run, whose hosts a plan can call by their names.</summary>
+    /// <param name="text">Kinds and groups joined by commas, or a file with a profile or plan.</param>
+    /// <param name="run">The run.</param>
+    /// <returns>The selection.</returns>
+    /// <exception cref="BadInputException">A name is unknown, or the file is invalid.</exception>
+    public static FaultChoice Parse(string text, RunSettings run) => Parse(text, NamingOf(run));
+
+    /// <summary>Gets the names of the hosts of a run.</summary>
+    internal static HostNaming NamingOf(RunSettings run) => RunEngine.Of(SystemRegistry.Find(run.System)).NamingIn(run);
+
+    private static FaultChoice Parse(string text, HostNaming hosts)
     {
-        if (Scenario.IsFile(text)) return ReadFile(text);
+        if (Scenario.IsFile(text)) return ReadFile(text, hosts);
         try
         {
             FaultKinds.OfProfile(text);
@@ -36,21 +49,23 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
     public RunSettings In(RunSettings settings) => settings with { Faults = Name, Profile = Profile, Swarm = Swarm };
 
     /// <summary>Reads the entry <c>faults</c> of a scenario file.</summary>
-    internal static FaultChoice Read(YamlMap scenario, YamlNode entry)
+    internal static FaultChoice Read(YamlMap scenario, YamlNode entry, HostNaming hosts)
     {
         switch (entry)
         {
             case YamlScalarNode { Value: { } text }:
-                return Named(scenario, "faults", text);
+                return Named(scenario, "faults", text, hosts);
+            case YamlSequenceNode { Children: [_, ..] kinds } when kinds.All(static kind => kind is YamlScalarNode):
+                return Named(scenario, "faults", string.Join(',', kinds), hosts);
             case YamlSequenceNode list:
-                return new FaultChoice("listed", Plan: YamlEntries.ReadFaults(scenario, list));
+                return new FaultChoice("listed", Plan: YamlEntries.ReadFaults(scenario, list, hosts));
             case YamlMappingNode mapping:
                 var map = scenario.Within(mapping);
                 var profile = map.Find("profile");
                 map.AllowOnly(profile is null ? ["swarm", "calm", "quiet", "kinds"] : ["swarm", "profile"]);
                 var choice = profile is null
                     ? new FaultChoice("as written", ReadProfile(map))
-                    : Named(map, "profile", map.Text("profile")!);
+                    : Named(map, "profile", map.Text("profile")!, hosts);
                 if (choice.Plan is not null) throw map.Error(profile!, $"{choice.Name} is a list of faults, not a profile");
                 return choice with { Swarm = map.Value("swarm", false, bool.TryParse, "true or false") };
             default:
@@ -58,14 +73,14 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
         }
     }
 
-    private static FaultChoice Named(YamlMap map, string entry, string text)
+    private static FaultChoice Named(YamlMap map, string entry, string text, HostNaming hosts)
     {
         // A file is named from where the scenario lies.
-        if (Scenario.IsFile(text)) return ReadFile(Path.Combine(Path.GetDirectoryName(map.Path) ?? "", text));
+        if (Scenario.IsFile(text)) return ReadFile(Path.Combine(Path.GetDirectoryName(map.Path) ?? "", text), hosts);
         return map.At(entry, () => Parse(text));
     }
 
-    private static FaultChoice ReadFile(string path)
+    private static FaultChoice ReadFile(string path, HostNaming hosts)
     {
         var map = YamlMap.Parse(
             path, InputFile.ReadText(path), "a profile or a plan: it must be one mapping, with `kinds` or with `faults`");
@@ -77,7 +92,7 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
 
         map.AllowOnly("summary", "faults");
         return faults is YamlSequenceNode list
-            ? new FaultChoice(path, Plan: YamlEntries.ReadFaults(map, list))
+            ? new FaultChoice(path, Plan: YamlEntries.ReadFaults(map, list, hosts))
             : throw map.Error(faults, "faults must be a list of faults here");
     }
 

@@ -61,8 +61,11 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         ]);
         var system = hasPrograms ? path : map.Text("system") ?? throw new BadInputException(
             $"{path} needs an entry system, such as `system: kv-paxos`, or nodes and clients with programs of your own");
-        var defaults = hasPrograms ? ProgramSystemReader.Read(map).Defaults : map.At("system", () => RunSetup.DefaultsOf(system));
-        var faults = map.Find("faults") is { } entry ? FaultChoice.Read(map, entry) : new FaultChoice(defaults.Faults, defaults.Profile);
+        var programs = hasPrograms ? ProgramSystemReader.Read(map) : null;
+        var defaults = programs?.Defaults ?? map.At("system", () => RunSetup.DefaultsOf(system));
+        var faults = map.Find("faults") is { } entry
+            ? FaultChoice.Read(map, entry, programs?.Naming ?? FaultChoice.NamingOf(defaults))
+            : new FaultChoice(defaults.Faults, defaults.Profile);
         var settings = defaults with { Links = ReadLinks(map), Options = hasPrograms ? defaults.Options : map.Texts("options") };
         foreach (var setting in known.Where(static setting => setting is { Entry: not null, Form: not null }))
         {

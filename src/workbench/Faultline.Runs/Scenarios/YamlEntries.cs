@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Simulation.Networks;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
@@ -11,11 +12,11 @@ namespace Faultline.Workbench.Scenarios;
 /// <summary>The faults and links of a scenario file: the same entries as in a run file, written as YAML.</summary>
 internal static class YamlEntries
 {
-    public static FaultPlan ReadFaults(YamlMap scenario, YamlSequenceNode list)
+    public static FaultPlan ReadFaults(YamlMap scenario, YamlSequenceNode list, HostNaming hosts)
     {
         (Fault Fault, FaultPlace Place)[] entries =
         [
-            .. list.Children.Select((entry, index) => (ReadFault(scenario, entry), scenario.PlaceOf(entry, index + 1)))
+            .. list.Children.Select((entry, index) => (ReadFault(scenario, entry, hosts), scenario.PlaceOf(entry, index + 1)))
                 .OrderBy(static entry => entry.Item1.Start),
         ];
         return new FaultPlan([.. entries.Select(static entry => entry.Fault)])
@@ -34,7 +35,7 @@ internal static class YamlEntries
     public static IReadOnlyList<LinkSettings> ReadLinks(YamlMap scenario, YamlSequenceNode list) =>
         [.. list.Children.Select(entry => Read(scenario, entry, "link", FaultJson.Default.LinkSettings))];
 
-    private static Fault ReadFault(YamlMap file, YamlNode entry)
+    private static Fault ReadFault(YamlMap file, YamlNode entry, HostNaming hosts)
     {
         var map = file.Within(entry, "a fault must be a mapping of names to values");
         if (map.Text("kind") is not { } kind)
@@ -46,6 +47,14 @@ internal static class YamlEntries
         if (FaultKinds.All.All(known => known.Name != kind)) throw map.ErrorAt("kind", FaultKinds.Unknown(kind));
         var entries = FaultJson.EntriesOf(kind);
         map.AllowOnly(["kind", .. entries.Select(static known => known.Name)]);
+
+        hosts.Resolve(map);
+        if (map.Find("when") is YamlMappingNode when && file.Within(when).Find(Moment.Prints) is { } text)
+        {
+            when.Children.Remove(new YamlScalarNode(Moment.Prints));
+            when.Children[new YamlScalarNode("event")] = new YamlScalarNode(Moment.Prints);
+            when.Children[new YamlScalarNode("type")] = text;
+        }
 
         // A fault that never heals has no end, so its start is used instead.
         if (map.Text("forever") == "true" && map.Find("end") is null && map.Find("start") is { } start) map.Node.Add("end", start);

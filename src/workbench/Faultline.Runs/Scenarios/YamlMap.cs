@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Faultline.Simulation.Faults;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
@@ -5,7 +6,7 @@ using YamlDotNet.RepresentationModel;
 namespace Faultline.Workbench.Scenarios;
 
 /// <summary>A mapping in a YAML file whose entries are read one by one; every error names the file, the line and the column.</summary>
-public sealed class YamlMap
+public sealed partial class YamlMap
 {
     /// <summary>
     /// Errors quote values, which may be as long as the file. So much of their beginning and end is kept.
@@ -106,6 +107,11 @@ public sealed class YamlMap
         { } other => throw Error(other, $"{name} must be a list"),
     };
 
+    /// <summary>The items of an entry that is a list, or a text with commas; none if it is missing.</summary>
+    internal IReadOnlyList<string> Words(string name) => Find(name) is YamlSequenceNode list
+        ? [.. list.Children.Select(item => (item as YamlScalarNode)?.Value ?? throw Error(item, $"{name} is a list of names"))]
+        : Text(name)?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
+
     /// <summary>Parses an entry; returns the fallback if it is missing.</summary>
     public T Value<T>(string name, T fallback, TryParse<T> parse, string form) => Find(name) is null ? fallback : Needed(name, parse, form);
 
@@ -164,6 +170,8 @@ public sealed class YamlMap
             if (indent.IndexOf('\t') is >= 0 and var column && !string.IsNullOrWhiteSpace(line))
                 return Bad(path, new Mark(0, number + 1, column + 1),
                     "this is a tab, and YAML is indented with spaces");
+            if (LeadingPlaceholder().Match(line) is { Success: true } value)
+                return Bad(path, new Mark(0, number + 1, value.Index + 1), "this text begins with a brace: put it in quotes");
         }
 
         return Bad(path, mark,
@@ -186,4 +194,7 @@ public sealed class YamlMap
         if (what.Length > 2 * KeptEnd) what = $"{what[..KeptStart]}...{what[^KeptEnd..]}";
         return new BadInputException($"{path}, line {mark.Line}, column {mark.Column}: {what}");
     }
+
+    [GeneratedRegex(@"(?<=: +)\{[a-z-]+\}(?= *[^\s,}\]#])")]
+    private static partial Regex LeadingPlaceholder();
 }

@@ -26,7 +26,7 @@ internal static class RunTraceBuilder
         return new RunTrace
         {
             Window = window,
-            Lines = lines.Names,
+            Lines = [.. lines.Names.Select(run.Setup.Naming.Rename)],
             ClientsLeftOut = lines.ClientsLeftOut,
             Outages = recording.Outages.Within(new Stretch(window.Stretches[0].From, window.Stretches[^1].Until), lines.Of),
             Items = [.. order.Select(item => WithClocks(items.Items[item], lines, clocks))],

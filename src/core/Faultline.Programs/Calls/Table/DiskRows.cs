@@ -6,11 +6,14 @@ namespace Faultline.Programs.Calls.Table;
 /// <summary>The rows of the <see cref="SystemCallTable"/> for files on disks.</summary>
 internal static class DiskRows
 {
+    private const string States = "`ctime` is the same as `mtime`, which writes through a map set to the start of the run.";
+    private const string Disks = "Each disk has 4 GiB, all free.";
+
     public static readonly SystemCallRow[] All =
     [
-        new(stat, 4, null, Kernel, Emulated: Emulated.Paths),
-        new(fstat, 5, 80, Kernel, Emulated: Emulated.Paths),
-        new(lstat, 6, null, Kernel, Emulated: Emulated.Paths),
+        new(stat, 4, null, Partial, StateCalls.Stat, Emulated.Paths, States),
+        new(fstat, 5, 80, Partial, StateCalls.Stat, Emulated.Paths, "As `stat`."),
+        new(lstat, 6, null, Partial, StateCalls.Stat, Emulated.Paths, "As `stat`."),
         new(mmap, 9, 222, Kernel, FileCalls.Mmap, Emulated.Addresses,
             Note: "Stops only for code and for shared maps that can be written. A power loss spares what is written "
                 + "through a map that only `mprotect` has made writable."),
@@ -44,8 +47,8 @@ internal static class DiskRows
         new(utime, 132, null, Kernel, DiskCalls.Pass, Emulated.Paths),
         new(mknod, 133, null, Kernel, NameCalls.Create, Emulated.Paths),
         new(ustat, 136, null, Kernel),
-        new(statfs, 137, 43, Kernel, Emulated: Emulated.Paths),
-        new(fstatfs, 138, 44, Kernel, Emulated: Emulated.Paths),
+        new(statfs, 137, 43, Partial, StateCalls.Statfs, Emulated.Paths, Disks),
+        new(fstatfs, 138, 44, Partial, StateCalls.Statfs, Note: Disks),
         new(sync, 162, 81, Full, DiskCalls.SyncAll, Emulated.Paths),
         new(quotactl, 179, 60, Kernel),
         new(readahead, 187, 213, Kernel),
@@ -74,7 +77,7 @@ internal static class DiskRows
         new(mknodat, 259, 33, Kernel, NameCalls.Create, Emulated.Paths),
         new(fchownat, 260, 54, Kernel, Emulated: Emulated.Paths),
         new(futimesat, 261, null, Kernel, DiskCalls.Pass, Emulated.Paths),
-        new(newfstatat, 262, 79, Kernel, Emulated: Emulated.Paths),
+        new(newfstatat, 262, 79, Partial, StateCalls.Stat, Emulated.Paths, "As `stat`."),
         new(unlinkat, 263, 35, Kernel, NameCalls.Remove, Emulated.Paths),
         new(renameat, 264, 38, Kernel, NameCalls.Rename, Emulated.Paths),
         new(linkat, 265, 37, Kernel, NameCalls.Create, Emulated.Paths),
@@ -93,7 +96,8 @@ internal static class DiskRows
         new(renameat2, 316, 276, Kernel, NameCalls.Rename, Emulated.Paths),
         new(copy_file_range, 326, 285, Kernel, DiskCalls.CopyFileRange),
         new(pwritev2, 328, 287, Kernel, DiskCalls.Write),
-        new(statx, 332, 291, Kernel, Emulated: Emulated.Paths),
+        new(statx, 332, 291, Partial, StateCalls.Statx, Emulated.Paths,
+            "As `stat`. The time of creation is `mtime` too, and mounts have no numbers."),
         new(io_pgetevents, 333, 292, Partial, AsyncCalls.GetEvents, Note: "Ignores its mask of signals."),
         new(io_uring_setup, 425, 425, Missing, DiskCalls.RefuseRing, Note: "Fails with `EPERM`, as where it is turned off."),
         new(io_uring_enter, 426, 426, Kernel),

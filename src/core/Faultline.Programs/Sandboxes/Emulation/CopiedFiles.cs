@@ -15,6 +15,7 @@ internal sealed class CopiedFiles : SandboxFiles
 
     private readonly string _root = ScratchFolders.Create();
     private readonly KernelFiles _kernel;
+    private readonly string[] _hidden;
 
     /// <summary>The paths that have been copied or replaced. What is new in such a folder belongs to the sandbox too.</summary>
     private readonly HashSet<string> _copied = [];
@@ -26,14 +27,22 @@ internal sealed class CopiedFiles : SandboxFiles
 
     /// <summary>Creates the files.</summary>
     /// <param name="processes">The processes that <c>/proc</c> has.</param>
-    /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
-    public CopiedFiles(ProcessNumbers processes, bool hasTemporaryFiles)
+    /// <param name="view">Which files programs see.</param>
+    public CopiedFiles(ProcessNumbers processes, FileView view)
     {
-        _kernel = new KernelFiles(processes);
-        foreach (var folder in hasTemporaryFiles ? [MemoryFiles] : (string[])[MemoryFiles, "/tmp"])
+        (_kernel, _hidden) = (new KernelFiles(processes), view.Hidden);
+        foreach (var folder in view.Temporary is null ? [MemoryFiles] : (string[])[MemoryFiles, FileView.TemporaryFolder])
         {
             Directory.CreateDirectory(_root + folder);
             Adopt(folder);
+        }
+
+        foreach (var entry in view.Temporary ?? []) AddStandIn(entry);
+        foreach (var folder in _hidden.Select(Path.GetDirectoryName).Distinct())
+        {
+            // The real time of the folder would show when a hidden entry was added.
+            if (Copy(Find(null, folder!, followsLink: false)) is { IsOwn: true } own)
+                Directory.SetLastWriteTimeUtc(own.Real, DateTime.UnixEpoch);
         }
     }
 
@@ -185,17 +194,19 @@ internal sealed class CopiedFiles : SandboxFiles
 
     private void AddStandIns(FoundFile folder)
     {
-        foreach (var entry in Directory.GetFileSystemEntries(folder.Real).Order(StringComparer.Ordinal))
-        {
-            if (_copied.Contains(entry) || StateOf(entry) is not { } state || !_standIns.Add(entry)) continue;
-            if (state.IsFolder) Directory.CreateDirectory(_root + entry);
-            else if (state.IsLink) File.CreateSymbolicLink(_root + entry, "stand-in");
-            else File.Create(_root + entry).Dispose();
-            _numbers[StateOf(_root + entry)!.Value.Id] = state.Id;
-        }
-
+        foreach (var entry in Directory.GetFileSystemEntries(folder.Real).Except(_hidden).Order(StringComparer.Ordinal))
+            AddStandIn(entry);
         if (OperatingSystem.IsLinux())
             File.SetUnixFileMode(_root + folder.Path, File.GetUnixFileMode(folder.Real) | UnixFileMode.UserWrite);
+    }
+
+    private void AddStandIn(string entry)
+    {
+        if (_copied.Contains(entry) || StateOf(entry) is not { } state || !_standIns.Add(entry)) return;
+        if (state.IsFolder) Directory.CreateDirectory(_root + entry);
+        else if (state.IsLink) File.CreateSymbolicLink(_root + entry, "stand-in");
+        else File.Create(_root + entry).Dispose();
+        _numbers[StateOf(_root + entry)!.Value.Id] = state.Id;
     }
 }
 

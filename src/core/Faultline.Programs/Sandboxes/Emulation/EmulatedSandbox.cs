@@ -31,15 +31,15 @@ internal sealed class EmulatedSandbox : Sandbox
     /// <summary>Creates the sandbox.</summary>
     /// <param name="hostName">The name of its machine.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
-    /// <param name="hasTemporaryFiles">Whether programs see the files in <c>/tmp</c>; otherwise it is empty.</param>
+    /// <param name="view">Which files its programs see.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
-    public EmulatedSandbox(string hostName, string names, bool hasTemporaryFiles)
+    public EmulatedSandbox(string hostName, string names, FileView view)
     {
         _hostName = Encoding.UTF8.GetBytes(hostName.PadRight(NameSize, '\0'));
         _launcher.Call(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
         _launcher.IgnoreChildren();
         _numbers.Add(_launcher.Process);
-        _files = new CopiedFiles(_numbers, hasTemporaryFiles);
+        _files = new CopiedFiles(_numbers, view);
         _paths = new PathCalls(_files);
         WriteNames(names);
         _files.Write(ResolverFile, NameServer.Settings);

@@ -2,13 +2,9 @@ using Faultline.Programs.Processors;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
 
-/// <summary>Replaces what the state of a file or disk says about the real machine.</summary>
+/// <summary>Replaces what the state of a file says about the real machine.</summary>
 internal static class FileStates
 {
-    /// <summary>Where <c>statfs</c> has the size of a block, then all, free and available blocks, then all and free files.</summary>
-    private const ulong SizesAt = 8;
-    private const long Blocks = 1 << 20;
-
     /// <summary>Where <c>statx</c> has the owner, the number of the file, and the two halves of its disk.</summary>
     private const ulong OwnerAt = 20, NumberAt = 32, DeviceAt = 136;
 
@@ -29,15 +25,12 @@ internal static class FileStates
                 break;
             case SystemCall.statx:
                 state = arguments[4];
-                var (major, minor) = thread.Read<(uint, uint)>(state + DeviceAt);
-                var real = new FileNumber(Join(major, minor), thread.Read<ulong>(state + NumberAt));
+                var device = thread.Read<DeviceNumber>(state + DeviceAt);
+                var real = new FileNumber(device.Joined, thread.Read<ulong>(state + NumberAt));
                 if (files.NumberOf(real) is not { } full) break;
                 thread.Write(state + OwnerAt, (identity.User, identity.Group));
                 thread.Write(state + NumberAt, full.Number);
-                thread.Write(state + DeviceAt, Split(full.Device));
-                break;
-            case SystemCall.fstatfs or SystemCall.statfs:
-                thread.Write(arguments[1] + SizesAt, (4096L, Blocks, Blocks, Blocks, Blocks, Blocks));
+                thread.Write(state + DeviceAt, DeviceNumber.Of(full.Device));
                 break;
         }
 
@@ -63,9 +56,4 @@ internal static class FileStates
         call.Tracee.Write(call.Arguments[1], entries);
         return result;
     }
-
-    private static ulong Join(uint major, uint minor) => (minor & 0xff) | ((ulong)major << 8) | ((ulong)(minor & ~0xffU) << 12);
-
-    private static (uint Major, uint Minor) Split(ulong device) =>
-        ((uint)(device >> 8) & 0xfff, (uint)((device & 0xff) | (device >> 20 << 8)));
 }

@@ -26,7 +26,6 @@ internal sealed class PathCalls(CopiedFiles files)
         [SystemCall.listxattr] = [new(Use.Read, 0)],
         [SystemCall.llistxattr] = [new(Use.Read, 0, Follows: false)],
         [SystemCall.fstat] = [],
-        [SystemCall.fstatfs] = [],
 
         [SystemCall.inotify_add_watch] = [new(Use.Change, 1)],
         [SystemCall.truncate] = [new(Use.Change, 0)],

@@ -1,0 +1,83 @@
+using System.Runtime.InteropServices;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Processors;
+using Faultline.Programs.Sandboxes;
+
+namespace Faultline.Programs.Calls;
+
+/// <summary>Calls that ask about a file or a disk. The kernel answers, and what differs from run to run is replaced.</summary>
+internal static class StateCalls
+{
+    private const int BlockSize = 4096, SectorSize = 512;
+
+    /// <summary>Answers <c>stat</c>, <c>lstat</c>, <c>fstat</c> and <c>newfstatat</c>.</summary>
+    public static Answer Stat(ProgramThread thread)
+    {
+        const int size = 120, sizeAt = 48, blockSizeAt = 56, blocksAt = 64, accessedAt = 72, changedAt = 88, touchedAt = 104;
+        Span<byte> state = stackalloc byte[size];
+        var place = thread.Arguments[thread.Call == SystemCall.newfstatat ? 2 : 1];
+        if (thread.RunInKernel() != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
+        At<ulong>(state, 0) = thread.Sandbox.DeviceFor(DeviceNumber.Of(At<ulong>(state, 0))).Joined;
+        if (HasOwnSize(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt)))
+            (At<long>(state, sizeAt), At<long>(state, blocksAt)) = (BlockSize, BlockSize / SectorSize);
+        SetTimes(thread, state, accessedAt, changedAt, touchedAt);
+        thread.Tracee.Write(place, state);
+        return Answer.Done;
+    }
+
+    public static Answer Statx(ProgramThread thread)
+    {
+        const int size = 152, blockSizeAt = 4, modeAt = 28, sizeAt = 40, deviceAt = 136, mountAt = 144;
+        const int accessedAt = 64, createdAt = 80, touchedAt = 96, changedAt = 112;
+
+        // The bits that say that the number of the mount is there. The kernel counts those for the whole machine.
+        const uint hasMount = 0x1000 | 0x4000;
+        Span<byte> state = stackalloc byte[size];
+        var place = thread.Arguments[4];
+        if (thread.RunInKernel() != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
+        At<DeviceNumber>(state, deviceAt) = thread.Sandbox.DeviceFor(At<DeviceNumber>(state, deviceAt));
+        if (HasOwnSize(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
+            At<(long, long)>(state, sizeAt) = (BlockSize, BlockSize / SectorSize);
+        SetTimes(thread, state, accessedAt, changedAt, touchedAt);
+        At<TimeValue>(state, createdAt) = At<TimeValue>(state, changedAt);
+        (At<uint>(state, 0), At<long>(state, mountAt)) = (At<uint>(state, 0) & ~hasMount, 0);
+        thread.Tracee.Write(place, state);
+        return Answer.Done;
+    }
+
+    /// <summary>Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free.</summary>
+    public static Answer Statfs(ProgramThread thread)
+    {
+        // The size of a block is followed by all, free and available blocks, and by all and free files.
+        const ulong sizesAt = 8, blocksAt = 16, idAt = 56, fragmentAt = 72;
+        const long blocks = 1 << 20;
+        var (tracee, place) = (thread.Tracee, thread.Arguments[1]);
+        if (thread.RunInKernel() != 0) return Answer.Done;
+        tracee.Write(place + idAt, 0L);
+        if (tracee.Read<long>(place + blocksAt) == 0) return Answer.Done;
+        tracee.Write(place + sizesAt, ((long)BlockSize, blocks, blocks, blocks, blocks, blocks));
+        tracee.Write(place + fragmentAt, (long)BlockSize);
+        thread.Differs("statfs", "has fixed numbers");
+        return Answer.Done;
+    }
+
+    /// <summary>The size of a folder would show its hidden entries. Those in <c>/proc</c> have smaller blocks.</summary>
+    private static bool HasOwnSize(int mode, int blockSize) => (mode & S_IFMT) == S_IFDIR && blockSize >= BlockSize;
+
+    /// <summary>
+    /// <see cref="Files.FileTimes"/> has corrected what calls have changed. A real time that is left, as of a pipe or a
+    /// memory map, becomes the start of the run. Nobody can correct <c>ctime</c>, and others read this machine's files.
+    /// </summary>
+    private static void SetTimes(ProgramThread thread, Span<byte> state, int accessedAt, int changedAt, int touchedAt)
+    {
+        var run = thread.Machine.RealPeriod;
+        ref var changed = ref At<TimeValue>(state, changedAt);
+        if (run.Contains(changed)) changed = TimeValue.Nanoseconds(thread.Machine.Epoch);
+        if (!run.Contains(At<TimeValue>(state, touchedAt)) || run.Contains(At<TimeValue>(state, accessedAt)))
+            At<TimeValue>(state, accessedAt) = changed;
+        At<TimeValue>(state, touchedAt) = changed;
+    }
+
+    private static ref T At<T>(Span<byte> state, int place)
+        where T : struct => ref MemoryMarshal.AsRef<T>(state[place..]);
+}

@@ -1,0 +1,62 @@
+using System.Text;
+
+namespace Faultline.Programs.Machines;
+
+/// <summary>Tells the crash of a process from an end that it has chosen, or that another process has asked for.</summary>
+internal sealed class Crashes
+{
+    /// <summary>What runtimes write to the standard error before they give up.</summary>
+    private static readonly (byte[] Mark, bool IsAtStart, string What)[] Panics =
+    [
+        Panic("panic: ", isAtStart: true, "panicked"),
+        Panic("fatal error: ", isAtStart: true, "had a fatal error"),
+        Panic(" panicked at ", isAtStart: false, "panicked"),
+        Panic("Exception in thread \"", isAtStart: true, "had an uncaught exception"),
+        Panic("Unhandled exception.", isAtStart: true, "had an unhandled exception"),
+        Panic("Traceback (most recent call last):", isAtStart: true, "had an uncaught exception"),
+        Panic("Sanitizer: ", isAtStart: false, "was stopped by a sanitizer"),
+    ];
+
+    private readonly Dictionary<ProgramProcess, (string What, long Time)> _panicking = [];
+
+    /// <summary>Takes what a process has written to its standard error.</summary>
+    public void Hear(ProgramProcess process, ReadOnlySpan<byte> content)
+    {
+        foreach (var (mark, isAtStart, what) in Panics)
+        {
+            if (isAtStart ? content.StartsWith(mark) : content.IndexOf(mark) >= 0)
+                _panicking[process] = (what, process.Machine.Now);
+        }
+    }
+
+    /// <summary>Gets the crash of a process that has ended; null if it has not crashed.</summary>
+    /// <remarks>Servers log stack traces and go on, so a panic counts only if the process fails right after it.</remarks>
+    public ProgramCrash? Of(ProgramProcess process)
+    {
+        var time = TimeSpan.FromTicks(process.EndedAt / Machine.Tick);
+        var isPanic = _panicking.Remove(process, out var panic) && process.EndedAt - panic.Time < Machine.Second
+            && process.ExitCode != 0 && process.FatalSignal is 0 or SIGABRT;
+        if (isPanic) return new ProgramCrash(process.Host.Host.Id, process.Name, CrashKinds.Panic, panic.What, time);
+        return NameOf(process.FatalSignal, process.Root == process) is { } signal
+            ? new ProgramCrash(process.Host.Host.Id, process.Name, CrashKinds.Signal, $"died of {signal}", time)
+            : null;
+    }
+
+    /// <summary>Gets the name of a signal with which a process ends by its own mistake; null for others.</summary>
+    /// <remarks><c>SIGPIPE</c> is the usual end of a part of a pipeline.</remarks>
+    private static string? NameOf(int signal, bool isFirst) => signal switch
+    {
+        SIGILL => nameof(SIGILL),
+        SIGTRAP => nameof(SIGTRAP),
+        SIGABRT => nameof(SIGABRT),
+        SIGBUS => nameof(SIGBUS),
+        SIGFPE => nameof(SIGFPE),
+        SIGSEGV => nameof(SIGSEGV),
+        SIGPIPE when isFirst => nameof(SIGPIPE),
+        SIGSYS => nameof(SIGSYS),
+        _ => null,
+    };
+
+    private static (byte[], bool, string) Panic(string mark, bool isAtStart, string what) =>
+        (Encoding.ASCII.GetBytes(mark), isAtStart, what);
+}

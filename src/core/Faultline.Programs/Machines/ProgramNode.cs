@@ -1,0 +1,27 @@
+using Faultline.Simulation.Worlds;
+
+namespace Faultline.Programs.Machines;
+
+/// <summary>The programs of a host as the simulated world sees them: it says when they start and when to end.</summary>
+internal sealed class ProgramNode(Action start, Action? stop = null) : Node
+{
+    /// <summary>Gets the kernel that gives programs time to end.</summary>
+    public static HostKernel Kernel { get; } = new PatientKernel();
+
+    /// <summary>Gets the time between <c>SIGTERM</c> and <c>SIGKILL</c>, as in Docker.</summary>
+    public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(10);
+
+    public override void OnStart(NodeContext context) => start();
+
+    public override void OnLeave(NodeContext context) => stop?.Invoke();
+
+    /// <summary>The host's network code answers for programs that have ended.</summary>
+    private sealed class PatientKernel : HostKernel
+    {
+        public override TimeSpan PatienceFor(Node node) => Patience;
+
+        public override IEnumerable<(NodeId To, Message Message)> OnDied(Node node) => [];
+
+        public override Message? OnMissed(Message message) => null;
+    }
+}

@@ -1,0 +1,60 @@
+using System.Text;
+
+namespace Faultline.Programs.Machines;
+
+/// <summary>One start of one program of a host, with all the processes that descend from it.</summary>
+/// <param name="options">The program.</param>
+/// <param name="number">Counts the starts on its host.</param>
+internal sealed class Service(ProgramOptions options, int number)
+{
+    private readonly byte[] _readyText = Encoding.UTF8.GetBytes(options.ReadyText ?? "");
+    private long _readyAt;
+
+    public ProgramOptions Options { get; } = options;
+
+    public int Number { get; } = number;
+
+    /// <summary>Gets or sets its first process; null until that has started, and while it waits to start again.</summary>
+    public ProgramProcess? Process { get; set; }
+
+    /// <summary>Gets or sets whether it has ever been ready.</summary>
+    public bool WasReady
+    {
+        get;
+        set
+        {
+            if (value && !field) _readyAt = Process?.Machine.Now ?? 0;
+            field = value;
+        }
+    }
+
+    /// <summary>Gets whether it has served for a while. A job that says that it is ready and then ends has not.</summary>
+    public bool HasServed => WasReady && Process?.Machine.Now - _readyAt > Machine.Second / 10;
+
+    /// <summary>Gets the end of its first process; null while that runs.</summary>
+    public ProgramExit? Exit => Process is { HasEnded: true } ended
+        ? new ProgramExit(ended.Host.Host.Id, ended.ExitCode, TimeSpan.FromTicks(ended.EndedAt / Machine.Tick))
+        : null;
+
+    /// <summary>Gets whether others can use it. One that has ended well, without ever serving, has done its work.</summary>
+    public bool IsReady
+    {
+        get
+        {
+            if (Process is not { } process) return false;
+            var isAlive = !process.HasEnded || Processes.Any();
+            if (!isAlive) return process.ExitCode == 0;
+            var isTold = Options.ReadyCommand is not null || _readyText.Length > 0;
+            if (isTold || WasReady) return WasReady;
+            return WasReady = process.Machine.Network.IsListening(process.Host, Options.ReadyPort);
+        }
+    }
+
+    /// <summary>Gets its processes that have not ended, in the order of their creation.</summary>
+    public IEnumerable<ProgramProcess> Processes => Process is { } first
+        ? first.Machine.Threads.Select(static thread => thread.Process).Where(one => one.Root == first).Distinct()
+        : [];
+
+    /// <summary>Takes what it has written.</summary>
+    public void Hear(ReadOnlySpan<byte> content) => WasReady |= _readyText.Length > 0 && content.IndexOf(_readyText) >= 0;
+}

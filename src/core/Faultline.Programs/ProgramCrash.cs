@@ -1,0 +1,42 @@
+namespace Faultline.Programs;
+
+/// <summary>The end of a process that nobody has asked for.</summary>
+/// <param name="Host">Its host.</param>
+/// <param name="Program">The name of its program.</param>
+/// <param name="Kind">The kind of its end.</param>
+/// <param name="What">Words that follow the name, such as <c>died of SIGSEGV</c>.</param>
+/// <param name="Time">The virtual time.</param>
+public sealed record ProgramCrash(NodeId Host, string Program, CrashKinds Kind, string What, TimeSpan Time);
+
+/// <summary>Ways in which a process can end without being asked to.</summary>
+[Flags]
+public enum CrashKinds
+{
+    /// <summary>None.</summary>
+    None = 0,
+
+    /// <summary>Any process dies of a signal for a mistake of its own, such as <c>SIGSEGV</c> or <c>SIGABRT</c>.</summary>
+    Signal = 1,
+
+    /// <summary>Any process fails with a panic, an uncaught exception or the report of a sanitizer.</summary>
+    Panic = 2,
+
+    /// <summary>A program of a node that was ready ends with exit code 0, and leaves no process behind.</summary>
+    Exit = 4,
+
+    /// <summary>Comes with one of the others if the disk of the host has reported an error since its programs started.</summary>
+    AfterDiskError = 8,
+}
+
+/// <summary>Says when a program that has ended starts again, a second later.</summary>
+public enum RestartRule
+{
+    /// <summary>Only after an error of its disk.</summary>
+    Never,
+
+    /// <summary>After an exit code other than 0.</summary>
+    OnFailure,
+
+    /// <summary>After any end.</summary>
+    Always,
+}

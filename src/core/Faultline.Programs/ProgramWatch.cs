@@ -1,0 +1,13 @@
+namespace Faultline.Programs;
+
+/// <summary>How somebody follows a run of programs. It does not change the run.</summary>
+public sealed record ProgramWatch
+{
+    /// <summary>Gets the function that takes a sentence about why virtual time hardly passes; null for none.</summary>
+    /// <remarks>It is called on another thread, eight real seconds after that has begun.</remarks>
+    public Action<string>? Notice { get; init; }
+
+    /// <summary>Gets the folder for the results of the run, which programs do not see; null for none.</summary>
+    /// <remarks>They never see results in their own folder or the present one.</remarks>
+    public string? Results { get; init; }
+}

@@ -1,0 +1,8 @@
+summary: A server that is cut off does not answer a consistent read
+system: consul
+options:
+  reads: consistent
+  script: 5s c1 write, 14s c1 write, 16s c3 read
+faults:
+  - { kind: partition, start: 7s, end: 17s, side: [n3], other: [n1, n2] }
+for: 20s
