@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Faultline.Programs;
 
-/// <summary>Finds what Faultline has written. Programs must not see it, or each run would change the next one.</summary>
+/// <summary>
+/// Finds what Faultline has written. Programs must not see it, or each run would change the next one.
+/// </summary>
 public static class OwnFiles
 {
     /// <summary>The folder in that of a run with the logs of its hosts, until it has ended.</summary>
@@ -19,11 +21,14 @@ public static class OwnFiles
 
     private static readonly byte[] Heading = Encoding.UTF8.GetBytes(HeadingOfCalls);
     private static readonly string[] MarksOfRuns = ["run.json", "trace.bin"];
-    private static readonly string[] FilesOfRuns = [.. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk"];
+    private static readonly string[] FilesOfRuns =
+        [.. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk"];
 
     private static readonly EnumerationOptions WithoutLinks = new() { AttributesToSkip = FileAttributes.ReparsePoint };
 
-    /// <summary>Gets the results and lists of calls in a folder, and the usual folder for results in any case.</summary>
+    /// <summary>
+    /// Gets the results and lists of calls in a folder, and the usual folder for results in any case.
+    /// </summary>
     internal static IEnumerable<string> In(string folder) =>
     [
         Path.Combine(folder, UsualFolder),

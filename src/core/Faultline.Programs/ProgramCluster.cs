@@ -19,10 +19,14 @@ public sealed record ProgramCluster
     /// </summary>
     public IReadOnlyList<ProgramOptions> Clients { get; init; } = [];
 
-    /// <summary>Gets a command that runs once on c1 when the nodes are ready, before the clients; null for none.</summary>
+    /// <summary>
+    /// Gets a command that runs once on c1 when the nodes are ready, before the clients; null for none.
+    /// </summary>
     public ProgramOptions? Setup { get; init; }
 
-    /// <summary>Gets a command that runs once on c1 when <see cref="StopsClients"/> has ended them; null for none.</summary>
+    /// <summary>
+    /// Gets a command that runs once on c1 when <see cref="StopsClients"/> has ended them; null for none.
+    /// </summary>
     public ProgramOptions? Finally { get; init; }
 
     /// <summary>Gets whether the clients get <c>SIGTERM</c> at the limit, and then time to end.</summary>

@@ -15,7 +15,9 @@ public enum CrashKinds
     /// <summary>None.</summary>
     None = 0,
 
-    /// <summary>Any process dies of a signal for a mistake of its own, such as <c>SIGSEGV</c> or <c>SIGABRT</c>.</summary>
+    /// <summary>
+    /// Any process dies of a signal for a mistake of its own, such as <c>SIGSEGV</c> or <c>SIGABRT</c>.
+    /// </summary>
     Signal = 1,
 
     /// <summary>Any process fails with a panic, an uncaught exception or the report of a sanitizer.</summary>
@@ -24,7 +26,9 @@ public enum CrashKinds
     /// <summary>A program of a node that was ready ends with exit code 0, and leaves no process behind.</summary>
     Exit = 4,
 
-    /// <summary>Comes with one of the others if the disk of the host has reported an error since its programs started.</summary>
+    /// <summary>
+    /// Comes with one of the others if the disk of the host has reported an error since its programs started.
+    /// </summary>
     AfterDiskError = 8,
 }
 

@@ -85,7 +85,9 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets the nodes that must be ready before its host's first start.</summary>
     public IReadOnlyList<NodeId> After { get; init; } = [];
 
-    /// <summary>Gets the programs by which the next fault <c>deploy</c> replaces those of its host; null for the same.</summary>
+    /// <summary>
+    /// Gets the programs by which the next fault <c>deploy</c> replaces those of its host; null for the same.
+    /// </summary>
     public ProgramOptions? Upgrade { get; init; }
 
     /// <summary>Gets a command that must succeed before a node starts that has been absent; null for none.</summary>
@@ -116,7 +118,8 @@ public sealed record ProgramOptions(string Name)
     internal IEnumerable<string> LikelyFolders =>
     [
         Folder, "/var/tmp", Environment.GetValueOrDefault("HOME", Folder),
-        .. Words.Select(static word => word[(word.IndexOf('=', StringComparison.Ordinal) + 1)..]).Where(Path.IsPathRooted)
+        .. Words.Select(static word => word[(word.IndexOf('=', StringComparison.Ordinal) + 1)..])
+        .Where(Path.IsPathRooted)
             .Select(static path => Directory.Exists(path) ? path : Path.GetDirectoryName(path)!),
     ];
 

@@ -176,7 +176,8 @@ public sealed partial class Simulation
         $"  {Duration.Format(fault.Start)} to {Duration.Format(fault.End < Now ? fault.End : Now)}: {fault.Kind} {WithNames(fault.Where)}");
 
     /// <summary>Describes what the latest faults did to files, one sentence per line.</summary>
-    internal IEnumerable<string> ToDiskLosses() => ToFaultReports().Reverse().SelectMany(static fault => fault.Details).Take(8)
+    internal IEnumerable<string> ToDiskLosses() =>
+        ToFaultReports().Reverse().SelectMany(static fault => fault.Details).Take(8)
         .Select(static sentence => sentence.Split(':', 2)).Select(parts => $"  {WithNames(parts[0])}:{parts[1]}");
 
     /// <summary>

@@ -7,8 +7,12 @@ using Faultline.Simulation.Disks;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Linux AIO. The kernel only makes the ring in the program's memory; the simulator fills it, in virtual time.</summary>
-/// <remarks>Reads and writes are done when they are submitted, as Linux does with a cache. Syncs wait for the disk.</remarks>
+/// <summary>
+/// Linux AIO. The kernel only makes the ring in the program's memory; the simulator fills it, in virtual time.
+/// </summary>
+/// <remarks>
+/// Reads and writes are done when they are submitted, as Linux does with a cache. Syncs wait for the disk.
+/// </remarks>
 internal static class AsyncCalls
 {
     private const uint RingMagic = 0xa10a10a1;
@@ -43,13 +47,15 @@ internal static class AsyncCalls
             return thread.Wait(RunState.AwaitsFile, time < 0 ? 0 : thread.Clock.After(time));
         var count = (uint)Math.Min(ring.Count, most);
         for (var i = 0U; i < count; i++)
-            thread.Tracee.Write(events + (i * EventBytes), thread.Tracee.Read<Completion>(ring.PlaceOf(context, ring.Head + i)));
+            thread.Tracee.Write(
+                events + (i * EventBytes), thread.Tracee.Read<Completion>(ring.PlaceOf(context, ring.Head + i)));
         thread.Tracee.Write(context + HeadAt, (ring.Head + count) % ring.Size);
         return count;
     }
 
     private static Ring? RingOf(ProgramProcess process, ulong context) =>
-        process.Threads is [.., var thread] && thread.Tracee.Read<Ring>(context) is { Magic: RingMagic, Size: > 0 } ring ? ring : null;
+        process.Threads is [.., var thread] && thread.Tracee.Read<Ring>(context) is { Magic: RingMagic, Size: > 0 } ring
+            ? ring : null;
 
     /// <returns>The number of an error that refuses the request; 0 for none.</returns>
     private static int Begin(ProgramThread thread, ulong context, ulong address, Request request)
@@ -66,14 +72,17 @@ internal static class AsyncCalls
         }
 
         var counter = (request.Flags & IOCB_FLAG_RESFD) == 0 ? null : process.Files[request.Counter] as EventCounter;
-        if (((request.Flags & IOCB_FLAG_RESFD) != 0 && counter is null) || request.Offset is < 0 or > long.MaxValue / 2) return EINVAL;
+        if (((request.Flags & IOCB_FLAG_RESFD) != 0 && counter is null) || request.Offset is < 0 or > long.MaxValue / 2)
+            return EINVAL;
         var open = FileInformation.Of(thread, fd);
         if (!syncs && !(writes ? open.CanWrite : open.CanRead)) return EBADF;
         var file = process.Host.Disk?.Find(thread, fd);
         var start = writes && (open.Appends || (request.WriteFlags & RWF_APPEND) != 0) ? state.Size : request.Offset;
         var result = syncs ? 0 : Transfer(thread, request, file, start, writes);
-        void End(long outcome) => Complete(process, context, new Completion(request.Data, address, outcome, 0), counter);
-        if (syncs || (writes && result > 0 && (open.SyncsEachWrite || (request.WriteFlags & (RWF_DSYNC | RWF_SYNC)) != 0)))
+        void End(long outcome) =>
+            Complete(process, context, new Completion(request.Data, address, outcome, 0), counter);
+        if (syncs || (writes && result > 0
+            && (open.SyncsEachWrite || (request.WriteFlags & (RWF_DSYNC | RWF_SYNC)) != 0)))
         {
             var part = syncs ? new FileRange(file) : new FileRange(file, start, start + result);
             DiskCalls.BeginSync(thread, file is null ? [] : [part], fd, hasFailed => End(hasFailed ? -EIO : result));
@@ -92,7 +101,8 @@ internal static class AsyncCalls
             ? thread.ReadBlocks(request.Buffer, request.Count)
             : [new Block(request.Buffer, request.Count)];
         var bytes = new byte[Math.Min(blocks.Sum(static block => (long)Math.Min(block.Length, MaxBytes)), MaxBytes)];
-        using var open = SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(request.Descriptor), writes ? O_WRONLY : O_RDONLY);
+        using var open =
+            SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(request.Descriptor), writes ? O_WRONLY : O_RDONLY);
         if (open is null) return -EACCES;
         if (!writes)
         {
@@ -128,7 +138,8 @@ internal static class AsyncCalls
         memory.Write(ring.PlaceOf(context, ring.Tail), completion);
         memory.Write(context + TailAt, (ring.Tail + 1) % ring.Size);
         counter?.Add(1);
-        foreach (var thread in process.Threads.Where(static thread => thread.Call is SystemCall.io_getevents or SystemCall.io_pgetevents))
+        foreach (var thread in process.Threads.Where(
+            static thread => thread.Call is SystemCall.io_getevents or SystemCall.io_pgetevents))
             thread.Wake(RunState.AwaitsFile);
     }
 

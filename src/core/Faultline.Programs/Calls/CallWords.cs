@@ -72,7 +72,9 @@ internal static class CallWords
             + (bytes.Length > MaxShown ? Invariant($" #{StableHash.Of(bytes):x16}") : "");
     }
 
-    /// <summary>Gets whether the real kernel runs the call without a wait, and without a new thread or program.</summary>
+    /// <summary>
+    /// Gets whether the real kernel runs the call without a wait, and without a new thread or program.
+    /// </summary>
     public static bool ReturnsAtOnce(ProgramThread thread) => thread.Call switch
     {
         SystemCall.execve => false,
@@ -83,7 +85,8 @@ internal static class CallWords
             ['d', ..] when thread.Call is not (SystemCall.fcntl or SystemCall.ioctl or SystemCall.flock) =>
                 SandboxFiles.StateOf(thread.Tracee.DescriptorLink(thread.Int(0)), follows: true)
                     is null or { IsFile: true } or { IsFolder: true }
-                || SandboxFiles.PathOf(thread.Tracee, thread.Int(0))?.EndsWith("/dev/null", StringComparison.Ordinal) == true,
+                || SandboxFiles.PathOf(thread.Tracee, thread.Int(0))?.EndsWith(
+                    "/dev/null", StringComparison.Ordinal) == true,
             _ => false,
         },
     };

@@ -3,7 +3,9 @@ using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Calls that ask and change the settings of an open file. The real one behind a simulated file keeps its flags.</summary>
+/// <summary>
+/// Calls that ask and change the settings of an open file. The real one behind a simulated file keeps its flags.
+/// </summary>
 internal static class ControlCalls
 {
     public static Answer Fcntl(ProgramThread thread)
@@ -63,7 +65,8 @@ internal static class ControlCalls
                 _ = thread.RunInKernel();
                 if (request != TCGETS) terminal.Change(maySignal: true);
                 return Answer.Done;
-            case var _ when file is Sockets.SimulatedSocket socket && SocketControlCalls.Ioctl(thread, socket) is { } result:
+            case var _ when file is Sockets.SimulatedSocket socket
+                && SocketControlCalls.Ioctl(thread, socket) is { } result:
                 return result;
             case FIONREAD when file is PipeEnd or WatchList or StandardInput:
                 if (file is StandardInput) thread.Differs("FIONREAD of the standard input", "gives 0");

@@ -8,7 +8,9 @@ namespace Faultline.Programs.Calls;
 /// <summary>What calls need that open or use files of a certain kind.</summary>
 internal static class DescriptorExtensions
 {
-    /// <summary>Opens a simulated file, behind which the kernel has one of another kind, of which there are enough.</summary>
+    /// <summary>
+    /// Opens a simulated file, behind which the kernel has one of another kind, of which there are enough.
+    /// </summary>
     /// <param name="thread">Who opens it.</param>
     /// <param name="flags">May have <c>O_NONBLOCK</c> and <c>O_CLOEXEC</c>.</param>
     /// <param name="file">The file.</param>

@@ -28,9 +28,12 @@ internal static class DiskCalls
         (int fd, ulong buffers, ulong count, ulong offset, _, int flags) = thread.Arguments;
         var call = thread.Call;
         if (call is not (SystemCall.write or SystemCall.pwrite64))
-            count = thread.ReadBlocks(buffers, count).Aggregate(0UL, static (sum, block) => sum + Math.Min(block.Length, MaxTransfer));
-        var hasOffset = call is SystemCall.pwrite64 or SystemCall.pwritev || (call == SystemCall.pwritev2 && offset != ulong.MaxValue);
-        return Write(thread, fd, hasOffset ? unchecked((long)offset) : null, count, call == SystemCall.pwritev2 ? flags : 0);
+            count = thread.ReadBlocks(buffers, count)
+                .Aggregate(0UL, static (sum, block) => sum + Math.Min(block.Length, MaxTransfer));
+        var hasOffset = call is SystemCall.pwrite64 or SystemCall.pwritev
+            || (call == SystemCall.pwritev2 && offset != ulong.MaxValue);
+        return Write(thread, fd, hasOffset ? unchecked((long)offset) : null, count,
+            call == SystemCall.pwritev2 ? flags : 0);
     }
 
     /// <summary>Lets the kernel run any call that writes to a file, and returns the number of written bytes.</summary>
@@ -78,7 +81,9 @@ internal static class DiskCalls
     {
         var (disk, files) = (thread.Process.Host.Disk, thread.Sandbox.Files);
         disk?.Sweep();
-        return disk?.Find(files.OpenOwn(thread.ReadPath(0, null), follows: true)) is { } file ? Resize(thread, file) : Pass(thread);
+        return disk?.Find(files.OpenOwn(thread.ReadPath(0, null), follows: true)) is { } file
+            ? Resize(thread, file)
+            : Pass(thread);
     }
 
     public static Answer Fallocate(ProgramThread thread)
@@ -113,7 +118,9 @@ internal static class DiskCalls
         return Sync(thread, thread.Process.Host.Disk?.Find(thread, fd) is { } file ? [new FileRange(file)] : [], fd);
     }
 
-    /// <summary>Answers <c>sync</c> and <c>syncfs</c>. The first one would wait for the disks of the real machine.</summary>
+    /// <summary>
+    /// Answers <c>sync</c> and <c>syncfs</c>. The first one would wait for the disks of the real machine.
+    /// </summary>
     public static Answer SyncAll(ProgramThread thread) => thread.Call == SystemCall.syncfs && thread.RunInKernel() < 0
         ? Answer.Done
         : Sync(thread, [new FileRange(null)]);
@@ -143,7 +150,8 @@ internal static class DiskCalls
     {
         (_, _, int protection, int flags, int fd, _) = thread.Arguments;
         if ((protection & PROT_WRITE) == 0 || (flags & (MAP_SHARED | MAP_ANONYMOUS)) != MAP_SHARED) return;
-        if (thread.Process.Host.Disk is { } disk && disk.Find(thread, fd) is { State.IsFile: true } file) disk.Mapped(file);
+        if (thread.Process.Host.Disk is { } disk && disk.Find(thread, fd) is { State.IsFile: true } file)
+            disk.Mapped(file);
     }
 
     /// <summary>Answers <c>io_uring_setup</c> as a kernel with <c>io_uring_disabled</c> does.</summary>
@@ -153,7 +161,9 @@ internal static class DiskCalls
         return -EPERM;
     }
 
-    /// <summary>Begins a sync. What it is for is durable only at its end, which comes even if the process has ended.</summary>
+    /// <summary>
+    /// Begins a sync. What it is for is durable only at its end, which comes even if the process has ended.
+    /// </summary>
     /// <param name="thread">The thread that asks for it.</param>
     /// <param name="parts">What it is for.</param>
     /// <param name="fd">The descriptor through which it syncs; -1 for none.</param>
@@ -163,7 +173,8 @@ internal static class DiskCalls
         var (machine, host) = (thread.Machine, thread.Process.Host);
         var syncs = host.Disk is { } disk ? parts.ConvertAll(disk.BeginSync) : [];
         machine.At(host.Host.Disk.Sync(machine.Now / Machine.Tick) * Machine.Tick, () =>
-            ended(syncs.ConvertAll(sync => host.Disk!.EndSync(sync.Sync, sync.Fails, (thread.Process, fd))).Contains(true)));
+            ended(syncs.ConvertAll(sync => host.Disk!.EndSync(sync.Sync, sync.Fails, (thread.Process, fd)))
+                .Contains(true)));
     }
 
     /// <summary>Leaves a call to the kernel, and follows it only for the times of files.</summary>

@@ -21,10 +21,13 @@ internal static class FileCalls
         var fd = thread.Int(0);
         if (thread.Process.Files[fd] is not { } file) return DiskCalls.Read(thread);
         var waits = thread.Call != SystemCall.preadv2 || (thread.Int(5) & RWF_NOWAIT) == 0;
-        return CheckBuffers(thread) ?? Transfers.Read(thread, file, Buffers(thread), waits ? MessageFlags.None : MSG_DONTWAIT);
+        return CheckBuffers(thread)
+            ?? Transfers.Read(thread, file, Buffers(thread), waits ? MessageFlags.None : MSG_DONTWAIT);
     }
 
-    /// <summary>Without a place it is <c>readv</c>. With one, the kernel refuses the real file behind a simulated one.</summary>
+    /// <summary>
+    /// Without a place it is <c>readv</c>. With one, the kernel refuses the real file behind a simulated one.
+    /// </summary>
     public static Answer Preadv2(ProgramThread thread) =>
         thread.Arguments[3] == ulong.MaxValue || thread.Process.Files[thread.Int(0)] is null or RandomDevice
             ? Read(thread)
@@ -86,7 +89,8 @@ internal static class FileCalls
         var (machine, files, pipe) = (thread.Machine, thread.Process.Files, new Pipe());
         var (reader, writer) = thread.Tracee.Read<(int, int)>(ends);
         files[reader] = new PipeEnd(machine, pipe, flags | O_RDONLY).Attach();
-        files[writer] = new PipeEnd(machine, pipe, flags | O_WRONLY) { WritesPackets = (flags & O_DIRECT) != 0 }.Attach();
+        files[writer] = new PipeEnd(
+            machine, pipe, flags | O_WRONLY) { WritesPackets = (flags & O_DIRECT) != 0 }.Attach();
         return Answer.Done;
     }
 
@@ -138,7 +142,8 @@ internal static class FileCalls
         (_, ulong address, ulong count) = thread.Arguments;
         if (count > CallExtensions.MaxBlocks) return -EINVAL;
         Span<Block> blocks = stackalloc Block[(int)count];
-        if (thread.Tracee.Read(address, MemoryMarshal.AsBytes(blocks)) < MemoryMarshal.AsBytes(blocks).Length) return -EFAULT;
+        if (thread.Tracee.Read(address, MemoryMarshal.AsBytes(blocks)) < MemoryMarshal.AsBytes(blocks).Length)
+            return -EFAULT;
         foreach (var block in blocks)
         {
             if (block.Length > MaxTransfer) return -EINVAL;

@@ -25,7 +25,9 @@ internal static class LockCalls
         return command == F_SETLKW && IsDeadlock(thread) ? -EDEADLK : thread.Process.Host.RealFiles.AwaitLock(thread);
     }
 
-    /// <summary>Answers <c>F_GETLK</c> and <c>F_OFD_GETLK</c>, with the number by which programs know the owner.</summary>
+    /// <summary>
+    /// Answers <c>F_GETLK</c> and <c>F_OFD_GETLK</c>, with the number by which programs know the owner.
+    /// </summary>
     public static Answer GetLock(ProgramThread thread)
     {
         var address = thread.Arguments[2];

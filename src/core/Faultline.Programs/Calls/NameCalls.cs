@@ -6,7 +6,9 @@ using Faultline.Simulation.Disks;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Calls that create, rename and remove files and folders. The <see cref="HostDisk"/> learns of those that succeed.</summary>
+/// <summary>
+/// Calls that create, rename and remove files and folders. The <see cref="HostDisk"/> learns of those that succeed.
+/// </summary>
 internal static class NameCalls
 {
     /// <summary>Lets the kernel run <c>open</c>, <c>openat</c> or <c>creat</c>.</summary>
@@ -33,7 +35,9 @@ internal static class NameCalls
         return Answer.Done;
     }
 
-    /// <summary>Answers <c>mkdir</c>, <c>mknod</c>, <c>link</c>, <c>symlink</c> and their forms with a folder.</summary>
+    /// <summary>
+    /// Answers <c>mkdir</c>, <c>mknod</c>, <c>link</c>, <c>symlink</c> and their forms with a folder.
+    /// </summary>
     public static Answer Create(ProgramThread thread)
     {
         if (Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
@@ -48,7 +52,8 @@ internal static class NameCalls
     {
         if (Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
         var path = FileTimes.PathsOf(thread)[0];
-        if (FileAt(thread, path) is not { } file || EntryOf(thread, path) is not { } entry) return DiskCalls.Pass(thread);
+        if (FileAt(thread, path) is not { } file || EntryOf(thread, path) is not { } entry)
+            return DiskCalls.Pass(thread);
         if (Run(thread) == 0) disk.Named(new NameChange(file, entry, null));
         return Answer.Done;
     }
@@ -58,7 +63,8 @@ internal static class NameCalls
     {
         if (Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
         var paths = FileTimes.PathsOf(thread);
-        if (EntryOf(thread, paths[0]) is not { } from || EntryOf(thread, paths[1]) is not { } to) return DiskCalls.Pass(thread);
+        if (EntryOf(thread, paths[0]) is not { } from || EntryOf(thread, paths[1]) is not { } to)
+            return DiskCalls.Pass(thread);
         var replaced = FileAt(thread, paths[1]);
         var exchanges = thread.Call == SystemCall.renameat2 && (thread.Int(4) & RENAME_EXCHANGE) != 0;
 
@@ -74,7 +80,9 @@ internal static class NameCalls
         return thread.Process.Host.Disk;
     }
 
-    /// <summary>Lets the kernel run the call. Its files get their times at once, because a fault can strike next.</summary>
+    /// <summary>
+    /// Lets the kernel run the call. Its files get their times at once, because a fault can strike next.
+    /// </summary>
     private static long Run(ProgramThread thread)
     {
         FileTimes.Observe(thread, thread.Int(0));
@@ -90,6 +98,8 @@ internal static class NameCalls
     {
         path = path.TrimEnd('/');
         var place = thread.Sandbox.Files.Open(Path.GetDirectoryName(path) ?? "/", SandboxFiles.Folder);
-        return thread.Process.Host.Disk!.Find(place) is { } folder ? new FolderEntry(folder, Path.GetFileName(path)) : null;
+        return thread.Process.Host.Disk!.Find(place) is { } folder
+            ? new FolderEntry(folder, Path.GetFileName(path))
+            : null;
     }
 }

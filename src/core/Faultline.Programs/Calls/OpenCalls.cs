@@ -44,7 +44,9 @@ internal static class OpenCalls
         };
     }
 
-    /// <summary>Lets the kernel open a device. Its name, whatever links led to it, says whether it is simulated.</summary>
+    /// <summary>
+    /// Lets the kernel open a device. Its name, whatever links led to it, says whether it is simulated.
+    /// </summary>
     private static Answer OpenDevice(ProgramThread thread, int flags)
     {
         var fd = (int)thread.RunInKernel();
@@ -54,7 +56,8 @@ internal static class OpenCalls
         {
             ["", "dev", "urandom" or "random"] => new RandomDevice(thread.Machine),
             ["", "dev", .., "ptmx"] => new Terminal(thread.Machine, thread.Process.Host, isMaster: true),
-            ["", "dev", "tty"] or ["", "dev", "pts", _] => new Terminal(thread.Machine, thread.Process.Host, isMaster: false),
+            ["", "dev", "tty"] or ["", "dev", "pts", _] =>
+                new Terminal(thread.Machine, thread.Process.Host, isMaster: false),
             _ => null,
         };
         file?.IsNonblocking = (flags & O_NONBLOCK) != 0;

@@ -12,11 +12,14 @@ internal static class ReadinessCalls
 {
     private const int BitsInWord = 64;
 
-    /// <summary>Up to these sizes nobody asks the kernel for the limits of the process, which would take time.</summary>
+    /// <summary>
+    /// Up to these sizes nobody asks the kernel for the limits of the process, which would take time.
+    /// </summary>
     private const int UsualEntries = 16, UsualBits = 1024;
 
     /// <summary>The events that count for each set of <c>select</c>.</summary>
-    private static readonly uint[] EventsOfSets = [(uint)(POLLIN | Readiness.Always), (uint)(POLLOUT | POLLERR), EPOLLPRI];
+    private static readonly uint[] EventsOfSets =
+        [(uint)(POLLIN | Readiness.Always), (uint)(POLLOUT | POLLERR), EPOLLPRI];
 
     public static Answer EpollCreate(ProgramThread thread) => thread.Open(() => new ReadinessList(thread.Machine));
 
@@ -39,7 +42,8 @@ internal static class ReadinessCalls
             ? TimeLimit.Read(thread, timeout)
             : TimeLimit.OfMilliseconds((int)timeout);
         if (limit.Error != 0) return -limit.Error;
-        if (thread.Call != SystemCall.epoll_wait && CheckMask(thread, mask, maskSize) is var error and < 0) return error;
+        if (thread.Call != SystemCall.epoll_wait && CheckMask(thread, mask, maskSize) is var error and < 0)
+            return error;
         if (maxEvents <= 0 || maxEvents > int.MaxValue / EpollEvent.Size) return -EINVAL;
         if (thread.Process.Files[epoll] is not ReadinessList list) return thread.WrongKind(epoll, EINVAL);
         if (limit.Duration == 0 && thread.Call == SystemCall.epoll_pwait) thread.Process.PolledList = epoll;

@@ -32,7 +32,8 @@ internal static class SpliceCalls
     {
         (int from, ulong fromOffset, int to, ulong toOffset, ulong count, int flags) = thread.Arguments;
         if (count == 0) return 0;
-        var (source, target) = (new End(thread, from, fromOffset, writes: false), new End(thread, to, toOffset, writes: true));
+        var (source, target) =
+            (new End(thread, from, fromOffset, writes: false), new End(thread, to, toOffset, writes: true));
         if ((flags & ~AllFlags) != 0) return -EINVAL;
         if ((fromOffset != 0 && source.IsPipe) || (toOffset != 0 && target.IsPipe)) return -ESPIPE;
         if (source.Error != 0 || target.Error != 0) return -(source.Error != 0 ? source.Error : target.Error);
@@ -55,11 +56,14 @@ internal static class SpliceCalls
     public static Answer Vmsplice(ProgramThread thread)
     {
         (int fd, ulong blocks, ulong count, int flags) = thread.Arguments;
-        if (thread.Process.Files[fd] is not ({ } file and (PipeEnd or StandardInput or StandardOutput))) return Answer.Kernel;
+        if (thread.Process.Files[fd] is not ({ } file and (PipeEnd or StandardInput or StandardOutput)))
+            return Answer.Kernel;
         if ((flags & ~AllFlags) != 0 || count > CallExtensions.MaxBlocks) return -EINVAL;
         var (memory, writes) = (thread.ReadBlocks(blocks, count), file is PipeEnd { Writes: true } or StandardOutput);
         if (writes) thread.Differs("vmsplice", "copies the bytes, so the reader does not see later changes");
-        var result = writes ? file.Write(thread, memory, MessageFlags.None) : file.Read(thread, memory, MessageFlags.None);
+        var result = writes
+            ? file.Write(thread, memory, MessageFlags.None)
+            : file.Read(thread, memory, MessageFlags.None);
         return thread.OrWait(file, result, (flags & SPLICE_F_NONBLOCK) != 0 ? MSG_DONTWAIT : MessageFlags.None, writes);
     }
 
@@ -94,7 +98,8 @@ internal static class SpliceCalls
         {
             var room = target.File is PipeEnd { Pipe: { HasReader: true } pipe } ? pipe.Room : MaxAtOnce;
             if (room == 0) return OrWait(target, -EAGAIN);
-            var read = source.Peek(new Block(buffer, (ulong)Math.Min(Math.Min(room, MaxAtOnce), most - thread.Transferred)));
+            var read = source.Peek(
+                new Block(buffer, (ulong)Math.Min(Math.Min(room, MaxAtOnce), most - thread.Transferred)));
             if (read <= 0) return OrWait(source, read);
             var written = target.File.Write(thread, [new Block(buffer, (ulong)read)], MessageFlags.None);
             if (written <= 0) return OrWait(target, written);
@@ -106,7 +111,8 @@ internal static class SpliceCalls
         return thread.Transferred;
 
         // Only a socket or terminal that is written lets the call wait after the first byte.
-        Answer OrWait(End end, long result) => end.File is null || (thread.Transferred > 0 && (end == source || end.IsPipe))
+        Answer OrWait(End end, long result) =>
+            end.File is null || (thread.Transferred > 0 && (end == source || end.IsPipe))
             ? thread.Transferred > 0 ? thread.Transferred : result
             : thread.OrWait(end.File, result, end.IsPipe && !waits ? MSG_DONTWAIT : MessageFlags.None, end == target);
     }
@@ -162,17 +168,21 @@ internal static class SpliceCalls
         {
             if (File is not null) return File.Read(_thread, [memory], CanPeek ? MSG_PEEK : MessageFlags.None);
             if (DiskCalls.FailsRead(_thread, _descriptor)) return -EIO;
-            var result = _thread.Ask(SystemCall.pread64, _descriptor, (long)memory.Address, (long)memory.Length, _place);
+            var result = _thread.Ask(
+                SystemCall.pread64, _descriptor, (long)memory.Address, (long)memory.Length, _place);
             return result is -EISDIR or -ESPIPE ? -EINVAL : result;
         }
 
         /// <summary>Gets how many of some bytes a file of the kernel has behind the place.</summary>
         public ulong AtMost(ulong count) =>
-            SandboxFiles.StateOf(_thread.Tracee.DescriptorLink(_descriptor), follows: true) is { IsFile: true, Size: > 0 } state
+            SandboxFiles.StateOf(
+                _thread.Tracee.DescriptorLink(_descriptor), follows: true) is { IsFile: true, Size: > 0 } state
                 ? Math.Min(count, (ulong)Math.Max(0, state.Size - _place))
                 : count;
 
-        /// <summary>Ends the call with a real write to a file of the kernel, which the disk sees like any other.</summary>
+        /// <summary>
+        /// Ends the call with a real write to a file of the kernel, which the disk sees like any other.
+        /// </summary>
         public Answer Store(Block memory, End source)
         {
             ref var registers = ref _thread.Tracee.Registers;

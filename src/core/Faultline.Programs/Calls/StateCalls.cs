@@ -5,7 +5,9 @@ using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Calls;
 
-/// <summary>Calls that ask about a file or a disk. The kernel answers, and what differs from run to run is replaced.</summary>
+/// <summary>
+/// Calls that ask about a file or a disk. The kernel answers, and what differs from run to run is replaced.
+/// </summary>
 internal static class StateCalls
 {
     private const int BlockSize = 4096, SectorSize = 512;
@@ -13,7 +15,8 @@ internal static class StateCalls
     /// <summary>Answers <c>stat</c>, <c>lstat</c>, <c>fstat</c> and <c>newfstatat</c>.</summary>
     public static Answer Stat(ProgramThread thread)
     {
-        const int size = 120, sizeAt = 48, blockSizeAt = 56, blocksAt = 64, accessedAt = 72, changedAt = 88, touchedAt = 104;
+        const int size = 120, sizeAt = 48, blockSizeAt = 56, blocksAt = 64, accessedAt = 72, changedAt = 88,
+            touchedAt = 104;
         Span<byte> state = stackalloc byte[size];
         var place = thread.Arguments[thread.Call == SystemCall.newfstatat ? 2 : 1];
         if (thread.RunInKernel() != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
@@ -61,7 +64,9 @@ internal static class StateCalls
         return Answer.Done;
     }
 
-    /// <summary>The size of a folder would show its hidden entries. Those in <c>/proc</c> have smaller blocks.</summary>
+    /// <summary>
+    /// The size of a folder would show its hidden entries. Those in <c>/proc</c> have smaller blocks.
+    /// </summary>
     private static bool HasOwnSize(int mode, int blockSize) => (mode & S_IFMT) == S_IFDIR && blockSize >= BlockSize;
 
     /// <summary>

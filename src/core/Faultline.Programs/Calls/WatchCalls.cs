@@ -26,7 +26,8 @@ internal static class WatchCalls
         // The program itself finds out whether it may read the file.
         var follows = (mask & IN_DONT_FOLLOW) == 0;
         thread.Tracee.Registers.Call = SystemCall.faccessat2;
-        thread.Tracee.Registers.Arguments = CallArguments.Of([AT_FDCWD, (long)name, R_OK, follows ? 0 : AT_SYMLINK_NOFOLLOW]);
+        thread.Tracee.Registers.Arguments =
+            CallArguments.Of([AT_FDCWD, (long)name, R_OK, follows ? 0 : AT_SYMLINK_NOFOLLOW]);
         if (thread.RunInKernel() < 0) return Answer.Done;
         var path = thread.ReadPath(1, folder: null);
         using var file = thread.Sandbox.Files.OpenOwn(path, follows);

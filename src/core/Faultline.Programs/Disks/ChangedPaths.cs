@@ -62,7 +62,8 @@ internal sealed class ChangedPaths(ProgramHost host)
     {
         visit(path, file);
         if (file is not { State.IsFolder: true }) return;
-        foreach (var name in Directory.GetFileSystemEntries(file.Link).Select(Path.GetFileName).Order(StringComparer.Ordinal))
+        foreach (var name in Directory.GetFileSystemEntries(file.Link).Select(Path.GetFileName)
+            .Order(StringComparer.Ordinal))
         {
             using var entry = file.Entry(name!);
             Visit($"{path}/{name}", entry, visit);

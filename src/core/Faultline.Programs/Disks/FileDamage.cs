@@ -4,7 +4,9 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Disks;
 
-/// <summary>Damages one file silently, as in "Redundancy Does Not Imply Fault Tolerance" (Ganesan et al., 2017).</summary>
+/// <summary>
+/// Damages one file silently, as in "Redundancy Does Not Imply Fault Tolerance" (Ganesan et al., 2017).
+/// </summary>
 internal static class FileDamage
 {
     private const int SectorBytes = DiskFile.SectorBytes;
@@ -27,7 +29,8 @@ internal static class FileDamage
         {
             var (length, end) = (file.Length, sectors[0].Offset);
             file.Resize(end);
-            return ((length - end + SectorBytes - 1) / SectorBytes, Invariant($"it was cut from {length:N0} to {end:N0} bytes"));
+            return ((length - end + SectorBytes - 1) / SectorBytes,
+                Invariant($"it was cut from {length:N0} to {end:N0} bytes"));
         }
 
         var ranges = new List<string>();

@@ -7,8 +7,12 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Disks;
 
-/// <summary>The disk of a host that faults can strike: it tells a <see cref="PageCache"/> what programs change.</summary>
-/// <remarks>The kernel's files are always what programs see. A fault changes them to what the disk would have.</remarks>
+/// <summary>
+/// The disk of a host that faults can strike: it tells a <see cref="PageCache"/> what programs change.
+/// </summary>
+/// <remarks>
+/// The kernel's files are always what programs see. A fault changes them to what the disk would have.
+/// </remarks>
 internal sealed class HostDisk : IDisposable
 {
     /// <summary>So many files that need nothing stay open, because most of them are written again.</summary>
@@ -28,7 +32,9 @@ internal sealed class HostDisk : IDisposable
     private int _maxFiles = MaxIdle;
     private bool _watchesMaps;
 
-    /// <summary>The step for which a fault has waited, in words; null if there was none, or another one since.</summary>
+    /// <summary>
+    /// The step for which a fault has waited, in words; null if there was none, or another one since.
+    /// </summary>
     private string? _awaited;
 
     public HostDisk(Machine machine, ProgramHost host)
@@ -36,7 +42,8 @@ internal sealed class HostDisk : IDisposable
         (_machine, _host, _paths) = (machine, host, new ChangedPaths(host));
         _cache = new PageCache(Device.Model);
         _random = machine.World.Random($"power loss {host.Host.Id}");
-        foreach (var fault in machine.World.Plan.Faults.OfType<DiskLossFault>().Where(fault => fault.Nodes.Contains(host.Host.Id)))
+        foreach (var fault in machine.World.Plan.Faults.OfType<DiskLossFault>()
+            .Where(fault => fault.Nodes.Contains(host.Host.Id)))
         {
             if (fault.Start - fault.Age is { Ticks: > 0 } time)
                 machine.At(time.Ticks * Machine.Tick, () => Guard(() => _images.Add((time, _paths.Save()))));
@@ -59,7 +66,8 @@ internal sealed class HostDisk : IDisposable
         if (thread.Process.Files[descriptor] is not null) return null;
         Sweep();
         var link = thread.Tracee.DescriptorLink(descriptor);
-        if (SandboxFiles.StateOf(link, follows: true) is not { } state || !(state.IsFile || state.IsFolder)) return null;
+        if (SandboxFiles.StateOf(link, follows: true) is not { } state || !(state.IsFile || state.IsFolder))
+            return null;
         return _files.GetValueOrDefault(state.Id) ?? Find(SandboxFiles.OpenLink(link, O_PATH))
 
             // An emulated sandbox may have copied a folder since the program opened it.
@@ -82,13 +90,16 @@ internal sealed class HostDisk : IDisposable
         return file;
     }
 
-    /// <summary>Closes the files that need nothing, if there are many. Call it only before a call has found any.</summary>
+    /// <summary>
+    /// Closes the files that need nothing, if there are many. Call it only before a call has found any.
+    /// </summary>
     public void Sweep()
     {
         if (_files.Count <= _maxFiles) return;
         foreach (var (id, file) in _files.ToList())
         {
-            var isNeeded = (file.Map is not null || file.Reserved.Count > 0 || file.Uninformed.Count > 0) && file.Path is not null;
+            var isNeeded = (file.Map is not null || file.Reserved.Count > 0 || file.Uninformed.Count > 0)
+                && file.Path is not null;
             if (isNeeded || !file.IsClean || _syncs.Exists(sync => sync.File == file)) continue;
             file.Dispose();
             _files.Remove(id);
@@ -149,7 +160,8 @@ internal sealed class HostDisk : IDisposable
         file.Map?.Refresh(before.Offset, before.Offset + count, hasRemoved);
         file.SetDate(_host.Clock.Date);
         if (Tell(file, isSync: false))
-            _awaited = Invariant($"right after the write of bytes {before.Offset:N0} to {before.Offset + count:N0} of `{file.Name}`");
+            _awaited = Invariant(
+                $"right after the write of bytes {before.Offset:N0} to {before.Offset + count:N0} of `{file.Name}`");
     }
 
     /// <summary>A program has changed the length of a file.</summary>
@@ -171,7 +183,8 @@ internal sealed class HostDisk : IDisposable
             Free(cut);
         }
 
-        if (Tell(file, isSync: false)) _awaited = Invariant($"right after `{file.Name}` got a length of {change.Length:N0} bytes");
+        if (Tell(file, isSync: false))
+            _awaited = Invariant($"right after `{file.Name}` got a length of {change.Length:N0} bytes");
     }
 
     /// <summary>A program has created, renamed or removed something.</summary>
@@ -218,7 +231,8 @@ internal sealed class HostDisk : IDisposable
     /// <inheritdoc cref="IRealFiles.LosePower"/>
     public void LosePower(PowerLossFault fault, FaultEffect effect) => Guard(() =>
     {
-        if (_awaited is not null && effect.Struck is not null) effect.Describe($"{_host.Host.Id}: the power failed {_awaited}");
+        if (_awaited is not null && effect.Struck is not null)
+            effect.Describe($"{_host.Host.Id}: the power failed {_awaited}");
         CompareAll();
         var failure = _cache.LosePower(fault.Keeps, _random, Ticks);
         effect.Add(EffectUnit.BytesLost, failure.BytesLost);
@@ -232,7 +246,8 @@ internal sealed class HostDisk : IDisposable
     {
         var paths = new List<string?>();
         if (fault.Damage == SectorDamage.LostWrite)
-            paths.AddRange(_files.Values.Where(static file => file.LastWrite is not null).Select(static file => file.Path));
+            paths.AddRange(_files.Values.Where(static file => file.LastWrite is not null)
+                .Select(static file => file.Path));
         else
             _paths.Visit((path, file) => paths.Add(file is { Length: > 0 } ? path : null));
         paths.RemoveAll(path => path is null

@@ -26,7 +26,8 @@ internal sealed class MappedPages
     {
         if (hasRemoved)
         {
-            foreach (var page in _pages.Keys.Where(page => page >= start / PageBytes && page <= (end - 1) / PageBytes).ToList())
+            foreach (var page in _pages.Keys.Where(page => page >= start / PageBytes && page <= (end - 1) / PageBytes)
+                .ToList())
                 _pages.Remove(page);
         }
 
@@ -39,7 +40,8 @@ internal sealed class MappedPages
     {
         var (changes, length) = (new List<Overwritten>(), _file.Length);
         end = Math.Min(length, (Math.Min(end, length) + PageBytes - 1) / PageBytes * PageBytes);
-        var buffer = new byte[Math.Clamp(end - start + PageBytes, 0, PagesAtOnce * PageBytes) / PageBytes * PageBytes + PageBytes];
+        var buffer = new byte[Math.Clamp(end - start + PageBytes, 0, PagesAtOnce * PageBytes) / PageBytes * PageBytes
+            + PageBytes];
         foreach (var part in _file.DataIn(start / PageBytes * PageBytes, end))
         {
             for (var offset = part.Start / PageBytes * PageBytes; offset < part.End; offset += buffer.Length)
@@ -48,7 +50,8 @@ internal sealed class MappedPages
                 _file.Read(offset, read);
                 for (var place = 0; place < read.Length; place += PageBytes)
                 {
-                    if (Compare(offset + place, read[place..Math.Min(place + PageBytes, read.Length)], length) is { } change)
+                    if (Compare(offset + place, read[place..Math.Min(place + PageBytes, read.Length)],
+                        length) is { } change)
                         changes.Add(change);
                 }
             }

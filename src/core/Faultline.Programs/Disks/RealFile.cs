@@ -38,7 +38,9 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         : SandboxFiles.IsIn(path, host.Program.Folder) ? System.IO.Path.GetRelativePath(host.Program.Folder, path)
         : path;
 
-    /// <summary>Gets or sets what it held when the simulator last looked; null if no program writes to it through a map.</summary>
+    /// <summary>
+    /// Gets or sets what it held when the simulator last looked; null if no program writes to it through a map.
+    /// </summary>
     public MappedPages? Map { get; set; }
 
     /// <summary>Gets the parts for which <c>fallocate</c> has reserved room, which the kernel shows as holes.</summary>
@@ -82,11 +84,14 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
     public override void Remove(string name)
     {
         KeepDate();
-        if (SandboxFiles.StateOf($"{Link}/{name}") is { IsFolder: true }) Directory.Delete($"{Link}/{name}", recursive: true);
+        if (SandboxFiles.StateOf($"{Link}/{name}") is { IsFolder: true })
+            Directory.Delete($"{Link}/{name}", recursive: true);
         else File.Delete($"{Link}/{name}");
     }
 
-    /// <summary>Links the file if it has another name. The kernel links none that has lost its last one, so that is copied.</summary>
+    /// <summary>
+    /// Links the file if it has another name. The kernel links none that has lost its last one, so that is copied.
+    /// </summary>
     public override void Restore(string name, CachedFile file)
     {
         var removed = (RealFile)file;
@@ -101,7 +106,8 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         var folder = (RealFile)target.Folder;
         KeepDate();
         folder.KeepDate();
-        _ = RenameAt(AT_FDCWD, $"{Link}/{name}", AT_FDCWD, $"{folder.Link}/{target.Name}", exchanges ? RENAME_EXCHANGE : 0);
+        _ = RenameAt(AT_FDCWD, $"{Link}/{name}", AT_FDCWD, $"{folder.Link}/{target.Name}",
+            exchanges ? RENAME_EXCHANGE : 0);
     }
 
     /// <summary>Opens what has a name in this folder, without following a link; null if there is nothing.</summary>
@@ -201,6 +207,7 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         SavedFile.SetMode(Link, (int)(UnixFileMode.UserRead | UnixFileMode.UserWrite));
         var forced = SandboxFiles.OpenLink(Link, flags);
         SavedFile.SetMode(Link, mode);
-        return forced ?? throw new ProgramException($"{Name} of {host.Host.Id} cannot be opened for a fault of its disk");
+        return forced ?? throw new ProgramException(
+            $"{Name} of {host.Host.Id} cannot be opened for a fault of its disk");
     }
 }

@@ -3,7 +3,9 @@ using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Disks;
 
-/// <summary>A copy in memory of a file, an empty folder, a link or a named pipe, with its mode, owner and time.</summary>
+/// <summary>
+/// A copy in memory of a file, an empty folder, a link or a named pipe, with its mode, owner and time.
+/// </summary>
 internal sealed partial class SavedFile
 {
     private const int MaxPart = 1 << 20;

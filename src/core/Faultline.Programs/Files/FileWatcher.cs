@@ -6,8 +6,12 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>Learns from the kernel what happens to the files of a host, and tells each <see cref="WatchList"/>.</summary>
-/// <remarks>The tracer has one real <c>inotify</c> for all of them, so it can look without the help of a program.</remarks>
+/// <summary>
+/// Learns from the kernel what happens to the files of a host, and tells each <see cref="WatchList"/>.
+/// </summary>
+/// <remarks>
+/// The tracer has one real <c>inotify</c> for all of them, so it can look without the help of a program.
+/// </remarks>
 internal sealed unsafe class FileWatcher : IDisposable
 {
     private const int MaxAtOnce = 4096;
@@ -34,7 +38,8 @@ internal sealed unsafe class FileWatcher : IDisposable
         // IN_UNMOUNT comes in any case, and the kernel refuses an empty mask.
         var wanted = (mask & (IN_ALL_EVENTS | IN_ONLYDIR | IN_EXCL_UNLINK)) | IN_MASK_ADD | IN_UNMOUNT;
         long real;
-        fixed (byte* link = Encoding.UTF8.GetBytes(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}\0")))
+        fixed (byte* link =
+            Encoding.UTF8.GetBytes(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}\0")))
             real = Libc.Call(SystemCall.inotify_add_watch, _real.DangerousGetHandle(), (long)link, wanted);
         if (real < 0) return -Marshal.GetLastSystemError();
         var watch = _watches.Find(watch => watch.List == list && watch.Real == real);
@@ -83,7 +88,8 @@ internal sealed unsafe class FileWatcher : IDisposable
             for (var rest = new ReadOnlySpan<byte>(buffer, (int)length); !rest.IsEmpty;)
             {
                 var head = MemoryMarshal.Read<WatchEvent>(rest);
-                if (isOfPrograms || (head.Mask & IN_IGNORED) != 0) Tell(head, rest.Slice(sizeof(WatchEvent), head.Length));
+                if (isOfPrograms || (head.Mask & IN_IGNORED) != 0)
+                    Tell(head, rest.Slice(sizeof(WatchEvent), head.Length));
                 rest = rest[(sizeof(WatchEvent) + head.Length)..];
             }
         }
@@ -164,7 +170,8 @@ internal sealed class WatchList(Machine machine, FileWatcher watcher) : OpenFile
         watcher.Collect();
         if (_events.Count == 0) return -EAGAIN;
         var (room, content) = (Length(memory), new List<byte>());
-        while (_events.TryPeek(out var next) && content.Count + next.Length <= room) content.AddRange(_events.Dequeue());
+        while (_events.TryPeek(out var next) && content.Count + next.Length <= room)
+            content.AddRange(_events.Dequeue());
         Machine.Log.Add(CollectionsMarshal.AsSpan(content));
         return content.Count == 0 ? -EINVAL : Give(thread, memory, CollectionsMarshal.AsSpan(content));
     }

@@ -7,7 +7,9 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>Files of <c>/proc</c> and <c>/sys</c> whose numbers change, such as the free memory. Here they do not.</summary>
+/// <summary>
+/// Files of <c>/proc</c> and <c>/sys</c> whose numbers change, such as the free memory. Here they do not.
+/// </summary>
 /// <remarks>The times at which the host and its processes started are virtual: programs tell processes apart by them.</remarks>
 internal static partial class FixedText
 {
@@ -19,16 +21,20 @@ internal static partial class FixedText
     private const string BootId = "/proc/sys/kernel/random/boot_id";
     private const string HostName = "/proc/sys/kernel/hostname";
 
-    /// <summary>Gets the name under which a file needs other content; null if it has settings, which are true.</summary>
+    /// <summary>
+    /// Gets the name under which a file needs other content; null if it has settings, which are true.
+    /// </summary>
     /// <param name="thread">Who opens it.</param>
     /// <param name="path">Its path from the root.</param>
     public static string? NameOf(ProgramThread thread, string path)
     {
         if (!SandboxFiles.IsKernels(path)) return null;
-        var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/").Replace("/PID/net/", "/net/", StringComparison.Ordinal);
+        var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/")
+            .Replace("/PID/net/", "/net/", StringComparison.Ordinal);
         if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.Has(name))
             return thread.Sandbox.Files.StateAt(path) is { IsFolder: true } ? null : name;
-        if (OfRealMachine().Match(name) is { Success: true } real) thread.Differs(real.Value, "describes the real machine");
+        if (OfRealMachine().Match(name) is { Success: true } real)
+            thread.Differs(real.Value, "describes the real machine");
         return null;
     }
 
@@ -63,11 +69,14 @@ internal static partial class FixedText
         if (path == BootId) return $"{Version4(reader.Host.BootId)}\n";
         if (path == HostName) return reader.Host.Name + '\n';
         if (path == "/proc/loadavg") return "0.00 0.00 0.00 1/1 1\n";
-        if (path == "/proc/meminfo") return Amounts().Replace(content, line => FixMemory(line.Groups["name"].Value) ?? line.Value);
+        if (path == "/proc/meminfo")
+            return Amounts().Replace(content, line => FixMemory(line.Groups["name"].Value) ?? line.Value);
         if (path == "/proc/net/dev") return FixInterfaces(content);
-        if (Listing().IsMatch(path)) return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
+        if (Listing().IsMatch(path))
+            return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
         if (path.Contains("/smaps", StringComparison.Ordinal)) return Pages().Replace(content, "${name} 0 kB");
-        if (path.StartsWith("/sys/", StringComparison.Ordinal) || path.StartsWith("/proc/net/", StringComparison.Ordinal)
+        if (path.StartsWith("/sys/", StringComparison.Ordinal)
+            || path.StartsWith("/proc/net/", StringComparison.Ordinal)
             || path == "/proc/PID/io")
             return Numbers().Replace(Columns().Replace(content, " "), "0");
         if (path == RandomId) return $"{Version4(reader.Machine.RandomBytes(16))}\n";
@@ -112,7 +121,8 @@ internal static partial class FixedText
         || path is RandomId or BootId or HostName or "/proc/uptime" or "/proc/PID/mountinfo" or "/proc/PID/cgroup";
 
     private static ProgramThread? FindThread(ProgramProcess reader, string number) =>
-        reader.Machine.Threads.Find(thread => thread.Process.Host == reader.Host && Invariant($"{thread.OwnId}") == number);
+        reader.Machine.Threads.Find(
+            thread => thread.Process.Host == reader.Host && Invariant($"{thread.OwnId}") == number);
 
     /// <summary>For the kernel, the tracer has stopped each thread that has not ended.</summary>
     private static string? StateOf(ProgramThread? thread) => thread switch
@@ -124,7 +134,9 @@ internal static partial class FixedText
         _ => "R (running)",
     };
 
-    /// <summary>Gets a line of <c>/proc/meminfo</c> that agrees with <c>sysinfo</c>; null if the real one is a setting.</summary>
+    /// <summary>
+    /// Gets a line of <c>/proc/meminfo</c> that agrees with <c>sysinfo</c>; null if the real one is a setting.
+    /// </summary>
     private static string? FixMemory(string name) => name switch
     {
         "Hugepagesize" or "VmallocTotal" => null,
@@ -189,7 +201,9 @@ internal static partial class FixedText
     [GeneratedRegex("^/proc/(locks|sysvipc/.*|net/(raw6?|netlink|packet|arp))$")]
     private static partial Regex Listing();
 
-    /// <summary>The folders between a kind of device and its file, for each of which a result would have a line.</summary>
+    /// <summary>
+    /// The folders between a kind of device and its file, for each of which a result would have a line.
+    /// </summary>
     [GeneratedRegex("(?<=^/sys/[^/]+/).+(?=/)")]
     private static partial Regex Repeated();
 

@@ -28,7 +28,9 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets the number of bytes that can be read.</summary>
     public virtual int Available => 0;
 
-    /// <summary>Gets whether its bytes have no borders, so that a call can go on where its last try has ended.</summary>
+    /// <summary>
+    /// Gets whether its bytes have no borders, so that a call can go on where its last try has ended.
+    /// </summary>
     public virtual bool IsStream => false;
 
     /// <summary>Gets whether only one descriptor refers to it.</summary>

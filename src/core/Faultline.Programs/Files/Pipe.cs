@@ -18,7 +18,9 @@ internal sealed class Pipe
     /// <summary>Gets the open ends.</summary>
     public List<PipeEnd> Ends { get; } = [];
 
-    /// <summary>Gets the threads that may still wait in <c>open</c> for the other end. They count as its users.</summary>
+    /// <summary>
+    /// Gets the threads that may still wait in <c>open</c> for the other end. They count as its users.
+    /// </summary>
     public List<PipeOpener> Openers { get; } = [];
 
     /// <summary>Gets or sets how often it has been opened for reading, and for writing.</summary>
@@ -90,7 +92,8 @@ internal sealed class Pipe
         for (; count > 0 && (count >= _pages[pages].Content.Length || _pages[pages].IsPacket); pages++)
             (count, Available) = (count - _pages[pages].Content.Length, Available - _pages[pages].Content.Length);
         _pages.RemoveRange(0, pages);
-        if (count > 0) (_pages[0], Available) = (_pages[0] with { Content = _pages[0].Content[count..] }, Available - count);
+        if (count > 0)
+            (_pages[0], Available) = (_pages[0] with { Content = _pages[0].Content[count..] }, Available - count);
         if (wasFull && Room > 0) Notify(POLLOUT);
     }
 
@@ -166,7 +169,8 @@ internal sealed class PipeEnd : OpenFile
     public bool WritesPackets { get; set; }
 
     /// <summary>Gets whether the other end has been open since this one was created.</summary>
-    public bool HasMetOtherEnd => Reads ? _before.Writers != Pipe.Opened.Writers : _before.Readers != Pipe.Opened.Readers;
+    public bool HasMetOtherEnd =>
+        Reads ? _before.Writers != Pipe.Opened.Writers : _before.Readers != Pipe.Opened.Readers;
 
     public override bool IsStream => true;
 

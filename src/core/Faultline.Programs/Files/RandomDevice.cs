@@ -21,7 +21,8 @@ internal sealed class RandomDevice(Machine machine) : OpenFile(machine)
             for (var done = 0UL; done < length && total < MaxTransfer; done += MaxAtOnce)
             {
                 var count = (int)Math.Min((long)Math.Min(length - done, MaxAtOnce), MaxTransfer - total);
-                if (!thread.Tracee.Write(address + done, thread.Machine.RandomBytes(count))) return total > 0 ? total : -EFAULT;
+                if (!thread.Tracee.Write(address + done, thread.Machine.RandomBytes(count)))
+                    return total > 0 ? total : -EFAULT;
                 total += count;
             }
         }
@@ -29,7 +30,8 @@ internal sealed class RandomDevice(Machine machine) : OpenFile(machine)
         return total;
     }
 
-    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => Fill(thread, memory);
+    public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) =>
+        Fill(thread, memory);
 
     public override long Write(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags) => Length(memory);
 }

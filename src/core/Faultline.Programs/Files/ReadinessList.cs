@@ -182,7 +182,8 @@ internal readonly record struct PollEntry(int Descriptor, ushort Wanted, ushort 
 {
     /// <summary>Gets the events of a file, of which two have a second name.</summary>
     public static uint EventsOf(Readiness readiness) =>
-        (uint)readiness | ((readiness & POLLIN) != 0 ? POLLRDNORM : 0u) | ((readiness & POLLOUT) != 0 ? POLLWRNORM : 0u);
+        (uint)readiness | ((readiness & POLLIN) != 0 ? POLLRDNORM : 0u) | ((readiness & POLLOUT) != 0 ? POLLWRNORM
+            : 0u);
 }
 
 /// <summary>The kernel's <c>epoll_event</c>.</summary>

@@ -5,7 +5,9 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Files;
 
-/// <summary>An end of a pseudo-terminal. The kernel has its data and its settings, and the simulation does the waiting.</summary>
+/// <summary>
+/// An end of a pseudo-terminal. The kernel has its data and its settings, and the simulation does the waiting.
+/// </summary>
 /// <remarks>
 /// The kernel passes data to the other end in a thread of its own. It waits for that thread only when somebody finds
 /// nothing to read. So a reading goes on until it finds nothing, and after a write the tracer looks at the other end.
@@ -133,7 +135,8 @@ internal sealed class Terminal : OpenFile
         var hasInput = false;
         foreach (var terminal in _host.RealFiles.Terminals.FindAll(static terminal => !terminal._isMaster))
         {
-            if (Processes().FirstOrDefault(process => process.Files.Find(terminal) is not null) is not { } owner) continue;
+            if (Processes().FirstOrDefault(process => process.Files.Find(terminal) is not null) is not { } owner)
+                continue;
             var link = owner.Threads[^1].Tracee.DescriptorLink(owner.Files.Find(terminal)!.Value);
 
             // For the tracer, /dev/tty would be its own terminal.

@@ -5,7 +5,9 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Guests;
 
-/// <summary>Joins the kernels of programs with a <see cref="GuestNetwork"/>: its addresses become the host's own.</summary>
+/// <summary>
+/// Joins the kernels of programs with a <see cref="GuestNetwork"/>: its addresses become the host's own.
+/// </summary>
 /// <param name="programs">The programs.</param>
 /// <param name="network">The network.</param>
 [Obsolete(GuestPrograms.Advice)]
@@ -25,14 +27,16 @@ internal sealed class GuestGateway(GuestPrograms programs, GuestNetwork network)
         host.Stack.Datagrams += (_, datagram) =>
         {
             if (host.Has(datagram.To()) || !datagram.To().IsV4) return;
-            programs.RunLater(host, () => network.Send(host.Host.Id, datagram.FromPort, datagram.To().ToIPEndPoint(), datagram.Bytes));
+            programs.RunLater(host,
+                () => network.Send(host.Host.Id, datagram.FromPort, datagram.To().ToIPEndPoint(), datagram.Bytes));
         };
     }
 
     public void Change(SimulatedSocket socket, bool isOpen)
     {
         var (id, port, isStream) = (socket.Host.Host.Id, socket.Own.Port, socket.IsStream);
-        programs.RunLater(socket.Host, isOpen ? () => network.Open(id, port, isStream) : () => network.Close(id, port, isStream));
+        programs.RunLater(
+            socket.Host, isOpen ? () => network.Open(id, port, isStream) : () => network.Close(id, port, isStream));
     }
 
     /// <inheritdoc cref="GuestPrograms.Connect"/>

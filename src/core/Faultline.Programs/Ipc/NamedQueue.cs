@@ -24,7 +24,8 @@ internal sealed class NamedQueue(Rights rights, long capacity, long maxMessage)
     public static Answer Open(ProgramThread thread)
     {
         (ulong address, int flags, int mode, ulong wishes) = thread.Arguments;
-        var (queues, name, access) = (thread.Process.Host.Ipc.Queues, thread.Tracee.ReadText(address), flags & O_ACCMODE);
+        var (queues, name, access) =
+            (thread.Process.Host.Ipc.Queues, thread.Tracee.ReadText(address), flags & O_ACCMODE);
         if (CheckName(name) is var error and < 0) return error;
         if (queues.TryGetValue(name, out var queue))
         {
@@ -68,7 +69,8 @@ internal sealed class NamedQueue(Rights rights, long capacity, long maxMessage)
         if (thread.Tracee.Read(address, content) < content.Length) return -EFAULT;
         if (queue._messages.Count == queue._capacity) return Await(thread, file, limit);
         thread.Machine.Log.Add(content);
-        queue._messages.Insert(queue._messages.FindLastIndex(other => other.Priority >= priority) + 1, (priority, content));
+        queue._messages.Insert(
+            queue._messages.FindLastIndex(other => other.Priority >= priority) + 1, (priority, content));
         queue._users.ForEach(static user => user.Notify(POLLIN));
         return 0;
     }

@@ -27,7 +27,8 @@ internal readonly record struct Rights(
     {
         if ((Mode & (Mode >> 3) & (Mode >> 6) & wanted) == wanted) return true;
         var (user, groups) = IdentityOf(thread);
-        var shift = user == User || user == Creator ? 6 : groups.Contains(Group) || groups.Contains(CreatorsGroup) ? 3 : 0;
+        var shift = user == User || user == Creator ? 6 : groups.Contains(Group) || groups.Contains(CreatorsGroup) ? 3
+            : 0;
         return user == 0 || ((Mode >> shift) & wanted) == wanted;
     }
 
@@ -36,7 +37,8 @@ internal readonly record struct Rights(
         IdentityOf(thread).User is var user && (user == 0 || user == User || user == Creator);
 
     /// <summary>Gets the rights after <c>IPC_SET</c>.</summary>
-    public Rights With(Rights given) => this with { User = given.User, Group = given.Group, Mode = given.Mode & AllBits };
+    public Rights With(Rights given) =>
+        this with { User = given.User, Group = given.Group, Mode = given.Mode & AllBits };
 
     private static (uint User, uint[] Groups) IdentityOf(ProgramThread thread)
     {

@@ -91,7 +91,8 @@ internal sealed class SemaphoreSet(int count) : KeyedObject
         {
             var operation = operations[i];
             var value = _values[operation.Index]
-                + operations.Take(i + 1).Where(other => other.Index == operation.Index).Sum(static other => other.Amount);
+                + operations.Take(i + 1).Where(other => other.Index == operation.Index)
+                    .Sum(static other => other.Amount);
             if (value > MaxValue) return (-ERANGE, null);
             if (operation.Amount == 0 ? value != 0 : value < 0)
                 return (operation.Flags & IPC_NOWAIT) != 0 ? (-EAGAIN, null) : (null, operation);
@@ -143,7 +144,8 @@ internal sealed class SemaphoreSet(int count) : KeyedObject
     private long SetAll(ProgramThread thread, ulong address)
     {
         var values = new ushort[_values.Length];
-        if (thread.Tracee.Read(address, MemoryMarshal.AsBytes(values.AsSpan())) < values.Length * sizeof(ushort)) return -EFAULT;
+        if (thread.Tracee.Read(address, MemoryMarshal.AsBytes(values.AsSpan())) < values.Length * sizeof(ushort))
+            return -EFAULT;
         return Array.Exists(values, static value => value > MaxValue) ? -ERANGE : SetValues(thread, 0, values);
     }
 

@@ -12,7 +12,8 @@ internal static class ErrorNumbers
     public const int EPROTONOSUPPORT = 93, ESOCKTNOSUPPORT = 94, EOPNOTSUPP = 95, EAFNOSUPPORT = 97, EADDRINUSE = 98;
     public const int EADDRNOTAVAIL = 99, ENETUNREACH = 101, ECONNABORTED = 103, ECONNRESET = 104, ENOBUFS = 105;
     public const int EISCONN = 106, ENOTCONN = 107, ETOOMANYREFS = 109, ETIMEDOUT = 110, ECONNREFUSED = 111;
-    public const int EPROTO = 71, EHOSTUNREACH = 113, EALREADY = 114, EINPROGRESS = 115, ECANCELED = 125, EOWNERDEAD = 130;
+    public const int EPROTO = 71, EHOSTUNREACH = 113, EALREADY = 114, EINPROGRESS = 115, ECANCELED = 125,
+        EOWNERDEAD = 130;
 
     /// <summary>The kernel repeats the call, unless a handler without <c>SA_RESTART</c> ran.</summary>
     public const int ERESTARTSYS = 512;

@@ -3,7 +3,9 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>Writes what threads do as lines like those of <c>strace</c>: time, host, program, thread and call.</summary>
+/// <summary>
+/// Writes what threads do as lines like those of <c>strace</c>: time, host, program, thread and call.
+/// </summary>
 /// <remarks>
 /// A call gets its result when its thread goes on, so it is the one that the program sees. If another line has come
 /// between, the first one ends with dots, and the call is repeated. Nothing here changes the course of a run.

@@ -5,7 +5,9 @@ using Faultline.Simulation.Worlds;
 namespace Faultline.Programs.Machines;
 
 /// <summary>One run of a cluster: its clients start when its nodes are ready, and it ends with them.</summary>
-/// <remarks>Between two calls all its state is in objects, which can be copied except for <see cref="Shared"/>.</remarks>
+/// <remarks>
+/// Between two calls all its state is in objects, which can be copied except for <see cref="Shared"/>.
+/// </remarks>
 internal sealed class ClusterRun : IDisposable
 {
     private const int ProgressSteps = 400;
@@ -45,7 +47,8 @@ internal sealed class ClusterRun : IDisposable
             DiskModel = cluster.DiskModel,
         });
         _roles = new Roles(_world, cluster.Nodes);
-        _hosts = new ProgramHosts(_world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch);
+        _hosts = new ProgramHosts(
+            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers).Translate;
         if (cluster.Observer is { } observer) _world.Observe(observer);
     }
@@ -81,14 +84,16 @@ internal sealed class ClusterRun : IDisposable
         var end = _hosts.Run(_cluster.Limit, IsDone);
         if (end == ProgramEnd.TimeLimit && _delay > TimeSpan.Zero) end = _hosts.Run(Limit, IsDone);
         if (_phase == RunPhase.Serving && !HasFailed) end = Settle(end);
-        if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock) end = Conclude();
+        if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock)
+            end = Conclude();
         HostProgram[] late = _phase == RunPhase.Starting ? [.. _nodes.Where(IsAwaited).OrderBy(_waiting.Contains)] : [];
         _world.Outages.CountPresent();
         return new ProgramResult(end, Hash, Now)
         {
             Exits =
             [
-                .. _nodes.Concat(_clients).Where(static program => !program.IsToEnd).Select(static program => program.Exit)
+                .. _nodes.Concat(_clients).Where(static program => !program.IsToEnd)
+                .Select(static program => program.Exit)
                     .Append(_failedCommand).OfType<ProgramExit>().OrderBy(static exit => exit.Time),
             ],
             NotReady = [.. late.Select(static node => node.Host.Host.Id)],
@@ -220,7 +225,8 @@ internal sealed class ClusterRun : IDisposable
     }
 
     private NodeId[] Running() =>
-        [.. _clients.Where(static one => one.Host.Host.IsUp && one.Exit is null).Select(static one => one.Host.Host.Id)];
+        [.. _clients.Where(static one => one.Host.Host.IsUp && one.Exit is null)
+            .Select(static one => one.Host.Host.Id)];
 
     private void GoOnStarting()
     {

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>Tells the crash of a process from an end that it has chosen, or that another process has asked for.</summary>
+/// <summary>
+/// Tells the crash of a process from an end that it has chosen, or that another process has asked for.
+/// </summary>
 internal sealed class Crashes
 {
     /// <summary>What runtimes write to the standard error before they give up.</summary>
@@ -30,7 +32,9 @@ internal sealed class Crashes
     }
 
     /// <summary>Gets the crash of a process that has ended; null if it has not crashed.</summary>
-    /// <remarks>Servers log stack traces and go on, so a panic counts only if the process fails right after it.</remarks>
+    /// <remarks>
+    /// Servers log stack traces and go on, so a panic counts only if the process fails right after it.
+    /// </remarks>
     public ProgramCrash? Of(ProgramProcess process)
     {
         var time = TimeSpan.FromTicks(process.EndedAt / Machine.Tick);

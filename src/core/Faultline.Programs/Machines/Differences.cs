@@ -1,6 +1,8 @@
 namespace Faultline.Programs.Machines;
 
-/// <summary>Where a run has left the behaviour of Linux: each place once for each program, in the order of use.</summary>
+/// <summary>
+/// Where a run has left the behaviour of Linux: each place once for each program, in the order of use.
+/// </summary>
 internal sealed class Differences
 {
     private readonly List<ProgramDifference> _all = [];

@@ -47,7 +47,9 @@ internal sealed class HostProgram
     /// <summary>Gets or sets the programs of its next start.</summary>
     public ProgramOptions Version { get; set; }
 
-    /// <summary>Gets or sets whether all its programs take their commands for later starts, even if they never ran.</summary>
+    /// <summary>
+    /// Gets or sets whether all its programs take their commands for later starts, even if they never ran.
+    /// </summary>
     public bool IsLate { get; set; }
 
     /// <summary>Gets or sets what is told of each crash.</summary>
@@ -56,12 +58,18 @@ internal sealed class HostProgram
     /// <summary>Gets whether its programs have been asked to end.</summary>
     public bool IsToEnd { get; private set; }
 
-    /// <summary>Gets the end of the program that has failed, or else of the last; null while they run, and after a fault.</summary>
+    /// <summary>
+    /// Gets the end of the program that has failed, or else of the last; null while they run, and after a fault.
+    /// </summary>
     public ProgramExit? Exit =>
         _services.Find(static service => service.Process is { HasEnded: true, ExitCode: not 0 })?.Exit
-        ?? (HasAll && _services.TrueForAll(static service => service.Process is { HasEnded: true }) ? _services[^1].Exit : null);
+        ?? (HasAll && _services.TrueForAll(static service => service.Process is { HasEnded: true })
+            ? _services[^1].Exit
+            : null);
 
-    /// <summary>Gets whether one of its programs has ended with an exit code other than 0, and does not start again.</summary>
+    /// <summary>
+    /// Gets whether one of its programs has ended with an exit code other than 0, and does not start again.
+    /// </summary>
     public bool HasFailed => _services.Exists(static service => service.Process is { HasEnded: true, ExitCode: not 0 });
 
     /// <summary>Gets whether others can use all its programs.</summary>
@@ -94,7 +102,8 @@ internal sealed class HostProgram
     {
         var (number, life) = (_starts++, _lives);
         var process = Launch(
-            command, Input(command), content => Write(content, isError: false, number), content => Write(content, isError: true, number));
+            command, Input(command), content => Write(content, isError: false, number),
+            content => Write(content, isError: true, number));
         process.Ended = () => After(0, () => ended(process.ExitCode), life);
     }
 
@@ -120,7 +129,8 @@ internal sealed class HostProgram
 
     /// <summary>Adds to the log.</summary>
     public void Write(ReadOnlyMemory<byte> content, bool isError, int start = 0) =>
-        _log(new ProgramOutput(TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content) { Start = start });
+        _log(new ProgramOutput(
+            TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content) { Start = start });
 
     /// <summary>Adds a line of Faultline to the log.</summary>
     public void Say(string words) => Write(Encoding.UTF8.GetBytes($"faultline: {words}\n"), isError: true);
@@ -141,7 +151,8 @@ internal sealed class HostProgram
         {
             // A shell does not pass the signal on, and a daemon has left its first process.
             var isDirect = service is { Options.IsShellLine: false, Process.HasEnded: false };
-            foreach (var process in isDirect ? [service.Process!] : service.Processes.ToList()) SignalCalls.Send(process, SIGTERM);
+            foreach (var process in isDirect ? [service.Process!] : service.Processes.ToList())
+                SignalCalls.Send(process, SIGTERM);
         }
 
         NoticeStop();
@@ -192,7 +203,8 @@ internal sealed class HostProgram
     private StandardInput Input(ProgramOptions program) => new(_machine, program.Input);
 
     private ProgramProcess Launch(
-        ProgramOptions program, OpenFile input, Action<ReadOnlyMemory<byte>> output, Action<ReadOnlyMemory<byte>> error) =>
+        ProgramOptions program, OpenFile input, Action<ReadOnlyMemory<byte>> output,
+        Action<ReadOnlyMemory<byte>> error) =>
         ThreadStarts.Start(_machine, Host, program, new DescriptorTable
         {
             [0] = input,
@@ -219,7 +231,8 @@ internal sealed class HostProgram
     private void OnEnded(ProgramProcess process)
     {
         if (_crashes.Of(process) is { } crash)
-            Crashed?.Invoke(Host.DiskError is null ? crash : crash with { Kind = crash.Kind | CrashKinds.AfterDiskError });
+            Crashed?.Invoke(
+                Host.DiskError is null ? crash : crash with { Kind = crash.Kind | CrashKinds.AfterDiskError });
         NoticeStop();
         if (IsToEnd || _services.Find(one => one.Process == process.Root) is not { Exit.ExitCode: 0 } service) return;
         if (service.Processes.Any()) return;

@@ -105,7 +105,8 @@ internal sealed class Machine(World world, CallLog log)
 
     /// <summary>Does something at a time.</summary>
     public void At(long time, Action action) =>
-        World.Events.At(Math.Max((time + Tick - 1) / Tick, World.Events.Now), new WorldAction("program", Turns?.Step(action) ?? action));
+        World.Events.At(Math.Max((time + Tick - 1) / Tick, World.Events.Now),
+            new WorldAction("program", Turns?.Step(action) ?? action));
 
     /// <summary>Does something after a time.</summary>
     public void After(long time, Action action) => At(Now + time, action);

@@ -24,7 +24,8 @@ internal sealed class ProgramHost : IDisposable
     /// <param name="hasDiskFaults">Whether a fault can strike its disk.</param>
     /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool hasDiskFaults, int fileSpace)
+    public ProgramHost(
+        Machine machine, NodeId id, ProgramOptions program, string names, bool hasDiskFaults, int fileSpace)
     {
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);

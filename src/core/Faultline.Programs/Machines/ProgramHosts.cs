@@ -109,7 +109,8 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>Lets faults strike a disk on the tracer's thread.</summary>
     private sealed class TracedDisk(ProgramHosts hosts, HostDisk disk) : IRealFiles
     {
-        public void LosePower(PowerLossFault fault, FaultEffect effect) => hosts.Do(() => disk.LosePower(fault, effect));
+        public void LosePower(PowerLossFault fault, FaultEffect effect) =>
+            hosts.Do(() => disk.LosePower(fault, effect));
 
         public void Damage(DiskCorruptionFault fault, FaultEffect effect) => hosts.Do(() => disk.Damage(fault, effect));
 

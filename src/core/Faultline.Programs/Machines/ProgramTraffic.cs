@@ -4,7 +4,9 @@ using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>Shows observers what programs send as <see cref="ProgramMessage"/>, without the packets of TCP itself.</summary>
+/// <summary>
+/// Shows observers what programs send as <see cref="ProgramMessage"/>, without the packets of TCP itself.
+/// </summary>
 /// <param name="observers">The observers.</param>
 internal sealed class ProgramTraffic(ObserverList observers)
 {

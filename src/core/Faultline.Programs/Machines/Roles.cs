@@ -4,7 +4,9 @@ using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
 
-/// <summary>Tells the world what faults wait for or aim at: which node leads, and that a host has printed a text.</summary>
+/// <summary>
+/// Tells the world what faults wait for or aim at: which node leads, and that a host has printed a text.
+/// </summary>
 /// <param name="world">The world.</param>
 /// <param name="nodes">The programs of the nodes.</param>
 internal sealed class Roles(World world, IReadOnlyList<ProgramOptions> nodes)

@@ -14,7 +14,9 @@ internal sealed class Service(ProgramOptions options, int number)
 
     public int Number { get; } = number;
 
-    /// <summary>Gets or sets its first process; null until that has started, and while it waits to start again.</summary>
+    /// <summary>
+    /// Gets or sets its first process; null until that has started, and while it waits to start again.
+    /// </summary>
     public ProgramProcess? Process { get; set; }
 
     /// <summary>Gets or sets whether it has ever been ready.</summary>
@@ -28,7 +30,9 @@ internal sealed class Service(ProgramOptions options, int number)
         }
     }
 
-    /// <summary>Gets whether it has served for a while. A job that says that it is ready and then ends has not.</summary>
+    /// <summary>
+    /// Gets whether it has served for a while. A job that says that it is ready and then ends has not.
+    /// </summary>
     public bool HasServed => WasReady && Process?.Machine.Now - _readyAt > Machine.Second / 10;
 
     /// <summary>Gets the end of its first process; null while that runs.</summary>
@@ -36,7 +40,9 @@ internal sealed class Service(ProgramOptions options, int number)
         ? new ProgramExit(ended.Host.Host.Id, ended.ExitCode, TimeSpan.FromTicks(ended.EndedAt / Machine.Tick))
         : null;
 
-    /// <summary>Gets whether others can use it. One that has ended well, without ever serving, has done its work.</summary>
+    /// <summary>
+    /// Gets whether others can use it. One that has ended well, without ever serving, has done its work.
+    /// </summary>
     public bool IsReady
     {
         get
@@ -56,5 +62,6 @@ internal sealed class Service(ProgramOptions options, int number)
         : [];
 
     /// <summary>Takes what it has written.</summary>
-    public void Hear(ReadOnlySpan<byte> content) => WasReady |= _readyText.Length > 0 && content.IndexOf(_readyText) >= 0;
+    public void Hear(ReadOnlySpan<byte> content) =>
+        WasReady |= _readyText.Length > 0 && content.IndexOf(_readyText) >= 0;
 }

@@ -70,7 +70,8 @@ internal sealed class Standstill(Action<string> notice)
                 + string.Join(", ", calls.Select(static one => one.Key));
         }
 
-        return int.TryParse(Read(samples[0].Thread, "syscall").Split(' ')[0], CultureInfo.InvariantCulture, out var call)
+        return int.TryParse(
+            Read(samples[0].Thread, "syscall").Split(' ')[0], CultureInfo.InvariantCulture, out var call)
             && call >= 0
                 ? $"waits in the real kernel, in {Processors.Processor.Own.CallOf(call)}"
                 : "waits in the real kernel";
@@ -105,5 +106,6 @@ internal sealed class Standstill(Action<string> notice)
         };
     }
 
-    private sealed record Sample(TimeSpan Real, long Virtual, ProgramThread Thread, int Calls, SystemCall Call, Work Work);
+    private sealed record Sample(
+        TimeSpan Real, long Virtual, ProgramThread Thread, int Calls, SystemCall Call, Work Work);
 }

@@ -9,5 +9,6 @@ internal readonly record struct DeviceNumber(uint Major, uint Minor)
     public ulong Joined => (Minor & 0xff) | ((ulong)Major << 8) | ((ulong)(Minor & ~0xffU) << 12);
 
     /// <summary>Splits a number of <c>stat</c>.</summary>
-    public static DeviceNumber Of(ulong joined) => new((uint)(joined >> 8) & 0xfff, (uint)((joined & 0xff) | (joined >> 20 << 8)));
+    public static DeviceNumber Of(ulong joined) =>
+        new((uint)(joined >> 8) & 0xfff, (uint)((joined & 0xff) | (joined >> 20 << 8)));
 }

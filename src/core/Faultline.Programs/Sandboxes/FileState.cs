@@ -57,7 +57,8 @@ internal readonly struct FileState
 
     private int Kind => Mode & S_IFMT;
 
-    private int NumberAt(int place) => BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[place..]);
+    private int NumberAt(int place) =>
+        BitConverter.ToInt32(MemoryMarshal.AsBytes(new ReadOnlySpan<FileState>(in this))[place..]);
 }
 
 /// <summary>Identifies a file, whatever its names are.</summary>

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Faultline.Programs.Sandboxes;
 
-/// <summary>Which files of this machine the programs of a host see: all but those that change from run to run.</summary>
+/// <summary>
+/// Which files of this machine the programs of a host see: all but those that change from run to run.
+/// </summary>
 /// <param name="Temporary">The entries of <c>/tmp</c> that they see; null for all.</param>
 /// <param name="Hidden">What they do not see, whether it exists yet or not. The folders are without links.</param>
 internal sealed partial record FileView(string[]? Temporary, string[] Hidden)
@@ -24,13 +26,16 @@ internal sealed partial record FileView(string[]? Temporary, string[] Hidden)
             file, folder, Path.GetFullPath(program.Folder), .. program.Words,
             .. program.WithOthers.Skip(1).Select(static other => other.FindFile()),
         ];
-        string[] named = [.. words.Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))
+        string[] named =
+            [.. words.Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))
             .Select(word => Path.GetFullPath(word, folder)).Where(Path.Exists).SelectMany(AsGivenAndReal)];
-        var mentioned = words.Concat(program.Environment.Values).SelectMany(static word => TemporaryPath().Matches(word))
+        var mentioned = words.Concat(program.Environment.Values)
+            .SelectMany(static word => TemporaryPath().Matches(word))
             .Select(static match => match.Value).Where(Path.Exists).SelectMany(AsGivenAndReal);
         string[]? temporary = folder == TemporaryFolder ? null :
         [
-            .. named.Concat(mentioned).Select(EntryOfTemporary).OfType<string>().Distinct().Order(StringComparer.Ordinal),
+            .. named.Concat(mentioned).Select(EntryOfTemporary).OfType<string>().Distinct()
+            .Order(StringComparer.Ordinal),
         ];
 
         // The program's own folder comes first: what is hidden elsewhere must not change the numbers of its files.

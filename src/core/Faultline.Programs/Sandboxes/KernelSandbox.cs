@@ -186,7 +186,9 @@ internal sealed class KernelSandbox : Sandbox
         _first.Call(SystemCall.chdir, _first.Text("/"));
     }
 
-    /// <summary>Makes layers that cover files. They have a disk of their own, so that no other file gets another number.</summary>
+    /// <summary>
+    /// Makes layers that cover files. They have a disk of their own, so that no other file gets another number.
+    /// </summary>
     /// <returns>Which places have one.</returns>
     private HashSet<int> AddMasks(string[] hidden, List<string> places)
     {

@@ -143,7 +143,9 @@ internal sealed class Launcher
         if (result < 0) throw new ProgramException($"{path} cannot be started: {Marshal.GetPInvokeErrorMessage((int)-result)}");
     }
 
-    /// <summary>Puts a pipe behind a standard file, which is simulated: programs must learn that they cannot seek in it.</summary>
+    /// <summary>
+    /// Puts a pipe behind a standard file, which is simulated: programs must learn that they cannot seek in it.
+    /// </summary>
     private void OpenPipe(int descriptor)
     {
         const int reader = 3, writer = 4;

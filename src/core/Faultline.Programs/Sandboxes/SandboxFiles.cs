@@ -56,8 +56,11 @@ internal abstract unsafe class SandboxFiles : IDisposable
     /// <summary>Opens the place of a file, folder or link that a program may have changed; null if it cannot have.</summary>
     public virtual SafeFileHandle? OpenChanged(string path) => Open(path, O_PATH | O_NOFOLLOW);
 
-    /// <summary>Opens the place of a file, folder or link so that the simulator may change it; null if there is none.</summary>
-    public virtual SafeFileHandle? OpenOwn(string path, bool follows = false) => Open(path, O_PATH | (follows ? 0 : O_NOFOLLOW));
+    /// <summary>
+    /// Opens the place of a file, folder or link so that the simulator may change it; null if there is none.
+    /// </summary>
+    public virtual SafeFileHandle? OpenOwn(string path, bool follows = false) =>
+        Open(path, O_PATH | (follows ? 0 : O_NOFOLLOW));
 
     /// <summary>Numbers a file that has been created, where the kernel's numbers would not repeat.</summary>
     /// <param name="real">Its path, as the kernel names it to the tracer.</param>
@@ -89,7 +92,8 @@ internal abstract unsafe class SandboxFiles : IDisposable
     {
         FileState state;
         fixed (byte* name = Name(path))
-            return Libc.Call(SystemCall.newfstatat, AT_FDCWD, (long)name, (long)&state, follows ? 0 : AT_SYMLINK_NOFOLLOW) == 0
+            return Libc.Call(
+                SystemCall.newfstatat, AT_FDCWD, (long)name, (long)&state, follows ? 0 : AT_SYMLINK_NOFOLLOW) == 0
                 ? state
                 : null;
     }

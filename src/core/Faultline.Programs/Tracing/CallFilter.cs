@@ -23,7 +23,8 @@ internal static class CallFilter
     /// <summary>Gets whether a call at which a thread has stopped is one that the simulation has to answer.</summary>
     public static bool Selects(in Registers call) => call.Call == SystemCall.mmap
         ? (call.Arguments[2] & PROT_EXEC) != 0
-            || ((call.Arguments[2] & PROT_WRITE) != 0 && (call.Arguments[3] & (MAP_SHARED | MAP_ANONYMOUS)) == MAP_SHARED)
+            || ((call.Arguments[2] & PROT_WRITE) != 0
+            && (call.Arguments[3] & (MAP_SHARED | MAP_ANONYMOUS)) == MAP_SHARED)
         : call.Call is SystemCall.pread64 or SystemCall.preadv ? true
         : SystemCallTable.Of(call.Call) is var row && (AlwaysStops(row) || row.Emulated == Emulated.Refused);
 
@@ -49,7 +50,8 @@ internal static class CallFilter
         code.AddRange(
         [
             new(JumpIfEqual, 0, 7, NumberOf(SystemCall.mmap)),
-            new(Load, 0, 0, FourthArgument), new(JumpIfAnySet, 4, 0, MAP_ANONYMOUS), new(JumpIfAnySet, 0, 3, MAP_SHARED),
+            new(Load, 0, 0, FourthArgument), new(JumpIfAnySet, 4, 0, MAP_ANONYMOUS),
+                new(JumpIfAnySet, 0, 3, MAP_SHARED),
             new(Load, 0, 0, ThirdArgument), new(JumpIfAnySet, 0, 1, PROT_WRITE),
             new(BPF_RET, 0, 0, SECCOMP_RET_TRACE), new(Load, 0, 0, CallNumber),
         ]);
@@ -64,12 +66,15 @@ internal static class CallFilter
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }
 
-    /// <summary>Gets a filter that also stops at reads with an offset, which are too frequent to stop at otherwise.</summary>
+    /// <summary>
+    /// Gets a filter that also stops at reads with an offset, which are too frequent to stop at otherwise.
+    /// </summary>
     public static byte[] WithReads(byte[] filter)
     {
         Instruction[] code =
         [
-            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 4, Processor.Own.Layout.Architecture), new(Load, 0, 0, CallNumber),
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 4, Processor.Own.Layout.Architecture),
+                new(Load, 0, 0, CallNumber),
             new(JumpIfEqual, 1, 0, NumberOf(SystemCall.pread64)), new(JumpIfEqual, 0, 1, NumberOf(SystemCall.preadv)),
             new(BPF_RET, 0, 0, SECCOMP_RET_TRACE),
         ];

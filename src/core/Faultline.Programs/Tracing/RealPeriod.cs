@@ -3,12 +3,16 @@ using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Tracing;
 
-/// <summary>The real time for which a run has lasted. It tells the times that the kernel gave to files in the run.</summary>
+/// <summary>
+/// The real time for which a run has lasted. It tells the times that the kernel gave to files in the run.
+/// </summary>
 internal sealed class RealPeriod
 {
     private readonly TimeValue _start = RealClock.Read(CLOCK_REALTIME);
 
-    /// <summary>Begins it. The kernel's clock for files is a little late, so this waits until that has come as far.</summary>
+    /// <summary>
+    /// Begins it. The kernel's clock for files is a little late, so this waits until that has come as far.
+    /// </summary>
     public unsafe RealPeriod()
     {
         const int maxPauses = 50;

@@ -1,7 +1,9 @@
 namespace Faultline.Simulation.Disks;
 
 /// <summary>A file or folder as programs see it now, whatever its names are. A power loss changes it back.</summary>
-/// <remarks>The owner keeps the content, in memory or in a real file; the <see cref="PageCache"/> keeps the rest.</remarks>
+/// <remarks>
+/// The owner keeps the content, in memory or in a real file; the <see cref="PageCache"/> keeps the rest.
+/// </remarks>
 internal abstract class CachedFile
 {
     /// <summary>Its name for users; null if it has none any more.</summary>

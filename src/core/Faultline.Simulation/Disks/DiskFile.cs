@@ -96,7 +96,8 @@ public sealed class DiskFile
     {
         var before = Opened?.Before(length, long.MaxValue);
         Cut(length);
-        if (before?.Length != length) Opened?.Owner.Cache.Changed(new LengthChange(Opened, before!.Value), Opened.Owner.Now);
+        if (before?.Length != length)
+            Opened?.Owner.Cache.Changed(new LengthChange(Opened, before!.Value), Opened.Owner.Now);
     }
 
     /// <summary>Replaces the whole content, atomically.</summary>
@@ -222,7 +223,8 @@ public sealed class DiskFile
     public long LosePower(Prng random, bool keepsNothing)
     {
         var lost = keepsNothing ? DropFrom(0) : Survive(_pending.Count, random);
-        Invariant.Holds(_pending.Count == 0, $"after a power loss each change is durable or gone: {_pending.Count} are neither");
+        Invariant.Holds(
+            _pending.Count == 0, $"after a power loss each change is durable or gone: {_pending.Count} are neither");
         ForgetRefusals();
         RefreshContent();
         return lost;

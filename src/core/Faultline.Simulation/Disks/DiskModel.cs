@@ -3,7 +3,9 @@ using Faultline.Simulation.Networks;
 
 namespace Faultline.Simulation.Disks;
 
-/// <summary>The file system whose rules say what a power loss may take. Each promises less than the one before.</summary>
+/// <summary>
+/// The file system whose rules say what a power loss may take. Each promises less than the one before.
+/// </summary>
 [JsonConverter(typeof(DiskModelConverter))]
 public enum DiskModel
 {
@@ -13,7 +15,9 @@ public enum DiskModel
     /// <summary>XFS: a rename saves no data, and a sync does not save later changes of other names.</summary>
     Xfs,
 
-    /// <summary>All that the standard allows: only what was synced is safe, and names need a sync of their folder.</summary>
+    /// <summary>
+    /// All that the standard allows: only what was synced is safe, and names need a sync of their folder.
+    /// </summary>
     Posix,
 }
 

@@ -18,4 +18,5 @@ public enum DiskOperation
 }
 
 /// <summary>Converts a request to a disk to and from text such as <c>sync</c>.</summary>
-public sealed class DiskOperationConverter() : WordConverter<DiskOperation>("a request to a disk", "sync", "read", "write");
+public sealed class DiskOperationConverter()
+    : WordConverter<DiskOperation>("a request to a disk", "sync", "read", "write");

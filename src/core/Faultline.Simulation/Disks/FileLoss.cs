@@ -49,7 +49,9 @@ internal sealed class FileLoss(long formerLength)
         }
 
         var first = _lost.MinBy(static part => part.Write.Number).Write;
-        var more = ranges.Count > 1 ? Invariant($" and {ranges.Count - 1:N0} more range{(ranges.Count > 2 ? "s" : "")}") : "";
+        var more = ranges.Count > 1
+            ? Invariant($" and {ranges.Count - 1:N0} more range{(ranges.Count > 2 ? "s" : "")}")
+            : "";
         var when = PowerFailure.At(first.Time) + (Newest > first.Number ? " or later" : "");
         var why = _lost.Exists(static part => part.Write.HasFailed) ? "and dropped by a failed sync" : "and not synced";
         var kept = _newestKept.Number > first.Number ? "; later writes were kept"

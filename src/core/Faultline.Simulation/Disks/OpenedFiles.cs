@@ -1,7 +1,11 @@
 namespace Faultline.Simulation.Disks;
 
-/// <summary>The files of a simulated disk as code uses them that opens files: it tells a <see cref="PageCache"/> their changes.</summary>
-/// <remarks>A name is a path. Folders are only the beginnings of paths, so no change of a folder itself can be lost.</remarks>
+/// <summary>
+/// The files of a simulated disk as code uses them that opens files: it tells a <see cref="PageCache"/> their changes.
+/// </summary>
+/// <remarks>
+/// A name is a path. Folders are only the beginnings of paths, so no change of a folder itself can be lost.
+/// </remarks>
 /// <param name="files">All files of the disk, by name.</param>
 /// <param name="model">The file system.</param>
 /// <param name="clock">Gets the time in ticks.</param>
@@ -62,7 +66,8 @@ internal sealed class OpenedFiles(SortedDictionary<string, DiskFile> files, Disk
 
         public override void Remove(string name) => owner._files.Remove(_prefix + name);
 
-        public override void Restore(string name, CachedFile file) => owner._files[_prefix + name] = ((OpenedFile)file)._content!;
+        public override void Restore(string name, CachedFile file) =>
+            owner._files[_prefix + name] = ((OpenedFile)file)._content!;
 
         public override void Move(string name, FolderEntry target, bool exchanges)
         {

@@ -1,6 +1,8 @@
 namespace Faultline.Simulation.Disks;
 
-/// <summary>The changes of a host's files that may not be on its disk yet, and the rules by which they get there.</summary>
+/// <summary>
+/// The changes of a host's files that may not be on its disk yet, and the rules by which they get there.
+/// </summary>
 /// <remarks>
 /// <para>
 /// The owner of the files reports each change after it has made it. What has not been made durable here is left to
@@ -24,7 +26,9 @@ internal sealed class PageCache(DiskModel model)
     /// <summary>The most memory for what changes have replaced, in bytes.</summary>
     public const long MaxBytes = 128 << 20;
 
-    /// <summary>The memory that a write counts for by itself, and a file or entry, which may keep real files open.</summary>
+    /// <summary>
+    /// The memory that a write counts for by itself, and a file or entry, which may keep real files open.
+    /// </summary>
     private const int WriteBytes = 64, EntryBytes = 32 << 10;
 
     /// <summary>The default of <c>dirty_expire_centisecs</c>, and of XFS's <c>xfssyncd_centisecs</c>.</summary>
@@ -100,7 +104,8 @@ internal sealed class PageCache(DiskModel model)
 
         // The blocks for new data are chosen only now, which is the newest entry of the journal.
         var commitsAll = model == DiskModel.Ext4
-            || (model == DiskModel.Xfs && file.Writes.Exists(write => sync.Covers(write) && write.End > file.DurableLength));
+            || (model == DiskModel.Xfs
+            && file.Writes.Exists(write => sync.Covers(write) && write.End > file.DurableLength));
         if (commitsAll) Commit(entry => entry.Number <= sync.UpTo);
         else if (file.Entries > 0) Commit(entry => entry.Number <= sync.UpTo && IsSyncedWith(entry, file));
         Settle(file, sync);
@@ -157,12 +162,15 @@ internal sealed class PageCache(DiskModel model)
         _ => ((NameChange)entry).Replaced?.DurableLength ?? 0,
     };
 
-    /// <summary>Makes writes durable. A page is written as a whole, with what an earlier sync has failed to write.</summary>
+    /// <summary>
+    /// Makes writes durable. A page is written as a whole, with what an earlier sync has failed to write.
+    /// </summary>
     private static void Settle(CachedFile file, CacheSync sync)
     {
         var writes = file.Writes;
         var pages = writes.Exists(static write => write.HasFailed)
-            ? writes.Where(write => !write.HasFailed && sync.Covers(write)).Select(static write => write.Page).ToHashSet()
+            ? writes.Where(write => !write.HasFailed && sync.Covers(write)).Select(static write => write.Page)
+                .ToHashSet()
             : null;
         writes.RemoveAll(write =>
         {

@@ -2,7 +2,9 @@ using static System.FormattableString;
 
 namespace Faultline.Simulation.Disks;
 
-/// <summary>One power loss: chooses what the disk has of the unsynced changes, takes back the rest, and says so.</summary>
+/// <summary>
+/// One power loss: chooses what the disk has of the unsynced changes, takes back the rest, and says so.
+/// </summary>
 /// <remarks>
 /// <list type="number">
 /// <item>Each sector has the content that it had at some moment since it was last made durable.</item>
@@ -72,7 +74,8 @@ internal sealed class PowerFailure
             .DefaultIfEmpty().Max();
         var growsUntil = _model == DiskModel.Posix || lost.Count == 0 ? All : lost[0].Number;
         var lengths = lost.OfType<LengthChange>().ToLookup(static change => change.File);
-        foreach (var file in written.Concat(lost.OfType<LengthChange>().Select(static change => change.File)).Distinct())
+        foreach (var file in written.Concat(lost.OfType<LengthChange>().Select(static change => change.File))
+            .Distinct())
             TakeBack(file, [.. lengths[file]], growsUntil);
         foreach (var change in lost.OfType<NameChange>().Reverse())
         {
@@ -123,7 +126,8 @@ internal sealed class PowerFailure
                 var isKept = start < length && page.Has(write, start);
                 end = start;
                 while (end < write.End && (end < length && page.Has(write, end)) == isKept)
-                    end = Math.Min(Math.Min(write.End, end < length ? length : All), ((end / SectorBytes) + 1) * SectorBytes);
+                    end = Math.Min(Math.Min(write.End, end < length ? length : All),
+                        ((end / SectorBytes) + 1) * SectorBytes);
                 if (isKept) loss.Keep(write);
                 else loss.Lose(write, start, end);
                 if (isKept || start >= length) continue;
@@ -162,7 +166,8 @@ internal sealed class PowerFailure
     private (Func<PageWrite[], long[]> Choose, bool IsInOrder) ChooserFor(List<PageWrite> writes)
     {
         static long[] Each(long number) => [.. Enumerable.Repeat(number, SectorsOfPage)];
-        long AnyOf(IReadOnlyList<PageWrite> some) => _data.Below(some.Count + 1) is var n and > 0 ? some[n - 1].Number : 0;
+        long AnyOf(IReadOnlyList<PageWrite> some) =>
+            _data.Below(some.Count + 1) is var n and > 0 ? some[n - 1].Number : 0;
         switch (_keeps)
         {
             case Survivors.Nothing or Survivors.Metadata:

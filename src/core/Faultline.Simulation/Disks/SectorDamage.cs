@@ -22,7 +22,9 @@ public enum SectorDamage
     /// <summary>The file ends before the sector. Only for Linux programs.</summary>
     Cut,
 
-    /// <summary>The content from before the last write, which never reached the disk. Only for Linux programs.</summary>
+    /// <summary>
+    /// The content from before the last write, which never reached the disk. Only for Linux programs.
+    /// </summary>
     LostWrite,
 }
 

@@ -21,7 +21,9 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Gets the time in ticks, for the write-back of old changes.</summary>
     internal Func<long> Clock { get; init; } = static () => 0;
 
-    /// <summary>The files of the host's Linux programs; null if it has none, or if no fault is planned for them.</summary>
+    /// <summary>
+    /// The files of the host's Linux programs; null if it has none, or if no fault is planned for them.
+    /// </summary>
     internal IRealFiles? RealFiles { get; set; }
 
     /// <summary>The effects of all current faults.</summary>
@@ -111,7 +113,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
 
     /// <summary>Makes the changes of names in the folder of a file durable, at once.</summary>
     /// <param name="name">The name of the file, which need not exist.</param>
-    public void SyncFolderOf(string name) => Opened.Cache.Complete(new CacheSync(Opened.EntryOf(name).Folder, Opened.Cache.Issued));
+    public void SyncFolderOf(string name) =>
+        Opened.Cache.Complete(new CacheSync(Opened.EntryOf(name).Folder, Opened.Cache.Issued));
 
     /// <summary>Makes all changes of names and lengths durable, at once. Call it when a folder comes or goes.</summary>
     public void CommitJournal() => _opened?.Cache.CommitJournal();
@@ -137,7 +140,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         if (kind == StorageRequest.Replace) Written += effect.Bytes.Length;
         if (kind == StorageRequest.Replace && HasRoom(file, effect.Bytes.Length)) file.Replace(effect.Bytes);
         var range = kind == StorageRequest.Read ? latency.Read : latency.Sync;
-        return new DiskRequest(kind, effect.File, effect.Number, file.Issued, file.Failures, _powerCycle, Work(range, now))
+        return new DiskRequest(
+            kind, effect.File, effect.Number, file.Issued, file.Failures, _powerCycle, Work(range, now))
         {
             Opened = _opened?.Of(file).BeginSync(),
         };
@@ -182,7 +186,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
 
     /// <summary>Handles a power loss; see <see cref="DiskFile.LosePower"/>.</summary>
     /// <returns>The number of lost bytes of unsynced writes.</returns>
-    public long LosePower(bool keepsNothing = false) => LosePower(keepsNothing ? Survivors.Nothing : null, static _ => { });
+    public long LosePower(bool keepsNothing = false) =>
+        LosePower(keepsNothing ? Survivors.Nothing : null, static _ => { });
 
     /// <summary>Handles a power loss.</summary>
     /// <param name="keeps">What stays; null for the choice of the seed. Writes of nodes obey only "nothing".</param>
@@ -316,7 +321,8 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
         var isUsual = operation == DiskOperation.Sync || (operation == DiskOperation.Read && RealFiles is null);
         foreach (var impairment in Impairments)
         {
-            if (!(impairment.Operations?.Contains(operation) ?? isUsual) || !faults.Happens(impairment.Failure)) continue;
+            if (!(impairment.Operations?.Contains(operation) ?? isUsual) || !faults.Happens(impairment.Failure))
+                continue;
             impairment.Effect.Add(EffectUnit.RequestsFailed, 1);
             return impairment.Effect;
         }

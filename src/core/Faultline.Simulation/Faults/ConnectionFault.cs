@@ -6,7 +6,9 @@ using Faultline.Simulation.Worlds;
 namespace Faultline.Simulation.Faults;
 
 /// <summary>A fault of the connections of some hosts, to whomever they lead.</summary>
-/// <remarks>Simulated nodes have no connections of their own: for them it is the message that finds one broken.</remarks>
+/// <remarks>
+/// Simulated nodes have no connections of their own: for them it is the message that finds one broken.
+/// </remarks>
 public abstract record ConnectionFault : HostFault
 {
     private protected override Action Strike(Host host, World world, FaultEffect effect) =>
@@ -19,7 +21,9 @@ public abstract record ConnectionFault : HostFault
         from == to ? null : from == host ? to : to == host ? from : null;
 }
 
-/// <summary>A connection is reset while it carries data: the data is lost, and both ends get <c>ECONNRESET</c>.</summary>
+/// <summary>
+/// A connection is reset while it carries data: the data is lost, and both ends get <c>ECONNRESET</c>.
+/// </summary>
 public sealed record ConnectionResetFault : ConnectionFault
 {
     /// <summary>The name of this fault kind.</summary>
@@ -60,13 +64,17 @@ public sealed record ConnectionResetFault : ConnectionFault
         });
 }
 
-/// <summary>A firewall or NAT in front of a host forgets idle connections, and then drops their packets silently.</summary>
+/// <summary>
+/// A firewall or NAT in front of a host forgets idle connections, and then drops their packets silently.
+/// </summary>
 public sealed record IdleTimeoutFault : ConnectionFault
 {
     /// <summary>The name of this fault kind.</summary>
     public const string Name = "idle-timeout";
 
-    /// <summary>The time without a packet after which a connection is forgotten. It counts from the fault's start.</summary>
+    /// <summary>
+    /// The time without a packet after which a connection is forgotten. It counts from the fault's start.
+    /// </summary>
     public required TimeSpan After { get; init; }
 
     [JsonIgnore]
@@ -88,7 +96,8 @@ public sealed record IdleTimeoutFault : ConnectionFault
             if (PeerOf(host, from, to) is not { } peer || message is Datagram) return false;
             var (segment, now) = (message as Segment, world.Events.Now);
             var key = (peer.Index, segment?.Connection ?? 0);
-            var isForgotten = segment?.Kind != SegmentKind.Open && now - lastSeen.GetValueOrDefault(key, start) > After.Ticks;
+            var isForgotten = segment?.Kind != SegmentKind.Open
+                && now - lastSeen.GetValueOrDefault(key, start) > After.Ticks;
 
             // A node notices with the lost message, and connects again.
             if (!isForgotten || segment is null) lastSeen[key] = now;
@@ -125,7 +134,8 @@ public sealed record DnsOutageFault : ConnectionFault
         var (connected, known) = (host.Incarnation, new HashSet<(int Incarnation, int Peer)>());
         return (from, to, message) =>
         {
-            if (message is IpPacket || host.Incarnation == connected || PeerOf(host, from, to) is not { } peer) return false;
+            if (message is IpPacket || host.Incarnation == connected || PeerOf(host, from, to) is not { } peer)
+                return false;
             if (to == host) known.Add((host.Incarnation, peer.Index));
             if (known.Contains((host.Incarnation, peer.Index))) return false;
             effect.Add(EffectUnit.LookupsFailed, 1);

@@ -60,11 +60,13 @@ public sealed record IoErrorFault : DiskFault
 
     [JsonIgnore]
     public override string Where => $"{base.Where}, {Likely}" + (Operations is null ? ""
-        : " of " + string.Join(" and ", Operations.Select(static one => new DiskOperationConverter().WordOf(one) + "s")));
+        : " of " + string.Join(
+            " and ", Operations.Select(static one => new DiskOperationConverter().WordOf(one) + "s")));
 
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
-        foreach (var one in Operations is { Count: > 1 } ? Operations : []) yield return this with { Operations = [one] };
+        foreach (var one in Operations is { Count: > 1 } ? Operations : [])
+            yield return this with { Operations = [one] };
         foreach (var simpler in base.Simpler(cluster)) yield return simpler;
     }
 

@@ -135,7 +135,9 @@ public sealed class FaultEffect
 
     private List<string>? _details;
 
-    /// <summary>What the fault did to files, a sentence each, which begins with its host. At most the first 200.</summary>
+    /// <summary>
+    /// What the fault did to files, a sentence each, which begins with its host. At most the first 200.
+    /// </summary>
     public IReadOnlyList<string> Details => _details?.ToArray() ?? [];
 
     /// <summary>For a fault that waited for a moment: the fault as it struck then; null if it has not.</summary>

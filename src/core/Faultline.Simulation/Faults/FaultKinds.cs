@@ -119,7 +119,8 @@ public static class FaultKinds
             Needs = HostFeatures.Routers,
         },
         Connection(ConnectionResetFault.Name, "connections are reset while they carry data", ConnectionResetFault.Draw),
-        Connection(IdleTimeoutFault.Name, "a firewall forgets idle connections and drops their packets", IdleTimeoutFault.Draw),
+        Connection(IdleTimeoutFault.Name, "a firewall forgets idle connections and drops their packets",
+            IdleTimeoutFault.Draw),
         Connection(DnsOutageFault.Name, "names do not resolve", DnsOutageFault.Draw),
         new(CrashFault.Name, "node", "a process crashes and restarts", CrashFault.Draw)
         {

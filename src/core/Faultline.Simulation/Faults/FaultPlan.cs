@@ -130,7 +130,9 @@ public sealed record FaultPlan(IReadOnlyList<Fault> Faults)
         Faults =
         [
             .. Faults.Select(fault =>
-                fault.NotYetThere.Count > 0 ? fault : fault with { Start = fault.Start + delay, End = fault.End + delay }),
+                fault.NotYetThere.Count > 0
+                    ? fault
+                    : fault with { Start = fault.Start + delay, End = fault.End + delay }),
         ],
     };
 

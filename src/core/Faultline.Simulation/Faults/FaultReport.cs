@@ -32,9 +32,11 @@ public sealed record FaultReport(string Kind, TimeSpan Start, TimeSpan End, stri
         ArgumentNullException.ThrowIfNull(fault);
         ArgumentNullException.ThrowIfNull(effect);
         var struck = effect.Struck ?? fault;
-        var where = fault.Aim is null ? fault.Where : struck.Where + (fault.Aim == FaultAim.Leader ? ", aimed at the leader" : "");
+        var where = fault.Aim is null ? fault.Where : struck.Where
+            + (fault.Aim == FaultAim.Leader ? ", aimed at the leader" : "");
         if (fault.When is not null) where += $", at {fault.When}";
-        return new FaultReport(fault.Kind, struck.Start, fault.Forever ? runEnd : struck.End, where, effect.ToString(), effect.Count)
+        return new FaultReport(
+            fault.Kind, struck.Start, fault.Forever ? runEnd : struck.End, where, effect.ToString(), effect.Count)
         {
             Details = effect.Details,
         };

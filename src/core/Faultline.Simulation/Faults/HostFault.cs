@@ -49,7 +49,8 @@ public abstract record OutageFault : HostFault
 
     internal override NodeId? First => Nodes is [{ IsClient: false } first, ..] ? first : null;
 
-    private protected override Fault Renamed(Func<NodeId, NodeId> rename) => this with { Nodes = [.. Nodes.Select(rename)] };
+    private protected override Fault Renamed(Func<NodeId, NodeId> rename) =>
+        this with { Nodes = [.. Nodes.Select(rename)] };
 
     /// <summary>Asks a process to end, and takes it down then. The returned action starts the next one.</summary>
     private protected Action Leave(Host host, World world, FaultEffect effect)
@@ -88,12 +89,15 @@ public sealed record PowerLossFault : OutageFault
 
     /// <summary>
     /// Whether the fault waits until a host has an unsynced write, so that the power loss has an effect. A host without such a write is
-    /// not affected. With Linux programs it waits for one of their next changes or syncs, at most for half of its time, and
+    /// not affected. With Linux programs it waits for one of their next changes or syncs, at most for half of its time,
+    /// and
     /// then strikes all its hosts. Default: false.
     /// </summary>
     public bool AtWrite { get; init; }
 
-    /// <summary>What the disks of programs and services keep of unsynced changes. Default: null, the seed chooses.</summary>
+    /// <summary>
+    /// What the disks of programs and services keep of unsynced changes. Default: null, the seed chooses.
+    /// </summary>
     public Survivors? Keeps { get; init; }
 
     /// <summary>
@@ -152,7 +156,8 @@ public sealed record PowerLossFault : OutageFault
 
     private protected override Action Strike(Host host, World world, FaultEffect effect)
     {
-        if (!AtWrite || host.Disk.RealFiles is not null || host.Disk.HasUnsyncedWrites) return LosePower(host, world, effect);
+        if (!AtWrite || host.Disk.RealFiles is not null || host.Disk.HasUnsyncedWrites)
+            return LosePower(host, world, effect);
         Action? restore = null;
         Action strike = () => restore = LosePower(host, world, effect);
         host.AtUnsyncedWrite.Add(strike);
@@ -166,7 +171,8 @@ public sealed record PowerLossFault : OutageFault
     private Action LosePower(Host host, World world, FaultEffect effect)
     {
         var keeps = world.Punctuality is null ? Keeps : Survivors.Nothing;
-        effect.Add(EffectUnit.BytesLost, host.Disk.LosePower(keeps, sentence => effect.Describe($"{host.Id}: {sentence}")));
+        effect.Add(EffectUnit.BytesLost,
+            host.Disk.LosePower(keeps, sentence => effect.Describe($"{host.Id}: {sentence}")));
         var restore = world.Outages.TakeDown(host, effect, losesPower: true);
         host.Disk.RealFiles?.LosePower(this, effect);
         return !NewAddress ? restore : () =>

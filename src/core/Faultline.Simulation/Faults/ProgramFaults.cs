@@ -18,7 +18,8 @@ internal static class ProgramFaults
     } is { } form ? $"{form} of {fault.Kind} is only for Linux programs: leave it out" : null;
 
     /// <summary>Gets a kind that draws them too. The faults of nodes stay as they were released.</summary>
-    public static FaultKind WithAllForms(FaultKind kind) => kind with { Draw = draw => Vary(kind.Draw(draw), draw.Random) };
+    public static FaultKind WithAllForms(FaultKind kind) =>
+        kind with { Draw = draw => Vary(kind.Draw(draw), draw.Random) };
 
     /// <summary>Gets a kind that aims half of its faults at the leader.</summary>
     public static FaultKind AtTheLeader(FaultKind kind) => kind with

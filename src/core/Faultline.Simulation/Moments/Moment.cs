@@ -19,7 +19,9 @@ public sealed record Moment
     /// <summary>A message arrives; the type is its name in traces.</summary>
     public const string Arrival = "arrival";
 
-    /// <summary>A host has asked its disk to make a file durable, and the disk has not done so yet; the type is the file's name.</summary>
+    /// <summary>
+    /// A host has asked its disk to make a file durable, and the disk has not done so yet; the type is the file's name.
+    /// </summary>
     public const string Sync = "sync";
 
     /// <summary>

@@ -24,7 +24,9 @@ internal sealed class Inbound
 
     public int Unread => _unread.Count;
 
-    /// <summary>Gets or sets how many of the last bytes cannot be read yet, as if they came in a later packet.</summary>
+    /// <summary>
+    /// Gets or sets how many of the last bytes cannot be read yet, as if they came in a later packet.
+    /// </summary>
     public int Withheld { get; set; }
 
     /// <summary>Gets the number of bytes that a read can get.</summary>

@@ -70,16 +70,21 @@ internal sealed class NetworkStack
     /// <summary>Gets or sets who learns that another host has refused a datagram.</summary>
     public Action<Datagram>? Refusals { get; set; }
 
-    /// <summary>Gets or sets who sees a request for a connection before any listener, and says if it is taken.</summary>
+    /// <summary>
+    /// Gets or sets who sees a request for a connection before any listener, and says if it is taken.
+    /// </summary>
     public Func<Segment, bool>? Gateway { get; set; }
 
     /// <summary>Gets the stack of a host.</summary>
     public static NetworkStack Of(World world, NodeId id) => world.Hosts[id].Stack ??= new(world, world.Hosts[id]);
 
     /// <summary>Gets the address with which a host begins: 10.0.0.1 for n1, and 10.1.0.1 for c1.</summary>
-    public static uint FirstAddressOf(NodeId id) => (id.IsClient ? 0x0A01_0000u : 0x0A00_0000u) | (ushort)Math.Abs(id.Number);
+    public static uint FirstAddressOf(NodeId id) =>
+        (id.IsClient ? 0x0A01_0000u : 0x0A00_0000u) | (ushort)Math.Abs(id.Number);
 
-    /// <summary>Finds the host to which the network takes packets for an address, even if it has left that address.</summary>
+    /// <summary>
+    /// Finds the host to which the network takes packets for an address, even if it has left that address.
+    /// </summary>
     /// <returns>The host; null if there is no route.</returns>
     public NodeId? FindHost(uint address)
     {
@@ -109,7 +114,8 @@ internal sealed class NetworkStack
     public bool IsClear(NodeId peer) => IsAtOnce(peer) || _world.Messages.IsClear(_host, peer);
 
     /// <summary>Keeps a packet for the next <see cref="Flush"/>.</summary>
-    public void Send(NodeId to, IpPacket packet, TcpConnection? sender = null) => _outgoing.Enqueue((to, packet, sender));
+    public void Send(NodeId to, IpPacket packet, TcpConnection? sender = null) =>
+        _outgoing.Enqueue((to, packet, sender));
 
     /// <summary>Sends all packets that wait.</summary>
     public void Flush()

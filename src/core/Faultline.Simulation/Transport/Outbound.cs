@@ -1,6 +1,8 @@
 namespace Faultline.Simulation.Transport;
 
-/// <summary>The sending side of a connection: keeps bytes until they are acknowledged, and says which to send.</summary>
+/// <summary>
+/// The sending side of a connection: keeps bytes until they are acknowledged, and says which to send.
+/// </summary>
 /// <remarks>The receiver's window and the congestion window (Reno, RFC 5681) limit the bytes in flight.</remarks>
 /// <param name="segmentBytes">The maximum segment size.</param>
 internal sealed class Outbound(int segmentBytes)

@@ -73,7 +73,9 @@ internal sealed partial class TcpConnection
 
     private void WaitAgain() => _retransmitAt = Math.Min(_stack.Now + RoundTrip.Timeout, _waitingSince + Patience);
 
-    /// <summary>Later bytes have arrived. The missing ones get a round trip, in case they were overtaken (RACK).</summary>
+    /// <summary>
+    /// Later bytes have arrived. The missing ones get a round trip, in case they were overtaken (RACK).
+    /// </summary>
     private void SuspectLoss()
     {
         var trip = Math.Max(RoundTrip.Smoothed, TimeSpan.TicksPerMillisecond);

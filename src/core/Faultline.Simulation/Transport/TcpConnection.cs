@@ -60,7 +60,9 @@ internal sealed partial class TcpConnection
     /// <summary>Gets whether a write fails.</summary>
     public bool IsWriteShut { get; private set; }
 
-    /// <summary>Gets or sets the socket that hears of changes; null before it is accepted and after it is closed.</summary>
+    /// <summary>
+    /// Gets or sets the socket that hears of changes; null before it is accepted and after it is closed.
+    /// </summary>
     public TcpSocket? Owner { get; set; }
 
     /// <summary>Gets or sets when its last segment arrives. On an undisturbed link, none overtakes another.</summary>
@@ -123,7 +125,9 @@ internal sealed partial class TcpConnection
         Proceed();
     }
 
-    /// <summary>The socket is closed. The other end still gets all that was written, unless data is unread here.</summary>
+    /// <summary>
+    /// The socket is closed. The other end still gets all that was written, unless data is unread here.
+    /// </summary>
     public void Close()
     {
         (Owner, _isOrphan, IsReadShut, _orphanedAt) = (null, true, true, _stack.Now);
@@ -162,7 +166,8 @@ internal sealed partial class TcpConnection
             var delaysSmall = !Options.NoDelay && UrgentOut <= Outbound.Acknowledged;
             for (var highest = Outbound.Highest; Outbound.Take(most, delaysSmall) is { } piece;)
             {
-                if (_timedPlace < 0 && piece.Sequence >= highest) (_timedPlace, _timedSince) = (piece.Sequence, _stack.Now);
+                if (_timedPlace < 0 && piece.Sequence >= highest)
+                    (_timedPlace, _timedSince) = (piece.Sequence, _stack.Now);
                 Transmit(piece);
             }
 

@@ -65,5 +65,6 @@ internal sealed record TcpOptions
     public static int SendBufferFor(int asked) => Math.Max(4608, 2 * (asked is < 0 or > MaxBuffer ? MaxBuffer : asked));
 
     /// <summary>Gets the same for <c>SO_RCVBUF</c>. Half of it holds data.</summary>
-    public static int ReceiveBufferFor(int asked) => Math.Max(2304, 2 * (asked is < 0 or > MaxBuffer ? MaxBuffer : asked));
+    public static int ReceiveBufferFor(int asked) =>
+        Math.Max(2304, 2 * (asked is < 0 or > MaxBuffer ? MaxBuffer : asked));
 }

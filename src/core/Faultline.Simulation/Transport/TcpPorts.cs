@@ -41,9 +41,12 @@ internal sealed class TcpPorts(Prng random)
         if (atPort.Count == 0) _connected.Remove(connection.Key.Local.Port);
     }
 
-    public TcpConnection? Find(ConnectionKey key) => _connected.GetValueOrDefault(key.Local.Port)?.GetValueOrDefault(key);
+    public TcpConnection? Find(ConnectionKey key) =>
+        _connected.GetValueOrDefault(key.Local.Port)?.GetValueOrDefault(key);
 
-    /// <summary>Finds the listener with the most exact address. Those of <c>SO_REUSEPORT</c> share the openers.</summary>
+    /// <summary>
+    /// Finds the listener with the most exact address. Those of <c>SO_REUSEPORT</c> share the openers.
+    /// </summary>
     public TcpSocket? FindListener(ConnectionKey key)
     {
         var listeners = _bound.GetValueOrDefault(key.Local.Port)?.FindAll(socket =>
@@ -80,7 +83,9 @@ internal sealed class TcpPorts(Prng random)
         return local != key.Remote && IsFree(key with { Local = local });
     });
 
-    /// <summary>Gets whether a new connection can have a key. Within a host, <c>tcp_tw_reuse</c> ends TIME_WAIT.</summary>
+    /// <summary>
+    /// Gets whether a new connection can have a key. Within a host, <c>tcp_tw_reuse</c> ends TIME_WAIT.
+    /// </summary>
     public bool IsFree(ConnectionKey key) =>
         Find(key) is not { } old || (old.State == TcpState.TimeWait && key.Local.Address == key.Remote.Address);
 
@@ -89,7 +94,8 @@ internal sealed class TcpPorts(Prng random)
         for (var tries = 0; tries < EphemeralCount; tries++)
         {
             _next = (_next + 1) % EphemeralCount;
-            if (!_bound.ContainsKey(FirstEphemeral + _next) && isFree(FirstEphemeral + _next)) return FirstEphemeral + _next;
+            if (!_bound.ContainsKey(FirstEphemeral + _next) && isFree(FirstEphemeral + _next))
+                return FirstEphemeral + _next;
         }
 
         return 0;

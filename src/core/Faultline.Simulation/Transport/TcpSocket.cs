@@ -53,7 +53,8 @@ internal sealed class TcpSocket(NetworkStack stack, TcpOptions options)
 
     /// <summary>Gets <c>POLLOUT</c>.</summary>
     public bool IsWritable =>
-        State is not (TcpState.Listen or SynSent) && Connection is null or { IsWriteShut: true } or { HasMuchRoom: true };
+        State is not (TcpState.Listen or SynSent)
+            && Connection is null or { IsWriteShut: true } or { HasMuchRoom: true };
 
     /// <summary>Gets <c>POLLRDHUP</c>.</summary>
     public bool IsReadShut => Connection is { IsReadShut: true };

@@ -31,7 +31,8 @@ internal sealed class HostTable
         for (var place = 0; place < names.Length; place++)
         {
             var disk = new SimulatedDisk(
-                options.DiskLatency, Prng.Stream(options.Seed, "disk", place), Prng.Stream(options.Seed, "disk faults", place))
+                options.DiskLatency, Prng.Stream(options.Seed, "disk", place),
+                Prng.Stream(options.Seed, "disk faults", place))
             {
                 Model = options.DiskModel,
                 Clock = clock,

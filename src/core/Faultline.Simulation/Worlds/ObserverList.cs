@@ -16,7 +16,9 @@ internal sealed class ObserverList(EventQueue events, Trace trace)
     /// <summary>Gets the node that has become leader last; none before the first election.</summary>
     public NodeId Leader { get; private set; }
 
-    /// <summary>Gets or sets what turns each step into those that observers get; null to leave them as they are.</summary>
+    /// <summary>
+    /// Gets or sets what turns each step into those that observers get; null to leave them as they are.
+    /// </summary>
     public Action<TraceEntry>? Translator { get; set; }
 
     /// <summary>Whether any observer wants steps of a kind. If none does, nothing is prepared for <see cref="Tell"/>.</summary>

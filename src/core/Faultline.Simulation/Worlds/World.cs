@@ -298,12 +298,15 @@ public sealed class World
         return GiveUp;
     }
 
-    /// <summary>Tells the faults that wait for it what a program has done to its disk. Traces would drown in that.</summary>
+    /// <summary>
+    /// Tells the faults that wait for it what a program has done to its disk. Traces would drown in that.
+    /// </summary>
     /// <returns>Whether one of them has waited for this step.</returns>
     internal bool TellOfDisk(NodeId host, DiskStep step)
     {
         var watches = _diskWatches;
-        foreach (var watch in watches) watch.OnTrace(new TraceEntry(Trace.Events, Now, TraceKind.DiskAsked, host, default, 0, step));
+        foreach (var watch in watches)
+            watch.OnTrace(new TraceEntry(Trace.Events, Now, TraceKind.DiskAsked, host, default, 0, step));
         return watches != _diskWatches;
     }
 

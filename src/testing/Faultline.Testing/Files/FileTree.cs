@@ -138,7 +138,9 @@ internal sealed class FileTree(SimulatedHost host)
         return 0;
     }
 
-    /// <summary>Gives a file a further name, as <see cref="File.Replace(string, string, string)"/> does for its backup.</summary>
+    /// <summary>
+    /// Gives a file a further name, as <see cref="File.Replace(string, string, string)"/> does for its backup.
+    /// </summary>
     /// <returns>The error; 0 if there is none.</returns>
     public long Link(string path, string other)
     {

@@ -142,7 +142,8 @@ internal static unsafe class PathCalls
     }
 
     [UnmanagedCallersOnly]
-    private static long Link(byte* target, byte* link) => On(link, Text(target), writes: true, static (files, link, target) =>
+    private static long Link(byte* target, byte* link) =>
+        On(link, Text(target), writes: true, static (files, link, target) =>
         files.Tree.Link(FullPath(target), link));
 
     /// <summary>There are no symbolic links.</summary>

@@ -10,7 +10,9 @@ internal sealed class ProcessNetwork(HostProcess process, StreamOptions options)
     private const int FirstEphemeralPort = 49_152;
     private const int LastPort = 65_535;
 
-    /// <summary>Its sockets of TCP in the order of their opening, each with what says what its code waits for.</summary>
+    /// <summary>
+    /// Its sockets of TCP in the order of their opening, each with what says what its code waits for.
+    /// </summary>
     private readonly OrderedDictionary<TcpSocket, Func<string?>?> _sockets = [];
 
     private readonly SortedDictionary<int, DatagramSocket> _datagrams = [];
@@ -29,7 +31,8 @@ internal sealed class ProcessNetwork(HostProcess process, StreamOptions options)
     public IEnumerable<string> Waits =>
     [
         .. _sockets.Values.Select(static wait => wait?.Invoke()).OfType<string>(),
-        .. _datagrams.Where(static one => one.Value.IsWaiting).Select(static one => $"waits for datagrams at port {one.Key}"),
+        .. _datagrams.Where(static one => one.Value.IsWaiting)
+        .Select(static one => $"waits for datagrams at port {one.Key}"),
     ];
 
     /// <summary>A host's name.</summary>
@@ -93,7 +96,9 @@ internal sealed class ProcessNetwork(HostProcess process, StreamOptions options)
         }
     }
 
-    /// <summary>Gets the addresses behind a name or the text of an address, in the order in which to try them.</summary>
+    /// <summary>
+    /// Gets the addresses behind a name or the text of an address, in the order in which to try them.
+    /// </summary>
     /// <exception cref="SocketException">There is none, or names do not resolve now.</exception>
     public (NodeId Host, Endpoint Address)[] Resolve(string name)
     {
@@ -146,7 +151,8 @@ internal sealed class ProcessNetwork(HostProcess process, StreamOptions options)
     public void Send(NodeId peer, Endpoint address, int port, ReadOnlySpan<byte> bytes)
     {
         var from = Endpoint.OfV4(Kernel.Address, port).Address;
-        Kernel.Send(peer, new Datagram(port, address.Port, bytes.ToArray()) { FromAddress = from, ToAddress = address.Address });
+        Kernel.Send(peer,
+            new Datagram(port, address.Port, bytes.ToArray()) { FromAddress = from, ToAddress = address.Address });
         process.Touch();
     }
 
@@ -191,7 +197,9 @@ internal sealed class ProcessNetwork(HostProcess process, StreamOptions options)
         process.Touch();
     }
 
-    /// <summary>Each process begins elsewhere, so that it gets no answers to the datagrams of the one before it.</summary>
+    /// <summary>
+    /// Each process begins elsewhere, so that it gets no answers to the datagrams of the one before it.
+    /// </summary>
     private int NextPort()
     {
         var last = _lastPort ?? FirstEphemeralPort

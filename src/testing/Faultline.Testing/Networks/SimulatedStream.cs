@@ -131,7 +131,8 @@ public sealed class SimulatedStream : Stream
         var error = TcpError.EINPROGRESS;
         try
         {
-            while ((error = _process.Network.Connect(_socket, peer, address)) is TcpError.EINPROGRESS or TcpError.EALREADY)
+            while ((error = _process.Network.Connect(
+                _socket, peer, address)) is TcpError.EINPROGRESS or TcpError.EALREADY)
                 await _writable.WaitAsync(cancellation).ConfigureAwait(false);
             return error;
         }

@@ -15,7 +15,8 @@ public sealed class StreamListener : IDisposable
     internal StreamListener(HostProcess process, TcpSocket socket)
     {
         (_process, _socket) = (process, socket);
-        process.Network.Add(socket, _came.Raise, () => _came.IsWaiting ? $"waits for connections at port {Port}" : null);
+        process.Network.Add(
+            socket, _came.Raise, () => _came.IsWaiting ? $"waits for connections at port {Port}" : null);
     }
 
     /// <summary>The port.</summary>

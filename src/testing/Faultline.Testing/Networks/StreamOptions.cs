@@ -21,6 +21,8 @@ public sealed record StreamOptions
     /// <summary>Gets the minimum retransmission timeout. Default: 200 ms.</summary>
     public TimeSpan LeastTimeout { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Gets whether the bytes of one write can arrive in two parts, where the seed says. Default: true.</summary>
+    /// <summary>
+    /// Gets whether the bytes of one write can arrive in two parts, where the seed says. Default: true.
+    /// </summary>
     public bool CutsStreams { get; init; } = true;
 }

@@ -111,5 +111,6 @@ internal sealed class LastMoments(Simulation simulation, EventLog events)
     private static bool IsPacket(in TraceEntry entry) =>
         entry.Kind is TraceKind.Sent or TraceKind.Lost or TraceKind.Arrived or TraceKind.Missed;
 
-    private static string NameOf(in TraceEntry entry) => entry.What is IpPacket packet ? PacketWords.NameOf(packet) : entry.Kind.ToString();
+    private static string NameOf(in TraceEntry entry) =>
+        entry.What is IpPacket packet ? PacketWords.NameOf(packet) : entry.Kind.ToString();
 }

@@ -4,7 +4,9 @@ using Faultline.Workbench;
 
 namespace Faultline.App.Commands;
 
-/// <summary>The options <c>--calls</c> and <c>--twice</c>, which show what Linux programs do, and whether it repeats.</summary>
+/// <summary>
+/// The options <c>--calls</c> and <c>--twice</c>, which show what Linux programs do, and whether it repeats.
+/// </summary>
 internal sealed class CallOptions
 {
     public Option<string?> Calls { get; } = CommandOption.Create<string?>(
@@ -22,7 +24,9 @@ internal sealed class CallOptions
 internal readonly record struct CallRequest(string? Path, bool Twice)
 {
     /// <summary>Performs a run, and on request a second one.</summary>
-    /// <param name="run">Performs it with a writer for its calls or with none. It is told whether it is the first.</param>
+    /// <param name="run">
+    /// Performs it with a writer for its calls or with none. It is told whether it is the first.
+    /// </param>
     /// <param name="hashOf">Gets the trace hash of a run.</param>
     /// <returns>The first run, and how the second compares with it.</returns>
     public (T Run, Repetition? Repetition) Run<T>(Func<TextWriter?, bool, T> run, Func<T, string> hashOf)

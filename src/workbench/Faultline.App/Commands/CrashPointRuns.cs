@@ -12,7 +12,8 @@ namespace Faultline.App.Commands;
 /// <summary><c>faultline run --crash-points</c>: a power loss at each step of the disks.</summary>
 internal static class CrashPointRuns
 {
-    public const string Help = "With programs: cut the power at each write, rename and sync in turn, instead of other faults";
+    public const string Help =
+        "With programs: cut the power at each write, rename and sync in turn, instead of other faults";
 
     private const int MaxShown = 5;
 
@@ -24,7 +25,8 @@ internal static class CrashPointRuns
             throw new BadInputException("--crash-points makes small runs of one seed: leave out --seeds and --shrink");
         CrashPointReport report;
         using (var line = new ProgressLine())
-            report = CrashPoints.Run(request.Settings, points => line.ShowStage(Figures.Count(points, "crash point")), cancellation);
+            report = CrashPoints.Run(
+                request.Settings, points => line.ShowStage(Figures.Count(points, "crash point")), cancellation);
         var (run, folder) = ((CompletedRun?)null, (RunFolder?)null);
         if (report.NotHeld.FirstOrDefault(static state => state.Verdict != Verdict.Undecided) is { } first)
         {
@@ -41,7 +43,8 @@ internal static class CrashPointRuns
 
     private static void Show(CrashPointReport report, int most, CompletedRun? run, RunFolder? folder)
     {
-        var states = report.NotHeld.Where(state => (state.Verdict == Verdict.Undecided) == (report.Verdict == Verdict.Undecided)).ToList();
+        var states = report.NotHeld.Where(
+            state => (state.Verdict == Verdict.Undecided) == (report.Verdict == Verdict.Undecided)).ToList();
         var all = $"{Figures.Count(report.States, "state")} of the disk at {Figures.Count(report.Points, "crash point")}";
         Screen.Headline(report.Verdict, report.Verdict switch
         {

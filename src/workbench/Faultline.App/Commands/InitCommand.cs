@@ -24,12 +24,15 @@ internal static class InitCommand
     {
         var folder = new Argument<string>("folder") { Description = "Where to write them", DefaultValueFactory = static _ => "." };
         var names = string.Join(", ", Clients.Select(static client => client.Language));
-        var language = CommandOption.Create("--language", "NAME", $"Language of the client: {names} (default: python)", "python");
+        var language = CommandOption.Create(
+            "--language", "NAME", $"Language of the client: {names} (default: python)", "python");
         var command = new Command("init", Help) { folder, language };
         command.SetAction(parsed => Write(
             parsed.GetValue(folder)!,
-            Array.Find(Clients, client => client.Language.Equals(parsed.GetValue(language), StringComparison.OrdinalIgnoreCase))
-                ?? throw new BadInputException($"--language cannot be \"{parsed.GetValue(language)}\": there are {names}")));
+            Array.Find(Clients,
+                client => client.Language.Equals(parsed.GetValue(language), StringComparison.OrdinalIgnoreCase))
+                ?? throw new BadInputException(
+                    $"--language cannot be \"{parsed.GetValue(language)}\": there are {names}")));
         return command;
     }
 
@@ -44,10 +47,13 @@ internal static class InitCommand
             Directory.CreateDirectory(folder);
             foreach (var (name, path) in files.Zip(paths))
             {
-                using var content = new StreamReader(typeof(InitCommand).Assembly.GetManifestResourceStream($"init/{name}")!);
+                using var content =
+                    new StreamReader(typeof(InitCommand).Assembly.GetManifestResourceStream($"init/{name}")!);
                 using var file = new StreamWriter(new FileStream(path, FileMode.CreateNew));
                 var text = content.ReadToEnd();
-                file.Write(name == SystemFile ? text.Replace(Clients[0].Start, client.Start, StringComparison.Ordinal) : text);
+                file.Write(name == SystemFile
+                    ? text.Replace(Clients[0].Start, client.Start, StringComparison.Ordinal)
+                    : text);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -82,7 +82,8 @@ internal static class OptionValues
     /// <summary>Reads a program of an installed system. It starts in the system's folder, where a relative path has no meaning.</summary>
     public static string Program(string text) => File.Exists(text) && text.Contains(',', StringComparison.Ordinal)
         ? throw new BadInputException($"--program takes a comma for the start of another version: rename {text}")
-        : string.Join(',', text.Split(',').Select(static one => one.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(one) : one));
+        : string.Join(',', text.Split(',')
+            .Select(static one => one.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(one) : one));
 
     /// <summary>Parses an IP address.</summary>
     /// <exception cref="BadInputException">It is none.</exception>

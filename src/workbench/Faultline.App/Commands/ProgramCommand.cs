@@ -117,7 +117,8 @@ internal static class ProgramCommand
         return repetition?.Show(code) ?? code;
     }
 
-    private static string HashOf(ProgramResult result) => result.TraceHash.ToString("x16", CultureInfo.InvariantCulture);
+    private static string HashOf(ProgramResult result) =>
+        result.TraceHash.ToString("x16", CultureInfo.InvariantCulture);
 
     private static string Json(ProgramResult result) => new JsonObject
     {

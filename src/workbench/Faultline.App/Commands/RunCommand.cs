@@ -40,9 +40,12 @@ internal static class RunCommand
                 Calls = calls.Read(parsed),
             };
             if (request.Calls != default && !request.Settings.HasPrograms)
-                throw new BadInputException("--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
-            if (request.Calls != default && (request.Seeds is not null || parsed.GetValue(real) || parsed.GetValue(crashPoints)))
-                throw new BadInputException("--calls and --twice are for one run: leave out --seeds, --real and --crash-points");
+                throw new BadInputException(
+                    "--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
+            if (request.Calls != default
+                && (request.Seeds is not null || parsed.GetValue(real) || parsed.GetValue(crashPoints)))
+                throw new BadInputException(
+                    "--calls and --twice are for one run: leave out --seeds, --real and --crash-points");
             var objectives = parsed.GetValue(slo)!.Length > 0 ? ObjectiveOptions.Read(parsed, slo) : request.Scenario?.Objectives;
             if (objectives is not null) request = request with { Objectives = objectives };
             if (request is { RequiresSlo: true, Objectives.Objectives.Count: 0 })
@@ -52,9 +55,11 @@ internal static class RunCommand
             var on = farm.Read(parsed);
             if (parsed.GetValue(crashPoints))
             {
-                return on is null && !farm.IsNightly(parsed) && !parsed.GetValue(real) && parsed.GetResult("--faults") is null
+                return on is null && !farm.IsNightly(parsed) && !parsed.GetValue(real)
+                    && parsed.GetResult("--faults") is null
                     ? CrashPointRuns.RunAsync(request, cancellation)
-                    : throw new BadInputException("--crash-points has faults of its own: leave out --faults, --real, --on and --nightly");
+                    : throw new BadInputException(
+                        "--crash-points has faults of its own: leave out --faults, --real, --on and --nightly");
             }
 
             if ((on is not null || farm.IsNightly(parsed)) && (request.Seeds is null || parsed.GetValue(real)))
@@ -90,11 +95,13 @@ internal static class RunCommand
     }
 
     /// <summary>Runs programs, whose logs are written meanwhile. They stay if the run has no result.</summary>
-    private static (CompletedRun, Repetition?) SimulatePrograms(RunRequest request, RunSetup setup, CancellationToken cancellation)
+    private static (CompletedRun, Repetition?) SimulatePrograms(
+        RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
         var folder = ResultFolder.PathOf(request.Out, request.FolderName(setup.Settings.Seed));
         using var logs = new UnfinishedLogs(folder);
-        CompletedRun Run(TextWriter? calls, bool isFirst) => ProgressLine.During(line => Runner.Run(setup, new RunOptions
+        CompletedRun Run(TextWriter? calls, bool isFirst) =>
+            ProgressLine.During(line => Runner.Run(setup, new RunOptions
         {
             Progress = line.Show,
             Notice = sentence =>

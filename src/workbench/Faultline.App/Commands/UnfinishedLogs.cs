@@ -5,7 +5,9 @@ using Faultline.Programs;
 namespace Faultline.App.Commands;
 
 /// <summary>Writes what each host prints at once, so that a run that stands still or is stopped has its logs.</summary>
-/// <remarks>They are in a folder of their own, because an earlier result must stay whole until there is a new one.</remarks>
+/// <remarks>
+/// They are in a folder of their own, because an earlier result must stay whole until there is a new one.
+/// </remarks>
 internal sealed class UnfinishedLogs : IDisposable
 {
     /// <summary>At this size a log becomes the older one of its host, and a new one begins.</summary>

@@ -262,7 +262,8 @@ internal sealed class StepSession(Stepper stepper, TimeSpan? violation)
     private NodeId NodeOf(string text) => stepper.Setup.Naming.Find(text) is { } id && stepper.Setup.Hosts.Has(id)
         ? id
         : throw new BadInputException($"there is no {text} in this run: there are "
-            + string.Join(' ', stepper.Setup.Hosts.Nodes.Concat(stepper.Setup.Hosts.Clients).Select(stepper.Setup.Naming.NameOf)));
+            + string.Join(' ',
+                stepper.Setup.Hosts.Nodes.Concat(stepper.Setup.Hosts.Clients).Select(stepper.Setup.Naming.NameOf)));
 
     private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);
 

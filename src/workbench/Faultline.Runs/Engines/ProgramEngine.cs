@@ -64,7 +64,9 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override bool HasClientHosts(Cluster cluster) => true;
 
     /// <summary>Leaves out the kinds that cannot strike, and refuses them if the user has named them.</summary>
-    /// <remarks>Few programs promise to survive damage to their data, so no group includes those kinds, nor <c>absent</c>.</remarks>
+    /// <remarks>
+    /// Few programs promise to survive damage to their data, so no group includes those kinds, nor <c>absent</c>.
+    /// </remarks>
     public override IReadOnlyList<FaultKind> KindsOf(RunSettings settings, Cluster cluster)
     {
         var kinds = settings.Profile?.Rated() ?? FaultKinds.OfProfile(settings.Faults);
@@ -76,18 +78,22 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             : [
                 .. kinds.Where(CanStrike)
                     .Where(kind => named.Contains(kind.Name) || !(kind.DamagesDisks || kind.Name == AbsentFault.Name))
-                    .Where(kind => kind.Name != DeployFault.Name || Upgrades(settings) == 0).Select(ProgramFaults.WithAllForms)
+                    .Where(kind => kind.Name != DeployFault.Name || Upgrades(settings) == 0)
+                    .Select(ProgramFaults.WithAllForms)
                     .Select(kind => system.KnowsLeader ? ProgramFaults.AtTheLeader(kind) : kind),
             ];
     }
 
-    /// <summary>Each upgrade is a rolling restart of all nodes. Together they take the middle of the time for faults.</summary>
+    /// <summary>
+    /// Each upgrade is a rolling restart of all nodes. Together they take the middle of the time for faults.
+    /// </summary>
     public override FaultPlan Complete(FaultPlan drawn, RunSettings settings, Cluster hosts)
     {
         var (count, start) = (Upgrades(settings), settings.Profile?.Calm ?? system.Times.Calm);
         var (time, random) = (system.Times.EndIn(settings) - start, Prng.Stream(settings.Seed, "upgrades"));
         if (count == 0) return drawn;
-        if (time <= TimeSpan.Zero) throw new BadInputException("the run is too short for an upgrade: give a longer --for");
+        if (time <= TimeSpan.Zero)
+            throw new BadInputException("the run is too short for an upgrade: give a longer --for");
         var upgrades = Enumerable.Range(0, count).Select(turn =>
         {
             NodeId[] nodes = [.. hosts.Nodes];
@@ -123,7 +129,9 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     private static int Upgrades(ProgramOptions node) => node.Upgrade is { } next ? 1 + Upgrades(next) : 0;
 
-    /// <summary>Says why a fault that a user has listed can never strike, or an upgrade never happen; null if they can.</summary>
+    /// <summary>
+    /// Says why a fault that a user has listed can never strike, or an upgrade never happen; null if they can.
+    /// </summary>
     private string? Idle(FaultPlan plan, RunSettings settings)
     {
         if (system.Allowed.Has(Allowances.IdleFaults)) return null;
@@ -134,7 +142,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
                 : !system.KnowsLeader && (fault.When?.Event == Moment.Election || fault.Aim == FaultAim.Leader)
                     ? "nobody knows the leader: give the nodes an entry such as `leader: output TEXT`"
                 : null;
-            if (reason is not null) return $"{file}, line {line}, column {column}: this {fault.Kind} cannot strike, as {reason}";
+            if (reason is not null)
+                return $"{file}, line {line}, column {column}: this {fault.Kind} cannot strike, as {reason}";
         }
 
         return Upgrades(settings) > 0 && !plan.Faults.Any(static fault => fault is DeployFault)

@@ -74,7 +74,9 @@ public sealed record RunSummary
     /// <summary>The effects of the faults, by kind.</summary>
     public required IReadOnlyList<FaultSummary> Faults { get; init; }
 
-    /// <summary>What the disks did in a run that has failed, a sentence each; absent if there is nothing to say.</summary>
+    /// <summary>
+    /// What the disks did in a run that has failed, a sentence each; absent if there is nothing to say.
+    /// </summary>
     public IReadOnlyList<string>? Disks { get; init; }
 
     /// <summary>The first disk model with which the run breaks; absent if no power loss has a part in that.</summary>

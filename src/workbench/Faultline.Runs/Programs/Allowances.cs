@@ -3,7 +3,9 @@ using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Programs;
 
-/// <summary>The troubles that the entry <c>allow</c> of a file accepts. Otherwise each keeps a run from holding.</summary>
+/// <summary>
+/// The troubles that the entry <c>allow</c> of a file accepts. Otherwise each keeps a run from holding.
+/// </summary>
 /// <param name="names">Their names.</param>
 internal sealed class Allowances(IReadOnlyList<string> names)
 {

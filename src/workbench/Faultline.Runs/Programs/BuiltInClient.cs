@@ -28,7 +28,9 @@ internal static partial class BuiltInClient
     /// <summary>Gets the object that the built-in clients of a file use; null if it has none.</summary>
     public static ObjectKind? KindIn(YamlMap file)
     {
-        IEnumerable<YamlNode?> clients = file.Find("clients") is YamlSequenceNode list ? [.. list] : [file.Find("clients")];
+        IEnumerable<YamlNode?> clients = file.Find("clients") is YamlSequenceNode list
+            ? [.. list]
+            : [file.Find("clients")];
         return KindOf(file, [.. clients.OfType<YamlMappingNode>().Select(file.Within)]);
     }
 
@@ -38,7 +40,8 @@ internal static partial class BuiltInClient
         var map = host.Map;
         if (Array.Find(Entries, entry => map.Find(entry) is not null) is not { } first) return null;
         if (map.Find("command") is not null)
-            throw map.ErrorAt(first, $"`{first}` is for the built-in client, and this one has a command: remove one of them");
+            throw map.ErrorAt(
+                first, $"`{first}` is for the built-in client, and this one has a command: remove one of them");
         if (KindOf(map, [map]) is not { } kind || map.Find("read") is null)
             throw map.ErrorAt(first, "the built-in client needs `read`, and one of `write`, `add` and `increment`");
         var description = new JsonObject
@@ -87,7 +90,8 @@ internal static partial class BuiltInClient
         else
         {
             var command = host.Command(node);
-            request["command"] = new JsonArray([.. command.Arguments.Prepend(command.Name).Select(static word => (JsonNode)word)]);
+            request["command"] =
+                new JsonArray([.. command.Arguments.Prepend(command.Name).Select(static word => (JsonNode)word)]);
         }
 
         return entry is "write" or "add" && !request.ToJsonString().Contains(Value.Item2, StringComparison.Ordinal)

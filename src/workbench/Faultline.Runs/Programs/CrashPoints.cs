@@ -9,7 +9,9 @@ namespace Faultline.Workbench.Programs;
 /// <summary>What the power losses at all crash points of a run have shown.</summary>
 /// <param name="Points">The number of crash points.</param>
 /// <param name="States">The number of different states of the disk that were tried.</param>
-/// <param name="NotHeld">The states after which a guarantee failed or could not be checked, in the order of time.</param>
+/// <param name="NotHeld">
+/// The states after which a guarantee failed or could not be checked, in the order of time.
+/// </param>
 public sealed record CrashPointReport(int Points, int States, IReadOnlyList<CrashState> NotHeld)
 {
     /// <summary>Gets the worst verdict; undecided if there is no crash point.</summary>
@@ -25,8 +27,12 @@ public sealed record CrashPointReport(int Points, int States, IReadOnlyList<Cras
 /// <param name="Reason">What failed.</param>
 public sealed record CrashState(PowerLossFault Fault, IReadOnlyList<string> Disk, Verdict Verdict, string Reason);
 
-/// <summary>Cuts the power at each step of the nodes' disks, in one run after another (ALICE, Pillai et al., 2014).</summary>
-/// <remarks>Each step is tried with each of the <see cref="Survivors"/> that has a name, not with all subsets of the changes.</remarks>
+/// <summary>
+/// Cuts the power at each step of the nodes' disks, in one run after another (ALICE, Pillai et al., 2014).
+/// </summary>
+/// <remarks>
+/// Each step is tried with each of the <see cref="Survivors"/> that has a name, not with all subsets of the changes.
+/// </remarks>
 public static class CrashPoints
 {
     /// <summary>The maximum number of steps of a node.</summary>
@@ -42,7 +48,9 @@ public static class CrashPoints
     /// <param name="progress">Takes the number of points so far.</param>
     /// <param name="cancellation">Stops it; it then throws <see cref="OperationCanceledException"/>.</param>
     /// <returns>The report.</returns>
-    /// <exception cref="BadInputException">The nodes are no programs, fail without faults, or take too many steps.</exception>
+    /// <exception cref="BadInputException">
+    /// The nodes are no programs, fail without faults, or take too many steps.
+    /// </exception>
     public static CrashPointReport Run(RunSettings settings, Action<int> progress, CancellationToken cancellation)
     {
         if (!settings.HasPrograms)
@@ -54,7 +62,8 @@ public static class CrashPoints
         var setup = RunSetup.Create(settings, FaultPlan.Empty);
         var (points, states, notHeld) = (0, 0, new List<CrashState>());
         RunReport Try(PowerLossFault fault) =>
-            Runner.Run(RunSetup.Create(settings, new FaultPlan([fault])), new RunOptions { Cancellation = cancellation }).Report;
+            Runner.Run(RunSetup.Create(settings, new FaultPlan([fault])),
+                new RunOptions { Cancellation = cancellation }).Report;
 
         // Returns when the power failed; null if the step never came.
         TimeSpan? TryPoint(PowerLossFault fault)
@@ -83,7 +92,9 @@ public static class CrashPoints
         {
             PowerLossFault At(int step) => new()
             {
-                Start = setup.Engine.Times is { } times && times.Calm != FaultFreeTimes.Usual ? times.Calm : TimeSpan.Zero,
+                Start = setup.Engine.Times is { } times && times.Calm != FaultFreeTimes.Usual
+                    ? times.Calm
+                    : TimeSpan.Zero,
                 End = settings.Duration,
                 Nodes = [node],
                 When = new Moment { Event = Moment.Disk, Node = node, Count = step },
@@ -107,7 +118,8 @@ public static class CrashPoints
     {
         if (report.Faults[0].Details.Count > 0)
         {
-            throw new BadInputException($"{node} changes or syncs its files more than {Figures.Count(MaxSteps)} times, which is too many "
+            throw new BadInputException(
+                $"{node} changes or syncs its files more than {Figures.Count(MaxSteps)} times, which is too many "
                 + "for --crash-points: give the clients fewer operations, or skip the start with the entry `calm`");
         }
 
@@ -119,10 +131,12 @@ public static class CrashPoints
     {
         var struck = report.Faults[0];
         IReadOnlyList<string> disk = fault.When is not null ? struck.Details
-            : [$"{fault.Nodes[0]}: the power failed {PowerFailure.At(fault.Start.Ticks)}, when the disk was idle", .. struck.Details];
+            : [$"{fault.Nodes[0]}: the power failed {PowerFailure.At(fault.Start.Ticks)}, when the disk was idle",
+                .. struck.Details];
         if (report.Verdict != Verdict.Held) return new CrashState(fault, disk, report.Verdict, ReasonOf(report));
         return report.VirtualTime > struck.End ? null
-            : new CrashState(fault, disk, Verdict.Undecided, "the run ended before the restart: let a client read at the end");
+            : new CrashState(
+                fault, disk, Verdict.Undecided, "the run ended before the restart: let a client read at the end");
     }
 
     private static string ReasonOf(RunReport report) =>

@@ -24,10 +24,12 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
     /// <param name="builtIn">The object of its built-in clients, which take a script; null if it has none.</param>
     public static IReadOnlyList<DeclaredOption> ReadAll(YamlMap file, BuiltInClient.ObjectKind? builtIn)
     {
-        DeclaredOption[] own = [.. file.Map("options")?.Node.Children.Select(entry => Read(file, entry.Key, entry.Value)) ?? []];
+        DeclaredOption[] own =
+            [.. file.Map("options")?.Node.Children.Select(entry => Read(file, entry.Key, entry.Value)) ?? []];
         if (builtIn is null) return own;
         if (Array.Exists(own, static option => option.Option.Name is ScriptType or "value"))
-            throw file.ErrorAt("options", "the built-in client has the names script and value: give this option another");
+            throw file.ErrorAt(
+                "options", "the built-in client has the names script and value: give this option another");
         var summary = $"The operations of the clients, such as \"5s c1 {builtIn.Change}, 7s c1 read\"";
         var script = new SystemOption(ScriptType, ClientScript.Random, summary, []) { IsText = true };
         return [.. own, new DeclaredOption(script, ScriptType, [builtIn.Change, "read"])];

@@ -27,7 +27,9 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         log.Append(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.000000} {line}\n");
     }
 
-    /// <summary>Gets the line that most likely says why a program of a host has ended; empty if there is none.</summary>
+    /// <summary>
+    /// Gets the line that most likely says why a program of a host has ended; empty if there is none.
+    /// </summary>
     /// <param name="host">The host.</param>
     /// <param name="since">The time before which lines do not count.</param>
     public string Reason(NodeId host, TimeSpan since = default)
@@ -58,7 +60,8 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         return
         [
             .. lines.Where(line => line.Time >= Math.Max(since.TotalSeconds, lines[^1].Time - 1))
-                .Select(static line => line.Words.Length > ShownLetters ? line.Words[..ShownLetters] + "..." : line.Words),
+                .Select(static line =>
+                    line.Words.Length > ShownLetters ? line.Words[..ShownLetters] + "..." : line.Words),
         ];
     }
 
@@ -69,7 +72,8 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     private static partial Regex TerminalCode { get; }
 
     /// <summary>The line with which a runtime begins a long trace of the stack.</summary>
-    [GeneratedRegex(@"^(panic: |fatal error: |Exception in thread |Unhandled exception\.)| panicked at |ERROR: \w+Sanitizer")]
+    [GeneratedRegex(
+        @"^(panic: |fatal error: |Exception in thread |Unhandled exception\.)| panicked at |ERROR: \w+Sanitizer")]
     private static partial Regex Panic { get; }
 
     [GeneratedRegex("(?i)error|fatal|fail|exception|cannot|could not|unable|refused|denied|invalid|not found|no such")]

@@ -114,7 +114,8 @@ internal sealed class HostReader(YamlMap map, Placeholders values, IReadOnlyDict
         };
     }
 
-    private ProgramOptions WithReady(ProgramOptions program) => map.Find("ready") is null ? program : Sign("ready") switch
+    private ProgramOptions WithReady(ProgramOptions program) =>
+        map.Find("ready") is null ? program : Sign("ready") switch
     {
         ("port", var number) when Parsers.Whole(1, MaxPort)(Fill("ready", number), out var port) =>
             program with { ReadyPort = port },

@@ -20,7 +20,9 @@ internal sealed class Liveness(TimeSpan recovery, Allowances allowed)
     /// <summary>When the last operation that has succeeded began.</summary>
     private TimeSpan? _served;
 
-    /// <summary>From the beginning of the first to the end of the last operation that has not succeeded since.</summary>
+    /// <summary>
+    /// From the beginning of the first to the end of the last operation that has not succeeded since.
+    /// </summary>
     private (TimeSpan From, TimeSpan To)? _failing;
 
     private int _failures;
@@ -42,7 +44,9 @@ internal sealed class Liveness(TimeSpan recovery, Allowances allowed)
     /// <param name="now">The time.</param>
     /// <param name="plan">The faults, with the times at which they struck.</param>
     /// <param name="running">The clients that have not ended.</param>
-    /// <param name="checking">Since when clients must end because they check for themselves; null if they need not.</param>
+    /// <param name="checking">
+    /// Since when clients must end because they check for themselves; null if they need not.
+    /// </param>
     /// <param name="nameOf">Gets the name of a host.</param>
     /// <returns>Whether more time is needed to tell, and the finding; null for none.</returns>
     public (bool IsOpen, string? Finding) Judge(

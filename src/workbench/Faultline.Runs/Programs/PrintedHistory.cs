@@ -121,7 +121,8 @@ internal sealed partial class PrintedHistory(int clients, Liveness liveness)
             var reason = MayBeCut(line)
                 ? $"it is longer than {Figures.Bytes(InputLimits.PrintedLineBytes)}"
                 : error.Message.Split(" LineNumber:")[0].TrimEnd('.');
-            throw new BadInputException($"{client} prints an operation that cannot be read ({reason}): {Shown(line)}", error);
+            throw new BadInputException(
+                $"{client} prints an operation that cannot be read ({reason}): {Shown(line)}", error);
         }
     }
 

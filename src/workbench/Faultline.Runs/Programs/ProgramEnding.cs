@@ -34,7 +34,9 @@ internal sealed class ProgramEnding(
             if (!HasFormed && !HadFaults) RefuseSetUp(host, what);
 
             // Few systems promise to form a cluster under faults.
-            return HasFormed || !host.IsClient ? new RunEnd(finding + hint, time, IsStopped: false) : Undecided(finding);
+            return HasFormed || !host.IsClient
+                ? new RunEnd(finding + hint, time, IsStopped: false)
+                : Undecided(finding);
         }
 
         if (!HasFormed) return NotFormed();
@@ -119,6 +121,7 @@ internal sealed class ProgramEnding(
         var lines = string.Concat(logs.Explanation(host).Select(static line => $"\n  {line}"));
         throw new BadInputException(
             $"{system.Name} does not start{(suspects.Count > 0 ? $" with this {string.Join(" and ", suspects)}" : "")}, "
-            + $"without any fault: {what}" + (lines.Length > 0 ? $". The log of {system.NameOf(host)} has:{lines}" : ""));
+            + $"without any fault: {what}"
+            + (lines.Length > 0 ? $". The log of {system.NameOf(host)} has:{lines}" : ""));
     }
 }

@@ -43,7 +43,8 @@ internal static class ProgramRun
             IsUnsettled = state =>
             {
                 var checking = setup.Promises.Count == 0 && !system.StopsClients ? state.Limit : (TimeSpan?)null;
-                (var isOpen, stall) = printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
+                (var isOpen, stall) =
+                    printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
                 return isOpen;
             },
             Nodes = system.Nodes,
@@ -114,8 +115,12 @@ internal static class ProgramRun
         }
     }
 
-    /// <summary>Gets the time by which the plan expects the set-up to have ended; null if it does not wait for that.</summary>
-    /// <remarks>A run is recorded with its faults postponed. Such a list is not postponed again, so its replay is the same.</remarks>
+    /// <summary>
+    /// Gets the time by which the plan expects the set-up to have ended; null if it does not wait for that.
+    /// </summary>
+    /// <remarks>
+    /// A run is recorded with its faults postponed. Such a list is not postponed again, so its replay is the same.
+    /// </remarks>
     private static TimeSpan? ReadyBy(ProgramSystem system, RunSetup setup) => (system.Start, setup.HasDrawnPlan) switch
     {
         (FaultStart.DrawnAfterSetUp, true) when setup.Settings.Profile?.Calm is null => system.Times.Calm,

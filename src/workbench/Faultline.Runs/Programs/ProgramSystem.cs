@@ -93,7 +93,8 @@ internal sealed class ProgramSystem : SystemDefinition
     public HostNaming Naming => field ??= new HostNaming(
         Nodes.Select(static (node, place) => (Id: NodeId.Node(place + 1), node.HostName))
             .Concat(Clients.Select(static (client, place) => (Id: NodeId.Client(place + 1), client.HostName)))
-            .Where(static host => host.HostName is not null).ToDictionary(static host => host.Id, static host => host.HostName!),
+            .Where(static host => host.HostName is not null)
+            .ToDictionary(static host => host.Id, static host => host.HostName!),
         Nodes.Count);
 
     /// <summary>Whether it says how to tell the leader.</summary>

@@ -66,7 +66,8 @@ internal static partial class ProgramSystemReader
             throw file.ErrorAt("nodes", $"two hosts have the name {twice.Key}: give each its own");
         Placeholders OfClient(Host client) =>
             client.With(values.With(("node", nodes[(-client.Id.Number - 1) % nodes.Count].Called)));
-        var once = new HostReader(file, OfClient(clients[0]), clients[0].Reader(OfClient(clients[0]), variables).Variables);
+        var once = new HostReader(
+            file, OfClient(clients[0]), clients[0].Reader(OfClient(clients[0]), variables).Variables);
         var (setup, last) = (once.Command("setup"), once.Command("finally"));
         return new ProgramSystem(file, name ?? file.Path)
         {
@@ -78,7 +79,8 @@ internal static partial class ProgramSystemReader
             Finally = last,
             StopsClients = last is not null || builtIn is not null,
             Start = StartOf(file, isSetUp: (setup ?? last) is not null || builtIn is not null),
-            Recovery = file.Value("recovery", times.Quiet > UsualRecovery ? times.Quiet : UsualRecovery, TryTime, Duration.Form),
+            Recovery = file.Value(
+                "recovery", times.Quiet > UsualRecovery ? times.Quiet : UsualRecovery, TryTime, Duration.Form),
             Allowed = Allowances.Read(file),
             Model = file.Text("model") is { } model ? Model(file, model) : builtIn?.Model,
             Initial = file.Text("initial") ?? builtIn?.Initial,
@@ -87,11 +89,13 @@ internal static partial class ProgramSystemReader
 
     /// <summary>Reads a node, with each version that a <c>deploy</c> gives it.</summary>
     private static ProgramOptions ReadNode(
-        Host node, List<Host> nodes, string[] versions, Placeholders values, IReadOnlyDictionary<string, string> variables)
+        Host node, List<Host> nodes, string[] versions, Placeholders values, IReadOnlyDictionary<string,
+        string> variables)
     {
         var first = node.Reader(node.With(values), variables);
         if (first.HasUpgrade && versions.Length > 1)
-            throw node.Map.ErrorAt("upgrade", $"this node has an upgrade of its own: give one --{ProgramSystem.ProgramOption}");
+            throw node.Map.ErrorAt(
+                "upgrade", $"this node has an upgrade of its own: give one --{ProgramSystem.ProgramOption}");
         var upgrade = first.HasUpgrade ? first.Read(node.Name, isUpgraded: true) : null;
         foreach (var version in versions[1..].Reverse())
         {
@@ -100,10 +104,12 @@ internal static partial class ProgramSystemReader
         }
 
         var after = node.Map.Words("after").SelectMany(name =>
-            nodes.FindAll(other => other.Called == name || other.Map.Text("name") == name || $"{other.Id}" == name) switch
+            nodes.FindAll(other =>
+                other.Called == name || other.Map.Text("name") == name || $"{other.Id}" == name) switch
             {
                 [_, ..] found when found.TrueForAll(other => other.Id < node.Id) => found,
-                _ => throw node.Map.ErrorAt("after", $"after cannot have \"{name}\": name nodes that stand above this one"),
+                _ => throw node.Map.ErrorAt(
+                    "after", $"after cannot have \"{name}\": name nodes that stand above this one"),
             });
         return first.Read(node.Name) with { Upgrade = upgrade, After = [.. after.Select(static other => other.Id)] };
     }
@@ -142,11 +148,13 @@ internal static partial class ProgramSystemReader
         string[] names =
         [
             .. file.Words("check").SelectMany(word => options.Aggregate(
-                word, static (text, option) => text.Replace($"{{{option.Key}}}", option.Value, StringComparison.Ordinal))
+                word, static (text, option) =>
+                    text.Replace($"{{{option.Key}}}", option.Value, StringComparison.Ordinal))
                 .Split(',', StringSplitOptions.TrimEntries)),
         ];
         if (names is [NoCheck]) return [];
-        if (names is []) throw file.ErrorAt("check", $"check is empty: write {NoCheck}, or a guarantee such as linearizable");
+        if (names is [])
+            throw file.ErrorAt("check", $"check is empty: write {NoCheck}, or a guarantee such as linearizable");
         var known = GuaranteeRegistry.OfHistories.Select(static one => one.Name).ToList();
         return names.FirstOrDefault(name => !known.Contains(name)) is { } unknown
             ? throw file.ErrorAt("check", $"check cannot be \"{unknown}\": write {NoCheck}, or one of {string.Join(", ", known)}")

@@ -49,6 +49,8 @@ internal sealed record RunEnd(string? Finding, TimeSpan? FoundAt, bool IsStopped
     /// <summary>Why no client has started, if that is nobody's mistake. Such a run decides nothing.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Why the run has tested too little to hold, although its clients have started; null if it has not.</summary>
+    /// <summary>
+    /// Why the run has tested too little to hold, although its clients have started; null if it has not.
+    /// </summary>
     public string? Doubt { get; init; }
 }

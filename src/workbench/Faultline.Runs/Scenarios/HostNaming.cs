@@ -28,14 +28,18 @@ public sealed partial class HostNaming(IReadOnlyDictionary<NodeId, string> names
     /// <param name="text">The text, with names such as <c>n1</c>.</param>
     /// <returns>The changed text.</returns>
     public string Rename(string text) =>
-        names.Count == 0 ? text : Usual().Replace(text, found => Find(found.Value) is { } id ? NameOf(id) : found.Value);
+        names.Count == 0
+            ? text
+            : Usual().Replace(text, found => Find(found.Value) is { } id ? NameOf(id) : found.Value);
 
     /// <summary>Replaces the names and roles in the entry of a fault by numbers, and by the entry <c>aim</c>.</summary>
     internal void Resolve(YamlMap fault)
     {
         if (nodes == 0) return;
         var role = (fault.Find("nodes") ?? fault.Find("side")) is YamlSequenceNode { Children: [var first, ..] }
-            && first is YamlScalarNode { Value: "leader" or "printer" } word && Find(word.Value) is null ? word.Value : null;
+            && first is YamlScalarNode { Value: "leader" or "printer" } word && Find(word.Value) is null
+                ? word.Value
+                : null;
         Replace(fault, role);
         if (fault.Find("when") is YamlMappingNode moment) Replace(fault.Within(moment), role: null);
         if (role is not null) fault.Node.Children[new YamlScalarNode("aim")] = role == "leader" ? role : "event";
@@ -52,7 +56,8 @@ public sealed partial class HostNaming(IReadOnlyDictionary<NodeId, string> names
         IEnumerable<YamlNode> Numbered(YamlNode node) => node switch
         {
             YamlSequenceNode list => [new YamlSequenceNode(list.Children.SelectMany(Numbered))],
-            YamlMappingNode pair => [new YamlMappingNode(pair.Select(one => KeyValuePair.Create(one.Key, Numbered(one.Value).First())))],
+            YamlMappingNode pair =>
+                [new YamlMappingNode(pair.Select(one => KeyValuePair.Create(one.Key, Numbered(one.Value).First())))],
             _ when bool.TryParse($"{node}", out _) => [node],
             _ when Find($"{node}") is { } host => role is null || host.IsClient
                 ? [new YamlScalarNode($"{host}")]

@@ -16,7 +16,8 @@ internal static class YamlEntries
     {
         (Fault Fault, FaultPlace Place)[] entries =
         [
-            .. list.Children.Select((entry, index) => (ReadFault(scenario, entry, hosts), scenario.PlaceOf(entry, index + 1)))
+            .. list.Children.Select(
+                (entry, index) => (ReadFault(scenario, entry, hosts), scenario.PlaceOf(entry, index + 1)))
                 .OrderBy(static entry => entry.Item1.Start),
         ];
         return new FaultPlan([.. entries.Select(static entry => entry.Fault)])

@@ -109,7 +109,8 @@ public sealed partial class YamlMap
 
     /// <summary>The items of an entry that is a list, or a text with commas; none if it is missing.</summary>
     internal IReadOnlyList<string> Words(string name) => Find(name) is YamlSequenceNode list
-        ? [.. list.Children.Select(item => (item as YamlScalarNode)?.Value ?? throw Error(item, $"{name} is a list of names"))]
+        ? [.. list.Children.Select(
+            item => (item as YamlScalarNode)?.Value ?? throw Error(item, $"{name} is a list of names"))]
         : Text(name)?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Parses an entry; returns the fallback if it is missing.</summary>
@@ -171,7 +172,8 @@ public sealed partial class YamlMap
                 return Bad(path, new Mark(0, number + 1, column + 1),
                     "this is a tab, and YAML is indented with spaces");
             if (LeadingPlaceholder().Match(line) is { Success: true } value)
-                return Bad(path, new Mark(0, number + 1, value.Index + 1), "this text begins with a brace: put it in quotes");
+                return Bad(path, new Mark(0, number + 1, value.Index + 1),
+                    "this text begins with a brace: put it in quotes");
         }
 
         return Bad(path, mark,

@@ -32,15 +32,19 @@ public static class DiskCause
         _ => "This needs --disk-model posix: the same faults do not break it on ext4 or XFS.",
     };
 
-    /// <summary>Repeats a broken run with the models that promise more, and gets the first with which it breaks.</summary>
+    /// <summary>
+    /// Repeats a broken run with the models that promise more, and gets the first with which it breaks.
+    /// </summary>
     /// <returns>The model; null if no power loss took anything from a failed run.</returns>
     internal static DiskModel? NeededModel(CompletedRun run, RunOptions options)
     {
         var report = run.Report;
         var faults = report.Cause is { Role: not FaultRole.PartOfCause } cause ? cause.Faults : report.Faults;
-        if (report.Verdict != Verdict.Broken || !faults.Any(static fault => fault is { Kind: PowerLossFault.Name, Details.Count: > 0 }))
+        if (report.Verdict != Verdict.Broken
+            || !faults.Any(static fault => fault is { Kind: PowerLossFault.Name, Details.Count: > 0 }))
             return null;
-        return Enum.GetValues<DiskModel>().First(model => model == report.Settings.DiskModel || run.Setup.Engine.Shrinking.TryRun(
+        return Enum.GetValues<DiskModel>()
+            .First(model => model == report.Settings.DiskModel || run.Setup.Engine.Shrinking.TryRun(
             RunSetup.Create(run.Setup.System, report.Settings with { DiskModel = model }, run.Plan, run.Setup.Script),
             new RunOptions { Cancellation = options.Cancellation })?.Report.Verdict == Verdict.Broken);
     }

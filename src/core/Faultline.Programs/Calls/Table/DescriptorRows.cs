@@ -4,10 +4,13 @@ using static Faultline.Programs.Linux.SystemCall;
 
 namespace Faultline.Programs.Calls.Table;
 
-/// <summary>The rows of the <see cref="SystemCallTable"/> for descriptors: reading, writing, waiting, locks and queues.</summary>
+/// <summary>
+/// The rows of the <see cref="SystemCallTable"/> for descriptors: reading, writing, waiting, locks and queues.
+/// </summary>
 internal static class DescriptorRows
 {
-    private const string Opens = "Counters in `/proc` and `/sys` are fixed. Such a file keeps the content that it had when it was opened.";
+    private const string Opens =
+        "Counters in `/proc` and `/sys` are fixed. Such a file keeps the content that it had when it was opened.";
     private const string Polls = "Rare files of the kernel, such as `userfaultfd`, are always ready.";
     private const string Lists = "No command lists all objects. They outlast a power loss.";
     private const string Random = "On `/dev/urandom` it gives real random bytes.";

@@ -6,7 +6,8 @@ namespace Faultline.Programs.Calls.Table;
 /// <summary>The rows of the <see cref="SystemCallTable"/> for files on disks.</summary>
 internal static class DiskRows
 {
-    private const string States = "`ctime` is the same as `mtime`, which writes through a map set to the start of the run.";
+    private const string States =
+        "`ctime` is the same as `mtime`, which writes through a map set to the start of the run.";
     private const string Disks = "Each disk has 4 GiB, all free.";
 
     public static readonly SystemCallRow[] All =
@@ -99,7 +100,8 @@ internal static class DiskRows
         new(statx, 332, 291, Partial, StateCalls.Statx, Emulated.Paths,
             "As `stat`. The time of creation is `mtime` too, and mounts have no numbers."),
         new(io_pgetevents, 333, 292, Partial, AsyncCalls.GetEvents, Note: "Ignores its mask of signals."),
-        new(io_uring_setup, 425, 425, Missing, DiskCalls.RefuseRing, Note: "Fails with `EPERM`, as where it is turned off."),
+        new(io_uring_setup, 425, 425, Missing, DiskCalls.RefuseRing,
+            Note: "Fails with `EPERM`, as where it is turned off."),
         new(io_uring_enter, 426, 426, Kernel),
         new(io_uring_register, 427, 427, Kernel),
         new(faccessat2, 439, 439, Kernel, Emulated: Emulated.Paths),

@@ -3,7 +3,9 @@ using static Faultline.Programs.Linux.SystemCall;
 
 namespace Faultline.Programs.Calls.Table;
 
-/// <summary>The rows of the <see cref="SystemCallTable"/> for processes: memory, signals, time, identity and the machine.</summary>
+/// <summary>
+/// The rows of the <see cref="SystemCallTable"/> for processes: memory, signals, time, identity and the machine.
+/// </summary>
 internal static class ProcessRows
 {
     private const string Forbidden = "Fails with `EPERM`.";

@@ -31,7 +31,9 @@ internal sealed class CopiedFiles : SandboxFiles
     public CopiedFiles(ProcessNumbers processes, FileView view)
     {
         (_kernel, _hidden) = (new KernelFiles(processes), view.Hidden);
-        foreach (var folder in view.Temporary is null ? [MemoryFiles] : (string[])[MemoryFiles, FileView.TemporaryFolder])
+        foreach (var folder in view.Temporary is null
+            ? [MemoryFiles]
+            : (string[])[MemoryFiles, FileView.TemporaryFolder])
         {
             Directory.CreateDirectory(_root + folder);
             Adopt(folder);

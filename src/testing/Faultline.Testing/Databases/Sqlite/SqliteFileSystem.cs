@@ -17,7 +17,9 @@ internal static unsafe class SqliteFileSystem
     private const int IsNew = 0x10;
     private const int Exists = 0;
 
-    /// <summary>The kinds of files for which the library syncs the folder: rollback journals, super-journals and WAL files.</summary>
+    /// <summary>
+    /// The kinds of files for which the library syncs the folder: rollback journals, super-journals and WAL files.
+    /// </summary>
     private const int Journals = 0x800 | 0x4000 | 0x80000;
 
     /// <summary>Milliseconds from the beginning of Julian days to that of Unix.</summary>

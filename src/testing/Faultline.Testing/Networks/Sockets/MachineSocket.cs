@@ -99,7 +99,8 @@ internal abstract class MachineSocket(HostProcess process, bool isV6)
     public virtual NativeError TakeError() => NativeError.Success;
 
     /// <summary>A host's address as this one sees it.</summary>
-    protected IPAddress AddressOf(NodeId host) => host == process.Host.Id ? IPAddress.Loopback : process.Simulation.HostOf(host).Address;
+    protected IPAddress AddressOf(NodeId host) =>
+        host == process.Host.Id ? IPAddress.Loopback : process.Simulation.HostOf(host).Address;
 
     /// <summary>Reports that an operation may have become possible.</summary>
     protected void Change() => SocketTable.Change(this);

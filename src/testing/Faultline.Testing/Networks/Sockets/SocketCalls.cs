@@ -109,7 +109,8 @@ internal static unsafe class SocketCalls
         });
 
     [UnmanagedCallersOnly]
-    private static long Listen(nint number, int backlog) => On(number, backlog, static (_, socket, backlog) => socket.Listen(backlog));
+    private static long Listen(nint number, int backlog) =>
+        On(number, backlog, static (_, socket, backlog) => socket.Listen(backlog));
 
     [UnmanagedCallersOnly]
     private static long Accept(nint number, byte* address, int* length, nint* accepted) => On(

@@ -92,7 +92,8 @@ internal class StreamSocket : MachineSocket
 
     public override NativeError SetOption(TcpOption option, int value)
     {
-        if (value <= 0 && option is TcpOption.KeepIdle or TcpOption.KeepInterval or TcpOption.KeepCount) return NativeError.Invalid;
+        if (value <= 0 && option is TcpOption.KeepIdle or TcpOption.KeepInterval or TcpOption.KeepCount)
+            return NativeError.Invalid;
         TcpOptionCalls.Apply(_tcp.Options, option, value);
         _tcp.Connection?.Proceed();
         return Finish(TcpError.None);

@@ -21,7 +21,9 @@ internal static class TcpOptionCalls
 {
     private const int SocketLevel = 0xFFFF, RawSocketLevel = 1, TcpLevel = 6;
 
-    /// <summary>Each option with its level and name for <c>SetSocketOption</c>, its name on Linux, and its default.</summary>
+    /// <summary>
+    /// Each option with its level and name for <c>SetSocketOption</c>, its name on Linux, and its default.
+    /// </summary>
     private static readonly (TcpOption Option, int Level, int Name, int RawName, int Default)[] All =
     [
         (TcpOption.ReusePort, SocketLevel, 4, 15, 0),
