@@ -112,7 +112,7 @@ public sealed class MomentTests
         ulong Run(bool watched)
         {
             var world = new World(Options(3, Talker, faults: Crash(SecondToN3)));
-            if (watched) world.Observe(new MomentWatch(SecondToN3, static () => { }));
+            if (watched) world.Observe(new MomentWatch(SecondToN3, static _ => { }));
             world.RunUntil(Ms(200));
             return world.Trace.Hash;
         }

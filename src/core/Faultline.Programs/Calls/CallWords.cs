@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text;
 using Faultline.Programs.Files;
-using Faultline.Programs.Linux;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sockets;

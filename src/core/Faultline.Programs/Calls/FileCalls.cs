@@ -90,7 +90,8 @@ internal static class FileCalls
         var (reader, writer) = thread.Tracee.Read<(int, int)>(ends);
         files[reader] = new PipeEnd(machine, pipe, flags | O_RDONLY).Attach();
         files[writer] = new PipeEnd(
-            machine, pipe, flags | O_WRONLY) { WritesPackets = (flags & O_DIRECT) != 0 }.Attach();
+            machine, pipe, flags | O_WRONLY)
+        { WritesPackets = (flags & O_DIRECT) != 0 }.Attach();
         return Answer.Done;
     }
 

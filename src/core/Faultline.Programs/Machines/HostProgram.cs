@@ -130,7 +130,8 @@ internal sealed class HostProgram
     /// <summary>Adds to the log.</summary>
     public void Write(ReadOnlyMemory<byte> content, bool isError, int start = 0) =>
         _log(new ProgramOutput(
-            TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content) { Start = start });
+            TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content)
+        { Start = start });
 
     /// <summary>Adds a line of Faultline to the log.</summary>
     public void Say(string words) => Write(Encoding.UTF8.GetBytes($"faultline: {words}\n"), isError: true);

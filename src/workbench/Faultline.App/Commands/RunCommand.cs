@@ -102,18 +102,18 @@ internal static class RunCommand
         using var logs = new UnfinishedLogs(folder);
         CompletedRun Run(TextWriter? calls, bool isFirst) =>
             ProgressLine.During(line => Runner.Run(setup, new RunOptions
-        {
-            Progress = line.Show,
-            Notice = sentence =>
             {
-                line.Dispose();
-                Words.Note(logs.HasLines ? $"{sentence}; the logs so far are in {logs.Folder}" : sentence);
-            },
-            Calls = calls,
-            Output = isFirst ? logs.Add : null,
-            Results = folder,
-            Cancellation = cancellation,
-        }));
+                Progress = line.Show,
+                Notice = sentence =>
+                {
+                    line.Dispose();
+                    Words.Note(logs.HasLines ? $"{sentence}; the logs so far are in {logs.Folder}" : sentence);
+                },
+                Calls = calls,
+                Output = isFirst ? logs.Add : null,
+                Results = folder,
+                Cancellation = cancellation,
+            }));
         try
         {
             var (run, repetition) = request.Calls.Run(Run, static run => run.Report.TraceHash);

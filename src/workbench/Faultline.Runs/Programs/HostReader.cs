@@ -116,17 +116,17 @@ internal sealed class HostReader(YamlMap map, Placeholders values, IReadOnlyDict
 
     private ProgramOptions WithReady(ProgramOptions program) =>
         map.Find("ready") is null ? program : Sign("ready") switch
-    {
-        ("port", var number) when Parsers.Whole(1, MaxPort)(Fill("ready", number), out var port) =>
-            program with { ReadyPort = port },
-        ("output", [_, ..] text) => program with { ReadyText = text },
-        ("command", var line) => program with { ReadyCommand = Line(map.Find("ready")!, line) },
-        (var url, "") when url.StartsWith("http://", StringComparison.Ordinal)
-            || url.StartsWith("https://", StringComparison.Ordinal) =>
-            program with { ReadyCommand = Script("calls.py", Fill("ready", url)) },
-        _ => throw map.Refusal(
-            "ready", "`port 8080`, a URL, `output` and a text that the program prints, or `command` and one that succeeds"),
-    };
+        {
+            ("port", var number) when Parsers.Whole(1, MaxPort)(Fill("ready", number), out var port) =>
+                program with { ReadyPort = port },
+            ("output", [_, ..] text) => program with { ReadyText = text },
+            ("command", var line) => program with { ReadyCommand = Line(map.Find("ready")!, line) },
+            (var url, "") when url.StartsWith("http://", StringComparison.Ordinal)
+                || url.StartsWith("https://", StringComparison.Ordinal) =>
+                program with { ReadyCommand = Script("calls.py", Fill("ready", url)) },
+            _ => throw map.Refusal(
+                "ready", "`port 8080`, a URL, `output` and a text that the program prints, or `command` and one that succeeds"),
+        };
 
     /// <summary>Splits an entry such as <c>port 80</c> after its first word.</summary>
     private (string Kind, string Text) Sign(string entry) =>
@@ -144,7 +144,7 @@ internal sealed class HostReader(YamlMap map, Placeholders values, IReadOnlyDict
     {
         YamlScalarNode { Value: { } text } => text,
         YamlMappingNode { Children: { Count: 1 } only } when only[0] is
-            { Key: YamlScalarNode name, Value: YamlScalarNode { Value: null or "" } } => $"{{{name.Value}}}",
+        { Key: YamlScalarNode name, Value: YamlScalarNode { Value: null or "" } } => $"{{{name.Value}}}",
         _ => throw map.Error(node, "a command is a line or a list of words: put this in quotes"),
     };
 
