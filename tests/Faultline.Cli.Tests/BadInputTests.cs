@@ -139,7 +139,7 @@ public sealed class BadInputTests : IDisposable
     [InlineData("system: kv-paxos\nfaults:\n  - kind: earthquake\n    start: 1s\n    end: 2s\n", "bad.yaml, line 3, column 11: there are no faults \"earthquake\"")]
     [InlineData("system: kv-paxos\nfaults:\n  - kind: powerloss\n", "bad.yaml, line 3, column 11: there are no faults \"powerloss\": did you mean power-loss?")]
     [InlineData("system: kv-paxos\nfaults:\n  - start: 1s\n", "bad.yaml, line 3, column 5: this fault needs a kind")]
-    [InlineData("system: kv-paxos\nfaults:\n  - crash\n", "bad.yaml, line 3, column 5: a fault must be a mapping")]
+    [InlineData("system: kv-paxos\nfaults:\n  - [crash]\n", "bad.yaml, line 3, column 5: a fault must be a mapping")]
     [InlineData("system: kv-paxos\nfaults: los\n", "bad.yaml, line 2, column 9: there are no faults \"los\": did you mean loss?")]
     [InlineData("system: kv-paxos\nfaults: {profile: none, quiet: 3s}\n", "bad.yaml, line 2, column 25: \"quiet\" has no meaning: there are swarm, profile")]
     [InlineData("system: kv-paxos\nfaults: {swarm: maybe, profile: all}\n", "bad.yaml, line 2, column 17: swarm cannot be \"maybe\": write true or false")]

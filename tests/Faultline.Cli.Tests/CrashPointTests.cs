@@ -37,7 +37,7 @@ public sealed class CrashPointTests : IDisposable
     {
         _faultline.Write("state", "old\n");
         _faultline.Write("store.sh", $$"""
-            test -s state || { echo the state is damaged; exit 1; }
+            grep -q -e old -e new state || { echo the state is damaged; exit 1; }
             echo up; sleep 1; echo new >next; {{sync}} mv next state; sleep 100
             """);
         return _faultline.Write("store.yaml", """

@@ -45,7 +45,7 @@ public sealed class RunTests
     {
         var (start, end) = (TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(4));
         var crash = new CrashFault { Start = start, End = end, Nodes = [NodeId.Node(1)] };
-        var power = new PowerLossFault { Start = start, End = end, Nodes = crash.Nodes, AtWrite = atWrite };
+        var power = new PowerLossFault { Start = start, End = end, Nodes = crash.Nodes, AtWrite = atWrite, Keeps = Simulation.Disks.Survivors.Nothing };
 
         var (written, left) = (FoundAfter(crash), FoundAfter(power));
 
