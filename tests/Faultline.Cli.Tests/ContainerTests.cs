@@ -7,23 +7,7 @@ namespace Faultline.Cli.Tests;
 [Slow]
 public sealed class ContainerTests : IDisposable
 {
-    /// <summary>Runs a command with the system calls and the rights of root that such a container has, as far as they matter here.</summary>
-    private const string Container = """
-        import ctypes, os, struct, sys
-        libc = ctypes.CDLL(None)
-        def control(*arguments): return libc.prctl(*map(ctypes.c_ulong, (*arguments, 0, 0, 0, 0)[:5]))
-        for right in range(41):
-            if not 0xa80425fb >> right & 1: control(24, right)
-        personality, mount, sethostname, unshare, setns = (92, 40, 161, 97, 268) if os.uname().machine == "aarch64" else (135, 165, 170, 272, 308)
-        rules = [(0x20, 0, 0, 0)]
-        for call in personality, mount, sethostname, unshare, setns: rules += [(0x15, 0, 1, call), (6, 0, 0, 0x50001)]
-        code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *rule) for rule in rules + [(6, 0, 0, 0x7fff0000)]))
-        program = ctypes.create_string_buffer(struct.pack("HP", len(rules) + 1, ctypes.addressof(code)))
-        assert control(38, 1) == 0 and control(22, 2, ctypes.addressof(program)) == 0
-        os.execvp(sys.argv[1], sys.argv[1:])
-        """;
-
-    internal static readonly string[] Inside = ["/usr/bin/python3", "-c", Container];
+    internal static readonly string[] Inside = ["/usr/bin/python3", Path.Combine(Checkout.Root, "eng/as-in-docker")];
 
     private readonly Faultline _faultline = new();
 

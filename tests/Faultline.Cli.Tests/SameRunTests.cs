@@ -43,15 +43,12 @@ public sealed class SameRunTests : IDisposable
             """);
         Outcome Run(params string[] words) =>
             isEmulated ? _faultline.RunBehind(ContainerTests.Inside, words) : _faultline.RunAlone(words);
-        string[][] options = [[], ["--out", "results/a", "--calls", "calls.txt"]];
+        string[][] options = [[], ["--out", "results/a", "--calls", "calls.txt"], ["--out", "data"]];
 
         var hashes = options.Select(some => JsonNode.Parse(Run(["run", "hosts.yaml", "--json", .. some]).Output)!["traceHash"]);
 
         Assert.Single(hashes.Select(static hash => $"{hash}").Distinct());
         Assert.StartsWith("the same run: ", Run("replay", "faultline-out/hosts-1").Errors, StringComparison.Ordinal);
-
-        // Results among other files are hidden too, but their folder gets another count of links, and the run another hash.
-        Run("run", "hosts.yaml", "--out", "data");
         var log = File.ReadAllText(_faultline.PathOf("data", "n1.log"));
         Assert.Contains(" found . ./data ./data/input ./hosts.yaml ./look.sh\n", log, StringComparison.Ordinal);
         Assert.Contains(" touched 2026-01-01 00:01\n", log, StringComparison.Ordinal);

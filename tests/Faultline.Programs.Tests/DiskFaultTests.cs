@@ -47,6 +47,21 @@ public sealed class DiskFaultTests
     }
 
     [Fact]
+    public void Statfs_shows_what_a_full_disk_has_left()
+    {
+        var (_, lines) = Run(
+            """
+            for size in 0, 8192, 4096, 0:
+                with open("file", "ab") as file: file.write(b"x" * size)
+                print(os.statvfs(".").f_bavail)
+                time.sleep(2)
+            """,
+            seed: 1, new DiskFullFault { Start = Second, End = 5 * Second, Nodes = Struck, Free = 12288 });
+
+        Assert.Equal(["1048576", "1", "0", "1048576"], lines);
+    }
+
+    [Fact]
     public void A_full_disk_refuses_only_what_makes_a_file_longer()
     {
         var (_, lines) = Run(

@@ -68,7 +68,7 @@ public sealed record ProgramDifference(string Program, string What, string Outco
 {
     /// <summary>Gets whether runtimes only try it, and lose nothing but speed without it.</summary>
     [JsonIgnore]
-    public bool IsProbe => What is "rseq" or "clone3";
+    public bool IsProbe => What is "rseq" or "clone3" or nameof(IPPROTO_MPTCP);
 }
 
 /// <summary>The parts of a run of programs, in their order.</summary>

@@ -255,6 +255,26 @@ public sealed class DescriptorTests
           fcntl(file, F_GETLK, &found), R(found.l_pid == child), R(lock(file, F_SETLKW, F_WRLCK, 1));
           lock(file, F_SETLK, F_UNLCK, 0), R(lock(file, F_SETLKW, F_WRLCK, 1)), join(child);
         }
+        CASE(lease) {
+          close(create("a", ""));
+          int file = open("a", O_RDONLY);
+          sigset_t set = { 1 << (SIGIO - 1) };
+          sigprocmask(SIG_BLOCK, &set, 0), R(fcntl(file, F_SETLEASE, F_RDLCK));
+          int child = CHILD(close(file); R(open("a", O_WRONLY) > 0));
+          R(sigwaitinfo(&set, 0)), asleep(child), R(fcntl(file, F_GETLEASE)), fcntl(file, F_SETLEASE, F_UNLCK), join(child);
+        }
+        CASE(signals_of_files) {
+          sigset_t set = { 1 << (SIGIO - 1) | 1 << (SIGUSR1 - 1) };
+          int parent = getpid(), folder = open(".", O_RDONLY);
+          sigprocmask(SIG_BLOCK, &set, 0), pipe(p), socketpair(AF_UNIX, SOCK_STREAM, 0, q);
+          fcntl(p[0], F_SETOWN, parent), fcntl(p[0], F_SETFL, O_ASYNC);
+          fcntl(q[0], F_SETOWN, parent), fcntl(q[0], F_SETSIG, SIGUSR1), ioctl(q[0], FIOASYNC, &(int){ 1 });
+          CHILD(asleep(parent); write(p[1], "x", 1)), R(sigwaitinfo(&set, 0));
+          CHILD(asleep(parent); write(q[1], "x", 1)), R(sigwaitinfo(&set, 0));
+          fcntl(p[0], F_SETFL, 0), write(p[1], "x", 1), R(sigtimedwait(&set, 0, &(struct timespec){ 0, 1000000 }));
+          R(fcntl(folder, F_NOTIFY, DN_CREATE));
+          CHILD(asleep(parent); create("a", "")), R(sigwaitinfo(&set, 0));
+        }
         CASE(owner_dies) {
           int file = create("a", ""), owner = asleep(CHILD(lock(open("a", O_RDWR), F_OFD_SETLKW, F_WRLCK, 0); pause()));
           int child = asleep(CHILD(R(lock(file, F_OFD_SETLKW, F_RDLCK, 0))));

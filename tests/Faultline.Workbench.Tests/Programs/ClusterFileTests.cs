@@ -157,6 +157,15 @@ public sealed class ClusterFileTests : IDisposable
         Assert.Equal(run.Report.TraceHash, Replayed(run));
     }
 
+    [Theory]
+    [InlineData("crash", "lists no `deploy`")]
+    [InlineData("deploy", "lists 1 `deploy` for 2 upgrades")]
+    public void A_list_of_faults_needs_a_deploy_for_each_upgrade(string kind, string words) => Assert.Contains(
+        words,
+        _file.Refusal("options: { program: { default: 'cat,tee,cat', summary: The program } }\n"
+            + $"nodes: {{ command: {{program}} }}\nfaults: [{{ kind: {kind}, start: 1s, end: 2s, nodes: [n1] }}]\n{Waits}"),
+        StringComparison.Ordinal);
+
     [Fact]
     public void An_upgrade_that_cannot_start_is_a_finding() => Assert.Contains(
         "cannot read the old data",

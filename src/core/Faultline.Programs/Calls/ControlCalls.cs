@@ -20,10 +20,14 @@ internal static class ControlCalls
             case (F_GETLK or F_OFD_GETLK, _):
                 return LockCalls.GetLock(thread);
             case (F_SETLEASE, _) when value != F_UNLCK:
+                return LockCalls.SetLease(thread);
             case (F_NOTIFY, _) when (value & ~DN_MULTISHOT) != 0:
-                // The kernel would send signals by itself, and let other programs wait.
-                thread.Differs(command == F_NOTIFY ? "F_NOTIFY" : "F_SETLEASE", "fails with EINVAL");
-                return -EINVAL;
+                thread.Differs(nameof(F_NOTIFY), "also reports the simulator's own use of files");
+                thread.Process.Host.RealFiles.ExpectSignals(thread.Process);
+                return Answer.Kernel;
+            case (F_SETOWN or F_SETOWN_EX or F_SETSIG, { } file):
+                if (thread.RunInKernel() == 0) SetOwner(thread, file, command, value);
+                return Answer.Done;
             case (F_GETPIPE_SZ, PipeEnd end):
                 return end.Pipe.Size;
             case (F_SETPIPE_SZ, PipeEnd end):
@@ -35,7 +39,7 @@ internal static class ControlCalls
             case (F_SETFL, { } file):
                 file.IsNonblocking = (value & O_NONBLOCK) != 0;
                 (file as PipeEnd)?.WritesPackets = (value & O_DIRECT) != 0;
-                if ((value & O_ASYNC) != 0) thread.Differs("O_ASYNC", "sends no signal");
+                SetAsync(thread, file, (value & O_ASYNC) != 0);
                 return Answer.Kernel;
             default:
                 return Answer.Kernel;
@@ -52,7 +56,7 @@ internal static class ControlCalls
                 file.IsNonblocking = thread.Tracee.Read<int>(value) != 0;
                 return Answer.Kernel;
             case FIOASYNC:
-                if (thread.Tracee.Read<int>(value) != 0) thread.Differs("O_ASYNC", "sends no signal");
+                SetAsync(thread, file, thread.Tracee.Read<int>(value) != 0);
                 return Answer.Kernel;
             case FIONCLEX or FIOCLEX:
                 return Answer.Kernel;
@@ -79,4 +83,24 @@ internal static class ControlCalls
                 return file is RandomDevice or ReadinessList ? -EINVAL : -ENOTTY;
         }
     }
+
+    /// <summary>Linux sends signals for pipes, sockets and terminals. The real terminal sends its own.</summary>
+    private static void SetAsync(ProgramThread thread, OpenFile file, bool isOn)
+    {
+        if (file is Terminal && isOn) thread.Process.Host.RealFiles.ExpectSignals(thread.Process);
+        else if (file is PipeEnd or Sockets.SimulatedSocket) (isOn ? OwnerOf(thread, file) : file.Owner)?.IsOn = isOn;
+        else if (isOn && file is (WatchList or StandardInput)) thread.Differs(nameof(O_ASYNC), "sends no signal");
+    }
+
+    private static void SetOwner(ProgramThread thread, OpenFile file, int command, int value)
+    {
+        var owner = OwnerOf(thread, file);
+        if (command == F_SETOWN) owner.Receiver = (value < 0 ? F_OWNER_PGRP : F_OWNER_PID, Math.Abs(value));
+        else if (command == F_SETOWN_EX) owner.Receiver = thread.Tracee.Read<(int, int)>(thread.Arguments[2]);
+        else owner.Signal = value;
+        if (command == F_SETSIG && value != 0) thread.Differs(nameof(F_SETSIG), "gives no si_fd");
+    }
+
+    private static SignalOwner OwnerOf(ProgramThread thread, OpenFile file) =>
+        file.Owner ??= new SignalOwner(thread.Process.Host);
 }

@@ -80,10 +80,10 @@ internal static class DiskCalls
     public static Answer Truncate(ProgramThread thread)
     {
         var (disk, files) = (thread.Process.Host.Disk, thread.Sandbox.Files);
+        var path = thread.ReadPath(0, null);
         disk?.Sweep();
-        return disk?.Find(files.OpenOwn(thread.ReadPath(0, null), follows: true)) is { } file
-            ? Resize(thread, file)
-            : Pass(thread);
+        return LockCalls.AwaitLease(thread, path, O_WRONLY)
+            ?? (disk?.Find(files.OpenOwn(path, follows: true)) is { } file ? Resize(thread, file) : Pass(thread));
     }
 
     public static Answer Fallocate(ProgramThread thread)

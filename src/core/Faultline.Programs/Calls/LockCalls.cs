@@ -1,4 +1,5 @@
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Programs.Calls;
 
@@ -34,6 +35,36 @@ internal static class LockCalls
         if (thread.RunInKernel() == 0 && thread.Tracee.Read<FileLock>(address) is { IsOfProcess: true } found)
             thread.Tracee.Write(address, found with { Owner = thread.Sandbox.NumberFor(found.Owner) });
         return Answer.Done;
+    }
+
+    /// <summary>Answers <c>F_SETLEASE</c>. The disk's model keeps files open, which a lease would not allow.</summary>
+    public static Answer SetLease(ProgramThread thread)
+    {
+        var (host, path) = (thread.Process.Host, SandboxFiles.PathOf(thread.Tracee, thread.Int(0)));
+        if (path is not null && (host.Disk is not null || !thread.Sandbox.Files.IsOnDisk(path)))
+        {
+            thread.Differs(nameof(F_SETLEASE), "fails with EINVAL");
+            return -EINVAL;
+        }
+
+        host.RealFiles.ExpectSignals(thread.Process);
+        return Answer.Kernel;
+    }
+
+    /// <summary>Asks the holder of a lease to give it up, and lets a thread wait for that.</summary>
+    /// <param name="thread">A thread that is about to open or cut a file.</param>
+    /// <param name="path">The file, from the root of the sandbox.</param>
+    /// <param name="flags">How it is opened.</param>
+    /// <returns>The wait; null if the call can go on.</returns>
+    public static Answer? AwaitLease(ProgramThread thread, string path, int flags)
+    {
+        var real = thread.Process.Host.RealFiles;
+        if (!real.MayHaveLeases || (flags & O_NONBLOCK) != 0) return null;
+        using var file = thread.Sandbox.Files.Open(path, O_PATH);
+        if (file is null || !SandboxFiles.WouldWait(file, flags & O_ACCMODE)) return null;
+        thread.Differs("a lease", "lasts until its holder gives it up");
+        thread.Machine.After(0, real.NoticeSignals);
+        return real.AwaitLock(thread);
     }
 
     private static bool IsDeadlock(ProgramThread thread)

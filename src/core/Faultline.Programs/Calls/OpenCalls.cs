@@ -40,7 +40,7 @@ internal static class OpenCalls
             { IsNamedPipe: true, Id: var pipe } when (~flags & (O_CREAT | O_EXCL)) != 0 =>
                 thread.Machine.NamedPipes.Open(thread, pipe, pathArgument + 1),
             { IsDevice: true } when path != "/dev/null" => OpenDevice(thread, flags),
-            _ => NameCalls.Open(thread),
+            _ => LockCalls.AwaitLease(thread, path, flags) ?? NameCalls.Open(thread),
         };
     }
 

@@ -123,6 +123,10 @@ internal static class SignalCalls
         }
     }
 
+    /// <summary>Gets the number of a process's group, as programs see it.</summary>
+    public static int GroupOf(ProgramProcess process) =>
+        process.Host.Sandbox.NumberFor(process.Leader!.Tracee.ReadOwnNumber("NSpgid:"));
+
     /// <returns>The signals that the thread takes.</returns>
     private static ulong Offer(ProgramThread thread, SignalMasks masks) =>
         thread is { IsWaiting: true, Call: SystemCall.rt_sigtimedwait }
@@ -172,7 +176,4 @@ internal static class SignalCalls
         foreach (var process in processes) _ = Libc.Kill(process.Id, signal);
         return true;
     }
-
-    private static int GroupOf(ProgramProcess process) =>
-        process.Host.Sandbox.NumberFor(process.Leader!.Tracee.ReadOwnNumber("NSpgid:"));
 }

@@ -134,8 +134,11 @@ internal static class SocketCalls
             (AF_UNIX or AF_INET or AF_INET6 or AF_NETLINK, _, _) => (ESOCKTNOSUPPORT, nameof(ESOCKTNOSUPPORT)),
             _ => (EAFNOSUPPORT, nameof(EAFNOSUPPORT)),
         };
-        if (error != 0)
-            thread.Differs(FormattableString.Invariant($"socket({family}, {kind}, {protocol})"), $"fails with {name}");
+        if (error == 0) return 0;
+        var what = protocol == IPPROTO_MPTCP
+            ? nameof(IPPROTO_MPTCP)
+            : FormattableString.Invariant($"socket({family}, {kind}, {protocol})");
+        thread.Differs(what, $"fails with {name}");
         return -error;
     }
 }

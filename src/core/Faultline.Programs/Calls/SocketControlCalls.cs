@@ -29,6 +29,10 @@ internal static class SocketControlCalls
                 return Give(socket is InternetStream { Urgent.Distance: 0 } ? 1 : 0);
             case SIOCGIFCONF:
                 return List(thread, address);
+            case SIOCSIFFLAGS or SIOCSIFADDR or SIOCSIFNETMASK or SIOCSIFMTU:
+                if (thread.Tracee.Read(address, new byte[RequestSize]) < RequestSize) return -EFAULT;
+                thread.Differs("a change of an interface", "fails with EPERM");
+                return -EPERM;
             case SIOCETHTOOL:
                 thread.Differs(nameof(SIOCETHTOOL), "fails with EOPNOTSUPP");
                 return -EOPNOTSUPP;

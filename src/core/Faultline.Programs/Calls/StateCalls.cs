@@ -21,8 +21,12 @@ internal static class StateCalls
         var place = thread.Arguments[thread.Call == SystemCall.newfstatat ? 2 : 1];
         if (thread.RunInKernel() != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
         At<ulong>(state, 0) = thread.Sandbox.DeviceFor(DeviceNumber.Of(At<ulong>(state, 0))).Joined;
-        if (HasOwnSize(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt)))
+        if (IsFolderOnDisk(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt)))
+        {
             (At<long>(state, sizeAt), At<long>(state, blocksAt)) = (BlockSize, BlockSize / SectorSize);
+            At<int>(state, Processor.Own.Layout.LinksAt) = 1;
+        }
+
         SetTimes(thread, state, accessedAt, changedAt, touchedAt);
         thread.Tracee.Write(place, state);
         return Answer.Done;
@@ -30,7 +34,7 @@ internal static class StateCalls
 
     public static Answer Statx(ProgramThread thread)
     {
-        const int size = 152, blockSizeAt = 4, modeAt = 28, sizeAt = 40, deviceAt = 136, mountAt = 144;
+        const int size = 152, blockSizeAt = 4, linksAt = 16, modeAt = 28, sizeAt = 40, deviceAt = 136, mountAt = 144;
         const int accessedAt = 64, createdAt = 80, touchedAt = 96, changedAt = 112;
 
         // The bits that say that the number of the mount is there. The kernel counts those for the whole machine.
@@ -39,8 +43,8 @@ internal static class StateCalls
         var place = thread.Arguments[4];
         if (thread.RunInKernel() != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
         At<DeviceNumber>(state, deviceAt) = thread.Sandbox.DeviceFor(At<DeviceNumber>(state, deviceAt));
-        if (HasOwnSize(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
-            At<(long, long)>(state, sizeAt) = (BlockSize, BlockSize / SectorSize);
+        if (IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
+            (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);
         SetTimes(thread, state, accessedAt, changedAt, touchedAt);
         At<TimeValue>(state, createdAt) = At<TimeValue>(state, changedAt);
         (At<uint>(state, 0), At<long>(state, mountAt)) = (At<uint>(state, 0) & ~hasMount, 0);
@@ -48,7 +52,7 @@ internal static class StateCalls
         return Answer.Done;
     }
 
-    /// <summary>Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free.</summary>
+    /// <summary>Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free unless a fault fills it.</summary>
     public static Answer Statfs(ProgramThread thread)
     {
         // The size of a block is followed by all, free and available blocks, and by all and free files.
@@ -58,16 +62,19 @@ internal static class StateCalls
         if (thread.RunInKernel() != 0) return Answer.Done;
         tracee.Write(place + idAt, 0L);
         if (tracee.Read<long>(place + blocksAt) == 0) return Answer.Done;
-        tracee.Write(place + sizesAt, ((long)BlockSize, blocks, blocks, blocks, blocks, blocks));
+        var free = Math.Min(blocks, thread.Process.Host.Host.Disk.Room / BlockSize ?? blocks);
+        tracee.Write(place + sizesAt, ((long)BlockSize, blocks, free, free, blocks, blocks));
         tracee.Write(place + fragmentAt, (long)BlockSize);
         thread.Differs("statfs", "has fixed numbers");
         return Answer.Done;
     }
 
     /// <summary>
-    /// The size of a folder would show its hidden entries. Those in <c>/proc</c> have smaller blocks.
+    /// The size of a folder and its count of links would show its hidden entries, so it has one block and one link, as
+    /// on Btrfs. Those in <c>/proc</c> have smaller blocks.
     /// </summary>
-    private static bool HasOwnSize(int mode, int blockSize) => (mode & S_IFMT) == S_IFDIR && blockSize >= BlockSize;
+    private static bool IsFolderOnDisk(int mode, int blockSize) =>
+        (mode & S_IFMT) == S_IFDIR && blockSize >= BlockSize;
 
     /// <summary>
     /// <see cref="Files.FileTimes"/> has corrected what calls have changed. A real time that is left, as of a pipe or a

@@ -22,6 +22,9 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets or sets what is called when a program can do something with the file that it could not do before.</summary>
     public Action? Changed { get; set; }
 
+    /// <summary>Gets or sets who gets a signal when it becomes ready; null until a program asks for that.</summary>
+    public SignalOwner? Owner { get; set; }
+
     /// <summary>Gets what a program can do without waiting.</summary>
     public abstract Readiness Readiness { get; }
 
@@ -49,6 +52,7 @@ internal abstract class OpenFile(Machine machine)
         ReadinessEntry.Notify(Watchers, change);
         foreach (var thread in Waiters) thread.Wake(RunState.AwaitsFile);
         Waiters.Clear();
+        if (Owner is not null && _references > 0 && (Readiness & change) != Readiness.Nothing) Owner.Tell();
     }
 
     /// <summary>Adds a descriptor that refers to the file.</summary>

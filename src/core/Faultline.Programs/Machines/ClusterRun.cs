@@ -92,8 +92,7 @@ internal sealed class ClusterRun : IDisposable
         {
             Exits =
             [
-                .. _nodes.Concat(_clients).Where(static program => !program.IsToEnd)
-                .Select(static program => program.Exit)
+                .. _nodes.Concat(_clients).Where(static one => !one.IsToEnd).Select(static one => one.Exit)
                     .Append(_failedCommand).OfType<ProgramExit>().OrderBy(static exit => exit.Time),
             ],
             NotReady = [.. late.Select(static node => node.Host.Host.Id)],
@@ -131,35 +130,7 @@ internal sealed class ClusterRun : IDisposable
         if (!host.IsUp || (id.IsClient && _phase != RunPhase.Serving) || _waiting.Contains(programs)) return;
         var reason = host.LeftFor;
         host.LeftFor = null;
-        if (reason is DeployFault && programs.Version.Upgrade is { } upgrade)
-        {
-            programs.Version = upgrade;
-            programs.Say($"the host now runs {CommandWords.Join([upgrade.Name, .. upgrade.Arguments])}");
-        }
-
-        programs.IsLate |= reason is AbsentFault;
-        if (reason is AbsentFault) Join(programs);
-        else Start(programs);
-    }
-
-    private void Join(HostProgram node)
-    {
-        if (node.Version.Join is not { } join) Start(node);
-        else node.Run(join, exitCode =>
-        {
-            var life = node.Host.Host.Incarnation;
-            if (exitCode == 0) Start(node);
-            else _hosts.Machine.After(Machine.Second, () =>
-            {
-                if (node.Host.Host is { IsUp: true } host && host.Incarnation == life) Join(node);
-            });
-        });
-    }
-
-    private void Start(HostProgram programs)
-    {
-        programs.Start();
-        _roles.Watch(programs);
+        programs.Boot(reason, () => _roles.Watch(programs));
     }
 
     /// <summary>A fault asks the programs of a host to end.</summary>

@@ -28,6 +28,9 @@ internal sealed class HostProgram
     private int _starts;
     private int _lives;
 
+    /// <summary>Whether all its programs take their commands for later starts, even if they never ran.</summary>
+    private bool _isLate;
+
     /// <summary>The number of its programs that have had their first start.</summary>
     private int _everStarted;
 
@@ -44,13 +47,8 @@ internal sealed class HostProgram
 
     public ProgramHost Host { get; }
 
-    /// <summary>Gets or sets the programs of its next start.</summary>
-    public ProgramOptions Version { get; set; }
-
-    /// <summary>
-    /// Gets or sets whether all its programs take their commands for later starts, even if they never ran.
-    /// </summary>
-    public bool IsLate { get; set; }
+    /// <summary>Gets the programs of its next start.</summary>
+    public ProgramOptions Version { get; private set; }
 
     /// <summary>Gets or sets what is told of each crash.</summary>
     public Action<ProgramCrash>? Crashed { get; set; }
@@ -85,6 +83,32 @@ internal sealed class HostProgram
     {
         Reset();
         StartNext();
+    }
+
+    /// <summary>Starts its programs: the next version after a deploy, and after an absence when it has joined.</summary>
+    /// <param name="reason">The fault for which they have ended; null for none.</param>
+    /// <param name="started">Is called when the first one has started.</param>
+    public void Boot(Fault? reason, Action started)
+    {
+        if (reason is DeployFault && Version.Upgrade is { } upgrade)
+        {
+            Version = upgrade;
+            Say($"the host now runs {CommandWords.Join([upgrade.Name, .. upgrade.Arguments])}");
+        }
+
+        _isLate |= reason is AbsentFault;
+        if (reason is AbsentFault && Version.Join is { } join)
+        {
+            Run(join, exitCode =>
+            {
+                if (exitCode == 0) Boot(null, started);
+                else After(Machine.Second, () => Boot(reason, started), _lives);
+            });
+            return;
+        }
+
+        Start();
+        started();
     }
 
     /// <summary>Starts its first program with other standard files. It does not start again by itself.</summary>
@@ -129,12 +153,10 @@ internal sealed class HostProgram
 
     /// <summary>Adds to the log.</summary>
     public void Write(ReadOnlyMemory<byte> content, bool isError, int start = 0) =>
-        _log(new ProgramOutput(
-            TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content)
-        { Start = start });
+        _log(new(TimeSpan.FromTicks(_machine.Now / Machine.Tick), Host.Host.Id, isError, content) { Start = start });
 
     /// <summary>Adds a line of Faultline to the log.</summary>
-    public void Say(string words) => Write(Encoding.UTF8.GetBytes($"faultline: {words}\n"), isError: true);
+    private void Say(string words) => Write(Encoding.UTF8.GetBytes($"faultline: {words}\n"), isError: true);
 
     /// <summary>Asks its programs to end.</summary>
     /// <param name="stopped">Is called when none of their processes is left.</param>
@@ -182,7 +204,7 @@ internal sealed class HostProgram
         if (_services is [] || _services[^1].IsReady)
         {
             var options = _services.Count == 0 ? Version : Version.Beside[_services.Count - 1];
-            _services.Add(StartService(options, IsLate || _services.Count < _everStarted));
+            _services.Add(StartService(options, _isLate || _services.Count < _everStarted));
             _everStarted = Math.Max(_everStarted, _services.Count);
         }
 

@@ -12,6 +12,8 @@ namespace Faultline.Programs.Machines;
 /// <param name="notice">Takes a sentence, once for each thread and kind of work.</param>
 internal sealed class Standstill(Action<string> notice)
 {
+    private const int EndlessCalls = 5_000;
+
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100), Period = TimeSpan.FromSeconds(8);
 
     private readonly Queue<Sample> _samples = [];
@@ -53,7 +55,10 @@ internal sealed class Standstill(Action<string> notice)
         var calls = busiest.Last().Calls - busiest.First().Calls;
         if (passed >= Math.Max(Machine.Second, 2 * calls * Machine.Microsecond)) return;
         var work = MostFrequent(busiest.Select(static one => one.Work).Where(static work => work != Work.None));
-        if (work == Work.None || !_told.Add((busiest.Key.Index, work))) return;
+
+        // Few calls in a long time mean that this machine is busy, and not the program.
+        if (work == Work.None || (work == Work.Calls && calls < EndlessCalls)) return;
+        if (!_told.Add((busiest.Key.Index, work))) return;
         var time = (passed / (decimal)Machine.Second).ToString("0.###", CultureInfo.InvariantCulture);
         notice(Invariant($"only {time} s of virtual time have passed in the last {Period.TotalSeconds} s: ")
             + $"{Describe(busiest.Key)} {Words(work, [.. busiest])}");

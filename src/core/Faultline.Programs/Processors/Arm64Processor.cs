@@ -21,7 +21,7 @@ internal sealed unsafe class Arm64Processor() : Processor(static row => row.Arm6
 
     public override KernelLayout Layout { get; } = new(
         AUDIT_ARCH_AARCH64, OnlyFolder: 0x4000, FollowsNoLink: 0x8000,
-        ModeAt: 16, OwnerAt: 24, EventSize: 16, ThreadAddress: 4);
+        ModeAt: 16, LinksAt: 20, OwnerAt: 24, EventSize: 16, ThreadAddress: 4);
 
     public override ReadOnlySpan<byte> CallInstruction => [0x01, 0x00, 0x00, 0xd4];
 

@@ -82,8 +82,10 @@ internal sealed record RegisterPlaces(int[] Arguments, int Result, int Wanted, i
 /// <param name="OnlyFolder">The flag <c>O_DIRECTORY</c>.</param>
 /// <param name="FollowsNoLink">The flag <c>O_NOFOLLOW</c>.</param>
 /// <param name="ModeAt">Where <c>stat</c> has the kind and the rights of a file.</param>
+/// <param name="LinksAt">Where it has the count of links.</param>
 /// <param name="OwnerAt">Where it has the owner and the group.</param>
 /// <param name="EventSize">The size of <c>epoll_event</c>, which ends with the program's own value.</param>
 /// <param name="ThreadAddress">The argument of <c>clone</c> with the address of the new thread's number in its own memory.</param>
 internal sealed record KernelLayout(
-    uint Architecture, int OnlyFolder, int FollowsNoLink, int ModeAt, int OwnerAt, int EventSize, int ThreadAddress);
+    uint Architecture, int OnlyFolder, int FollowsNoLink, int ModeAt, int LinksAt, int OwnerAt, int EventSize,
+    int ThreadAddress);

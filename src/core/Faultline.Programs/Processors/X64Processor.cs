@@ -19,7 +19,7 @@ internal sealed unsafe class X64Processor() : Processor(static row => row.X64)
 
     public override KernelLayout Layout { get; } = new(
         AUDIT_ARCH_X86_64, OnlyFolder: 0x10000, FollowsNoLink: 0x20000,
-        ModeAt: 24, OwnerAt: 28, EventSize: 12, ThreadAddress: 3);
+        ModeAt: 24, LinksAt: 16, OwnerAt: 28, EventSize: 12, ThreadAddress: 3);
 
     public override ReadOnlySpan<byte> CallInstruction => [0x0f, 0x05];
 

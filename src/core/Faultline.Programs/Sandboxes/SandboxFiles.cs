@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
@@ -71,6 +72,19 @@ internal abstract unsafe class SandboxFiles : IDisposable
     /// <summary>Gets the path of a file that this process has open, without links.</summary>
     public static string PathOf(SafeFileHandle file) =>
         LinkTarget(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}"))!;
+
+    /// <summary>Gets whether a lease would delay opening a file. The kernel then signals its holder.</summary>
+    public static bool WouldWait(SafeFileHandle file, int access)
+    {
+        if (StateOf(file) is not { IsFile: true }) return false;
+        fixed (byte* name = Name(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}")))
+        {
+            var result = Libc.Call(SystemCall.openat, AT_FDCWD, (long)name, access | O_NONBLOCK | O_CLOEXEC);
+            var isLeased = result < 0 && Marshal.GetLastSystemError() == EAGAIN;
+            Handle(result)?.Dispose();
+            return isLeased;
+        }
+    }
 
     /// <summary>Gets the path of a file that a program has open, as the kernel names it to the tracer; null if it is not open.</summary>
     public static string? PathOf(Tracee thread, int descriptor) =>

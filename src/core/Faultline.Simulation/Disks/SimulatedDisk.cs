@@ -150,6 +150,10 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Gets whether a fault affects the disk.</summary>
     internal bool IsImpaired => Impairments.Count > 0;
 
+    /// <summary>Gets the bytes that still fit while a fault limits them; null otherwise.</summary>
+    internal long? Room => Impairments.Where(static one => one.Capacity < long.MaxValue)
+        .Min(one => (long?)Math.Max(0, one.Capacity - Used));
+
     /// <summary>Adds bytes to files that the simulation does not keep.</summary>
     /// <returns>The fault that leaves no room for them; null if they were added.</returns>
     internal FaultEffect? Refuses(long bytes)

@@ -21,7 +21,7 @@ internal static class Rehearsal
     /// <summary>Begins it once, if there is a second core and the run is long enough. Nobody waits for its end.</summary>
     public static void Begin(RunSetup setup)
     {
-        var isLong = setup.Settings.Duration > Short || setup.Settings.HasPrograms || setup.System is ILinePrograms;
+        var isLong = setup.Settings.Duration > Short || setup.HasPrograms;
         if (Environment.ProcessorCount > 1 && isLong) _begun ??= Task.Run(PerformAsync);
     }
 

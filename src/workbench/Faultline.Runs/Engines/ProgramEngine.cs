@@ -146,9 +146,11 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
                 return $"{file}, line {line}, column {column}: this {fault.Kind} cannot strike, as {reason}";
         }
 
-        return Upgrades(settings) > 0 && !plan.Faults.Any(static fault => fault is DeployFault)
-            ? $"{plan.Places[0].File} lists no `deploy`, so no node would be upgraded: add one"
-            : null;
+        var (deploys, upgrades) = (plan.Faults.Count(static fault => fault is DeployFault), Upgrades(settings));
+        return deploys >= upgrades ? null
+            : deploys == 0 ? $"{plan.Places[0].File} lists no `deploy`, so no node would be upgraded: add one"
+            : $"{plan.Places[0].File} lists {deploys} `deploy` for {upgrades} upgrades, so the last version would "
+                + "never run: add one for each";
     }
 
     private bool CanStrike(FaultKind kind) => kind.CanStrike(Features);

@@ -48,7 +48,7 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         return reason is null || last.Contains(reason) ? last : [reason, "...", .. last];
     }
 
-    /// <summary>Gets the lines of the last second in which a host has printed.</summary>
+    /// <summary>Gets the lines of the last second in which a host has printed, without stacks.</summary>
     private List<string> LastLines(NodeId host, TimeSpan since = default)
     {
         var lines = (_logs.GetValueOrDefault(host.ToString())?.ToString() ?? "").Split('\n')
@@ -56,7 +56,7 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
             .Select(static parts => (
                 Time: double.TryParse(parts[0], CultureInfo.InvariantCulture, out var time) ? time : 0,
                 Words: WithoutColors(parts[1]).TrimEnd()))
-            .Where(static line => line.Words.Length > 0).ToList();
+            .Where(static line => line.Words.Length > 0 && !Frame.IsMatch(line.Words)).ToList();
         return
         [
             .. lines.Where(line => line.Time >= Math.Max(since.TotalSeconds, lines[^1].Time - 1))
@@ -76,6 +76,12 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         @"^(panic: |fatal error: |Exception in thread |Unhandled exception\.)| panicked at |ERROR: \w+Sanitizer")]
     private static partial Regex Panic { get; }
 
-    [GeneratedRegex("(?i)error|fatal|fail|exception|cannot|could not|unable|refused|denied|invalid|not found|no such")]
+    /// <summary>A part of a stack in Go, Java or .NET, which can follow the reason by hundreds of lines.</summary>
+    [GeneratedRegex(@"^(\t|\s+at |goroutine \d+ |created by |\S+\(.*\)$)")]
+    private static partial Regex Frame { get; }
+
+    /// <summary>A line that names a trouble, or has the level of one as glog writes it.</summary>
+    [GeneratedRegex(
+        @"^[EF]\d{4} |(?i)error|fatal|fail|exception|cannot|could not|unable|refused|denied|invalid|not found|no such")]
     private static partial Regex Complaint { get; }
 }

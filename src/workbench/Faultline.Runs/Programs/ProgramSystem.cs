@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Faultline.Programs;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -20,6 +21,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
     private readonly YamlMap _file;
     private readonly Lazy<ulong> _digest;
+    private readonly ConditionalWeakTable<RunSettings, ProgramSystem> _ofRuns = [];
 
     public ProgramSystem(YamlMap file, string name) =>
         (_file, Name, _digest) = (file, name, new Lazy<ulong>(() => ProgramFiles.DigestOf(this)));
@@ -119,7 +121,8 @@ internal sealed class ProgramSystem : SystemDefinition
 
     /// <summary>Gets the system with the clients of a run, and with the values of its options in the commands.</summary>
     /// <exception cref="BadInputException">The value of an option is invalid.</exception>
-    public ProgramSystem With(RunSettings run) => ProgramSystemReader.Read(_file, Name, run);
+    public ProgramSystem With(RunSettings run) =>
+        _ofRuns.GetValue(run, settings => ProgramSystemReader.Read(_file, Name, settings));
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
         [.. ProgramSystemReader.Guarantees(_file, cluster.Options.Values).Select(name => ClientGuarantee.Create(name, Model, Initial))];

@@ -91,17 +91,18 @@ internal sealed class ProcessNumbers
                 return 0;
             case SystemCall.fcntl when call.Int(1) == F_SETOWN:
                 return Run(call, [2]);
+            case SystemCall.fcntl when call.Int(1) == F_SETOWN_EX:
+                return RunWithNumberAt(call, call.Arguments[2] + sizeof(int));
+            case SystemCall.fcntl when call.Int(1) == F_GETOWN_EX:
+                var (result, owner) = (call.Run(), call.Arguments[2] + sizeof(int));
+                if (result == 0) call.Tracee.Write(owner, Own(call.Tracee.Read<int>(owner)));
+                return result;
             case SystemCall.clock_getres when call.Int(0) < 0:
                 // The clock of a thread has the thread's number in its own.
                 call.Arguments[0] = CLOCK_THREAD_CPUTIME_ID;
                 return call.Run();
             case SystemCall.capget or SystemCall.capset:
-                var place = call.Arguments[0] + sizeof(int);
-                var asked = call.Tracee.Read<int>(place);
-                call.Tracee.Write(place, Translate(call, asked));
-                var result = call.Run();
-                call.Tracee.Write(place, asked);
-                return result;
+                return RunWithNumberAt(call, call.Arguments[0] + sizeof(int));
             case var name when Uses.TryGetValue(name, out var use):
                 result = Run(call, name == SystemCall.waitid && call.Int(0) == P_PIDFD ? [] : use.Arguments);
                 if (name == SystemCall.waitid && result == 0) TranslateChild(call.Tracee, call.Arguments[2]);
@@ -163,6 +164,16 @@ internal sealed class ProcessNumbers
     {
         foreach (var argument in arguments) call.Arguments[argument] = (ulong)Translate(call, call.Int(argument));
         return call.Run();
+    }
+
+    private long RunWithNumberAt(KernelCall call, ulong place)
+    {
+        // The kernel must never get a number that was not translated.
+        var asked = call.Tracee.Read<int>(place);
+        if (asked != 0 && !call.Tracee.TryWrite(place, Translate(call, asked))) return -EFAULT;
+        var result = call.Run();
+        call.Tracee.Write(place, asked);
+        return result;
     }
 
     /// <summary>0 means the caller, -1 everybody, and less a group. A group outlives the process whose number it has.</summary>
