@@ -23,6 +23,9 @@ internal static class DatabasesBenchmark
     {
         // A user's tests do not have the settings of eng/Tiering.props. This is the default of .NET, in hexadecimal.
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "64");
+
+        // Nor do they complete sockets inline: Npgsql then waits for the rest of a row on the thread that would bring it.
+        Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", null);
         Console.WriteLine($"tests:    {Seeds} seeds on {Environment.ProcessorCount} processors, with the start of their processes");
         Console.WriteLine($"          a shop has {Purchases.Count} purchases in each seed, through three services or with Entity Framework");
         Add("shop without a database", 4, Purchases.InMemoryAsync);

@@ -21,8 +21,9 @@ public static class OwnFiles
 
     private static readonly byte[] Heading = Encoding.UTF8.GetBytes(HeadingOfCalls);
     private static readonly string[] MarksOfRuns = ["run.json", "trace.bin"];
+    private static readonly string[] FilesOfCampaigns = ["campaign.html", "campaign.md"];
     private static readonly string[] FilesOfRuns =
-        [.. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk"];
+        [.. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk", "log.txt", "bundle.tar.gz"];
 
     private static readonly EnumerationOptions WithoutLinks = new() { AttributesToSkip = FileAttributes.ReparsePoint };
 
@@ -52,11 +53,13 @@ public static class OwnFiles
     private static (List<string> Own, int Entries) Below(string folder, int depth)
     {
         var hasRun = Array.TrueForAll(MarksOfRuns, name => File.Exists(Path.Combine(folder, name)));
-        if (depth == 0 && !hasRun && !Directory.Exists(Path.Combine(folder, UnfinishedLogs))) return ([], 0);
+        var hasCampaign = Array.TrueForAll(FilesOfCampaigns, name => File.Exists(Path.Combine(folder, name)));
+        if (depth == 0 && !hasRun && !hasCampaign && !Directory.Exists(Path.Combine(folder, UnfinishedLogs)))
+            return ([], 0);
         var (own, entries) = (new List<string>(), Entries(folder));
         foreach (var entry in entries)
         {
-            if (entry.Name is UsualFolder or UnfinishedLogs
+            if (entry.Name is UsualFolder or UnfinishedLogs || (hasCampaign && FilesOfCampaigns.Contains(entry.Name))
                 || (hasRun && (FilesOfRuns.Contains(entry.Name) || entry.Extension == ".log")))
                 own.Add(entry.FullName);
             else if (entry is DirectoryInfo && depth > 0) own.AddRange(Whole(entry.FullName, depth - 1));

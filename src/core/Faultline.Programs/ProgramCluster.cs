@@ -91,6 +91,12 @@ public sealed record ProgramCluster
 
     /// <summary>Gets how somebody follows the run; null if nobody does.</summary>
     public ProgramWatch? Watch { get; init; }
+
+    /// <summary>Gets where the run was recorded, so that programs see the same paths and user; null for here.</summary>
+    public RecordedPlace? Place { get; init; }
+
+    /// <summary>Gets the moment at which the run stops for a visitor; null for none.</summary>
+    public HostVisit? Visit { get; init; }
 }
 
 /// <summary>What a program has written at once.</summary>

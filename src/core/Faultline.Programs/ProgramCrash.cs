@@ -6,7 +6,11 @@ namespace Faultline.Programs;
 /// <param name="Kind">The kind of its end.</param>
 /// <param name="What">Words that follow the name, such as <c>died of SIGSEGV</c>.</param>
 /// <param name="Time">The virtual time.</param>
-public sealed record ProgramCrash(NodeId Host, string Program, CrashKinds Kind, string What, TimeSpan Time);
+public sealed record ProgramCrash(NodeId Host, string Program, CrashKinds Kind, string What, TimeSpan Time)
+{
+    /// <summary>Gets the calls of the thread that got the signal, the innermost first; none without a signal.</summary>
+    public IReadOnlyList<string> Stack { get; init; } = [];
+}
 
 /// <summary>Ways in which a process can end without being asked to.</summary>
 [Flags]

@@ -31,7 +31,7 @@ public sealed class ProgramMessage
     {
         get
         {
-            var line = ToString().Split('\n', 2)[0].Split(" HTTP/")[0].TrimEnd();
+            var line = ToString().Split('\n', 2)[0].TrimEnd();
             return line.Length <= LongestName ? line : line[..(LongestName - 1)] + "…";
         }
     }
@@ -51,11 +51,11 @@ public sealed class ProgramMessage
             _ => null,
         };
 
-    /// <summary>Returns the beginning of a text, or the number of bytes.</summary>
+    /// <summary>Returns the beginning of a text, with HTTP and RESP in words, or the number of bytes.</summary>
     public override string ToString()
     {
         var text = Encoding.UTF8.GetString(_start);
         var isText = text.Length > 0 && !text.Any(static letter => char.IsControl(letter) && letter is not ('\r' or '\n' or '\t'));
-        return isText ? text : string.Create(CultureInfo.InvariantCulture, $"{_length:#,0} bytes");
+        return isText ? MessageWords.Of(text) : string.Create(CultureInfo.InvariantCulture, $"{_length:#,0} bytes");
     }
 }

@@ -49,6 +49,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
     public IReadOnlyList<ProgramDifference> Differences { get; init; } = [];
 
+    /// <summary>Gets the programs and files that it has used.</summary>
+    public ProgramInputs Inputs { get; init; } = ProgramInputs.None;
+
     /// <summary>Gets the exit code of the first program that failed; 0 if all ended well, and null if none ended the run.</summary>
     public int? ExitCode =>
         End != ProgramEnd.Exited ? null : Exits.FirstOrDefault(static exit => exit.ExitCode != 0)?.ExitCode ?? 0;

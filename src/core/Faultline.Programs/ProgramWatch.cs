@@ -10,4 +10,7 @@ public sealed record ProgramWatch
     /// <summary>Gets the folder for the results of the run, which programs do not see; null for none.</summary>
     /// <remarks>They never see results in their own folder or the present one.</remarks>
     public string? Results { get; init; }
+
+    /// <summary>Gets what takes the packets between hosts; null for nothing.</summary>
+    public PacketCapture? Packets { get; init; }
 }

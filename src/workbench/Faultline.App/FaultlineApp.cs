@@ -39,6 +39,9 @@ public static class FaultlineApp
         ]) { IsBrief = true },
         new("Examine a run",
         [
+            new("logs", LogsCommand.Help, LogsCommand.Create),
+            new("debug", DebugCommand.Help, DebugCommand.Create),
+            new("bundle", BundleCommand.Help, BundleCommand.Create),
             new("trace", TraceCommand.Help, TraceCommand.Create),
             new("order", OrderCommand.Help, OrderCommand.Create),
             new("slo", SloCommand.Help, SloCommand.Create),

@@ -10,6 +10,9 @@ internal static class StoppableCommand
     private const int Interrupted = 130;
     private const int Terminated = 143;
 
+    /// <summary>Gets or sets whether Ctrl+C is meant for a program to which the command has lent the terminal.</summary>
+    public static bool IgnoresInterrupts { get; set; }
+
     /// <summary>Runs the command, and cancels it at Ctrl+C or SIGTERM.</summary>
     /// <param name="parsed">The command with its arguments.</param>
     /// <param name="patience">How long it may take to end after that.</param>
@@ -22,6 +25,7 @@ internal static class StoppableCommand
         void Stop(PosixSignalContext signal)
         {
             signal.Cancel = true;
+            if (signal.Signal == PosixSignal.SIGINT && IgnoresInterrupts) return;
             if (signal.Signal == PosixSignal.SIGTERM) code = Terminated;
             stop.Cancel();
         }

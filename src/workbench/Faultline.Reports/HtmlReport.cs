@@ -1,4 +1,5 @@
 using Faultline.Diagrams.Pages;
+using Faultline.Reports.Campaigns;
 using Faultline.Reports.Cap;
 using Faultline.Reports.Chats;
 using Faultline.Reports.Checks;
@@ -7,6 +8,7 @@ using Faultline.Reports.Document;
 using Faultline.Reports.Loads;
 using Faultline.Reports.Netcode;
 using Faultline.Reports.Recoveries;
+using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Cap;
 using Faultline.Workbench.Chats;
 using Faultline.Workbench.Checks;
@@ -61,6 +63,10 @@ public static class HtmlReport
     /// <inheritdoc cref="RenderAsync(RunReport, TextWriter, CancellationToken)" />
     public static Task RenderAsync(ChatComparisonReport report, TextWriter output, CancellationToken cancellation = default) =>
         RenderAsync<ChatComparisonDocument>(report, output, cancellation);
+
+    /// <inheritdoc cref="RenderAsync(RunReport, TextWriter, CancellationToken)" />
+    public static Task RenderAsync(CampaignTally report, TextWriter output, CancellationToken cancellation = default) =>
+        RenderAsync<CampaignDocument>(report, output, cancellation);
 
     private static async Task RenderAsync<TDocument>(object report, TextWriter output, CancellationToken cancellation)
         where TDocument : IComponent

@@ -4,10 +4,10 @@ namespace Faultline.Diagrams.Pages;
 public static class ReportAssets
 {
     /// <summary>The style sheet.</summary>
-    public static string Style { get; } = Read("report.css") + Read("space-time.css");
+    public static string Style { get; } = Read("report.css") + Read("space-time.css") + Read("log.css");
 
     /// <summary>The script.</summary>
-    public static string Script { get; } = Read("report.js") + Read("space-time.js");
+    public static string Script { get; } = Read("report.js") + Read("space-time.js") + Read("log.js");
 
     private static string Read(string name)
     {

@@ -6,12 +6,14 @@
   const data = JSON.parse(section.querySelector('script').textContent);
   const [LOST, MISSED, UNDER_WAY, DISK, NOT_DONE, STATE, REMARK, TIMER, START] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
   const [LEFT, RIGHT, SECOND] = [data.left, 992, 1e7];
-  const [MOST_SINGLE, MOST_LABELLED, MOST_SIGNS, MOST_TOLD] = [1500, 60, 4, 40];
+  const [MOST_SINGLE, MOST_LABELLED, MOST_SIGNS, MOST_TOLD, MOST_LISTED] = [1500, 60, 4, 40, 300];
   const diagram = section.querySelector('.diagram');
   const drawing = diagram.querySelector('.drawing');
   const overview = section.querySelector('.overview');
   const brush = overview.querySelector('.brush');
   const detail = section.querySelector('.detail');
+  const list = section.querySelector('.messages');
+  const tell = (name, detail) => report.dispatchEvent(new CustomEvent(name, { detail }));
   const bottom = data.top + data.lines.length * data.row;
   const home = { from: data.view[0], until: data.view[1] };
   let view = { ...home };
@@ -154,14 +156,44 @@
     }
   };
 
-  /** Whether the names on two arrows would run into each other; arrows that are close have about the same slope. */
-  const overlap = (one, other) => {
-    const [dx, dy, sine, cosine] = [other.x - one.x, other.y - one.y, Math.sin(one.angle), Math.cos(one.angle)];
-    return Math.abs(dy * cosine - dx * sine) < 10 && Math.abs(dx * cosine + dy * sine) < one.half + other.half;
+  /** Whether two turned boxes meet: they do not if one of their four sides separates them. */
+  const overlap = (one, other) => [one, other].every(({ angle }) => [angle, angle + Math.PI / 2].every(axis => {
+    const reach = box => Math.abs(Math.cos(box.angle - axis)) * box.half + Math.abs(Math.sin(box.angle - axis)) * 6;
+    return Math.abs((other.x - one.x) * Math.cos(axis) + (other.y - one.y) * Math.sin(axis)) < reach(one) + reach(other);
+  }));
+
+  /** Names arrows where there is room, those of the proof first. The list has all of them. */
+  const labelMessages = (clipped, arrows) => {
+    const taken = [...drawing.querySelectorAll('.asked-label, .state-label')].map(text => {
+      const half = text.textContent.length * 3.1;
+      return { x: +text.getAttribute('x') + half, y: +text.getAttribute('y') - 4, angle: 0, half };
+    });
+    for (const { item, x1, y1, x2, y2 } of arrows) {
+      const [angle, half, length] = [Math.atan2(y2 - y1, x2 - x1), item.name.length * 3, Math.hypot(x2 - x1, y2 - y1)];
+      const label = { x: (x1 + x2) / 2 + 7 * Math.sin(angle), y: (y1 + y2) / 2 - 7 * Math.cos(angle), angle, half };
+      if (length < 2 * half + 14 || taken.some(other => overlap(label, other))) continue;
+      taken.push(label);
+      add(clipped, 'text', {
+        class: stands(item) ? 'message-label decisive' : 'message-label',
+        transform: `translate(${label.x} ${label.y}) rotate(${angle * 180 / Math.PI}) translate(0 4)`,
+      }).textContent = item.name;
+    }
   };
 
-  /** The names so far are null where there are too many messages to name them. */
-  const drawMessage = (clipped, item, labels) => {
+  const listMessages = messages => {
+    const cell = (style, text) => Object.assign(document.createElement('span'), { className: style, textContent: text });
+    list.replaceChildren(...messages.slice(0, MOST_LISTED).map(item => {
+      const [row, isLost] = [document.createElement('div'), item.kind === LOST || item.kind === MISSED];
+      Object.assign(row, { role: 'listitem', className: `${stands(item) ? 'of-proof' : ''}${isLost ? ' gone' : ''}` });
+      row.dataset.place = item.place;
+      row.append(
+        cell('when', ((data.origin + item.start) / SECOND).toFixed(6)), cell('who', `${data.lines[item.line]} → ${data.lines[item.peer]}`),
+        cell('what', (isLost ? 'lost: ' : '') + item.text.replace(/\s+/g, ' ')));
+      return row;
+    }));
+  };
+
+  const drawMessage = (clipped, item) => {
     const stand = stands(item) ? ' decisive' : '';
     const [x1, y1] = [x(item.start), y(item.line)];
     const [x2, y2] = item.kind === LOST ? [Math.max(x1 + 10, x(item.end)), (y1 + y(item.peer)) / 2]
@@ -173,14 +205,7 @@
     const shaft = add(group, 'line', { class: 'shaft' + stand + style, ...ends });
     if (item.kind === 0) shaft.setAttribute('marker-end', stand ? 'url(#arrow-decisive)' : 'url(#arrow)');
     if (style === ' lost') add(group, 'path', { class: 'loss', d: `M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6` });
-    if (!labels || Math.hypot(x2 - x1, y2 - y1) < item.name.length * 5.6 + 14) return;
-    const label = { x: (x1 + x2) / 2, y: (y1 + y2) / 2, angle: Math.atan2(y2 - y1, x2 - x1), half: item.name.length * 2.8 };
-    if (!stand && labels.some(other => overlap(label, other))) return;
-    labels.push(label);
-    add(clipped, 'text', {
-      class: 'message-label' + stand,
-      transform: `translate(${label.x} ${label.y}) rotate(${label.angle * 180 / Math.PI}) translate(0 -3)`,
-    }).textContent = item.name;
+    return { item, ...ends };
   };
 
   const signs = {
@@ -254,12 +279,12 @@
 
     const messages = seen.filter(item => item.isMessage);
     const standing = messages.filter(stands);
-    const labels = [];
-    for (const item of messages) if (!stands(item)) drawMessage(clipped, item, messages.length <= MOST_LABELLED ? labels : null);
-    for (const item of standing) drawMessage(clipped, item, standing.length <= MOST_LABELLED ? labels : null);
+    const [others, ofProof] = [messages.filter(item => !stands(item)), standing].map(some => some.map(item => drawMessage(clipped, item)));
     labelOperations(clipped);
     const free = {};
     for (const item of seen) if (item.kind >= STATE) drawSign(clipped, item, free);
+    labelMessages(clipped, [...standing.length <= MOST_LABELLED ? ofProof : [], ...messages.length <= MOST_LABELLED ? others : []]);
+    listMessages(messages);
     for (const [from, until, operation, label] of data.moments) {
       if (operation >= 0 || !shows(from, until)) continue;
       add(drawing, 'line', { class: 'decisive-moment', x1: x(from), x2: x(from), y1: data.top - 4, y2: bottom }, label);
@@ -272,6 +297,8 @@
     brush.setAttribute('width', Math.max(3, (view.until - view.from) * scale));
     diagram.dataset.from = view.from;
     diagram.dataset.until = view.until;
+    report.diagramView = { from: data.origin + view.from, until: data.origin + view.until };
+    tell('diagram-view', report.diagramView);
   };
 
   let isWaiting = false;
@@ -292,6 +319,10 @@
   const say = words => {
     detail.hidden = false;
     detail.textContent = words;
+  };
+  const point = item => {
+    say(wordsOf(item));
+    tell('diagram-time', data.origin + item.start);
   };
   const around = (from, until) => {
     const margin = Math.max((until - from) * 0.3, 5000);
@@ -374,8 +405,18 @@
   });
   diagram.addEventListener('click', happened => {
     const told = dragged ? null : happened.target.closest('[data-item], [data-operation]');
-    if (told?.dataset.item) say(wordsOf(items[told.dataset.item]));
+    if (told?.dataset.item) point(items[told.dataset.item]);
     else if (told) choose(operationOf.get(told.dataset.operation));
+  });
+  list.addEventListener('click', happened => {
+    const place = happened.target.closest('[data-place]')?.dataset.place;
+    if (place) point(items[place]);
+  });
+  report.addEventListener('log-time', happened => {
+    const [at, half] = [happened.detail - data.origin, (view.until - view.from) / 2];
+    if (at < 0 || at > data.length || data.gaps.some(([start, end]) => at > start && at < end)) return;
+    happened.preventDefault();
+    show(at - half, at + half);
   });
   diagram.addEventListener('dblclick', happened => zoom(0.4, timeAt(happened)));
 

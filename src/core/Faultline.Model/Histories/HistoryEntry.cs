@@ -75,10 +75,17 @@ public sealed class HistoryEntry
     /// <summary>Copies the entry with another operation.</summary>
     /// <param name="operation">The new operation.</param>
     /// <returns>The copy.</returns>
-    public HistoryEntry With(Operation operation) => new()
+    public HistoryEntry With(Operation operation) => Copy(operation, ProcessName);
+
+    /// <summary>Copies the entry with another name for its process.</summary>
+    /// <param name="name">The name, such as <c>c3</c>.</param>
+    /// <returns>The copy.</returns>
+    public HistoryEntry Named(string name) => Copy(Operation, name);
+
+    private HistoryEntry Copy(Operation operation, string name) => new()
     {
         Process = Process,
-        ProcessName = ProcessName,
+        ProcessName = name,
         Operation = operation,
         Scheduled = Scheduled,
         Invoked = Invoked,

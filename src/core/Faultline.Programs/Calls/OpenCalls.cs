@@ -35,7 +35,9 @@ internal static class OpenCalls
             return Answer.Done;
         }
 
-        return thread.Sandbox.Files.StateAt(path) switch
+        var state = thread.Sandbox.Files.StateAt(path);
+        if (state is not null) thread.Machine.Used.Open(thread.Process.Host, path, state.Value);
+        return state switch
         {
             { IsNamedPipe: true, Id: var pipe } when (~flags & (O_CREAT | O_EXCL)) != 0 =>
                 thread.Machine.NamedPipes.Open(thread, pipe, pathArgument + 1),

@@ -50,7 +50,12 @@ internal static class SocketCalls
             : socket.Bind(thread, address);
     }
 
-    public static Answer Listen(ProgramThread thread, SimulatedSocket socket) => socket.Listen(thread, thread.Int(1));
+    public static Answer Listen(ProgramThread thread, SimulatedSocket socket)
+    {
+        thread.Process.HasListened = true;
+        thread.Machine.Used.Name(thread.Process);
+        return socket.Listen(thread, thread.Int(1));
+    }
 
     public static Answer Connect(ProgramThread thread, SimulatedSocket socket)
     {

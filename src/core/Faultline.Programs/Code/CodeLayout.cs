@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Code;
@@ -41,10 +42,31 @@ internal sealed class CodeLayout
             (section.Flags & SHF_EXECINSTR) != 0 && (ulong)(place - section.Place) < section.Size);
 
     /// <summary>Finds the beginning of the function at a place; null if the file does not say.</summary>
-    public long? FunctionAt(long place)
+    public long? FunctionAt(long place) => DescriptionAt(place)?.Start;
+
+    /// <summary>Gets the address of a place, as symbols and <c>addr2line</c> have it.</summary>
+    public long AddressOf(long place) => place - SegmentAt(place).Place + SegmentAt(place).Address;
+
+    /// <summary>Finds the name of the function at a place; null if the file has no symbol for it.</summary>
+    public string? NameAt(long place)
     {
-        var code = Array.Find(_segments, segment =>
-            segment.Kind == PT_LOAD && (ulong)(place - segment.Place) < segment.Size);
+        const int maxSymbols = 4_000_000, maxName = 300;
+        var address = AddressOf(place);
+        foreach (var table in _sections.Where(static section => section.Kind is SHT_SYMTAB or SHT_DYNSYM))
+        {
+            var symbols = Read<Symbol>(table.Place, (int)Math.Min(maxSymbols, table.Size / Symbol.Bytes));
+            var found = Array.Find(symbols, one => (one.Kind & 0xf) == STT_FUNC && (ulong)(address - one.Address) < one.Size);
+            if (found.Size == 0 || table.Link >= _sections.Length) continue;
+            return Encoding.UTF8.GetString(Read<byte>(_sections[table.Link].Place + found.Name, maxName)).Split('\0')[0];
+        }
+
+        return null;
+    }
+
+    /// <summary>Finds the places of a function and of the rules for its stack; null if the file has none.</summary>
+    public (long Start, long Description)? DescriptionAt(long place)
+    {
+        var code = SegmentAt(place);
         var table = Array.Find(_segments, static segment => segment.Kind == PT_GNU_EH_FRAME);
         if (code.Size == 0 || table.Size == 0 || Read<int>(table.Place, 3) is not [UsualTable, _, var count]) return null;
 
@@ -61,11 +83,13 @@ internal sealed class CodeLayout
 
         if (found is not [var start, var description]) return null;
         var range = Read<int>(table.Place + description + 8, 2);
-        return description + 8 + range[0] == start && wanted - start < range[1] ? place - (wanted - start) : null;
+        return description + 8 + range[0] == start && wanted - start < range[1]
+            ? (place - (wanted - start), table.Place + description)
+            : null;
     }
 
     /// <summary>Reads values; zeros where the file has none.</summary>
-    private T[] Read<T>(long place, int count)
+    public T[] Read<T>(long place, int count)
         where T : unmanaged
     {
         var values = new T[count];
@@ -73,9 +97,18 @@ internal sealed class CodeLayout
         return values;
     }
 
+    private Segment SegmentAt(long place) =>
+        Array.Find(_segments, segment => segment.Kind == PT_LOAD && (ulong)(place - segment.Place) < segment.Size);
+
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct Symbol(uint Name, byte Kind, byte Other, short Section, long Address, ulong Size)
+    {
+        public const int Bytes = 24;
+    }
+
     [StructLayout(LayoutKind.Sequential, Size = 56)]
     private readonly record struct Segment(int Kind, int Rights, long Place, long Address, long PhysicalAddress, ulong Size);
 
     [StructLayout(LayoutKind.Sequential, Size = 64)]
-    private readonly record struct Section(int Name, int Kind, long Flags, long Address, long Place, ulong Size);
+    private readonly record struct Section(int Name, int Kind, long Flags, long Address, long Place, ulong Size, uint Link);
 }

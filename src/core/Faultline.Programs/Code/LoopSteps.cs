@@ -7,9 +7,6 @@ namespace Faultline.Programs.Code;
 /// <remarks>All methods give up when the thread stops by itself.</remarks>
 internal sealed class LoopSteps
 {
-    /// <summary>The room for the registers of floating point numbers and vectors, on all processors.</summary>
-    private const int VectorsSize = 528;
-
     private readonly Tracee _thread;
 
     /// <param name="thread">A thread that is in no system call.</param>
@@ -92,13 +89,9 @@ internal sealed class LoopSteps
     }
 
     /// <summary>Gets a hash of all that the next instruction can depend on.</summary>
-    private unsafe ulong ReadState()
+    private ulong ReadState()
     {
-        var vectors = stackalloc byte[VectorsSize];
-        var block = new Block((ulong)vectors, VectorsSize);
-        _thread.Order(PTRACE_GETREGSET, (void*)NT_PRFPREG, &block);
-        var registers = StableHash.Mix(
-            StableHash.Of(Registers), StableHash.Of(new ReadOnlySpan<byte>(vectors, VectorsSize)));
+        var registers = StableHash.Mix(StableHash.Of(Registers), StableHash.Of(_thread.ReadVectors()));
         return StableHash.Mix(registers, InstructionSet.Own.ReadOperand(_thread));
     }
 

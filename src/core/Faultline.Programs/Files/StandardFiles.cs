@@ -10,13 +10,16 @@ internal sealed class StandardInput(Machine machine, Stream input) : OpenFile(ma
 {
     private const int MaxAtOnce = 1 << 16;
 
+    /// <summary>Gets whether a reading takes what has come so far, because a person waits for the answer.</summary>
+    public bool IsTyped { get; init; }
+
     public override Readiness Readiness => POLLIN;
 
     public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {
         // How much arrives at once is chance, so a reading fills what it has got.
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];
-        var read = input.ReadAtLeast(content, content.Length, throwOnEndOfStream: false);
+        var read = input.ReadAtLeast(content, IsTyped ? Math.Min(1, content.Length) : content.Length, throwOnEndOfStream: false);
         Machine.Log.Add(content.AsSpan(0, read));
         return Give(thread, memory, content.AsSpan(0, read));
     }

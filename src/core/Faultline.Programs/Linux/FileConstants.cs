@@ -35,6 +35,8 @@ internal static class FileConstants
 
     public static int O_DIRECTORY => Processor.Own.Layout.OnlyFolder;
 
+    public static int O_TMPFILE => 0x400000 | O_DIRECTORY;
+
     public static int O_NOFOLLOW => Processor.Own.Layout.FollowsNoLink;
 }
 

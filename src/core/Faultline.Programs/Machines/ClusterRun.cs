@@ -18,6 +18,7 @@ internal sealed class ClusterRun : IDisposable
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
+    private readonly Visitor? _visitor;
 
     /// <summary>The nodes whose first start waits for others.</summary>
     private readonly List<HostProgram> _waiting = [];
@@ -48,8 +49,9 @@ internal sealed class ClusterRun : IDisposable
         });
         _roles = new Roles(_world, cluster.Nodes);
         _hosts = new ProgramHosts(
-            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch);
-        _world.Observers.Translator = new ProgramTraffic(_world.Observers).Translate;
+            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch, place: cluster.Place);
+        _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
+        if (cluster.Visit is { } visit) _visitor = new Visitor(visit, _hosts, () => IsDone());
         if (cluster.Observer is { } observer) _world.Observe(observer);
     }
 
@@ -65,6 +67,8 @@ internal sealed class ClusterRun : IDisposable
         var nodes = _world.Cluster.Nodes.Zip(_cluster.Nodes);
         var clients = _world.Cluster.Clients.Zip(_cluster.Clients);
         var names = HostNames(nodes.Concat(clients));
+        _cluster.Watch?.Packets?.Begin(_hosts.Machine.Epoch, nodes.Concat(clients).Select(static host =>
+            (ProgramCluster.AddressOf(host.First), host.Second.HostName ?? $"{host.First}")));
         _nodes = [.. nodes.Select(host => _hosts.Add(host.First, host.Second, names))];
         ProgramOptions[] commands = [.. new[] { _cluster.Setup, _cluster.Finally }.OfType<ProgramOptions>()];
         _clients = [.. clients.Select(host => _hosts.Add(host.First, host.Second with { Commands = commands }, names))];
@@ -87,6 +91,7 @@ internal sealed class ClusterRun : IDisposable
         if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock)
             end = Conclude();
         HostProgram[] late = _phase == RunPhase.Starting ? [.. _nodes.Where(IsAwaited).OrderBy(_waiting.Contains)] : [];
+        _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Host.Host.Id);
         _world.Outages.CountPresent();
         return new ProgramResult(end, Hash, Now)
         {
@@ -107,6 +112,7 @@ internal sealed class ClusterRun : IDisposable
             Unrepeatable = _hosts.Runner.Unrepeatable,
             Warning = _hosts.Runner.Warning,
             Differences = _hosts.Machine.Differences.All,
+            Inputs = _hosts.Machine.Used.Inputs,
         };
     }
 
@@ -116,7 +122,7 @@ internal sealed class ClusterRun : IDisposable
 
     private TimeSpan Limit => _cluster.Limit + _delay;
 
-    private bool HasFailed => _crash is not null || _failedCommand is not null
+    private bool HasFailed => _crash is not null || _failedCommand is not null || _visitor?.HasLeft == true
         || (!_cluster.OutlastsNodes && Array.Exists(_nodes, static node => node is { HasFailed: true, IsToEnd: false }))
         || (_cluster.StopsClients && Array.Exists(_clients, static one => one is { HasFailed: true, IsToEnd: false }));
 
@@ -157,8 +163,9 @@ internal sealed class ClusterRun : IDisposable
             _nextProgress = _world.Now + (_cluster.Limit / ProgressSteps);
         }
 
+        _visitor?.BetweenTurns();
+        if (_phase == RunPhase.Starting && (!HasFailed || _visitor is not null)) GoOnStarting();
         if (HasFailed) return true;
-        if (_phase == RunPhase.Starting) GoOnStarting();
         if (_phase != RunPhase.Serving) return _phase == RunPhase.Finished;
 
         // The last command needs a cluster that has healed.

@@ -40,11 +40,14 @@ internal sealed class Crashes
         var time = TimeSpan.FromTicks(process.EndedAt / Machine.Tick);
         var isPanic = _panicking.Remove(process, out var panic) && process.EndedAt - panic.Time < Machine.Second
             && process.ExitCode != 0 && process.FatalSignal is 0 or SIGABRT;
-        if (isPanic) return new ProgramCrash(process.Host.Host.Id, process.Name, CrashKinds.Panic, panic.What, time);
-        return NameOf(process.FatalSignal, process.Root == process) is { } signal
-            ? new ProgramCrash(process.Host.Host.Id, process.Name, CrashKinds.Signal, $"died of {signal}", time)
-            : null;
+        var signal = NameOf(process.FatalSignal, process.Root == process);
+        if (!isPanic && signal is null) return null;
+        var (kind, what) = isPanic ? (CrashKinds.Panic, panic.What) : (CrashKinds.Signal, $"died of {signal}");
+        return new ProgramCrash(process.Host.Host.Id, process.Name, kind, what, time) { Stack = process.LastStack };
     }
+
+    /// <summary>Gets whether a signal comes from a mistake of the process that gets it.</summary>
+    public static bool IsMistake(int signal) => NameOf(signal, isFirst: false) is not null;
 
     /// <summary>Gets the name of a signal with which a process ends by its own mistake; null for others.</summary>
     /// <remarks><c>SIGPIPE</c> is the usual end of a part of a pipeline.</remarks>

@@ -1,4 +1,5 @@
 using Faultline.Programs.Calls;
+using Faultline.Programs.Debugging;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
@@ -45,6 +46,12 @@ internal static class Interruptions
         thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Signal, signal);
         thread.Sandbox.OnSignal(thread.Tracee);
         thread.Signal = signal;
+        if (Crashes.IsMistake(signal) && SignalMasks.Read(thread.Tracee).IsFatal(signal))
+        {
+            thread.Process.LastStack = CallStack.Of(thread);
+            thread.Machine.Debugger?.BeforeCrash(thread, signal);
+            thread.Machine.BeforeCrash?.Invoke(thread, signal);
+        }
 
         // After a handler the call fails, and a repetition is the program's own.
         if (thread.KeptDeadline != 0 && (SignalMasks.Read(thread.Tracee).Caught & Signals.Bit(signal)) != 0)

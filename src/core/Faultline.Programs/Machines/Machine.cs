@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
+using Faultline.Programs.Debugging;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Worlds;
@@ -78,6 +79,20 @@ internal sealed class Machine(World world, CallLog log)
 
     public Differences Differences { get; } = new();
 
+    public UsedFiles Used { get; } = new();
+
+    /// <summary>Gets where the run was recorded, if programs have to see that place; otherwise null.</summary>
+    public RecordedPlace? Place { get; init; }
+
+    /// <summary>Gets or sets a time over which the clock does not jump, so that somebody can look then.</summary>
+    public long StopsAt { get; set; }
+
+    /// <summary>Gets or sets what is told of a thread that is about to die of a signal for its own mistake.</summary>
+    public Action<ProgramThread, int>? BeforeCrash { get; set; }
+
+    /// <summary>Gets or sets what answers gdb; null if it is not attached.</summary>
+    public GdbStub? Debugger { get; set; }
+
     public List<ProgramHost> Hosts { get; } = [];
 
     /// <summary>Gets the threads that have not ended, in the order of their creation.</summary>
@@ -138,7 +153,7 @@ internal sealed class Machine(World world, CallLog log)
             if (World.Events.Count == 0) return ProgramEnd.Deadlock;
             var next = Math.Min(World.Events.NextTime * Tick, limit);
             Invariant.Holds(next >= Now || World.IsStopped, $"virtual time never goes back: {next} ns after {Now} ns");
-            Now = next;
+            Now = Now < StopsAt ? Math.Min(next, StopsAt) : next;
         }
     }
 

@@ -30,10 +30,15 @@ internal sealed class ProgramHost : IDisposable
         (Machine, Host, Program, ProgramFile) = (machine, machine.World.Hosts[id], program, program.FindFile());
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
-        var view = FileView.Of(program, ProgramFile, machine.Results);
+        var view = Place is null
+            ? FileView.Of(program, ProgramFile, machine.Results)
+            : FileView.Of(Place.AsSeen(program), AsSeen(ProgramFile), results: null) with { Hidden = [] };
         var stopsAtReads = HostDisk.MayFailReads(machine, id);
         _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
-            ? new KernelSandbox(Name, _names, fileSpace, view, program.LikelyFolders) { StopsAtReads = stopsAtReads }
+            ? new KernelSandbox(Name, _names, fileSpace, view, program.LikelyFolders.Select(AsSeen), Place)
+            {
+                StopsAtReads = stopsAtReads,
+            }
             : new EmulatedSandbox(Name, _names, view) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
         Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
@@ -63,6 +68,12 @@ internal sealed class ProgramHost : IDisposable
 
     /// <summary>Gets the full path of the program.</summary>
     public string ProgramFile { get; }
+
+    /// <summary>Gets the folder in which its programs start, as they see it.</summary>
+    public string Folder => AsSeen(Program.Folder);
+
+    /// <inheritdoc cref="Machine.Place"/>
+    public RecordedPlace? Place => Machine.Place;
 
     /// <summary>Gets the network code of its kernel.</summary>
     public NetworkStack Stack { get; }
@@ -101,6 +112,9 @@ internal sealed class ProgramHost : IDisposable
 
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
     public bool IsPaused => Host.PausedUntil > Machine.Now / Machine.Tick;
+
+    /// <summary>Gets a path of this machine as its programs see it.</summary>
+    public string AsSeen(string path) => Place?.AsSeen(path) ?? path;
 
     /// <summary>Brings its kernel to the time of the programs, before a call uses the network.</summary>
     public void CatchUp() => Stack.CatchUp(Machine.Now / Machine.Tick);

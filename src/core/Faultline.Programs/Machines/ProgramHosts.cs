@@ -28,15 +28,17 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="cancellation">Ends the programs.</param>
     /// <param name="epoch">The date on which the run begins, if other code in the world has one.</param>
     /// <param name="watch">How somebody follows the run; null if nobody does.</param>
+    /// <param name="place">Where the run was recorded; null for here.</param>
     public ProgramHosts(
         World world, Action<ProgramOutput> output, TextWriter? calls, CancellationToken cancellation,
-        DateTimeOffset? epoch = null, ProgramWatch? watch = null)
+        DateTimeOffset? epoch = null, ProgramWatch? watch = null, RecordedPlace? place = null)
     {
         _output = output;
         Machine = new Machine(world, new CallLog(calls))
         {
             Epoch = ((epoch ?? OwnEpoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
             Results = watch?.Results,
+            Place = MachineCheck.Result.RemedyForNamespaces is null ? place : null,
         };
         Runner = Do(() => new ThreadRunner(Machine, cancellation));
         if (watch?.Notice is { } notice) Runner.Watchdog.Standstill = new Standstill(notice);

@@ -99,6 +99,18 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets the name of the program, for messages.</summary>
     public string Name { get; set; } = "";
 
+    /// <summary>Gets or sets its program and command line; null until the program has begun.</summary>
+    public StartedProgram? Program { get; set; }
+
+    /// <summary>Gets or sets what the kernel has told that program.</summary>
+    public StartVector? Start { get; set; }
+
+    /// <summary>Gets or sets whether it has ever listened at a socket.</summary>
+    public bool HasListened { get; set; }
+
+    /// <summary>Gets or sets the stack of the thread whose mistake ends it; empty for any other end.</summary>
+    public IReadOnlyList<string> LastStack { get; set; } = [];
+
     /// <summary>Gets or sets the name of the program that it has last tried to start.</summary>
     public string? NextName { get; set; }
 

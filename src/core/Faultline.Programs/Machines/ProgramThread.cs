@@ -212,7 +212,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     {
         Invariant.Holds(IsReady, $"a thread runs only when its call has been answered: {this}");
         MoveTo(RunState.Ready);
-        Tracee.Resume(Signal);
+        Tracee.Resume(Signal, Machine.Debugger?.Steps(this) == true);
         (Signal, IsSignalled) = (0, false);
     }
 

@@ -8,13 +8,15 @@ namespace Faultline.Programs.Machines;
 /// Shows observers what programs send as <see cref="ProgramMessage"/>, without the packets of TCP itself.
 /// </summary>
 /// <param name="observers">The observers.</param>
-internal sealed class ProgramTraffic(ObserverList observers)
+/// <param name="capture">Takes all packets; null for nothing.</param>
+internal sealed class ProgramTraffic(ObserverList observers, PacketCapture? capture)
 {
     /// <summary>The last packet that opens or closes a connection. It is shown if it turns out to be lost.</summary>
     private TraceEntry? _hidden;
 
     public void Translate(TraceEntry entry)
     {
+        if (entry is { Kind: TraceKind.Sent, What: IpPacket whole }) capture?.Add(entry.Time, whole);
         if (entry.Kind == TraceKind.Lost && _hidden is { } sent && sent.Number == entry.Number) observers.Show(sent);
         if (entry.What is not IpPacket packet)
         {

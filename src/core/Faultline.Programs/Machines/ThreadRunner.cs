@@ -15,8 +15,9 @@ namespace Faultline.Programs.Machines;
 /// </para>
 /// <para>
 /// Other stops depend on real time or on the kind of sandbox: the <see cref="Watchdog"/> interrupts a long computation,
-/// or a call stops only to be translated. These must leave no trace. They take no virtual time, draw no random number,
-/// and do not end the turn. The exception is a thread that spins (<see cref="LoopDetector"/>): it has to give way.
+/// a call stops only to be translated, or gdb has a breakpoint. These must leave no trace. They take no virtual time,
+/// draw no random number, and do not end the turn. The exception is a thread that spins (<see cref="LoopDetector"/>):
+/// it has to give way.
 /// </para>
 /// </remarks>
 internal sealed class ThreadRunner : IDisposable
@@ -65,7 +66,7 @@ internal sealed class ThreadRunner : IDisposable
         var (now, clock, process) = (_machine.Now, thread.Clock, thread.Process);
         process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
         GoShortcuts.BeforeTurn(thread);
-        var stop = thread.Spin is { } spin ? _loops.LookAgain(thread, spin) : null;
+        var stop = thread.Spin is { } spin ? LookAgain(thread, spin) : null;
         if (!thread.IsReady) return;
         RunToStop(thread, stop);
         _loops.AfterTurn(thread);
@@ -134,11 +135,11 @@ internal sealed class ThreadRunner : IDisposable
             if (status is { Event: PTRACE_EVENT_STOP, Signal: SIGTRAP })
             {
                 // The tracer's own interruption leaves no trace, unless the thread has to give way.
-                stop = Watchdog.Computed is { } computed ? _loops.Examine(thread, computed) : null;
+                stop = Watchdog.Computed is { } computed ? Examine(thread, computed) : null;
                 if (stop is not null) continue;
                 if (thread.IsReady)
                 {
-                    thread.Tracee.Resume();
+                    GoOn(thread);
                     continue;
                 }
 
@@ -147,11 +148,25 @@ internal sealed class ThreadRunner : IDisposable
                 return;
             }
 
-            GoShortcuts.Settle(thread);
-            if (HandleStop(thread, status)) return;
-            thread.Tracee.Resume();
+            if (status is not { Event: TraceEvent.None, Signal: SIGTRAP } || _machine.Debugger?.TryTake(thread) != true)
+            {
+                GoShortcuts.Settle(thread);
+                if (HandleStop(thread, status)) return;
+            }
+
+            GoOn(thread);
         }
     }
+
+    private void GoOn(ProgramThread thread) => thread.Tracee.Resume(isStep: _machine.Debugger?.Steps(thread) == true);
+
+    private WaitStatus? Examine(ProgramThread thread, TimeSpan computed) =>
+        Step(thread, () => _loops.Examine(thread, computed));
+
+    private WaitStatus? LookAgain(ProgramThread thread, Spin spin) => Step(thread, () => _loops.LookAgain(thread, spin));
+
+    private WaitStatus? Step(ProgramThread thread, Func<WaitStatus?> steps) =>
+        _machine.Debugger is { } gdb ? gdb.WithoutBreakpoints(thread, steps) : steps();
 
     /// <summary>Deals with a stop.</summary>
     /// <returns>Whether the thread's turn may end here.</returns>

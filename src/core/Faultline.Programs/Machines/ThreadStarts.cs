@@ -17,7 +17,7 @@ internal static class ThreadStarts
     public static ProgramProcess Start(Machine machine, ProgramHost host, ProgramOptions program, DescriptorTable files)
     {
         var file = program.FindFile();
-        var tracee = host.Sandbox.Start(file, program);
+        var tracee = host.Sandbox.Start(host.AsSeen(file), host.Place?.AsSeen(program) ?? program);
         var process = new ProgramProcess(machine, host, tracee.Id, null, files)
         {
             Name = Path.GetFileName(file),
@@ -29,6 +29,8 @@ internal static class ThreadStarts
         if (Path.TrimEndingDirectorySeparator(host.Program.Folder) == FileView.TemporaryFolder)
             process.Leader.Differs(FileView.TemporaryFolder, "is the working folder, and its files can change the run");
         Begin(process.Leader);
+        machine.Used.Add(host.AsSeen(file));
+        machine.Used.Name(process);
         return process;
     }
 
@@ -48,6 +50,8 @@ internal static class ThreadStarts
             process = new ProgramProcess(machine, process.Host, tracee.Id, parent, files)
             {
                 Name = process.Name,
+                Program = process.Program,
+                Start = process.Start,
                 ClockPage = process.ClockPage,
                 NeedsTrap = process.NeedsTrap,
                 IsDotNet = process.IsDotNet,
@@ -82,7 +86,8 @@ internal static class ThreadStarts
         TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
         machine.Readings.Begin(thread);
-        var start = StartVector.Read(thread.Tracee);
+        var start = process.Start = StartVector.Read(thread.Tracee);
+        process.Program = UsedFiles.Describe(thread, start);
         process.ClockPage = ClockPage.AddTo(thread.Tracee, emptyText: start.End - sizeof(ulong));
         thread.Tracee.Write(start[AT_RANDOM], machine.RandomBytes(16));
         ClockPage.Redirect(thread.Tracee, start[AT_SYSINFO_EHDR]);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
@@ -20,6 +19,8 @@ internal sealed class KernelSandbox : Sandbox
     private const string HostNames = Workshop + "/hosts";
     private const string Resolver = Workshop + "/resolver";
     private const string Masks = Workshop + "/masks";
+    private const string Copies = Workshop + "/copies";
+    private const string Temporary = Workshop + FileView.TemporaryFolder;
 
     /// <summary>File systems that hold files of users; others belong to the kernel.</summary>
     private static readonly string[] DiskTypes =
@@ -61,21 +62,29 @@ internal sealed class KernelSandbox : Sandbox
     /// <param name="memory">The space for changed files in MiB.</param>
     /// <param name="view">Which files its programs see.</param>
     /// <param name="folders">Where programs are likely to write.</param>
+    /// <param name="place">Where the run was recorded; null for here.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
-    public KernelSandbox(string hostName, string names, int memory, FileView view, IEnumerable<string> folders)
+    public KernelSandbox(
+        string hostName, string names, int memory, FileView view, IEnumerable<string> folders, RecordedPlace? place = null)
     {
-        var asRoot = Libc.Call(SystemCall.geteuid) == 0;
+        var (user, group) = place is null ? RecordedPlace.Present : (place.User, place.Group);
+        var asRoot = user == 0 && RecordedPlace.Present.User == 0;
         var parts = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET
             | (asRoot ? 0 : CLONE_NEWUSER);
-        CheckPermission(_outer.Call(SystemCall.personality, ADDR_NO_RANDOMIZE));
-        CheckPermission(_outer.Call(SystemCall.unshare, parts));
-        if (!asRoot) MapUser(_outer.Process);
+        LauncherFiles.CheckPermission(_outer.Call(SystemCall.personality, ADDR_NO_RANDOMIZE));
+        LauncherFiles.CheckPermission(_outer.Call(SystemCall.unshare, parts));
+        if (!asRoot) MapUser(_outer.Process, user, group);
         _first = _outer.Fork();
 
         // The root of a user namespace has no more rights to this machine's files and mounts than an ordinary user.
         var ownsMachine = asRoot && !IsInUserNamespace();
-        SetUpFiles(memory, view, names, ownsMachine, ownsMachine ? [] : [.. folders.SelectMany(WayTo)]);
-        if (asRoot) DropRights();
+        string[] ways = ownsMachine ? [] : [.. folders.SelectMany(WayTo), .. PlaceMounts.WaysTo(place)];
+        SetUpFiles(memory, view, names, ownsMachine, ways);
+        var copies = place is null ? null : new PlaceMounts(_first, place, Copies);
+        Launcher.Check(_first.Call(SystemCall.chroot, _first.Text(Root)), "the root folder cannot be changed");
+        _first.Call(SystemCall.chdir, _first.Text("/"));
+        copies?.Mount(Outside(Workshop), Outside(Temporary));
+        if (user == 0) DropRights();
         _first.Call(SystemCall.sethostname, _first.Text(hostName), hostName.Length);
         _first.IgnoreChildren();
         Files = new MountedFiles(_first.Process);
@@ -105,7 +114,20 @@ internal sealed class KernelSandbox : Sandbox
         return new DeviceNumber(0, (uint)_devices.IndexOf(real) + 1);
     }
 
-    public override void WriteNames(string names) => WriteFile(NamesFile, OwnNames + names);
+    public override void WriteNames(string names) => _first.WriteFile(NamesFile, OwnNames + names);
+
+    public override IEnumerable<string> ChangedPaths()
+    {
+        var layers = _places.Select(static (one, i) => (Place: one.Place.TrimEnd('/'), Layer: $"{Workshop}/{i}/changes"))
+            .Append((Place: "", Layer: Copies + "/changes")).Append((Place: FileView.TemporaryFolder, Layer: Temporary));
+        var disk = SandboxFiles.StateOf(Outside(Temporary))?.Device;
+
+        // The entries of /tmp that programs see are mounted there, and have their changes in a layer.
+        return layers.Where(one => Directory.Exists(Outside(one.Layer))).SelectMany(one =>
+            ChangedFiles.Below(Outside(one.Layer))
+                .Where(path => one.Layer != Temporary || SandboxFiles.StateOf(Outside(Temporary + path))?.Device == disk)
+                .Select(path => one.Place + path));
+    }
 
     public override void Dispose()
     {
@@ -124,66 +146,64 @@ internal sealed class KernelSandbox : Sandbox
         }
     }
 
+    /// <summary>Gets a path of the workshop as this process can use it.</summary>
+    private string Outside(string path) => _outer.Process.ProcessFile("root") + path;
+
     /// <summary>Only outside any such namespace do all users have their own numbers.</summary>
     private static bool IsInUserNamespace() => File.Exists("/proc/self/uid_map")
         && File.ReadAllText("/proc/self/uid_map").Split(' ', StringSplitOptions.RemoveEmptyEntries)
             is not ["0", "0", "4294967295\n"];
 
-    /// <summary>Lets an ordinary user set up a sandbox. Inside, programs run as the same user.</summary>
-    private static void MapUser(Tracee process)
+    /// <summary>Lets an ordinary user set up a sandbox. Inside, the user has a number that programs see.</summary>
+    private static void MapUser(Tracee process, int seenUser, int seenGroup)
     {
         File.WriteAllText(process.ProcessFile("setgroups"), "deny");
-        var (user, group) = (Libc.Call(SystemCall.geteuid), Libc.Call(SystemCall.getegid, 0, 0, 0));
-        File.WriteAllText(process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{user} {user} 1"));
-        File.WriteAllText(process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{group} {group} 1"));
+        var (user, group) = RecordedPlace.Present;
+        File.WriteAllText(process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenUser} {user} 1"));
+        File.WriteAllText(process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenGroup} {group} 1"));
     }
 
     /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
     private void SetUpFiles(int memory, FileView view, string names, bool asRoot, string[] ways)
     {
-        MountAt("/", null, null, MS_PRIVATE | MS_REC, null);
+        _first.Mount("/", null, null, MS_PRIVATE | MS_REC, null);
         var places = Disks();
-        MountAt(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
-        MakeFolder(Root);
+        _first.Mount(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
+        _first.MakeFolder(Root);
         if (!asRoot) places = MakeFolders(places);
         var masked = AddMasks(view.Hidden, places);
         for (var i = 0; i < places.Count; i++)
         {
             var (place, layer) = (places[i], $"{Workshop}/{i}");
-            foreach (var folder in (string[])[layer, layer + "/changes", layer + "/work"]) MakeFolder(folder);
+            foreach (var folder in (string[])[layer, layer + "/changes"]) _first.MakeFolder(folder);
 
             // The kernel cannot copy a folder of another user into the layer, which it would before any change below it (EOVERFLOW).
             foreach (var way in ways.Where(way => way.StartsWith(place + "/", StringComparison.Ordinal)))
-                MakeFolder($"{layer}/changes{way[place.Length..]}", (int)new DirectoryInfo(way).UnixFileMode);
+                _first.MakeFolder($"{layer}/changes{way[place.Length..]}", SandboxFiles.StateOf(way)?.Mode ?? ~0);
 
-            // Without xino, a folder has one number in its listing and another in its state.
             var lower = masked.Contains(i) ? $"{Masks}/{i}:{place}" : place;
-            var options = $"lowerdir={lower},upperdir={layer}/changes,workdir={layer}/work,userxattr,xino=on";
-            _places.Add((place, TryMountAt(Root + place, "overlay", "overlay", NoAccessTimes, options) >= 0));
+            _places.Add((place, _first.TryLayer(Root + place, lower, layer) >= 0));
             if (!_places[^1].HasLayer)
             {
-                MountAt(Root + place, place, null, MS_BIND | MS_REC, null);
-                TryMountAt(Root + place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);
+                _first.Mount(Root + place, place, null, MS_BIND | MS_REC, null);
+                _first.TryMount(Root + place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);
             }
         }
 
         if (view.Temporary is { } entries) AddTemporaryFolder(memory, entries);
-        WriteFile(HostNames, OwnNames + names);
-        TryMountAt(Root + NamesFile, HostNames, null, MS_BIND, null);
-        WriteFile(Resolver, NameServer.Settings);
+        _first.WriteFile(HostNames, OwnNames + names);
+        _first.TryMount(Root + NamesFile, HostNames, null, MS_BIND, null);
+        _first.WriteFile(Resolver, NameServer.Settings);
         using (var file = SandboxFiles.OpenLink(ResolverFile, O_PATH))
-            TryMountAt(Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
+            _first.TryMount(Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
         AddDevices();
-        MountAt(Root + "/proc", "proc", "proc", 0, null);
-        TryMountAt(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);
+        _first.Mount(Root + "/proc", "proc", "proc", 0, null);
+        _first.TryMount(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);
         Protect(Root + "/sys");
         foreach (var file in KernelSettings)
         {
-            if (TryMountAt(Root + file, Root + file, null, MS_BIND | MS_REC, null) >= 0) Protect(Root + file);
+            if (_first.TryMount(Root + file, Root + file, null, MS_BIND | MS_REC, null) >= 0) Protect(Root + file);
         }
-
-        Launcher.Check(_first.Call(SystemCall.chroot, _first.Text(Root)), "the root folder cannot be changed");
-        _first.Call(SystemCall.chdir, _first.Text("/"));
     }
 
     /// <summary>
@@ -193,19 +213,19 @@ internal sealed class KernelSandbox : Sandbox
     private HashSet<int> AddMasks(string[] hidden, List<string> places)
     {
         var masked = new HashSet<int>();
-        MakeFolder(Masks);
-        MountAt(Masks, "tmpfs", "tmpfs", 0, null);
+        _first.MakeFolder(Masks);
+        _first.Mount(Masks, "tmpfs", "tmpfs", 0, null);
         foreach (var path in hidden)
         {
             var i = places.FindLastIndex(place => path.StartsWith(place.TrimEnd('/') + "/", StringComparison.Ordinal));
             if (i < 0 || SandboxFiles.IsKernels(path)) continue;
             var (layer, start) = ($"{Masks}/{i}", places[i].TrimEnd('/').Length);
-            if (masked.Add(i)) MakeFolder(layer);
+            if (masked.Add(i)) _first.MakeFolder(layer);
             foreach (var way in WayTo(Path.GetDirectoryName(path)!).Where(way => way.Length > Math.Max(start, 1)))
             {
                 if (SandboxFiles.StateOf(way) is not { } state) continue;
                 var copy = layer + way[start..];
-                MakeFolder(copy);
+                _first.MakeFolder(copy);
                 _first.Call(SystemCall.fchownat, AT_FDCWD, _first.Text(copy), state.Owner.User, state.Owner.Group, 0);
                 _first.Call(SystemCall.fchmodat, AT_FDCWD, _first.Text(copy), state.Mode & ~S_IFMT);
             }
@@ -220,40 +240,39 @@ internal sealed class KernelSandbox : Sandbox
     /// <summary>Covers <c>/tmp</c> with an empty folder, which gets some of its entries.</summary>
     private void AddTemporaryFolder(int memory, string[] entries)
     {
-        const string folder = Workshop + FileView.TemporaryFolder;
-        MakeFolder(folder);
-        MountAt(folder, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
+        _first.MakeFolder(Temporary);
+        _first.Mount(Temporary, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
         foreach (var entry in entries)
         {
             if (SandboxFiles.LinkTarget(entry) is { } target)
             {
-                MakeLink(Workshop + entry, target);
+                _first.MakeLink(Workshop + entry, target);
                 continue;
             }
 
-            if (Directory.Exists(entry)) MakeFolder(Workshop + entry);
-            else WriteFile(Workshop + entry, "");
-            TryMountAt(Workshop + entry, Root + entry, null, MS_BIND | MS_REC, null);
+            if (Directory.Exists(entry)) _first.MakeFolder(Workshop + entry);
+            else _first.WriteFile(Workshop + entry, "");
+            _first.TryMount(Workshop + entry, Root + entry, null, MS_BIND | MS_REC, null);
         }
 
-        TryMountAt(Root + FileView.TemporaryFolder, folder, null, MS_BIND | MS_REC, null);
+        _first.TryMount(Root + FileView.TemporaryFolder, Temporary, null, MS_BIND | MS_REC, null);
     }
 
     /// <summary>Adds the devices that mean nothing but themselves. Disks, for example, are missing.</summary>
     private void AddDevices()
     {
         const string devices = Root + "/dev";
-        MountAt(devices, "tmpfs", "tmpfs", 0, "mode=755");
+        _first.Mount(devices, "tmpfs", "tmpfs", 0, "mode=755");
         foreach (var name in Devices)
         {
-            WriteFile($"{devices}/{name}", "");
-            MountAt($"{devices}/{name}", $"/dev/{name}", null, MS_BIND, null);
+            _first.WriteFile($"{devices}/{name}", "");
+            _first.Mount($"{devices}/{name}", $"/dev/{name}", null, MS_BIND, null);
         }
 
-        foreach (var (name, target) in DeviceLinks) MakeLink($"{devices}/{name}", target);
-        foreach (var folder in (string[])["shm", "pts"]) MakeFolder($"{devices}/{folder}");
-        TryMountAt(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
-        TryMountAt(devices + "/pts", "devpts", "devpts", 0, "newinstance,ptmxmode=0666,mode=0620");
+        foreach (var (name, target) in DeviceLinks) _first.MakeLink($"{devices}/{name}", target);
+        foreach (var folder in (string[])["shm", "pts"]) _first.MakeFolder($"{devices}/{folder}");
+        _first.TryMount(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
+        _first.TryMount(devices + "/pts", "devpts", "devpts", 0, "newinstance,ptmxmode=0666,mode=0620");
     }
 
     /// <summary>Lets programs read what is mounted at a place, and below it, but not write.</summary>
@@ -264,7 +283,7 @@ internal sealed class KernelSandbox : Sandbox
             SystemCall.mount_setattr, AT_FDCWD, _first.Text(place), AT_RECURSIVE, readOnly, 4 * sizeof(long));
 
         // Before Linux 5.12, each mount must be changed by itself.
-        if (result < 0) result = TryMountAt(place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);
+        if (result < 0) result = _first.TryMount(place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);
         Launcher.Check(result, $"{place} cannot be protected");
     }
 
@@ -277,9 +296,6 @@ internal sealed class KernelSandbox : Sandbox
             if (!KeptRights.Contains(right)) _first.Call(SystemCall.prctl, PR_CAPBSET_DROP, right);
         }
     }
-
-    private void MakeLink(string path, string target) =>
-        _first.Call(SystemCall.symlinkat, _first.Text(target), AT_FDCWD, _first.Text(path));
 
     /// <summary>
     /// Makes the folders of the root. An ordinary user gets a layer for changes for each of them, but none for all together, because some
@@ -294,11 +310,11 @@ internal sealed class KernelSandbox : Sandbox
         {
             if (entry.LinkTarget is { } target)
             {
-                MakeLink(Root + entry.FullName, target);
+                _first.MakeLink(Root + entry.FullName, target);
                 continue;
             }
 
-            MakeFolder(Root + entry.FullName);
+            _first.MakeFolder(Root + entry.FullName);
             if (!KernelFolders.Contains(entry.FullName)) places.Add(entry.FullName);
         }
 
@@ -328,28 +344,4 @@ internal sealed class KernelSandbox : Sandbox
 
         return [.. disks.Distinct().Order(StringComparer.Ordinal)];
     }
-
-    private void WriteFile(string path, string content)
-    {
-        const int create = O_WRONLY | O_CREAT | O_TRUNC;
-        var bytes = Encoding.UTF8.GetBytes(content);
-        var file = _first.Call(SystemCall.openat, AT_FDCWD, _first.Text(path), create, 0b110_100_100);
-        Launcher.Check(
-            _first.Call(SystemCall.write, file, _first.Put<byte>(bytes), bytes.Length), $"{path} cannot be written");
-        _first.Call(SystemCall.close, file);
-    }
-
-    private void MakeFolder(string path, int mode = 0b111_101_101) =>
-        _first.Call(SystemCall.mkdirat, AT_FDCWD, _first.Text(path), mode);
-
-    private void MountAt(string place, string? source, string? type, int flags, string? options) =>
-        CheckPermission(TryMountAt(place, source, type, flags, options));
-
-    private long TryMountAt(string place, string? source, string? type, int flags, string? options) =>
-        _first.Call(
-            SystemCall.mount, _first.Text(source ?? "none"), _first.Text(place), _first.Text(type), flags,
-            _first.Text(options));
-
-    private static void CheckPermission(long result) =>
-        Launcher.Check(result, "this machine allows no namespaces, mounts or fixed addresses");
 }

@@ -39,6 +39,9 @@ internal abstract class Sandbox : IDisposable
     /// <summary>Changes the names of hosts that programs find.</summary>
     public abstract void WriteNames(string names);
 
+    /// <summary>Gets the paths of the files and folders that its programs may have created or changed.</summary>
+    public abstract IEnumerable<string> ChangedPaths();
+
     /// <summary>Ends every program in the sandbox.</summary>
     public abstract void Dispose();
 

@@ -30,9 +30,10 @@ internal sealed record StartVector(List<ulong> Arguments, List<ulong> Variables,
     }
 
     /// <summary>Gets it as it lies in memory.</summary>
-    public ulong[] ToWords() =>
-    [
-        (ulong)Arguments.Count, .. Arguments, 0, .. Variables, 0,
-        .. Entries.SelectMany(static entry => (ulong[])[entry.Key, entry.Value]), 0, 0,
-    ];
+    public ulong[] ToWords() => [(ulong)Arguments.Count, .. Arguments, 0, .. Variables, 0, .. EntryWords()];
+
+    /// <summary>Gets the entries as <c>/proc/PID/auxv</c> has them.</summary>
+    public byte[] EntryBytes() => [.. EntryWords().SelectMany(BitConverter.GetBytes)];
+
+    private ulong[] EntryWords() => [.. Entries.SelectMany(static entry => (ulong[])[entry.Key, entry.Value]), 0, 0];
 }

@@ -20,6 +20,9 @@ internal sealed unsafe class Tracee(int id)
 
     private const int PageSize = 4096;
 
+    /// <summary>The room for the registers of floating point numbers and vectors, on all processors.</summary>
+    private const int VectorsSize = 528;
+
     private bool _isInterrupted;
 
     /// <summary>Whether the tracer has skipped the one signal that it cannot hold back.</summary>
@@ -104,7 +107,9 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Lets the thread run until the next event.</summary>
     /// <param name="signal">A signal for it; 0 for none.</param>
-    public void Resume(int signal = 0) => Order(PTRACE_CONT, null, (void*)signal);
+    /// <param name="isStep">Whether it also stops after one instruction.</param>
+    public void Resume(int signal = 0, bool isStep = false) =>
+        Order(isStep ? PTRACE_SINGLESTEP : PTRACE_CONT, null, (void*)signal);
 
     /// <summary>Executes one instruction. <see cref="Registers"/> must be those of the thread, and are so afterwards.</summary>
     /// <returns>How it ended.</returns>
@@ -112,6 +117,19 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Reads the registers into <see cref="Registers"/>.</summary>
     public void ReadRegisters() => Processor.Own.ReadRegisters(this);
+
+    /// <summary>Reads the registers of floating point numbers and vectors.</summary>
+    public byte[] ReadVectors()
+    {
+        var vectors = new byte[VectorsSize];
+        fixed (byte* start = vectors)
+        {
+            var block = new Block((ulong)start, VectorsSize);
+            Order(PTRACE_GETREGSET, (void*)NT_PRFPREG, &block);
+        }
+
+        return vectors;
+    }
 
     /// <summary>Writes <see cref="Registers"/> to the thread.</summary>
     public void WriteRegisters() => Processor.Own.WriteRegisters(this);

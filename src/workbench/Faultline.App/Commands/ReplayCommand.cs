@@ -1,6 +1,9 @@
 using System.CommandLine;
 using Faultline.App.Screens;
+using Faultline.Workbench;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Replays;
 
 namespace Faultline.App.Commands;
 
@@ -11,7 +14,7 @@ internal static class ReplayCommand
 
     public static Command Create()
     {
-        var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, or their folder");
+        var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, their folder, or a bundle");
         var (verbose, json) = (VerboseOption.Create(), JsonOutput.Option());
         var folder = CommandOption.Create<string?>("--out", "DIR",
             "Folder for a report of the run (default: no report)");
@@ -25,7 +28,8 @@ internal static class ReplayCommand
     private static async Task<int> ReplayAsync(
         string path, string? folder, bool isVerbose, bool json, CancellationToken cancellation)
     {
-        var result = ProgressLine.DuringRun(options => Workbench.Replays.Replay.Run(path, options), cancellation);
+        using var opened = OpenedRun.Open(path);
+        var result = Replay(opened, cancellation);
 
         // Only the report is written: the folder may be that of the recording.
         var run = folder is null
@@ -35,10 +39,25 @@ internal static class ReplayCommand
         if (json) JsonOutput.Write(RunSummary.From(run.Report));
         else screen.Show();
         if (folder is not null && !json) Terminal.Line($"The report is {Path.Combine(folder, RunFiles.ReportName)}");
-        ReplayScreen.Show(result);
+        if (opened.HasOwnFiles) ReplayScreen.ShowBundle(result, opened);
+        else ReplayScreen.Show(result);
         RunScreen.Warn(result.Run);
-        if (!json) screen.ShowNext(path);
-        var mustBeSame = result.Recorded.IsOfThisBuild && !result.Run.Report.IsReal;
+        if (!json && (opened.HasOwnFiles || opened.Path != path)) Screen.Next("read its log", Screen.Command("logs", path));
+        else if (!json) screen.ShowNext(path);
+        var mustBeSame = result.IsOfThisBuild && !result.Run.Report.IsReal && !opened.HasOwnFiles;
         return result.IsSame || !mustBeSame ? ExitCode.Of(result.Run.Report.Verdict) : ExitCode.Broken;
+    }
+
+    /// <summary>If the programs of a bundle do not start, the reason is mostly one that this machine lacks.</summary>
+    private static ReplayResult Replay(OpenedRun run, CancellationToken cancellation)
+    {
+        try
+        {
+            return ProgressLine.DuringRun(options => Workbench.Replays.Replay.Run(run.Path, run.File, run.Setup, options), cancellation);
+        }
+        catch (BadInputException error) when (run.Differences() is [_, ..] differences)
+        {
+            throw new BadInputException($"{error.Message}\nUnlike the machine that made the bundle:\n  {string.Join("\n  ", differences)}", error);
+        }
     }
 }

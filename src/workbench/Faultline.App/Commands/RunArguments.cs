@@ -169,6 +169,9 @@ internal sealed record RunRequest(
     /// <summary>Whether the command has the option <c>--keep-going</c>.</summary>
     public bool CanKeepGoing { get; init; }
 
+    /// <summary>The file for the result as JUnit XML; null for none.</summary>
+    public string? JUnit { get; init; }
+
     /// <summary>The objectives that are measured.</summary>
     public ObjectiveChoice Objectives { get; init; } = ObjectiveChoice.None;
 
@@ -192,6 +195,9 @@ internal sealed record RunRequest(
         ResultFolder.Of(Out, FolderName(run.Report.Settings.Seed), run.Report.IsReal ? null : run.Report.TraceHash);
 
     /// <summary>Gets the name of the usual folder for the run of a seed.</summary>
-    public string FolderName(ulong seed) =>
-        $"{(Settings.HasPrograms ? Path.GetFileNameWithoutExtension(Settings.System) : Settings.System)}-{seed}";
+    public string FolderName(ulong seed) => FolderName($"{seed}");
+
+    /// <summary>Gets the name of the system, or that of its file, with an ending.</summary>
+    public string FolderName(string ending) =>
+        $"{(Scenario.IsFile(Settings.System) ? Path.GetFileNameWithoutExtension(Settings.System) : Settings.System)}-{ending}";
 }

@@ -27,8 +27,8 @@ internal static class RunCommand
             "--require-expected", "With a scenario file: exit with 0 if the verdict is the expected one, and with 1 otherwise");
         var (slo, required) = (ObjectiveOptions.Slo(), ObjectiveOptions.RequireSlo());
         var crashPoints = CommandOption.Switch("--crash-points", CrashPointRuns.Help);
-        var calls = new CallOptions();
-        foreach (var option in (Option[])[slo, required, real, expected, crashPoints, calls.Calls, calls.Twice])
+        var (calls, junit) = (new CallOptions(), CampaignOutput.JUnitOption());
+        foreach (var option in (Option[])[slo, required, real, expected, crashPoints, calls.Calls, calls.Twice, junit])
             command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
@@ -38,7 +38,10 @@ internal static class RunCommand
                 RequiresExpected = parsed.GetValue(expected),
                 RequiresSlo = parsed.GetValue(required),
                 Calls = calls.Read(parsed),
+                JUnit = parsed.GetValue(junit),
             };
+            if (request.JUnit is not null && (parsed.GetValue(real) || parsed.GetValue(crashPoints) || farm.IsNightly(parsed)))
+                throw new BadInputException("--junit cannot be combined with --real, --crash-points or --nightly");
             if (request.Calls != default && !request.Settings.HasPrograms)
                 throw new BadInputException(
                     "--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
@@ -86,6 +89,9 @@ internal static class RunCommand
         run = Waited.For(run);
         var folder = request.Folder(run);
         run = Waited.For(await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false));
+        var tally = new CampaignTally($"{setup.Settings.System}, seed {setup.Settings.Seed}") { WallTime = run.Report.WallTime };
+        tally.Add($"seed {setup.Settings.Seed}", run.Report);
+        CampaignOutput.WriteJUnit(request, tally);
         var screen = ScreenOf(request, run, folder);
         if (!request.Json) screen.Show();
         var shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
@@ -181,6 +187,7 @@ internal static class RunCommand
             }
         }
 
+        await CampaignOutput.WriteAsync(request, CampaignTally.Of(report)).ConfigureAwait(false);
         ShrinkSummary? shrunk = null;
         var campaign = new CampaignScreen(
             report with { WallTime = Waited.AtLeast(report.WallTime) }, request, finished);

@@ -31,14 +31,15 @@ internal static class SearchCommand
             Path.Combine("faultline-out", "corpus"));
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
+        var junit = CampaignOutput.JUnitOption();
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
-        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo]) command.Add(option);
+        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo, junit]) command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
-            var request = what.Read(parsed);
+            var request = what.Read(parsed) with { JUnit = parsed.GetValue(junit) };
             var options = new SearchOptions
             {
                 TimeLimit = OptionValues.TimeLimit(parsed, timeLimit) ?? new SearchOptions().TimeLimit,
@@ -71,7 +72,8 @@ internal static class SearchCommand
         var kept = CorpusFile.Write(corpus, file, report.Corpus);
         report = report with { WallTime = Waited.AtLeast(report.WallTime) };
         var files = new List<string>();
-        if (!request.Json) SearchScreen.Show(system.Name, report, kept, request.Verbose);
+        await CampaignOutput.WriteAsync(request, CampaignTally.Of(report, system.Name)).ConfigureAwait(false);
+        if (!request.Json) SearchScreen.Show(system.Name, report, kept, CampaignOutput.PageOf(request), request.Verbose);
         foreach (var finding in report.Findings)
             files.Add(await WriteAsync(request, finding, options, files.Count + 1, farm is not null).ConfigureAwait(false));
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));

@@ -12,7 +12,7 @@ internal static class ShrinkCommand
     public const string Help = "Find the smallest run that still fails in the same way, and save it.";
 
     /// <summary>The folder of a shrunk run, inside the one of the run that it was made from.</summary>
-    private const string FolderName = "shrunk";
+    public const string FolderName = "shrunk";
 
     public static Command Create()
     {

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using Faultline.App.Screens;
+using Faultline.Programs;
+using Faultline.Workbench;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Traces;
 
@@ -12,24 +14,45 @@ internal static class TraceCommand
 
     public static Command Create()
     {
-        var path = RunFileArgument.Create("The run.json of a run, or its folder");
+        var path = RunFileArgument.Create("The run.json of a run, its folder, or a bundle");
         var format = CommandOption.Create<string>("--format", "FORMAT",
             "Output format: " + string.Join("; ", TraceExport.Formats.Select(static one => $"{one.Name} ({one.Use})"))
                 + " (default: perfetto)", TraceExport.Formats[0].Name);
         var (from, until) = WindowOptions.Create();
         var output = CommandOption.Create<string?>("--out", "FILE", "File to write (default: beside run.json)");
+        var pcap = CommandOption.Create<string?>("--pcap", "FILE", "Write the packets between programs for Wireshark instead");
         var command = new Command("trace", Help)
         {
-            path, format, from, until, output,
+            path, format, from, until, output, pcap,
         };
         command.SetAction((parsed, cancellation) =>
         {
             var window = WindowOptions.Read(parsed, from, until);
+            if (parsed.GetValue(pcap) is { } capture)
+            {
+                return parsed.GetValue(output) is null && parsed.GetResult(format) is null or { Implicit: true }
+                    ? Task.FromResult(Capture(parsed.GetValue(path)!, window, capture, cancellation))
+                    : throw new BadInputException("--pcap names the file and its format: leave out --out and --format");
+            }
+
             var name = OptionValues.OneOf(parsed, format, TraceExport.Formats.Select(static one => one.Name));
             var chosen = TraceExport.Formats.First(one => one.Name == name);
             return Task.FromResult(Write(parsed.GetValue(path)!, chosen, window, parsed.GetValue(output), cancellation));
         });
         return command;
+    }
+
+    private static int Capture(string path, TraceWindow window, string file, CancellationToken cancellation)
+    {
+        var packets = 0L;
+        RunFolder.WriteFile(file, output =>
+        {
+            var capture = new PacketCapture(output, window.From, window.Until);
+            ProgressLine.DuringRun(options => TraceExport.Repeat(path, options with { Packets = capture }), cancellation);
+            packets = capture.Packets;
+        });
+        Terminal.Line($"{file}: {Figures.Count(packets, "packet")}; open it in Wireshark, or with `tshark -N dn -r {file}`");
+        return ExitCode.Held;
     }
 
     private static int Write(string path, TraceFormat format, TraceWindow window, string? output, CancellationToken cancellation)

@@ -91,6 +91,7 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
         }
 
         addRuns(facts);
+        facts.Add("campaign", CampaignOutput.PageOf(request));
         RunFacts.AddExpectation(facts, request.Scenario, report.Verdict);
         facts.Show();
     }

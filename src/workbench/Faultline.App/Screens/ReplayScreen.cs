@@ -1,4 +1,5 @@
 using System.Globalization;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Replays;
 
 namespace Faultline.App.Screens;
@@ -8,11 +9,27 @@ namespace Faultline.App.Screens;
 /// </summary>
 internal static class ReplayScreen
 {
+    /// <summary>A bundle is meant for another machine and build, so their hashes are compared in any case.</summary>
+    public static void ShowBundle(ReplayResult result, OpenedRun bundle)
+    {
+        var (now, then) = (result.Run.Report, result.Recorded.Result);
+        if (result.IsSame)
+        {
+            Terminal.Error($"the same run: {Figures.Count(now.Events)} events, trace hash {now.TraceHash}");
+            return;
+        }
+
+        Terminal.Error($"NOT THE SAME RUN: the trace hash is {now.TraceHash}, and {then.TraceHash} was recorded, which was {then.Verdict}");
+        var differences = bundle.Differences();
+        foreach (var difference in differences) Terminal.Error($"  {difference}");
+        if (differences.Count == 0) Terminal.Error("  all programs and libraries are the same: the processor or the kernel may differ");
+    }
+
     public static void Show(ReplayResult result)
     {
         var now = result.Run.Report;
         var recorded = result.Recorded;
-        if (!recorded.IsOfThisBuild)
+        if (!result.IsOfThisBuild)
         {
             Terminal.Error(now.Settings.HasPrograms
                 ? "note: the programs, their file or Faultline have changed since this run was recorded, so the traces cannot be compared"

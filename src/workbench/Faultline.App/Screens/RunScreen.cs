@@ -20,6 +20,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
 {
     private const int MaxClocks = 12;
     private const int MaxDiskSentences = 4;
+    private const int MaxCalls = 6;
 
     private RunReport Report => run.Report;
 
@@ -78,6 +79,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         {
             if (Report.Cause is { } cause) ShowReason(run.Setup.Naming.Rename(FailureCause.Sentence(cause)));
             ShowDisks();
+            ShowStack();
             foreach (var guarantee in Report.Promises) EvidenceScreen.Show(guarantee.Name, guarantee.Result);
         }
 
@@ -111,6 +113,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (isVerbose) AddDetails(facts);
         if (folder is null) return;
         facts.Add("report", Path.Combine(folder.Path, RunFiles.ReportName));
+        if (run.Logs.Count > 0 && Report.Verdict != Verdict.Held) facts.Add("log", Path.Combine(folder.Path, RunLog.FileName));
         if (Report.Evidence.Count > 0) facts.Add("evidence", Path.Combine(folder.Path, RunFolder.EvidenceName));
     }
 
@@ -198,6 +201,14 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         foreach (var sentence in sentences) Terminal.Paragraph($"  {sentence}");
         if (DiskCause.ModelSentence(Report) is { } model) Terminal.Paragraph(model);
         Terminal.Line();
+    }
+
+    private void ShowStack()
+    {
+        if (Report.Stack.Count == 0) return;
+        Terminal.Line("Its stack:");
+        foreach (var call in Report.Stack.Take(isVerbose ? int.MaxValue : MaxCalls)) Terminal.Line($"  {call}");
+        Screen.EndOfRows(Report.Stack.Count, isVerbose ? int.MaxValue : MaxCalls);
     }
 
     private void ShowClocks()

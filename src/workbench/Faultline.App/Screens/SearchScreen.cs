@@ -6,7 +6,7 @@ namespace Faultline.App.Screens;
 /// <summary>Prints the result of a search. Each finding follows as a run of its own.</summary>
 internal static class SearchScreen
 {
-    public static void Show(string system, SearchReport report, string corpus, bool isVerbose)
+    public static void Show(string system, SearchReport report, string corpus, string page, bool isVerbose)
     {
         var progress = report.Progress;
         var runs = Figures.Count(progress.Runs, "run");
@@ -28,6 +28,7 @@ internal static class SearchScreen
         var last = progress.LastNew > 0 ? $", the last new one in run {Figures.Count(progress.LastNew)}" : "";
         facts.Add("behaviours", Figures.Count(progress.Behaviors) + last);
         facts.Add("corpus", $"{Figures.Count(progress.Kept, "run")} in {corpus}");
+        facts.Add("campaign", page);
         facts.Show();
         if (report.Findings.Count == 0)
             Screen.Next("search again with a longer --time-limit; it continues from the corpus");

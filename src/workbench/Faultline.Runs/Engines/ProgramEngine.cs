@@ -117,10 +117,13 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     public override CompletedRun Run(RunSetup setup, RunOptions options)
     {
-        var run = ProgramRun.Run(system, setup, options);
+        var run = new ProgramRun(system, setup, options).Run();
         options.Moments?.Keep(RecordedRun.From(run));
         return run;
     }
+
+    public override void Visit(RunSetup setup, HostVisit visit, RunOptions options) =>
+        new ProgramRun(system, setup, options).Visit(visit);
 
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         ProgramCauseSearch.Find(run, options);

@@ -1,3 +1,4 @@
+using Faultline.Programs;
 using Faultline.Programs.Lines;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Programs;
@@ -74,6 +75,10 @@ internal abstract class RunEngine
 
     /// <inheritdoc cref="Runner.Run"/>
     public abstract CompletedRun Run(RunSetup setup, RunOptions options);
+
+    /// <inheritdoc cref="Runner.Visit"/>
+    public virtual void Visit(RunSetup setup, HostVisit visit, RunOptions options) => throw new BadInputException(
+        $"{setup.System.Name} has no Linux hosts to look into: use `faultline step`, which shows the state of its nodes");
 
     /// <summary>Finds the faults that caused a wrong answer; null if there is none, or if they are unknown.</summary>
     public abstract FaultCause? FindCause(CompletedRun run, RunOptions options);

@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using System.Security.Cryptography;
 
 namespace Faultline.Workbench.Files;
 
@@ -12,5 +13,22 @@ internal static class FileHash
         var hash = new XxHash3();
         hash.Append(file);
         return hash.GetCurrentHashAsUInt64();
+    }
+
+    /// <summary>Computes what <c>sha256sum</c> prints; null if it is no file with content that can be read.</summary>
+    public static string? Sha256(string path)
+    {
+        try
+        {
+            // Devices and named pipes have no length, and may never end.
+            if ((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
+                return null;
+            using var file = File.OpenRead(path);
+            return Convert.ToHexStringLower(SHA256.HashData(file));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Files;
 
@@ -56,8 +57,30 @@ public sealed class RunFolder(string path)
         foreach (var (host, log) in run.Logs)
             foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())
                 WriteText(name + ".log", output => output.Write(log));
+        if (run.Steps is null) File.Delete(System.IO.Path.Combine(Path, RunLog.FileName));
+        else WriteLog(run);
         if (run.Report.Evidence.Count > 0) WriteText(EvidenceName, output => output.Write(string.Join('\n', run.Report.Evidence) + "\n"));
         else File.Delete(System.IO.Path.Combine(Path, EvidenceName));
+    }
+
+    /// <summary>Writes the one log of a run. Only programs take so long to repeat that it is always kept.</summary>
+    /// <param name="run">The run.</param>
+    /// <exception cref="BadInputException">The folder is not writable.</exception>
+    public void WriteLog(CompletedRun run) => WriteText(RunLog.FileName, output =>
+    {
+        foreach (var line in RunLog.Of(run)) output.Write($"{line}\n");
+    });
+
+    /// <summary>Writes a file anywhere, and its folder if that is missing.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="write">Writes the content.</param>
+    /// <exception cref="BadInputException">It cannot be written.</exception>
+    public static void WriteFile(string path, Action<Stream> write)
+    {
+        if (string.IsNullOrWhiteSpace(path) || Directory.Exists(path))
+            throw new BadInputException($"\"{path}\" cannot be written: give the name of a file");
+        new RunFolder(System.IO.Path.GetDirectoryName(path) is [_, ..] folder ? folder : ".")
+            .Write(System.IO.Path.GetFileName(path), write);
     }
 
     /// <summary>Writes a text file.</summary>

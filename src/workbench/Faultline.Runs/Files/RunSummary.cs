@@ -82,6 +82,12 @@ public sealed record RunSummary
     /// <summary>The first disk model with which the run breaks; absent if no power loss has a part in that.</summary>
     public DiskModel? NeededDiskModel { get; init; }
 
+    /// <summary>The second of virtual time at which a failure became visible; null if there is none.</summary>
+    public double? FailedAtSeconds { get; init; }
+
+    /// <summary>The calls of a program that died of a signal, the innermost first; null if none did.</summary>
+    public IReadOnlyList<string>? Stack { get; init; }
+
     /// <summary>The file with evidence against lying nodes; absent if there is none.</summary>
     public string? Evidence { get; init; }
 
@@ -118,6 +124,9 @@ public sealed record RunSummary
         Faults = [.. report.FaultKinds.Select(FaultSummary.From)],
         Disks = DiskCause.Sentences(report, most: 100) is [_, ..] sentences ? sentences : null,
         NeededDiskModel = report.NeededDiskModel,
+        FailedAtSeconds = report.Promises.Where(static one => one.Result.Verdict == Checking.Verdicts.Verdict.Broken)
+            .Select(static one => DecisiveMoments.NoticedAt(one.Result)).FirstOrDefault()?.TotalSeconds,
+        Stack = report.Stack.Count > 0 ? report.Stack : null,
         Evidence = report.Evidence.Count > 0 ? RunFolder.EvidenceName : null,
     };
 

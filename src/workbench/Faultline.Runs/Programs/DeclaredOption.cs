@@ -35,6 +35,9 @@ internal sealed partial record DeclaredOption(SystemOption Option, string Type, 
         return [.. own, new DeclaredOption(script, ScriptType, [builtIn.Change, "read"])];
     }
 
+    /// <summary>Whether its value is the path of a file.</summary>
+    public bool IsFile => Type == FileType;
+
     /// <summary>Gets its value in a run, as the user wrote it.</summary>
     public string WrittenIn(RunSettings settings) => settings.Options.GetValueOrDefault(Option.Name, Option.Default);
 

@@ -8,12 +8,13 @@ namespace Faultline.Workbench.Programs;
 /// <param name="heard">Takes each line with its host and time; null for nobody.</param>
 internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
 {
-    /// <summary>The most characters of a host's log.</summary>
-    private const int MaxLog = 4 << 20;
+    /// <summary>The most characters of all logs. The longest one then loses its older half.</summary>
+    private const int MaxLogs = 32 << 20;
 
     private const int ShownLines = 5, ShownLetters = 400;
 
     private readonly SortedDictionary<string, StringBuilder> _logs = new(StringComparer.Ordinal);
+    private long _length;
 
     /// <summary>The log of each host that has printed something.</summary>
     public IReadOnlyDictionary<string, string> Texts =>
@@ -23,8 +24,20 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     {
         heard?.Invoke(host, time, Printable.Lines(WithoutColors(line).TrimEnd('\r')));
         if (!_logs.TryGetValue(host.ToString(), out var log)) _logs[host.ToString()] = log = new StringBuilder();
-        if (log.Length > MaxLog) log.Remove(0, MaxLog / 2);
+        var before = log.Length;
         log.Append(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.000000} {line}\n");
+        if ((_length += log.Length - before) > MaxLogs) Halve(_logs.Values.MaxBy(static one => one.Length)!);
+    }
+
+    /// <summary>Gets the lines of a host's log as a terminal would show them.</summary>
+    public static IEnumerable<(TimeSpan Time, string Text)> LinesOf(string log)
+    {
+        using var lines = new StringReader(log.Replace('\r', ' '));
+        while (lines.ReadLine() is { } line)
+        {
+            if (line.Split(' ', 2) is [var seconds, var text] && decimal.TryParse(seconds, CultureInfo.InvariantCulture, out var time))
+                yield return (TimeSpan.FromTicks((long)(time * TimeSpan.TicksPerSecond)), WithoutColors(text).TrimEnd());
+        }
     }
 
     /// <summary>
@@ -51,18 +64,24 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     /// <summary>Gets the lines of the last second in which a host has printed, without stacks.</summary>
     private List<string> LastLines(NodeId host, TimeSpan since = default)
     {
-        var lines = (_logs.GetValueOrDefault(host.ToString())?.ToString() ?? "").Split('\n')
-            .Select(static line => line.Split(' ', 2)).Where(static parts => parts.Length == 2)
-            .Select(static parts => (
-                Time: double.TryParse(parts[0], CultureInfo.InvariantCulture, out var time) ? time : 0,
-                Words: WithoutColors(parts[1]).TrimEnd()))
-            .Where(static line => line.Words.Length > 0 && !Frame.IsMatch(line.Words)).ToList();
+        const int most = 10_000;
+        var lines = LinesOf(_logs.GetValueOrDefault(host.ToString())?.ToString() ?? "").TakeLast(most)
+            .Where(static line => line.Text.Length > 0 && !Frame.IsMatch(line.Text)).ToList();
         return
         [
-            .. lines.Where(line => line.Time >= Math.Max(since.TotalSeconds, lines[^1].Time - 1))
-                .Select(static line =>
-                    line.Words.Length > ShownLetters ? line.Words[..ShownLetters] + "..." : line.Words),
+            .. lines.Where(line => line.Time >= since && line.Time >= lines[^1].Time - TimeSpan.FromSeconds(1))
+                .Select(static line => line.Text.Length > ShownLetters ? line.Text[..ShownLetters] + "..." : line.Text),
         ];
+    }
+
+    private void Halve(StringBuilder log)
+    {
+        var rest = log.ToString(log.Length / 2, log.Length - (log.Length / 2));
+        rest = rest[(rest.IndexOf('\n', StringComparison.Ordinal) + 1)..];
+        _length -= log.Length;
+        log.Clear();
+        if (rest.Length > 0) log.Append(rest.Split(' ', 2)[0]).Append(" faultline: earlier lines are left out\n").Append(rest);
+        _length += log.Length;
     }
 
     /// <summary>A line as a terminal would show it. Only the log keeps the codes for colours and the cursor.</summary>

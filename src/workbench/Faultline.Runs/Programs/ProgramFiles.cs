@@ -37,7 +37,7 @@ internal static class ProgramFiles
     private static IEnumerable<ProgramOptions> OfNodes(ProgramSystem system, RunSettings settings) =>
         system.Nodes.SelectMany(static node => node.WithOthers).Concat(system.Declared
             .Where(static one => one.Option.Name == Option).SelectMany(one => one.WrittenIn(settings).Split(','))
-            .Select(name => system.Nodes[0] with { Name = name }));
+            .Select(name => system.Nodes[0] with { Name = system.Origin?.Place.Find(name) ?? name }));
 
     private static IEnumerable<ProgramOptions> OfClients(ProgramSystem system) => system.Clients.Concat(Once(system));
 

@@ -9,29 +9,34 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Workbench.Programs;
 
 /// <summary>Runs a system of programs, and checks what its clients have printed.</summary>
-internal static class ProgramRun
+internal sealed class ProgramRun
 {
     /// <summary>The beginning of a step in which a program prints a line.</summary>
     public const string Printed = "prints ";
 
     private const int MaxSteps = 1_000_000;
 
-    /// <summary>Runs the programs. An observer gets the steps after the run.</summary>
-    /// <exception cref="BadInputException">A program cannot run, or clients print what is no history.</exception>
-    public static CompletedRun Run(ProgramSystem system, RunSetup setup, RunOptions options)
+    private readonly ProgramSystem _system;
+    private readonly RunSetup _setup;
+    private readonly RunOptions _options;
+    private readonly Recording _steps = new(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
+    private readonly PrintedHistory _printed;
+    private readonly ClientLog _log;
+    private readonly ProgramCluster _cluster;
+    private string? _stall;
+
+    /// <summary>Prepares one run.</summary>
+    public ProgramRun(ProgramSystem system, RunSetup setup, RunOptions options)
     {
-        var watch = Stopwatch.StartNew();
-        system = system.With(setup.Settings);
-        var steps = new Recording(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
-        var printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
+        (_system, _setup, _options) = (system = system.With(setup.Settings), setup, options);
+        _printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
         {
             SkipsBadLines = system.Allowed.Has(Allowances.BadLines),
         };
-        var log = new ClientLog(printed, (host, time, line) => steps.OnTrace(new TraceEntry(
-            steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
+        _log = new ClientLog(_printed, (host, time, line) => _steps.OnTrace(new TraceEntry(
+            _steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: Printed + line))));
-        string? stall = null;
-        var cluster = new ProgramCluster
+        _cluster = new ProgramCluster
         {
             Setup = system.Setup,
             Finally = system.Finally,
@@ -43,8 +48,8 @@ internal static class ProgramRun
             IsUnsettled = state =>
             {
                 var checking = setup.Promises.Count == 0 && !system.StopsClients ? state.Limit : (TimeSpan?)null;
-                (var isOpen, stall) =
-                    printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
+                (var isOpen, _stall) =
+                    _printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
                 return isOpen;
             },
             Nodes = system.Nodes,
@@ -54,23 +59,35 @@ internal static class ProgramRun
             Plan = setup.Plan,
             Latency = setup.Settings.Latency,
             DiskModel = setup.Settings.DiskModel,
-            Output = options.Output + log.Add,
+            Output = options.Output + _log.Add,
             Calls = options.Calls,
-            Watch = new ProgramWatch { Notice = options.Notice, Results = options.Results },
-            Observer = steps,
+            Watch = new ProgramWatch { Notice = options.Notice, Results = options.Results, Packets = options.Packets },
+            Place = system.Origin?.Place,
+            Observer = _steps,
             Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
         };
-        var result = Guard(() => ProgramRunner.Run(cluster, options.Cancellation));
+    }
+
+    /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
+    /// <exception cref="BadInputException">A program cannot run.</exception>
+    public void Visit(HostVisit visit) => Guard(() => ProgramRunner.Run(_cluster with { Visit = visit }, _options.Cancellation));
+
+    /// <summary>Runs the programs. An observer gets the steps after the run.</summary>
+    /// <exception cref="BadInputException">A program cannot run, or clients print what is no history.</exception>
+    public CompletedRun Run()
+    {
+        var (system, setup, options, watch) = (_system, _setup, _options, Stopwatch.StartNew());
+        var result = Guard(() => ProgramRunner.Run(_cluster, options.Cancellation));
         if (options.Observer is { } observer)
-            foreach (var step in steps.Entries)
+            foreach (var step in _steps.Entries)
                 observer.OnTrace(step);
-        var history = ReadHistory(system, printed.Text);
+        var history = ReadHistory(system, _printed.Text);
         var command = CommandLine.Of(setup);
         setup = setup.Postponed(result.Delay);
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = new ProgramEnding(system, setup, result, printed, log.Logs).Judge(stall),
+            End = new ProgramEnding(system, setup, result, _printed, _log.Logs).Judge(_stall),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
@@ -92,13 +109,16 @@ internal static class ProgramRun
             TraceHash = result.TraceHash.ToString("x16", CultureInfo.InvariantCulture),
             Events = result.Events,
             Differences = result.Differences,
+            Stack = result.Crash?.Stack ?? [],
         };
         return new CompletedRun(setup, report, [], Divergence: null)
         {
-            Logs = log.Logs.Texts,
-            Steps = steps,
+            Logs = _log.Logs.Texts,
+            Steps = _steps,
+            Inputs = result.Inputs,
+            Exits = result.Exits,
             Warning = result.Warning,
-            Invocations = printed.Invocations,
+            Invocations = _printed.Invocations,
         };
     }
 
@@ -135,7 +155,9 @@ internal static class ProgramRun
         if (text.Length == 0) return History.Empty;
         try
         {
-            return HistoryFile.Read(new StringReader(text), model: system.Model).History;
+            var entries = HistoryFile.Read(new StringReader(text), model: system.Model).History.Entries;
+            return new History([.. entries.Select(entry =>
+                entry.Named(system.NameOf(NodeId.Client((entry.Process % system.Clients.Count) + 1))))]);
         }
         catch (HistoryFormatException error)
         {

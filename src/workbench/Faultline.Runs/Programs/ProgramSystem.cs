@@ -31,7 +31,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
     public override string Summary => _file.Text("summary") ?? "programs of this machine";
 
-    public override string Source => "programs";
+    public override string Source => "Linux programs, unmodified";
 
     public override int DefaultNodes => Nodes.Count;
 
@@ -53,6 +53,12 @@ internal sealed class ProgramSystem : SystemDefinition
 
     /// <summary>The options that the file declares.</summary>
     public required IReadOnlyList<DeclaredOption> Declared { get; init; }
+
+    /// <summary>The bundle that has its file; null for none.</summary>
+    public RunOrigin? Origin { get; init; }
+
+    /// <summary>Whether its programs get the variables of the user's shell.</summary>
+    public bool UsesShellVariables => _file.Text("variables") is null or "shell";
 
     /// <summary>The times without faults.</summary>
     public required FaultFreeTimes Times { get; init; }
@@ -114,15 +120,17 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>Reads the file of a system.</summary>
     /// <param name="path">The file.</param>
     /// <param name="name">The name of the system; null for the path.</param>
+    /// <param name="origin">The bundle that has the file; null for none.</param>
     /// <returns>The system.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static ProgramSystem Read(string path, string? name = null) =>
-        ProgramSystemReader.Read(YamlMap.Parse(path, InputFile.ReadText(path), ProgramSystemReader.Form), name);
+    public static ProgramSystem Read(string path, string? name = null, RunOrigin? origin = null) =>
+        ProgramSystemReader.Read(
+            YamlMap.Parse(path, InputFile.ReadText(path), ProgramSystemReader.Form), name, origin: origin);
 
     /// <summary>Gets the system with the clients of a run, and with the values of its options in the commands.</summary>
     /// <exception cref="BadInputException">The value of an option is invalid.</exception>
     public ProgramSystem With(RunSettings run) =>
-        _ofRuns.GetValue(run, settings => ProgramSystemReader.Read(_file, Name, settings));
+        _ofRuns.GetValue(run, settings => ProgramSystemReader.Read(_file, Name, settings, Origin));
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
         [.. ProgramSystemReader.Guarantees(_file, cluster.Options.Values).Select(name => ClientGuarantee.Create(name, Model, Initial))];

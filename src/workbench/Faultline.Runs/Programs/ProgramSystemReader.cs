@@ -30,7 +30,7 @@ internal static partial class ProgramSystemReader
     private static readonly TimeSpan UsualRecovery = TimeSpan.FromSeconds(30);
 
     /// <summary>The variables of programs whose runs must repeat in any shell.</summary>
-    private static readonly Dictionary<string, string> FixedVariables = new()
+    public static readonly IReadOnlyDictionary<string, string> FixedVariables = new Dictionary<string, string>
     {
         ["PATH"] = "/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin",
         ["HOME"] = "/tmp",
@@ -44,8 +44,10 @@ internal static partial class ProgramSystemReader
     /// <param name="file">The file.</param>
     /// <param name="name">The name of the system, if it is not the path of its file.</param>
     /// <param name="run">The run whose options and clients the programs get; null for those of the file.</param>
-    public static ProgramSystem Read(YamlMap file, string? name = null, RunSettings? run = null)
+    /// <param name="origin">The bundle that has the file; null for none.</param>
+    public static ProgramSystem Read(YamlMap file, string? name = null, RunSettings? run = null, RunOrigin? origin = null)
     {
+        if (origin is not null && run is not null) run = origin.WithCopies(run);
         if (!HasPrograms(file))
             throw new BadInputException($"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
         var builtIn = BuiltInClient.KindIn(file);
@@ -59,7 +61,7 @@ internal static partial class ProgramSystemReader
         _ = Guarantees(file, texts);
         var versions = texts.GetValueOrDefault(ProgramSystem.ProgramOption)?.Split(',') ?? [""];
         if (versions.Length > 1) texts[ProgramSystem.ProgramOption] = versions[0];
-        var (values, variables) = (new Placeholders(texts), Variables(file));
+        var (values, variables) = (new Placeholders(texts), origin?.Variables ?? Variables(file));
         var (nodes, clients) = (Hosts(file, "nodes"), Hosts(file, "clients", run?.Clients));
         var names = nodes.Concat(clients).Select(static host => host.Name).OfType<string>();
         if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
@@ -71,6 +73,7 @@ internal static partial class ProgramSystemReader
         var (setup, last) = (once.Command("setup"), once.Command("finally"));
         return new ProgramSystem(file, name ?? file.Path)
         {
+            Origin = origin,
             Declared = options,
             Times = times,
             Nodes = [.. nodes.Select(node => ReadNode(node, nodes, versions, values, variables))],

@@ -26,8 +26,9 @@ public static class Replay
     public static ReplayResult Run(string path, RunFile file, RunSetup setup, RunOptions options)
     {
         ArgumentNullException.ThrowIfNull(file);
+        ArgumentNullException.ThrowIfNull(setup);
         ArgumentNullException.ThrowIfNull(options);
-        var expected = file.IsOfThisBuild ? RunFolder.ReadFingerprints(path) : null;
+        var expected = file.Build == BuildIdentity.Of(setup.System) ? RunFolder.ReadFingerprints(path) : null;
         var folder = Path.GetDirectoryName(Path.GetFullPath(path));
         var run = Runner.Run(setup, options with { Expected = expected, Results = folder });
         return new ReplayResult(file, run, expected is not null);
@@ -40,6 +41,9 @@ public static class Replay
 /// <param name="HasFingerprints">Whether single events could be compared.</param>
 public sealed record ReplayResult(RunFile Recorded, CompletedRun Run, bool HasFingerprints)
 {
+    /// <summary>Whether the same build, with the same files, has recorded the run. Only then must both be identical.</summary>
+    public bool IsOfThisBuild => Recorded.Build == Run.Report.Build;
+
     /// <summary>Whether both runs are identical.</summary>
     public bool IsSame => Run.Report.TraceHash == Recorded.Result.TraceHash && Run.Divergence is null;
 }

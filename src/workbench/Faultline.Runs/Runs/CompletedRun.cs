@@ -1,3 +1,4 @@
+using Faultline.Programs;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
@@ -16,6 +17,12 @@ public sealed record CompletedRun(RunSetup Setup, RunReport Report, ushort[] Fin
 
     /// <summary>A sentence that says why this run may not repeat; null if it does.</summary>
     public string? Warning { get; init; }
+
+    /// <summary>What programs have taken from this machine.</summary>
+    internal ProgramInputs Inputs { get; init; } = ProgramInputs.None;
+
+    /// <summary>The programs that have ended by themselves.</summary>
+    internal IReadOnlyList<ProgramExit> Exits { get; init; } = [];
 
     /// <summary>All steps of a run with programs; null for other runs, which are repeated to record some.</summary>
     internal Recording? Steps { get; init; }

@@ -6,7 +6,7 @@ namespace Faultline.Workbench.Runs;
 /// <summary>Checks a run against its system's guarantees.</summary>
 internal static class GuaranteeChecks
 {
-    private const string Invariants = "invariants";
+    public const string Invariants = "invariants";
 
     public static IReadOnlyList<PromiseReport> Check(
         RunSetup setup, RunEnd end, History history, RunWatch watch, Excess? excess, Action<string> stage,

@@ -38,6 +38,9 @@ public sealed record RunOptions
     /// <summary>The folder for the results of the run, which Linux programs do not see; null for none.</summary>
     public string? Results { get; init; }
 
+    /// <summary>Takes the packets between the hosts of Linux programs; null for none.</summary>
+    public PacketCapture? Packets { get; init; }
+
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;
 

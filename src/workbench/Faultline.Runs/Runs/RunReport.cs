@@ -5,6 +5,7 @@ using Faultline.Programs;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Runs;
@@ -118,6 +119,15 @@ public sealed record RunReport
 
     /// <summary>The faults that caused the first wrong answer; null if there is none, or if that was not tested.</summary>
     public FaultCause? Cause { get; init; }
+
+    /// <summary>The log, with only the operations near the decisive moment; empty if it was not made.</summary>
+    public IReadOnlyList<LogLine> Log { get; init; } = [];
+
+    /// <summary>The versions, commands and settings of Linux programs; null if they were not collected.</summary>
+    public ProgramFacts? Programs { get; init; }
+
+    /// <summary>The calls of a program that died of a signal, the innermost first. Default: none.</summary>
+    public IReadOnlyList<string> Stack { get; init; } = [];
 
     /// <summary>The first disk model with which the run breaks; null if no power loss has a part in that.</summary>
     public DiskModel? NeededDiskModel { get; init; }

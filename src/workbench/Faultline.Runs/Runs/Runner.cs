@@ -14,6 +14,17 @@ public static class Runner
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     public static CompletedRun Run(RunSetup setup, RunOptions options) => setup.Engine.Run(setup, options);
 
+    /// <summary>Repeats a run of Linux programs up to a moment, and lets somebody look at one of its hosts.</summary>
+    /// <param name="setup">The run.</param>
+    /// <param name="visit">The host and the moment.</param>
+    /// <param name="options">Progress and cancellation.</param>
+    /// <exception cref="BadInputException">Its nodes are no such programs, or a program cannot run.</exception>
+    public static void Visit(RunSetup setup, Faultline.Programs.HostVisit visit, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(setup);
+        setup.Engine.Visit(setup, visit, options);
+    }
+
     /// <summary>Runs for the observer alone: nothing is checked.</summary>
     /// <param name="setup">The run.</param>
     /// <param name="options">The options for observing it.</param>

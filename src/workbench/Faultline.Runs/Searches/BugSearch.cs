@@ -35,10 +35,11 @@ public static class BugSearch
             Prng.Stream(seed, "search"));
         var gate = new Lock();
         var findings = new List<SearchFinding>();
+        var tally = new Campaigns.CampaignTally($"{system.Name}, search");
         var begun = 0;
         var virtualTime = TimeSpan.Zero;
         Threads.Run(Work, Math.Min(options.Threads, options.Runs));
-        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed);
+        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed) { Tally = tally };
 
         SearchProgress Progress() => new(course.Runs, virtualTime, course.Behaviors, course.LastNew, course.KeptCount, findings.Count);
 
@@ -82,6 +83,7 @@ public static class BugSearch
                 var finding = SearchFinding.Of(trial, run, features.Elections, options, course.Runs + 1, virtualTime);
                 if (finding is null && source.Longer(trial, run.Report) is { } longer) course.Try(longer);
                 course.Learn(trial, features.Met, features.Moments(), hasFailed: finding is not null);
+                tally.Add($"run {course.Runs}", run.Report, course.Behaviors);
                 if (finding is not null && findings.Find(known => known.Failure == finding.Failure) is { } same) same.Count++;
                 else if (finding is not null) findings.Add(finding);
                 options.Progress?.Invoke(Progress());

@@ -12,7 +12,11 @@ namespace Faultline.Workbench.Searches;
 /// <param name="Corpus">The runs that reached something new, for the next search.</param>
 /// <param name="WallTime">The wall time.</param>
 public sealed record SearchReport(
-    SearchProgress Progress, IReadOnlyList<SearchFinding> Findings, IReadOnlyList<Trial> Corpus, TimeSpan WallTime);
+    SearchProgress Progress, IReadOnlyList<SearchFinding> Findings, IReadOnlyList<Trial> Corpus, TimeSpan WallTime)
+{
+    /// <summary>What its runs have shown; null for a search on a farm.</summary>
+    internal Campaigns.CampaignTally? Tally { get; init; }
+}
 
 /// <summary>A run in which a guarantee failed, or an objective was missed.</summary>
 /// <param name="Trial">The run, which can be repeated.</param>

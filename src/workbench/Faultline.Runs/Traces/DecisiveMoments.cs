@@ -7,7 +7,7 @@ namespace Faultline.Workbench.Traces;
 
 /// <summary>Finds the decisive moments of a run.</summary>
 /// <remarks>
-/// In a broken run: the operations that prove the violation, or the time at which it became visible. Otherwise: the first change of a
+/// In a broken run: the operations that prove the violation, first a lost change that was noticed much later. Or the time at which it became visible. Otherwise: the first change of a
 /// node's state during a fault, such as a new leader; else the first fault with an effect; else the first change of state; else the
 /// start.
 /// </remarks>
@@ -47,14 +47,22 @@ public static class DecisiveMoments
         };
     }
 
+    /// <summary>Gets the time at which a failure became visible; null if that is unknown.</summary>
+    internal static TimeSpan? NoticedAt(CheckResult result) =>
+        result.ShownAt ?? result.Evidence.Max(static entry => (TimeSpan?)EndOf(entry));
+
     /// <summary>The weighted distance between a moment and a time; later times count as farther away because they explain less.</summary>
     internal static TimeSpan Distance(DecisiveMoment moment, TimeSpan time) =>
         time < moment.From ? moment.From - time : time > moment.Until ? (time - moment.Until) * AfterShare : TimeSpan.Zero;
 
     private static (string Reason, DecisiveMoment Focus) FocusOf(PromiseReport guarantee)
     {
-        // The contradiction is complete when the last operation of the proof is.
         var moments = MomentsOf(guarantee).ToList();
+        if (Harm.In(guarantee.Result) is { IsNoticedLate: true } harm
+            && moments.Find(moment => moment.Operation == harm.Change.Invoked.Index) is { } change)
+            return ($"around the change that was confirmed, and the read that shows its loss ({guarantee.Name})", change);
+
+        // The contradiction is complete when the last operation of the proof is.
         var focus = moments.Find(static moment => moment.Operation is null) ?? moments.MaxBy(static moment => moment.Until);
         if (focus is null) return ($"at the start, because the time at which {guarantee.Name} failed is unknown", Start);
         return (

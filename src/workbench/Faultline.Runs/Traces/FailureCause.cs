@@ -1,3 +1,4 @@
+using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
@@ -19,7 +20,7 @@ public static class FailureCause
     public static string? Of(RunReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        if (WrongRead.In(report) is not { } wrong) return report.Cause is null ? null : Sentence(report.Cause);
+        if (WrongRead.In(report) is not { } wrong) return OfAnyFailure(report);
         var (key, read) = (wrong.Key, wrong.Read);
         var server = ServerOf(report.Trace, read);
         var answer = (KvResult)read.Result! switch
@@ -56,12 +57,27 @@ public static class FailureCause
         { Role: FaultRole.PartOfCause, Faults: [var fault] } =>
             $"Without {Name(fault)}, the answer is right. Other faults may play a part too.",
         { Role: FaultRole.EachEnough } =>
-            $"Cause: {string.Join("; or ", cause.Faults.Select(Name))}. Each of them is enough; without them, the answer is right.",
+            $"Cause: {string.Join("; or ", cause.Faults.Select(Name))}. Each of them is enough; without them, {Outcome(cause)}.",
         { Role: FaultRole.Joint } =>
             $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. Only together did they break the guarantee.",
-        { Faults: [var fault] } => $"Cause: {Name(fault)}. Without it, the answer is right.",
-        _ => $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. If one of them is missing, the answer is right.",
+        { Faults: [var fault] } => $"Cause: {Name(fault)}. Without it, {Outcome(cause)}.",
+        _ => $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. If one of them is missing, {Outcome(cause)}.",
     };
+
+    private static string Outcome(FaultCause cause) => cause.IsOfAnswer ? "the answer is right" : "the run holds";
+
+    /// <summary>Tells a failure that is no wrong read of a key: what was confirmed and missed, and the faults.</summary>
+    private static string? OfAnyFailure(RunReport report)
+    {
+        const int longest = 80;
+        var failed = report.Promises.FirstOrDefault(static one => one.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
+        var cause = report.Cause is null ? null : Sentence(report.Cause);
+        if (failed is null || Harm.In(failed.Result) is not var (change, read)) return cause;
+        var text = $"{ServerOf(report.Trace, change) ?? "The system"} confirmed \"{change.Operation}\" to {change.Who} at "
+            + $"{TimeOf(change)}. At {TimeOf(read)}, {ServerOf(report.Trace, read) ?? "the system"} answered a read by "
+            + $"{read.Who}{(read.Answer.Length > longest ? " with an answer that contradicts this" : $" with {read.Answer}")}.";
+        return cause is null ? text + Meanwhile(report.Faults, change.Invoked.Time, read.Completed.Time) : $"{text} {cause}";
+    }
 
     /// <summary>Says what was seen, where nothing was proven: the faults that were active between two moments.</summary>
     private static string Meanwhile(IReadOnlyList<FaultReport> faults, TimeSpan from, TimeSpan to)

@@ -5,7 +5,11 @@ namespace Faultline.Workbench.Traces;
 /// <summary>The faults that caused a wrong answer, as repeated runs have proven.</summary>
 /// <param name="Role">The way in which they caused it.</param>
 /// <param name="Faults">The faults, in the order of their start; empty if no fault is needed.</param>
-public sealed record FaultCause(FaultRole Role, IReadOnlyList<FaultReport> Faults);
+public sealed record FaultCause(FaultRole Role, IReadOnlyList<FaultReport> Faults)
+{
+    /// <summary>Whether the failure is a wrong answer, and not a crash or a standstill. Default: true.</summary>
+    public bool IsOfAnswer { get; init; } = true;
+}
 
 /// <summary>The ways in which faults cause a wrong answer.</summary>
 public enum FaultRole

@@ -5,7 +5,7 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Traces;
 
-/// <summary>Finds the cause of a wrong answer that client programs have got.</summary>
+/// <summary>Finds the cause of a failure of programs.</summary>
 /// <remarks>
 /// Without a fault, such clients choose other operations. So each trial is a whole run, and the answer counts as right
 /// if the guarantee holds in it. That can be luck, so a fault is only named if it also breaks the guarantee without the
@@ -13,7 +13,9 @@ namespace Faultline.Workbench.Traces;
 /// </remarks>
 internal sealed class ProgramCauseSearch(CompletedRun run, PromiseReport broken, RunOptions options)
     : CauseSearch(
-        run, broken.Result.Evidence.Max(entry => entry.HasEnded ? entry.Completed.Time : run.Report.VirtualTime))
+        run,
+        broken.Result.Evidence.Max(entry => (TimeSpan?)(entry.HasEnded ? entry.Completed.Time : run.Report.VirtualTime))
+            ?? run.Report.VirtualTime)
 {
     /// <summary>The maximum number of events of all trials: about a minute of work.</summary>
     public const long MaxEvents = 200_000;
@@ -25,17 +27,18 @@ internal sealed class ProgramCauseSearch(CompletedRun run, PromiseReport broken,
 
     private int _left = (int)Math.Min(MaxTrials, MaxEvents / (run.Report.Events + 1));
 
-    /// <summary>Finds the cause of the first broken guarantee that operations prove.</summary>
+    /// <summary>Finds the cause of the first broken guarantee.</summary>
     /// <returns>The cause; null if there is no such guarantee, or if a few runs do not show it.</returns>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
     public static FaultCause? Find(CompletedRun run, RunOptions options)
     {
-        var broken = run.Report.Promises
-            .FirstOrDefault(static guarantee => guarantee.Result is { Verdict: Verdict.Broken, Evidence.Count: > 0 });
+        var broken = run.Report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
         if (broken is null || run.Warning is not null) return null;
         options.Progress?.Invoke(new RunProgress("finding the cause", default, run.Report.VirtualTime, 0));
         var cause = new ProgramCauseSearch(run, broken, options).Find();
-        return cause?.Role == FaultRole.PartOfCause ? null : cause;
+        return cause is null or { Role: FaultRole.PartOfCause }
+            ? null
+            : cause with { IsOfAnswer = broken.Result.Evidence.Count > 0 };
     }
 
     /// <summary>Half of the runs are left to confirm what the first ones suggest.</summary>

@@ -1,6 +1,6 @@
 using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
-using Faultline.Workbench.Files;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Traces;
@@ -52,18 +52,33 @@ public abstract class TraceExport(TraceWindow window) : WorldObserver
     /// <exception cref="BadInputException">The file is invalid or does not repeat the recorded run.</exception>
     public static long Write(string path, TraceFormat format, TraceWindow window, TextWriter output, RunOptions options)
     {
-        var file = RunFile.Read(path);
         var export = format.Create(window, output);
-        var run = Runner.Run(file.Setup(), options with { Observer = export });
+        Repeat(path, options with { Observer = export });
         export.Complete();
-        if (file.IsOfThisBuild && run.Report.TraceHash != file.Result.TraceHash)
+        return export.Steps;
+    }
+
+    /// <summary>Repeats a recorded run for somebody who watches it.</summary>
+    /// <param name="path">The <c>run.json</c> file, or a bundle.</param>
+    /// <param name="options">The options of the run.</param>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">The file is invalid or does not repeat the recorded run.</exception>
+    public static CompletedRun Repeat(string path, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        using var opened = OpenedRun.Open(path);
+        var (file, setup) = (opened.File, opened.Setup);
+        if (options.Packets is not null && !setup.Settings.HasPrograms)
+            throw new BadInputException($"{setup.System.Name} sends objects, and no packets: use --format instead of --pcap");
+        var run = Runner.Run(setup, options with { Results = Path.GetDirectoryName(Path.GetFullPath(path)) });
+        if (file.Build == run.Report.Build && run.Report.TraceHash != file.Result.TraceHash)
         {
             throw new BadInputException(
                 $"{path} does not repeat the run that wrote it (trace hash {run.Report.TraceHash}, and {file.Result.TraceHash} was "
                 + $"recorded): see `faultline replay {path}`");
         }
 
-        return export.Steps;
+        return run;
     }
 }
 

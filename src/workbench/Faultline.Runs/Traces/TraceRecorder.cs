@@ -1,4 +1,5 @@
 using Faultline.Simulation.Tracing;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Traces;
@@ -18,7 +19,8 @@ public static class TraceRecorder
         ArgumentNullException.ThrowIfNull(options);
         var trace = Record(run, options);
         var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
-        run = run with { Report = run.Report with { Trace = trace, Cause = cause } };
+        var (log, facts) = (RunLog.Around(run, trace.Window.Focus.From), ProgramFacts.Of(run, options.Cancellation));
+        run = run with { Report = run.Report with { Trace = trace, Cause = cause, Log = log, Programs = facts } };
         return run with { Report = run.Report with { NeededDiskModel = DiskCause.NeededModel(run, options) } };
     }
 

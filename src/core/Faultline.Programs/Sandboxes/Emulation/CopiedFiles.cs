@@ -67,6 +67,10 @@ internal sealed class CopiedFiles : SandboxFiles
 
     public override void Dispose() => ScratchFolders.Remove(_root);
 
+    /// <summary>Gets the paths of all that belongs to the sandbox.</summary>
+    public IEnumerable<string> OwnPaths() =>
+        ChangedFiles.Below(_root).Where(path => !_standIns.Contains(path) && !IsIn(path, "/proc"));
+
     /// <summary>Replaces a file.</summary>
     public void Write(string path, string content)
     {

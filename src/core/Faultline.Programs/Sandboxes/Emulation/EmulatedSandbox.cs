@@ -58,6 +58,8 @@ internal sealed class EmulatedSandbox : Sandbox
 
     public override void WriteNames(string names) => _files.Write(NamesFile, OwnNames + names);
 
+    public override IEnumerable<string> ChangedPaths() => _files.OwnPaths().Except([NamesFile, ResolverFile]);
+
     public override void Dispose()
     {
         _numbers.KillAll();

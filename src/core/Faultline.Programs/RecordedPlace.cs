@@ -1,0 +1,34 @@
+namespace Faultline.Programs;
+
+/// <summary>
+/// Lets programs run where a run was recorded, and as the same user: a path or a user's number can change a run.
+/// </summary>
+/// <remarks>This needs namespaces. Without them, programs run in the copy, as the present user.</remarks>
+/// <param name="Copy">A folder of this machine that has each of the paths below it. Programs name their copies.</param>
+/// <param name="Paths">The folders and files that programs see instead of this machine's own, as full paths.</param>
+/// <param name="User">The number of the user.</param>
+/// <param name="Group">The number of the user's group.</param>
+public sealed record RecordedPlace(string Copy, IReadOnlyList<string> Paths, int User, int Group)
+{
+    /// <summary>Gets the user and the group of this process.</summary>
+    public static (int User, int Group) Present =>
+        ((int)Tracing.Libc.Call(SystemCall.geteuid), (int)Tracing.Libc.Call(SystemCall.getegid));
+
+    /// <summary>Gets a text with the paths of copies as programs see them.</summary>
+    /// <param name="text">Any text.</param>
+    /// <returns>The text without <see cref="Copy"/>.</returns>
+    public string AsSeen(string text) => (text ?? "").Replace(Copy, "", StringComparison.Ordinal);
+
+    /// <summary>Gets where this machine has a file that programs see.</summary>
+    /// <param name="path">The full path that programs use.</param>
+    /// <returns>The path of its copy, or the same path.</returns>
+    public string Find(string path) => Paths.Any(own => Sandboxes.SandboxFiles.IsIn(path, own)) ? Copy + path : path;
+
+    internal ProgramOptions AsSeen(ProgramOptions program) => program with
+    {
+        Name = AsSeen(program.Name),
+        Folder = AsSeen(program.Folder),
+        Arguments = [.. program.Arguments.Select(AsSeen)],
+        Environment = program.Environment.ToDictionary(static one => one.Key, one => AsSeen(one.Value)),
+    };
+}

@@ -1,0 +1,83 @@
+using System.CommandLine;
+using Faultline.App.Screens;
+using Faultline.Checking.Verdicts;
+using Faultline.Workbench;
+using Faultline.Workbench.Bundles;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Shrinking;
+
+namespace Faultline.App.Commands;
+
+/// <summary><c>faultline bundle</c>: packs a failure for somebody else.</summary>
+internal static class BundleCommand
+{
+    public const string Help = "Pack the smallest failing run with its files and report, for a maintainer.";
+
+    private const int MaxFiles = 20;
+
+    public static Command Create()
+    {
+        var path = RunFileArgument.Create("The run.json of a run, or its folder");
+        var output = CommandOption.Create<string?>("--out", "FILE", "File to write (default: bundle.tar.gz, beside the run.json)");
+        var timeLimit = CommandOption.Create<string?>(
+            "--time-limit", "TIME", "Time limit for shrinking, unless that was done; 0s for none (default: as for shrink)");
+        var command = new Command("bundle", Help) { path, output, timeLimit };
+        command.SetAction((parsed, cancellation) => BundleAsync(
+            parsed.GetValue(path)!, parsed.GetValue(output),
+            OptionValues.Time(parsed, timeLimit, static time => time >= TimeSpan.Zero), cancellation));
+        return command;
+    }
+
+    private static async Task<int> BundleAsync(string path, string? output, TimeSpan? timeLimit, CancellationToken cancellation)
+    {
+        var folder = Path.GetDirectoryName(path) ?? "";
+        output ??= Path.Combine(folder, "bundle.tar.gz");
+        var smaller = Path.Combine(ShrinkCommand.FolderIn(folder).Path, RunFolder.RunName);
+        using var opened = OpenedRun.Open(File.Exists(smaller) && IsNewer(smaller, path) ? smaller : path);
+        var run = ProgressLine.DuringRun(options => Runner.Run(opened.Setup, options with { KeepFingerprints = true }), cancellation);
+        if (run.Report.IsReal) throw new BadInputException("a run in real time does not repeat: hand on its folder instead");
+        if (RunSummary.NameOf(run.Report.Verdict) != opened.File.Result.Verdict)
+        {
+            throw new BadInputException($"{opened.Path} was {opened.File.Result.Verdict}, and is "
+                + $"{RunSummary.NameOf(run.Report.Verdict)} now: see `faultline replay {opened.Path}`");
+        }
+
+        using var draft = new BundleDraft();
+        run = ProgressLine.DuringRun(options => draft.Take(run, options), cancellation);
+        var isSmall = Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(opened.Path))) == ShrinkCommand.FolderName;
+        if (run.Report.Verdict == Verdict.Broken && !isSmall && run.Plan.Timetable is null && timeLimit != TimeSpan.Zero)
+        {
+            var options = new ShrinkOptions { TimeLimit = timeLimit ?? ShrinkOptions.TimeLimitOf(run.Setup.Settings), Cancellation = cancellation };
+            run = ProgressLine.During(line => Shrinker.Shrink(run, options with { Progress = line.Show })).Run;
+        }
+
+        run = await RunFiles.WriteAsync(run, draft.Folder, cancellation).ConfigureAwait(false);
+        draft.Folder.WriteLog(run);
+        draft.Write(run, output);
+        Show(run, draft, output);
+        return ExitCode.Held;
+    }
+
+    private static bool IsNewer(string path, string other) => File.Exists(other) && File.GetLastWriteTimeUtc(path) >= File.GetLastWriteTimeUtc(other);
+
+    private static void Show(CompletedRun run, BundleDraft draft, string output)
+    {
+        var report = run.Report;
+        Terminal.Line($"{output}, {Figures.Bytes(new FileInfo(output).Length)}, holds:");
+        var facts = new PlainTable();
+        facts.Add("run", $"{RunSummary.NameOf(report.Verdict)}, with {Figures.Count(report.Faults.Count, "fault")} and "
+            + $"{Figures.Count(report.History.Entries.Count, "operation")}; trace hash {report.TraceHash}");
+        facts.Add("pages", "README.md for a bug tracker, report.html, and the logs");
+        if (draft.Variables.Count > 0) facts.Add("variables", string.Join(", ", draft.Variables));
+        facts.Show();
+        if (draft.Files is [_, ..] files)
+        {
+            Terminal.Line("and these files of yours, with their paths:");
+            foreach (var file in files.Take(MaxFiles)) Terminal.Line($"  {file}");
+            Screen.EndOfRows(files.Count, MaxFiles);
+        }
+
+        Screen.Next("read it before you hand it on. Its receiver repeats the run with", Screen.Command("replay", Path.GetFileName(output)));
+    }
+}

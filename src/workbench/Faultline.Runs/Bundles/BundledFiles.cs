@@ -1,0 +1,108 @@
+using System.Text.RegularExpressions;
+using Faultline.Programs;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Bundles;
+
+/// <summary>Chooses what a bundle takes from the user's machine: only what its run has used.</summary>
+/// <param name="system">The programs.</param>
+/// <param name="run">A run of them.</param>
+internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun run)
+{
+    /// <summary>Other machines have their own files there.</summary>
+    private static readonly string[] Installed = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc", "/opt", "/var/lib", "/dev"];
+
+    private readonly string _file = Path.GetFullPath(system.Path);
+    private readonly ProgramSystem _resolved = system.With(run.Setup.Settings);
+
+    /// <summary>The folder of the file. The installed systems share some scripts in the one above.</summary>
+    private string Folder => InstalledSystems.Names.Contains(system.Name)
+        ? Path.GetDirectoryName(Path.GetDirectoryName(_file))!
+        : Path.GetDirectoryName(_file)!;
+
+    private IEnumerable<ProgramOptions> Programs => ProgramFiles.Started(_resolved, run.Setup.Settings);
+
+    /// <summary>Gets the settings with the full path of each file that an option names.</summary>
+    public RunSettings Settings => system.Declared.Where(static one => one.IsFile)
+        .Where(one => run.Setup.Settings.Options.ContainsKey(one.Option.Name))
+        .Aggregate(run.Setup.Settings, static (all, one) => all.WithOption(one.Option.Name, one.ValueIn(all)));
+
+    /// <summary>Copies the files below a folder, each to its full path.</summary>
+    /// <returns>A manifest that lacks only the hashes of other files.</returns>
+    /// <exception cref="BadInputException">They are too large.</exception>
+    public BundleManifest CopyTo(string target)
+    {
+        if (Folder == "/") throw new BadInputException($"{system.Path} is in the root folder: move it into a folder of its own");
+        var named = Programs.SelectMany(static one => one.Words.Append(one.Name).SelectMany(static word => word.Split('=')))
+            .Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))
+            .Select(word => Path.GetFullPath(word, Path.GetDirectoryName(_file)!).TrimEnd('/')).Where(Path.Exists).ToList();
+        var given = system.Declared.Where(static one => one.IsFile).Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
+        string[] others =
+        [
+            .. named.Intersect(run.Inputs.Paths).Where(static path => File.Exists(path) && !Installed.Any(place => IsIn(path, place)))
+                .Union(given.OfType<string>()).Where(path => !IsIn(path, Folder)),
+        ];
+        string[] all = [.. run.Inputs.Paths.Union(named).Append(_file).Where(path => IsIn(path, Folder) && Path.Exists(path)).Union(others)];
+        if (all.Where(File.Exists).Sum(static path => new FileInfo(path).Length) > BundleArchive.MaxBytes / 2)
+        {
+            throw new BadInputException($"the run uses over {Figures.Bytes(BundleArchive.MaxBytes / 2)} of files in {Folder}: "
+                + "move its programs out of that folder");
+        }
+
+        foreach (var path in all) Copy(path, target + path);
+        foreach (var folder in Directory.GetDirectories(target, "*", SearchOption.AllDirectories))
+            Directory.SetLastWriteTimeUtc(folder, DateTime.UnixEpoch);
+        return new BundleManifest
+        {
+            Format = BundleManifest.CurrentFormat,
+            Build = BuildIdentity.Current,
+            System = _file,
+            Paths = [Folder, .. others],
+            User = RecordedPlace.Present.User,
+            Group = RecordedPlace.Present.Group,
+            HadNamespaces = MachineCheck.Result.RemedyForNamespaces is null,
+            Variables = Variables(),
+        };
+    }
+
+    /// <summary>Gets the variables of the shell that the copied files name.</summary>
+    public IEnumerable<string> NamedVariables(string target) => system.UsesShellVariables
+        ? Directory.GetFiles(target, "*", SearchOption.AllDirectories).Where(static path => new FileInfo(path).Length < 1 << 20)
+            .SelectMany(static path => Word.Matches(File.ReadAllText(path))).Select(static word => word.Value)
+            .Intersect(ProgramOptions.ShellVariables.Keys).Except(ProgramSystemReader.FixedVariables.Keys).Order(StringComparer.Ordinal)
+        : [];
+
+    private static bool IsIn(string path, string folder) => (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
+
+    /// <summary>A link is copied as what it leads to.</summary>
+    private static void Copy(string path, string copy)
+    {
+        Directory.CreateDirectory(Directory.Exists(path) ? copy : Path.GetDirectoryName(copy)!);
+        if (Directory.Exists(path)) return;
+
+        // Reading a named pipe would wait. Like an empty file, it has no length.
+        if ((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
+            File.WriteAllBytes(copy, []);
+        else File.Copy(path, copy);
+
+        // Python compares the time of a source with that in its compiled file, in whole seconds.
+        var time = File.GetLastWriteTimeUtc(path);
+        File.SetLastWriteTimeUtc(copy, time.AddTicks(-(time.Ticks % TimeSpan.TicksPerSecond)));
+    }
+
+    /// <summary>The fixed ones, with those folders of the user's <c>PATH</c> from which programs have come.</summary>
+    private SortedDictionary<string, string> Variables()
+    {
+        var variables = new SortedDictionary<string, string>(ProgramSystemReader.FixedVariables.ToDictionary(), StringComparer.Ordinal);
+        if (!system.UsesShellVariables) return variables;
+        var used = run.Inputs.Paths.Select(Path.GetDirectoryName).ToHashSet();
+        var folders = ProgramOptions.ShellVariables.GetValueOrDefault("PATH", "").Split(':').Where(folder => used.Contains(folder.TrimEnd('/')));
+        variables["PATH"] = string.Join(':', folders.Union(variables["PATH"].Split(':')));
+        return variables;
+    }
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex Word { get; }
+}

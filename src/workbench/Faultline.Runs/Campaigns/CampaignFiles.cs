@@ -1,0 +1,82 @@
+using System.Globalization;
+using System.Xml;
+using System.Xml.Linq;
+using Faultline.Checking.Verdicts;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Campaigns;
+
+/// <summary>The result of a campaign in the formats that CI reads.</summary>
+public static class CampaignFiles
+{
+    private const int MaxFindings = 50, MaxDetail = 500;
+
+    /// <summary>Gets the summary in Markdown.</summary>
+    /// <param name="tally">The campaign.</param>
+    /// <returns>The text.</returns>
+    public static string Summary(CampaignTally tally)
+    {
+        ArgumentNullException.ThrowIfNull(tally);
+        List<string> parts =
+        [
+            $"## {VerdictWords.Word(tally.Verdict)}: {Markdown.Code(tally.Title)}\n",
+            $"{Figures.Count(tally.Runs, "run")} in {Figures.Duration(tally.WallTime)}.\n",
+            Markdown.Table(["guarantee", "held", "broken", "undecided"], tally.Guarantees.Select(static one =>
+                (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken), Figures.Count(one.Undecided)])),
+        ];
+        if (tally.Findings.Count > 0)
+        {
+            parts.Add(Markdown.Table(["finding", "verdict", "runs", "first", "faults in all of them"], tally.Findings.Take(MaxFindings)
+                .Select(static group => (string[])
+                [
+                    Markdown.Code($"{group.Guarantee}: {Cut(group.Detail)}"), RunSummary.NameOf(group.Verdict), Figures.Count(group.Count),
+                    group.First, string.Join(", ", group.Faults),
+                ])));
+        }
+
+        if (tally.Faults.Count > 0)
+        {
+            parts.Add(Markdown.Table(["fault", "planned", "struck", "effect"], tally.Faults.Select(static kind =>
+                (string[])[kind.Kind, Figures.Count(kind.Count), Figures.Count(kind.Count - kind.Inert), kind.Effect])));
+        }
+
+        if (tally.Growth is [.., var (run, behaviors)])
+            parts.Add($"{Figures.Count(behaviors, "behaviour")}, the last new one in run {Figures.Count(run)}.\n");
+        return string.Join('\n', parts);
+    }
+
+    /// <summary>Gets JUnit's XML: a test for each guarantee. One that no run has decided is skipped.</summary>
+    /// <param name="tally">The campaign.</param>
+    /// <returns>The text.</returns>
+    public static string JUnit(CampaignTally tally)
+    {
+        ArgumentNullException.ThrowIfNull(tally);
+        var all = tally.Guarantees;
+        var suite = new XElement(
+            "testsuite", new XAttribute("name", Text(tally.Title)), new XAttribute("tests", all.Count),
+            new XAttribute("failures", all.Count(static one => one.Broken > 0)), new XAttribute("errors", 0),
+            new XAttribute("skipped", all.Count(static one => one.Broken + one.Held == 0)),
+            new XAttribute("time", tally.WallTime.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture)),
+            all.Select(one => new XElement(
+                "testcase", new XAttribute("classname", Text(tally.Title)), new XAttribute("name", Text(one.Name)), Outcome(tally, one))));
+        return $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{new XElement("testsuites", suite)}\n";
+    }
+
+    private static XElement? Outcome(CampaignTally tally, GuaranteeTally guarantee)
+    {
+        var groups = tally.Findings.Where(group => group.Guarantee == guarantee.Name).Take(MaxFindings).ToList();
+        if (groups is not [var first, ..]) return null;
+        var text = string.Join('\n', groups.Select(static group => Text(
+            $"{RunSummary.NameOf(group.Verdict)} in {Figures.Count(group.Count, "run")}, first in {group.First}: {Cut(group.Detail)}")));
+        return first.Verdict != Verdict.Broken && guarantee.Held > 0
+            ? new XElement("system-out", text)
+            : new XElement(first.Verdict == Verdict.Broken ? "failure" : "skipped", new XAttribute("message", Text(Cut(first.Detail))), text);
+    }
+
+    private static string Cut(string detail) => detail.Length > MaxDetail ? detail[..MaxDetail] + "…" : detail;
+
+    /// <summary>XML cannot have every character, not even as a number.</summary>
+    private static string Text(string text) => string.Concat(Printable.Line(text).EnumerateRunes()
+        .Select(static rune => !rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value) ? $"{rune}" : "\uFFFD"));
+}
