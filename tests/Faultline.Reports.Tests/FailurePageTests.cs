@@ -19,7 +19,7 @@ public sealed class FailurePageTests
         Assert.Contains("<code>FAULTLINE_SEED=17 dotnet test</code>", html, StringComparison.Ordinal);
         Assert.Contains("<td>partition</td><td>shop | store</td><td>12 messages dropped</td>", html, StringComparison.Ordinal);
         Assert.Contains("Recorded step by step around the operations", html, StringComparison.Ordinal);
-        Assert.Contains("15.000 s  shop: sold out", html, StringComparison.Ordinal);
+        Assert.Contains("15.000000 shop sold out", html, StringComparison.Ordinal);
         Assert.Contains("printed line 59", html, StringComparison.Ordinal);
         Assert.Contains("20 lines before these", html, StringComparison.Ordinal);
     }
@@ -30,7 +30,7 @@ public sealed class FailurePageTests
         var html = await FailurePage.RenderAsync(Sample() with { Time = TimeSpan.Zero, Faults = [], Trace = null, Log = [], Output = [] });
 
         Assert.Contains("Nothing went wrong in the run but this.", html, StringComparison.Ordinal);
-        Assert.Contains("No host logged anything.", html, StringComparison.Ordinal);
+        Assert.Contains("No host has printed anything.", html, StringComparison.Ordinal);
         Assert.Contains("It printed nothing.", html, StringComparison.Ordinal);
         Assert.DoesNotContain("class=\"space-time\"", html, StringComparison.Ordinal);
         Assert.DoesNotContain("NaN", html, StringComparison.Ordinal);
@@ -63,8 +63,8 @@ public sealed class FailurePageTests
             Output = [Hostile],
         });
 
-        // The page's own script, and the data of the diagram.
-        Assert.Equal(2, html.Split("<script").Length - 1);
+        // The page's own script, and the data of the diagram and of the log.
+        Assert.Equal(3, html.Split("<script").Length - 1);
         Assert.DoesNotContain("alert('x')", html, StringComparison.Ordinal);
         Assert.Contains("&lt;script&gt;alert(", html, StringComparison.Ordinal);
     }

@@ -100,7 +100,7 @@ public sealed class HtmlReportTests
 
         Assert.Contains("No guarantee was checked.", html, StringComparison.Ordinal);
         Assert.Contains("The users asked for nothing.", html, StringComparison.Ordinal);
-        Assert.Contains("The nodes said nothing of themselves.", html, StringComparison.Ordinal);
+        Assert.Contains("No node has reported an election, a recovery or a snapshot.", html, StringComparison.Ordinal);
         Assert.DoesNotContain("NaN", html, StringComparison.Ordinal);
         Assert.DoesNotContain("Infinity", html, StringComparison.Ordinal);
     }

@@ -12,7 +12,9 @@ namespace Faultline.Programs;
 /// <param name="Arrive">Looks at the host. It is called once, on the thread that traces the programs.</param>
 public sealed record HostVisit(NodeId? Host, TimeSpan At, Action<VisitedHost> Arrive)
 {
-    /// <summary>Gets whether to arrive as soon as a process is about to die of a signal. Only gdb can be used then.</summary>
+    /// <summary>
+    /// Gets whether to arrive as soon as a process is about to die of a signal. Only gdb can be used then.
+    /// </summary>
     public bool ArrivesBeforeCrash { get; init; }
 }
 
@@ -50,7 +52,9 @@ public sealed class VisitedHost
             .Select(static process => new VisitedProcess(process.OwnId, process.Name, ProgramOf(process))),
     ];
 
-    /// <summary>Runs a command in the folder of the host's program, with its variables. The run goes on meanwhile.</summary>
+    /// <summary>
+    /// Runs a command in the folder of the host's program, with its variables. The run goes on meanwhile.
+    /// </summary>
     /// <param name="command">The command. Its variables are added, and its input is read as it comes.</param>
     /// <param name="output">Takes what it writes.</param>
     /// <returns>Its exit code; null if a fault has ended it, or if nothing can ever wake it.</returns>

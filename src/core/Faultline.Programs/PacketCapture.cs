@@ -36,7 +36,8 @@ public sealed class PacketCapture(Stream output, TimeSpan from, TimeSpan until)
         _epoch = epoch;
         Write(SectionBlock, [.. Words(byteOrder, version, unknown, unknown)]);
         Write(InterfaceBlock, [.. Words(rawIp, 0)]);
-        var records = names.Select(static host => (byte[])[.. host.Address.GetAddressBytes(), .. Encoding.UTF8.GetBytes(host.Name), 0])
+        var records = names.Select(
+            static host => (byte[])[.. host.Address.GetAddressBytes(), .. Encoding.UTF8.GetBytes(host.Name), 0])
             .SelectMany(static record => Words(ofVersion4 | ((uint)record.Length << 16)).Concat(Padded(record)));
         Write(NameBlock, [.. records, .. Words(0)]);
     }
@@ -61,7 +62,8 @@ public sealed class PacketCapture(Stream output, TimeSpan from, TimeSpan until)
     {
         // Both directions begin at one number, which tells connections with the same ports apart.
         var (kind, first) = (segment.Kind, (uint)StableHash.Mix(StableHash.Start, segment.Connection));
-        var (opens, isLast) = ((kind & (SegmentKind.Open | SegmentKind.Accept)) != 0, start + length == segment.Bytes.Length);
+        var (opens, isLast) =
+            ((kind & (SegmentKind.Open | SegmentKind.Accept)) != 0, start + length == segment.Bytes.Length);
         var flags = (opens ? Syn : 0) | (kind.HasFlag(SegmentKind.Open) ? 0 : Ack) | (length > 0 ? Push : 0)
             | (kind.HasFlag(SegmentKind.Reset) ? Reset : 0) | (kind.HasFlag(SegmentKind.End) && isLast ? Fin : 0);
         var sequence = opens ? first : first + segment.Sequence + start + (kind == SegmentKind.Probe ? 0 : 1);
@@ -81,7 +83,8 @@ public sealed class PacketCapture(Stream output, TimeSpan from, TimeSpan until)
         if (datagram.IsRefusal)
         {
             var refused = DatagramOf(datagram.Reply(datagram.Bytes));
-            return PacketOf(datagram.From(), datagram.To(), Icmp, sumAt: 2, [unreachable, closedPort, 0, 0, 0, 0, 0, 0, .. refused]);
+            return PacketOf(datagram.From(), datagram.To(), Icmp, sumAt: 2,
+                [unreachable, closedPort, 0, 0, 0, 0, 0, 0, .. refused]);
         }
 
         return PacketOf(datagram.From(), datagram.To(), Udp, sumAt: 6,
@@ -95,7 +98,8 @@ public sealed class PacketCapture(Stream output, TimeSpan from, TimeSpan until)
     private static byte[] PacketOf(Endpoint sender, Endpoint receiver, byte protocol, int sumAt, byte[] body)
     {
         const byte hops = 64, wholeOnly = 0x40;
-        byte[] addresses = [.. sender.ToIPEndPoint().Address.GetAddressBytes(), .. receiver.ToIPEndPoint().Address.GetAddressBytes()];
+        byte[] addresses =
+            [.. sender.ToIPEndPoint().Address.GetAddressBytes(), .. receiver.ToIPEndPoint().Address.GetAddressBytes()];
         SetSum(body, sumAt, protocol == Icmp ? body : [.. addresses, 0, protocol, .. Short(body.Length), .. body]);
         if (!sender.IsV4) return [0x60, 0, 0, 0, .. Short(body.Length), protocol, hops, .. addresses, .. body];
         byte[] header = [0x45, 0, .. Short(20 + body.Length), 0, 0, wholeOnly, 0, hops, protocol, 0, 0, .. addresses];

@@ -3,9 +3,12 @@ namespace Faultline.Programs;
 /// <summary>What a run of programs has taken from this machine.</summary>
 /// <param name="Programs">Those that the run has started itself or that have listened, once for each host.</param>
 /// <param name="Configurations">The files with settings that nodes have read, as they were then.</param>
-/// <param name="Paths">The full paths of all files that programs have executed or opened, in alphabetical order.</param>
+/// <param name="Paths">
+/// The full paths of all files that programs have executed or opened, in alphabetical order.
+/// </param>
 public sealed record ProgramInputs(
-    IReadOnlyList<StartedProgram> Programs, IReadOnlyList<ConfigurationFile> Configurations, IReadOnlyList<string> Paths)
+    IReadOnlyList<StartedProgram> Programs, IReadOnlyList<ConfigurationFile> Configurations,
+    IReadOnlyList<string> Paths)
 {
     /// <summary>Gets the inputs of a run without programs.</summary>
     public static ProgramInputs None { get; } = new([], [], []);

@@ -10,7 +10,9 @@ internal static class StoppableCommand
     private const int Interrupted = 130;
     private const int Terminated = 143;
 
-    /// <summary>Gets or sets whether Ctrl+C is meant for a program to which the command has lent the terminal.</summary>
+    /// <summary>
+    /// Gets or sets whether Ctrl+C is meant for a program to which the command has lent the terminal.
+    /// </summary>
     public static bool IgnoresInterrupts { get; set; }
 
     /// <summary>Runs the command, and cancels it at Ctrl+C or SIGTERM.</summary>

@@ -161,7 +161,7 @@ public sealed class ProgramSystemTests : IDisposable
         var result = Runner.Run(RunSetup.Create(Scenario.Read(path).Settings), new RunOptions()).Report.Promises[0].Result;
 
         Assert.Equal(Verdict.Undecided, result.Verdict);
-        Assert.Matches("the last read, which process 0 began at .*, has not ended. If the run ends too early", result.Detail);
+        Assert.Matches("the last read, which c1 began at .*, has not ended. If the run ends too early", result.Detail);
     }
 
     [Fact]

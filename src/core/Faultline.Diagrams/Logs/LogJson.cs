@@ -28,7 +28,8 @@ internal static class LogJson
                 json.WriteNumberValue((line.Time - time).Ticks);
                 json.WriteNumberValue(hosts[line.Host]);
                 json.WriteNumberValue((int)line.Kind);
-                json.WriteStringValue(Printable.Lines(line.Text.Length > MaxLetters ? line.Text[..MaxLetters] + "…" : line.Text));
+                json.WriteStringValue(
+                    Printable.Lines(line.Text.Length > MaxLetters ? line.Text[..MaxLetters] + "…" : line.Text));
                 time = line.Time;
             }
 

@@ -52,7 +52,9 @@ internal static class StateCalls
         return Answer.Done;
     }
 
-    /// <summary>Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free unless a fault fills it.</summary>
+    /// <summary>
+    /// Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free unless a fault fills it.
+    /// </summary>
     public static Answer Statfs(ProgramThread thread)
     {
         // The size of a block is followed by all, free and available blocks, and by all and free files.

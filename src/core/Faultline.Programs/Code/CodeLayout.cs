@@ -55,9 +55,11 @@ internal sealed class CodeLayout
         foreach (var table in _sections.Where(static section => section.Kind is SHT_SYMTAB or SHT_DYNSYM))
         {
             var symbols = Read<Symbol>(table.Place, (int)Math.Min(maxSymbols, table.Size / Symbol.Bytes));
-            var found = Array.Find(symbols, one => (one.Kind & 0xf) == STT_FUNC && (ulong)(address - one.Address) < one.Size);
+            var found = Array.Find(
+                symbols, one => (one.Kind & 0xf) == STT_FUNC && (ulong)(address - one.Address) < one.Size);
             if (found.Size == 0 || table.Link >= _sections.Length) continue;
-            return Encoding.UTF8.GetString(Read<byte>(_sections[table.Link].Place + found.Name, maxName)).Split('\0')[0];
+            return Encoding.UTF8.GetString(Read<byte>(_sections[table.Link].Place + found.Name, maxName))
+                .Split('\0')[0];
         }
 
         return null;
@@ -110,5 +112,6 @@ internal sealed class CodeLayout
     private readonly record struct Segment(int Kind, int Rights, long Place, long Address, long PhysicalAddress, ulong Size);
 
     [StructLayout(LayoutKind.Sequential, Size = 64)]
-    private readonly record struct Section(int Name, int Kind, long Flags, long Address, long Place, ulong Size, uint Link);
+    private readonly record struct Section(
+        int Name, int Kind, long Flags, long Address, long Place, ulong Size, uint Link);
 }

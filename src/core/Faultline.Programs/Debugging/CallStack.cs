@@ -38,7 +38,9 @@ internal static class CallStack
     private static (string Words, FrameRules? Rules) Describe(ProgramThread thread, MemoryRegion? code, ulong address)
     {
         var files = thread.Sandbox.Files;
-        using var file = code is { Path: ['/', ..] } ? files.Open(files.PathOf(code.Path), O_RDONLY | O_NONBLOCK) : null;
+        using var file = code is { Path: ['/', ..] }
+            ? files.Open(files.PathOf(code.Path), O_RDONLY | O_NONBLOCK)
+            : null;
         if (file is null) return (Invariant($"0x{address:x}"), null);
         var (layout, place) = (new CodeLayout(file), (long)(address - code!.Memory.Address + code.Offset));
         var where = Invariant($"{Path.GetFileName(code.Path)}+0x{layout.AddressOf(place):x}");

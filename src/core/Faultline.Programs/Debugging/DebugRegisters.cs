@@ -26,7 +26,9 @@ internal sealed record DebugRegisters(
     /// <summary>Gets those of this machine.</summary>
     public static DebugRegisters Own { get; } = Processor.Own is Arm64Processor ? Arm64 : X64;
 
-    /// <summary>Reads the registers of a stopped thread, and leaves alone what the simulator has noted of them.</summary>
+    /// <summary>
+    /// Reads the registers of a stopped thread, and leaves alone what the simulator has noted of them.
+    /// </summary>
     public static Registers Read(Tracee thread)
     {
         var view = new Tracee(thread.Id);

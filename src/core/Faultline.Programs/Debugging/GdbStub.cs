@@ -5,7 +5,9 @@ using static System.FormattableString;
 
 namespace Faultline.Programs.Debugging;
 
-/// <summary>Lets gdb look into one process, and stop it (the appendix "Remote Serial Protocol" of its manual).</summary>
+/// <summary>
+/// Lets gdb look into one process, and stop it (the appendix "Remote Serial Protocol" of its manual).
+/// </summary>
 /// <remarks>
 /// While gdb has the word, the tracer only answers it, so all hosts and virtual time stand still. A breakpoint or a
 /// step does not end the thread's turn, so the run takes the course that it has without gdb.
@@ -95,7 +97,8 @@ internal sealed class GdbStub(GdbConnection gdb, ProgramProcess process)
         for (BetweenTurns(); IsAttached; Stop(Threads.First(), 0)) gdb.Say($"The run has ended, at {Time()}.");
     }
 
-    private static int NumberOf(int signal) => signal switch { SIGBUS => GdbBusError, SIGSYS => GdbBadCall, _ => signal };
+    private static int NumberOf(int signal) =>
+        signal switch { SIGBUS => GdbBusError, SIGSYS => GdbBadCall, _ => signal };
 
     private static ulong Number(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
@@ -138,7 +141,8 @@ internal sealed class GdbStub(GdbConnection gdb, ProgramProcess process)
     private string Answer(string packet) => packet.Split(',', ':') switch
     {
         ["?"] => _stop,
-        ["qSupported", ..] => Invariant($"PacketSize={GdbConnection.MaxPacket:x};qXfer:auxv:read+;swbreak+;vContSupported+"),
+        ["qSupported", ..] =>
+            Invariant($"PacketSize={GdbConnection.MaxPacket:x};qXfer:auxv:read+;swbreak+;vContSupported+"),
         ["vCont?"] => "vCont;c;C;s;S",
         ["qAttached", ..] => "1",
         ["qC"] => $"QC{IdOf(_chosen!)}",

@@ -19,7 +19,8 @@ internal sealed class StandardInput(Machine machine, Stream input) : OpenFile(ma
     {
         // How much arrives at once is chance, so a reading fills what it has got.
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];
-        var read = input.ReadAtLeast(content, IsTyped ? Math.Min(1, content.Length) : content.Length, throwOnEndOfStream: false);
+        var read = input.ReadAtLeast(
+            content, IsTyped ? Math.Min(1, content.Length) : content.Length, throwOnEndOfStream: false);
         Machine.Log.Add(content.AsSpan(0, read));
         return Give(thread, memory, content.AsSpan(0, read));
     }

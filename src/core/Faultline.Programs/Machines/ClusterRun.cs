@@ -49,7 +49,8 @@ internal sealed class ClusterRun : IDisposable
         });
         _roles = new Roles(_world, cluster.Nodes);
         _hosts = new ProgramHosts(
-            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch, place: cluster.Place);
+            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch,
+            place: cluster.Place);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
         if (cluster.Visit is { } visit) _visitor = new Visitor(visit, _hosts, () => IsDone());
         if (cluster.Observer is { } observer) _world.Observe(observer);

@@ -85,7 +85,9 @@ internal sealed class HostProgram
         StartNext();
     }
 
-    /// <summary>Starts its programs: the next version after a deploy, and after an absence when it has joined.</summary>
+    /// <summary>
+    /// Starts its programs: the next version after a deploy, and after an absence when it has joined.
+    /// </summary>
     /// <param name="reason">The fault for which they have ended; null for none.</param>
     /// <param name="started">Is called when the first one has started.</param>
     public void Boot(Fault? reason, Action started)

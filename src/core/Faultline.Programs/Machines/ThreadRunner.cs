@@ -163,7 +163,8 @@ internal sealed class ThreadRunner : IDisposable
     private WaitStatus? Examine(ProgramThread thread, TimeSpan computed) =>
         Step(thread, () => _loops.Examine(thread, computed));
 
-    private WaitStatus? LookAgain(ProgramThread thread, Spin spin) => Step(thread, () => _loops.LookAgain(thread, spin));
+    private WaitStatus? LookAgain(ProgramThread thread, Spin spin) =>
+        Step(thread, () => _loops.LookAgain(thread, spin));
 
     private WaitStatus? Step(ProgramThread thread, Func<WaitStatus?> steps) =>
         _machine.Debugger is { } gdb ? gdb.WithoutBreakpoints(thread, steps) : steps();

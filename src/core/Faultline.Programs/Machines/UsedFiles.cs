@@ -39,8 +39,10 @@ internal sealed partial class UsedFiles
         {
             using var file = host.Sandbox.Files.Open(path, O_RDONLY | O_NONBLOCK);
             var bytes = new byte[state.Size];
-            if (file is not null && RandomAccess.Read(file, bytes, 0) is var length && !bytes.AsSpan(0, length).Contains((byte)0))
-                _configurations.Add(new ConfigurationFile(host.Host.Id, path, Encoding.UTF8.GetString(bytes, 0, length)));
+            if (file is not null && RandomAccess.Read(file, bytes, 0) is var length
+                && !bytes.AsSpan(0, length).Contains((byte)0))
+                _configurations.Add(
+                    new ConfigurationFile(host.Host.Id, path, Encoding.UTF8.GetString(bytes, 0, length)));
         });
     }
 

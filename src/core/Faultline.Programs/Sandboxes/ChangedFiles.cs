@@ -14,7 +14,9 @@ internal static class ChangedFiles
         })
         .Select(path => path[folder.Length..]);
 
-    /// <summary>Copies files, and folders below the program's own. Links are left out: they could lead anywhere.</summary>
+    /// <summary>
+    /// Copies files, and folders below the program's own. Links are left out: they could lead anywhere.
+    /// </summary>
     /// <param name="sandbox">The sandbox.</param>
     /// <param name="own">The folder of its program.</param>
     /// <param name="target">An empty folder of this machine.</param>

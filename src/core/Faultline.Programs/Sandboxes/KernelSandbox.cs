@@ -65,7 +65,8 @@ internal sealed class KernelSandbox : Sandbox
     /// <param name="place">Where the run was recorded; null for here.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
     public KernelSandbox(
-        string hostName, string names, int memory, FileView view, IEnumerable<string> folders, RecordedPlace? place = null)
+        string hostName, string names, int memory, FileView view, IEnumerable<string> folders,
+        RecordedPlace? place = null)
     {
         var (user, group) = place is null ? RecordedPlace.Present : (place.User, place.Group);
         var asRoot = user == 0 && RecordedPlace.Present.User == 0;
@@ -118,14 +119,17 @@ internal sealed class KernelSandbox : Sandbox
 
     public override IEnumerable<string> ChangedPaths()
     {
-        var layers = _places.Select(static (one, i) => (Place: one.Place.TrimEnd('/'), Layer: $"{Workshop}/{i}/changes"))
-            .Append((Place: "", Layer: Copies + "/changes")).Append((Place: FileView.TemporaryFolder, Layer: Temporary));
+        var layers = _places.Select(
+            static (one, i) => (Place: one.Place.TrimEnd('/'), Layer: $"{Workshop}/{i}/changes"))
+            .Append((Place: "", Layer: Copies + "/changes"))
+            .Append((Place: FileView.TemporaryFolder, Layer: Temporary));
         var disk = SandboxFiles.StateOf(Outside(Temporary))?.Device;
 
         // The entries of /tmp that programs see are mounted there, and have their changes in a layer.
         return layers.Where(one => Directory.Exists(Outside(one.Layer))).SelectMany(one =>
             ChangedFiles.Below(Outside(one.Layer))
-                .Where(path => one.Layer != Temporary || SandboxFiles.StateOf(Outside(Temporary + path))?.Device == disk)
+                .Where(path => one.Layer != Temporary
+                    || SandboxFiles.StateOf(Outside(Temporary + path))?.Device == disk)
                 .Select(path => one.Place + path));
     }
 
@@ -159,8 +163,10 @@ internal sealed class KernelSandbox : Sandbox
     {
         File.WriteAllText(process.ProcessFile("setgroups"), "deny");
         var (user, group) = RecordedPlace.Present;
-        File.WriteAllText(process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenUser} {user} 1"));
-        File.WriteAllText(process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenGroup} {group} 1"));
+        File.WriteAllText(
+            process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenUser} {user} 1"));
+        File.WriteAllText(
+            process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenGroup} {group} 1"));
     }
 
     /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
@@ -195,7 +201,8 @@ internal sealed class KernelSandbox : Sandbox
         _first.TryMount(Root + NamesFile, HostNames, null, MS_BIND, null);
         _first.WriteFile(Resolver, NameServer.Settings);
         using (var file = SandboxFiles.OpenLink(ResolverFile, O_PATH))
-            _first.TryMount(Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
+            _first.TryMount(
+                Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
         AddDevices();
         _first.Mount(Root + "/proc", "proc", "proc", 0, null);
         _first.TryMount(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);

@@ -26,8 +26,10 @@ internal sealed class PlaceMounts
     }
 
     /// <summary>Gets the folders above each path, parents first. This machine need not have them.</summary>
-    public static IEnumerable<string> WaysTo(RecordedPlace? place) => (place?.Paths ?? []).Select(path => path.Split('/'))
-        .SelectMany(static names => Enumerable.Range(2, names.Length - 2).Select(count => string.Join('/', names[..count])));
+    public static IEnumerable<string> WaysTo(RecordedPlace? place) =>
+        (place?.Paths ?? []).Select(path => path.Split('/'))
+        .SelectMany(static names =>
+            Enumerable.Range(2, names.Length - 2).Select(count => string.Join('/', names[..count])));
 
     /// <summary>Mounts them. The launcher has its new root by now, so no link leads out of the sandbox.</summary>
     /// <param name="disks">Folders of this machine on the disks of the sandbox.</param>

@@ -40,7 +40,9 @@ public readonly record struct LogLine(TimeSpan Time, string Host, LogKind Kind, 
             new(fault.End, Faults, LogKind.Fault, $"{fault.Kind} of {fault.Where} ends: {fault.Effect}"),
         ]);
 
-    /// <summary>Returns the seconds, the host and the text, with spaces between them and no control characters.</summary>
+    /// <summary>
+    /// Returns the seconds, the host and the text, with spaces between them and no control characters.
+    /// </summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture, $"{Time.TotalSeconds:0.000000} {Host} {Printable.Line(Text.Replace('\t', ' '))}");
 }

@@ -19,9 +19,11 @@ internal static class BundleCommand
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, or its folder");
-        var output = CommandOption.Create<string?>("--out", "FILE", "File to write (default: bundle.tar.gz, beside the run.json)");
+        var output = CommandOption.Create<string?>(
+            "--out", "FILE", "File to write (default: bundle.tar.gz, beside the run.json)");
         var timeLimit = CommandOption.Create<string?>(
-            "--time-limit", "TIME", "Time limit for shrinking, unless that was done; 0s for none (default: as for shrink)");
+            "--time-limit", "TIME",
+            "Time limit for shrinking, unless that was done; 0s for none (default: as for shrink)");
         var command = new Command("bundle", Help) { path, output, timeLimit };
         command.SetAction((parsed, cancellation) => BundleAsync(
             parsed.GetValue(path)!, parsed.GetValue(output),
@@ -29,14 +31,17 @@ internal static class BundleCommand
         return command;
     }
 
-    private static async Task<int> BundleAsync(string path, string? output, TimeSpan? timeLimit, CancellationToken cancellation)
+    private static async Task<int> BundleAsync(
+        string path, string? output, TimeSpan? timeLimit, CancellationToken cancellation)
     {
         var folder = Path.GetDirectoryName(path) ?? "";
         output ??= Path.Combine(folder, "bundle.tar.gz");
         var smaller = Path.Combine(ShrinkCommand.FolderIn(folder).Path, RunFolder.RunName);
         using var opened = OpenedRun.Open(File.Exists(smaller) && IsNewer(smaller, path) ? smaller : path);
-        var run = ProgressLine.DuringRun(options => Runner.Run(opened.Setup, options with { KeepFingerprints = true }), cancellation);
-        if (run.Report.IsReal) throw new BadInputException("a run in real time does not repeat: hand on its folder instead");
+        var run = ProgressLine.DuringRun(
+            options => Runner.Run(opened.Setup, options with { KeepFingerprints = true }), cancellation);
+        if (run.Report.IsReal)
+            throw new BadInputException("a run in real time does not repeat: hand on its folder instead");
         if (RunSummary.NameOf(run.Report.Verdict) != opened.File.Result.Verdict)
         {
             throw new BadInputException($"{opened.Path} was {opened.File.Result.Verdict}, and is "
@@ -45,10 +50,13 @@ internal static class BundleCommand
 
         using var draft = new BundleDraft();
         run = ProgressLine.DuringRun(options => draft.Take(run, options), cancellation);
-        var isSmall = Path.GetFileName(Path.GetDirectoryName(Path.GetFullPath(opened.Path))) == ShrinkCommand.FolderName;
-        if (run.Report.Verdict == Verdict.Broken && !isSmall && run.Plan.Timetable is null && timeLimit != TimeSpan.Zero)
+        var isSmall = Path.GetFileName(
+            Path.GetDirectoryName(Path.GetFullPath(opened.Path))) == ShrinkCommand.FolderName;
+        if (run.Report.Verdict == Verdict.Broken && !isSmall && run.Plan.Timetable is null
+            && timeLimit != TimeSpan.Zero)
         {
-            var options = new ShrinkOptions { TimeLimit = timeLimit ?? ShrinkOptions.TimeLimitOf(run.Setup.Settings), Cancellation = cancellation };
+            timeLimit ??= ShrinkOptions.TimeLimitOf(run.Setup.Settings);
+            var options = new ShrinkOptions { TimeLimit = timeLimit.Value, Cancellation = cancellation };
             run = ProgressLine.During(line => Shrinker.Shrink(run, options with { Progress = line.Show })).Run;
         }
 
@@ -59,7 +67,8 @@ internal static class BundleCommand
         return ExitCode.Held;
     }
 
-    private static bool IsNewer(string path, string other) => File.Exists(other) && File.GetLastWriteTimeUtc(path) >= File.GetLastWriteTimeUtc(other);
+    private static bool IsNewer(string path, string other) =>
+        File.Exists(other) && File.GetLastWriteTimeUtc(path) >= File.GetLastWriteTimeUtc(other);
 
     private static void Show(CompletedRun run, BundleDraft draft, string output)
     {
@@ -78,6 +87,7 @@ internal static class BundleCommand
             Screen.EndOfRows(files.Count, MaxFiles);
         }
 
-        Screen.Next("read it before you hand it on. Its receiver repeats the run with", Screen.Command("replay", Path.GetFileName(output)));
+        Screen.Next("read it before you hand it on. Its receiver repeats the run with",
+            Screen.Command("replay", Path.GetFileName(output)));
     }
 }

@@ -6,11 +6,14 @@ using Faultline.Workbench.Files;
 
 namespace Faultline.App.Commands;
 
-/// <summary>Writes the report of a campaign or a search: a page, a summary in Markdown, and JUnit's XML on request.</summary>
+/// <summary>
+/// Writes the report of a campaign or a search: a page, a summary in Markdown, and JUnit's XML on request.
+/// </summary>
 internal static class CampaignOutput
 {
     public static Option<string?> JUnitOption() =>
-        CommandOption.Create<string?>("--junit", "FILE", "File for the result as JUnit XML, with a test for each guarantee");
+        CommandOption.Create<string?>(
+            "--junit", "FILE", "File for the result as JUnit XML, with a test for each guarantee");
 
     /// <summary>Gets the path of the page.</summary>
     public static string PageOf(RunRequest request) =>
@@ -30,5 +33,6 @@ internal static class CampaignOutput
         if (request.JUnit is { } path) Write(path, CampaignFiles.JUnit(tally));
     }
 
-    private static void Write(string path, string text) => RunFolder.WriteFile(path, output => output.Write(Encoding.UTF8.GetBytes(text)));
+    private static void Write(string path, string text) =>
+        RunFolder.WriteFile(path, output => output.Write(Encoding.UTF8.GetBytes(text)));
 }

@@ -17,17 +17,23 @@ internal static class DebugCommand
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, its folder, or a bundle");
-        var words = CommandArgument.ZeroOrMore("COMMAND", "After --: a command to run instead of the shell, or arguments for gdb");
-        var at = CommandOption.Create<string?>("--at", "TIME", "Virtual time at which to stop, such as 12.3s (default: the failure)");
-        var host = CommandOption.Create<string?>("--host", "NAME", "Host to look into (default: that of a crash, or n1)");
-        var files = CommandOption.Create<string?>("--files", "DIR", "Copy the files that the host has written to an empty folder");
+        var words = CommandArgument.ZeroOrMore(
+            "COMMAND", "After --: a command to run instead of the shell, or arguments for gdb");
+        var at = CommandOption.Create<string?>(
+            "--at", "TIME", "Virtual time at which to stop, such as 12.3s (default: the failure)");
+        var host = CommandOption.Create<string?>(
+            "--host", "NAME", "Host to look into (default: that of a crash, or n1)");
+        var files = CommandOption.Create<string?>(
+            "--files", "DIR", "Copy the files that the host has written to an empty folder");
         var gdb = CommandOption.Switch("--gdb", "Attach gdb to a process, while the whole cluster waits");
         var process = CommandOption.Create<string?>(
-            "--process", "NAME", "With --gdb: the name or number of the process (default: one that crashes or listens)");
+            "--process", "NAME",
+            "With --gdb: the name or number of the process (default: one that crashes or listens)");
         var command = new Command("debug", Help) { path, words, at, host, files, gdb, process };
         command.SetAction((parsed, cancellation) =>
         {
-            var request = new Request(parsed.GetValue(words) ?? [], parsed.GetValue(files), parsed.GetValue(gdb), parsed.GetValue(process));
+            var request = new Request(
+                parsed.GetValue(words) ?? [], parsed.GetValue(files), parsed.GetValue(gdb), parsed.GetValue(process));
             var time = OptionValues.Time(parsed, at, static time => time >= TimeSpan.Zero);
             return Task.FromResult(Debug(parsed.GetValue(path)!, request, time, parsed.GetValue(host), cancellation));
         });
@@ -39,11 +45,12 @@ internal static class DebugCommand
         request.Check();
         using var run = OpenedRun.Open(path);
         var result = run.File.Result;
-        if (at?.TotalSeconds > result.VirtualSeconds)
-            throw new BadInputException($"--at is after the end of the run: give at most {Duration.Format(TimeSpan.FromSeconds(result.VirtualSeconds))}");
+        var end = TimeSpan.FromSeconds(result.VirtualSeconds);
+        if (at > end) throw new BadInputException($"--at is after the end of the run: give at most {Duration.Format(end)}");
 
         // A crash ends the run by itself, in the very moment that is wanted.
-        var isAnswer = result.Promises.FirstOrDefault(static one => one.Verdict == "broken") is { Name: not "invariants" };
+        var isAnswer = result.Promises.FirstOrDefault(
+            static one => one.Verdict == "broken") is { Name: not "invariants" };
         at ??= isAnswer && result.FailedAtSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue;
         using var gdb = request.Gdb ? new GdbSession(request.Words) : null;
         using var line = new ProgressLine();
@@ -68,7 +75,8 @@ internal static class DebugCommand
 
     private static int Arrive(VisitedHost host, Request request, GdbSession? gdb)
     {
-        var state = !host.IsUp ? " is down: it has its files, and no programs" : host.IsPaused ? " is paused: commands wait until that ends" : "";
+        var state = !host.IsUp ? " is down: it has its files, and no programs" : host.IsPaused
+            ? " is paused: commands wait until that ends" : "";
         Terminal.Error($"{host.Name} at {TimeWords.Of(host.Now)}{state}");
         if (request.Files is { } folder) CopyFiles(host, folder);
         gdb?.Attach(host, request.Process);
@@ -76,11 +84,18 @@ internal static class DebugCommand
         var isTyped = !Console.IsInputRedirected;
         if (request.Words is [] && isTyped) Terminal.Error("Time passes only while a command runs. Leave with `exit`.");
         string[] words = request.Words is [_, ..] ? request.Words : isTyped ? ["/bin/sh", "-i", "+m"] : ["/bin/sh"];
-        using var input = isTyped ? new FileStream("/dev/stdin", FileMode.Open, FileAccess.Read, FileShare.ReadWrite, 0) : Console.OpenStandardInput();
-        var variables = new Dictionary<string, string> { ["PATH"] = Environment.GetEnvironmentVariable("PATH") ?? "", ["PS1"] = $"{host.Name}$ " };
-        var exitCode = host.Run(new ProgramOptions(words[0]) { Arguments = words[1..], Environment = variables, Input = input }, Show);
+        using var input = isTyped
+            ? new FileStream("/dev/stdin", FileMode.Open, FileAccess.Read, FileShare.ReadWrite, 0)
+            : Console.OpenStandardInput();
+        var variables = new Dictionary<string,
+            string>
+        { ["PATH"] = Environment.GetEnvironmentVariable("PATH") ?? "", ["PS1"] = $"{host.Name}$ " };
+        var exitCode = host.Run(
+            new ProgramOptions(words[0]) { Arguments = words[1..], Environment = variables, Input = input }, Show);
         if (exitCode is null)
-            Terminal.Error(host.IsUp ? "every program waits, and nothing can wake one" : $"a fault has taken {host.Name} down at {TimeWords.Of(host.Now)}");
+            Terminal.Error(host.IsUp
+                ? "every program waits, and nothing can wake one"
+                : $"a fault has taken {host.Name} down at {TimeWords.Of(host.Now)}");
         return exitCode ?? ExitCode.Broken;
     }
 
@@ -108,7 +123,8 @@ internal static class DebugCommand
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new BadInputException($"{folder} cannot be written: {error.Message.TrimEnd('.')}; give another --files", error);
+            throw new BadInputException(
+                $"{folder} cannot be written: {error.Message.TrimEnd('.')}; give another --files", error);
         }
     }
 

@@ -12,7 +12,8 @@ internal static class HostOption
     {
         const int most = 12;
         NodeId[] all = [.. setup.Cluster.Nodes, .. setup.Cluster.Clients];
-        var some = string.Join(", ", all.Take(most).Select(setup.Naming.NameOf)) + (all.Length > most ? " and so on" : "");
+        var some = string.Join(", ", all.Take(most).Select(setup.Naming.NameOf))
+            + (all.Length > most ? " and so on" : "");
         return setup.Naming.Find(name) is { } host && all.Contains(host)
             ? host
             : throw new BadInputException($"--host cannot be \"{name}\": write one of {some}");

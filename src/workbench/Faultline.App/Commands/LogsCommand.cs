@@ -13,12 +13,14 @@ internal static class LogsCommand
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, its folder, or a bundle");
-        var hosts = CommandOption.Create<string[]>("--host", "NAME", "Print only this host and the faults; may be repeated", []);
+        var hosts = CommandOption.Create<string[]>(
+            "--host", "NAME", "Print only this host and the faults; may be repeated", []);
         var (from, until) = WindowOptions.Create();
         until.Aliases.Add("--to");
         var command = new Command("logs", Help) { path, hosts, from, until };
         command.SetAction((parsed, cancellation) => Task.FromResult(
-            Print(parsed.GetValue(path)!, parsed.GetValue(hosts)!, WindowOptions.Read(parsed, from, until), cancellation)));
+            Print(parsed.GetValue(path)!, parsed.GetValue(hosts)!, WindowOptions.Read(parsed, from, until),
+                cancellation)));
         return command;
     }
 

@@ -1,4 +1,3 @@
-using Faultline.Programs.Lines;
 using Faultline.Reports;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;

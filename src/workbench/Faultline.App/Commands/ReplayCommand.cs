@@ -14,7 +14,8 @@ internal static class ReplayCommand
 
     public static Command Create()
     {
-        var path = RunFileArgument.Create("The run.json of a run with its trace.bin beside it, their folder, or a bundle");
+        var path = RunFileArgument.Create(
+            "The run.json of a run with its trace.bin beside it, their folder, or a bundle");
         var (verbose, json) = (VerboseOption.Create(), JsonOutput.Option());
         var folder = CommandOption.Create<string?>("--out", "DIR",
             "Folder for a report of the run (default: no report)");
@@ -42,7 +43,8 @@ internal static class ReplayCommand
         if (opened.HasOwnFiles) ReplayScreen.ShowBundle(result, opened);
         else ReplayScreen.Show(result);
         RunScreen.Warn(result.Run);
-        if (!json && (opened.HasOwnFiles || opened.Path != path)) Screen.Next("read its log", Screen.Command("logs", path));
+        if (!json && (opened.HasOwnFiles || opened.Path != path))
+            Screen.Next("read its log", Screen.Command("logs", path));
         else if (!json) screen.ShowNext(path);
         var mustBeSame = result.IsOfThisBuild && !result.Run.Report.IsReal && !opened.HasOwnFiles;
         return result.IsSame || !mustBeSame ? ExitCode.Of(result.Run.Report.Verdict) : ExitCode.Broken;
@@ -53,11 +55,13 @@ internal static class ReplayCommand
     {
         try
         {
-            return ProgressLine.DuringRun(options => Workbench.Replays.Replay.Run(run.Path, run.File, run.Setup, options), cancellation);
+            return ProgressLine.DuringRun(
+                options => Workbench.Replays.Replay.Run(run.Path, run.File, run.Setup, options), cancellation);
         }
         catch (BadInputException error) when (run.Differences() is [_, ..] differences)
         {
-            throw new BadInputException($"{error.Message}\nUnlike the machine that made the bundle:\n  {string.Join("\n  ", differences)}", error);
+            var lines = string.Join("\n  ", differences);
+            throw new BadInputException($"{error.Message}\nUnlike the machine that made the bundle:\n  {lines}", error);
         }
     }
 }

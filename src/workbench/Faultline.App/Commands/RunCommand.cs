@@ -40,7 +40,8 @@ internal static class RunCommand
                 Calls = calls.Read(parsed),
                 JUnit = parsed.GetValue(junit),
             };
-            if (request.JUnit is not null && (parsed.GetValue(real) || parsed.GetValue(crashPoints) || farm.IsNightly(parsed)))
+            if (request.JUnit is not null
+                && (parsed.GetValue(real) || parsed.GetValue(crashPoints) || farm.IsNightly(parsed)))
                 throw new BadInputException("--junit cannot be combined with --real, --crash-points or --nightly");
             if (request.Calls != default && !request.Settings.HasPrograms)
                 throw new BadInputException(
@@ -89,7 +90,9 @@ internal static class RunCommand
         run = Waited.For(run);
         var folder = request.Folder(run);
         run = Waited.For(await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false));
-        var tally = new CampaignTally($"{setup.Settings.System}, seed {setup.Settings.Seed}") { WallTime = run.Report.WallTime };
+        var tally = new CampaignTally(
+            $"{setup.Settings.System}, seed {setup.Settings.Seed}")
+        { WallTime = run.Report.WallTime };
         tally.Add($"seed {setup.Settings.Seed}", run.Report);
         CampaignOutput.WriteJUnit(request, tally);
         var screen = ScreenOf(request, run, folder);

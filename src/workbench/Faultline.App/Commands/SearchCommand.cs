@@ -35,7 +35,8 @@ internal static class SearchCommand
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
-        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo, junit]) command.Add(option);
+        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo, junit])
+            command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
@@ -73,7 +74,8 @@ internal static class SearchCommand
         report = report with { WallTime = Waited.AtLeast(report.WallTime) };
         var files = new List<string>();
         await CampaignOutput.WriteAsync(request, CampaignTally.Of(report, system.Name)).ConfigureAwait(false);
-        if (!request.Json) SearchScreen.Show(system.Name, report, kept, CampaignOutput.PageOf(request), request.Verbose);
+        if (!request.Json)
+            SearchScreen.Show(system.Name, report, kept, CampaignOutput.PageOf(request), request.Verbose);
         foreach (var finding in report.Findings)
             files.Add(await WriteAsync(request, finding, options, files.Count + 1, farm is not null).ConfigureAwait(false));
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));

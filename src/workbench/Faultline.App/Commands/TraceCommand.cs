@@ -20,7 +20,8 @@ internal static class TraceCommand
                 + " (default: perfetto)", TraceExport.Formats[0].Name);
         var (from, until) = WindowOptions.Create();
         var output = CommandOption.Create<string?>("--out", "FILE", "File to write (default: beside run.json)");
-        var pcap = CommandOption.Create<string?>("--pcap", "FILE", "Write the packets between programs for Wireshark instead");
+        var pcap = CommandOption.Create<string?>(
+            "--pcap", "FILE", "Write the packets between programs for Wireshark instead");
         var command = new Command("trace", Help)
         {
             path, format, from, until, output, pcap,
@@ -48,7 +49,8 @@ internal static class TraceCommand
         RunFolder.WriteFile(file, output =>
         {
             var capture = new PacketCapture(output, window.From, window.Until);
-            ProgressLine.DuringRun(options => TraceExport.Repeat(path, options with { Packets = capture }), cancellation);
+            ProgressLine.DuringRun(
+                options => TraceExport.Repeat(path, options with { Packets = capture }), cancellation);
             packets = capture.Packets;
         });
         Terminal.Line($"{file}: {Figures.Count(packets, "packet")}; open it in Wireshark, or with `tshark -N dn -r {file}`");

@@ -16,7 +16,7 @@ internal sealed class GdbSession : IDisposable
     /// <summary>Only this user can reach the socket in it.</summary>
     private readonly DirectoryInfo _folder;
 
-    private Process? _process;
+    private Task<int> _ended = Task.FromResult(ExitCode.Held);
     private Socket? _connection;
 
     /// <param name="arguments">The user's arguments for gdb, which come after those that attach it.</param>
@@ -43,11 +43,13 @@ internal sealed class GdbSession : IDisposable
     {
         var all = host.Processes;
         var list = string.Join(", ", all.Select(static one => $"{one.Id} ({one.Name})"));
-        var process = all.FirstOrDefault(one => wanted is null || wanted == one.Name || wanted == one.Id.ToString(CultureInfo.InvariantCulture))
+        var process = all.FirstOrDefault(
+            one => wanted is null || wanted == one.Name || wanted == one.Id.ToString(CultureInfo.InvariantCulture))
             ?? throw new BadInputException(all.Count == 0
                 ? $"{host.Name} has no process then: give an earlier --at, or another --host"
                 : $"--process cannot be \"{wanted}\": write one of {list}");
-        if (all.Count > 1 && wanted is null) Terminal.Error($"gdb gets the first of these processes; --process chooses another: {list}");
+        if (all.Count > 1 && wanted is null)
+            Terminal.Error($"gdb gets the first of these processes; --process chooses another: {list}");
         var address = Path.Combine(_folder.FullName, "socket");
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         listener.Bind(new UnixDomainSocketEndPoint(address));
@@ -55,10 +57,15 @@ internal sealed class GdbSession : IDisposable
 
         // Ctrl+C reaches gdb too, which then asks the run to stop.
         StoppableCommand.IgnoresInterrupts = true;
-        _process = Process.Start(_gdb, ["-q", "-iex", "set sysroot /", "-iex", "set remotetimeout 600", process.File, "-ex", $"target remote {address}", .. _arguments]);
+        string[] settings = ["-q", "-iex", "set sysroot /", "-iex", "set remotetimeout 600"];
+
+        // This thread is the tracer, which waits for all its children, and would take the end of gdb from .NET.
+        _ended = Task.Factory.StartNew(
+            () => Run([.. settings, process.File, "-ex", $"target remote {address}", .. _arguments]),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         while (!listener.Poll(TimeSpan.FromSeconds(0.1), SelectMode.SelectRead))
         {
-            if (_process.HasExited) return;
+            if (_ended.IsCompleted) return;
         }
 
         host.Debug(process, _connection = listener.Accept());
@@ -69,15 +76,19 @@ internal sealed class GdbSession : IDisposable
     public int AwaitEnd()
     {
         _connection?.Dispose();
-        _process?.WaitForExit();
-        return _process?.ExitCode ?? ExitCode.Held;
+        return _ended.GetAwaiter().GetResult();
     }
 
     public void Dispose()
     {
         _connection?.Dispose();
-        if (_process is { HasExited: false }) _process.Kill();
-        _process?.Dispose();
         _folder.Delete(recursive: true);
+    }
+
+    private int Run(string[] arguments)
+    {
+        using var gdb = Process.Start(_gdb, arguments);
+        gdb.WaitForExit();
+        return gdb.ExitCode;
     }
 }

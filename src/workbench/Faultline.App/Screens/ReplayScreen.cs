@@ -22,7 +22,8 @@ internal static class ReplayScreen
         Terminal.Error($"NOT THE SAME RUN: the trace hash is {now.TraceHash}, and {then.TraceHash} was recorded, which was {then.Verdict}");
         var differences = bundle.Differences();
         foreach (var difference in differences) Terminal.Error($"  {difference}");
-        if (differences.Count == 0) Terminal.Error("  all programs and libraries are the same: the processor or the kernel may differ");
+        if (differences.Count == 0)
+            Terminal.Error("  all programs and libraries are the same: the processor or the kernel may differ");
     }
 
     public static void Show(ReplayResult result)

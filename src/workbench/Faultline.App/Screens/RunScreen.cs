@@ -113,7 +113,8 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (isVerbose) AddDetails(facts);
         if (folder is null) return;
         facts.Add("report", Path.Combine(folder.Path, RunFiles.ReportName));
-        if (run.Logs.Count > 0 && Report.Verdict != Verdict.Held) facts.Add("log", Path.Combine(folder.Path, RunLog.FileName));
+        if (run.Logs.Count > 0 && Report.Verdict != Verdict.Held)
+            facts.Add("log", Path.Combine(folder.Path, RunLog.FileName));
         if (Report.Evidence.Count > 0) facts.Add("evidence", Path.Combine(folder.Path, RunFolder.EvidenceName));
     }
 

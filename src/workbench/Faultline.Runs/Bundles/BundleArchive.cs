@@ -4,7 +4,9 @@ using System.IO.Compression;
 namespace Faultline.Workbench.Bundles;
 
 /// <summary>A bundle as a file: tar with gzip, which keeps the rights and times of files.</summary>
-/// <remarks>It comes from a stranger. So it can only have files and folders, below its own folder, up to a size.</remarks>
+/// <remarks>
+/// It comes from a stranger. So it can only have files and folders, below its own folder, up to a size.
+/// </remarks>
 internal static class BundleArchive
 {
     public const long MaxBytes = 2_000_000_000;
@@ -35,7 +37,8 @@ internal static class BundleArchive
         using var packed = new GZipStream(output, CompressionLevel.Optimal, leaveOpen: true);
         using var tar = new TarWriter(packed);
         var all = new EnumerationOptions { RecurseSubdirectories = true, AttributesToSkip = 0 };
-        foreach (var found in new DirectoryInfo(folder).GetFileSystemInfos("*", all).OrderBy(static one => one.FullName, StringComparer.Ordinal))
+        foreach (var found in new DirectoryInfo(folder).GetFileSystemInfos("*", all)
+            .OrderBy(static one => one.FullName, StringComparer.Ordinal))
         {
             using var content = (found as FileInfo)?.OpenRead();
             var kind = content is null ? TarEntryType.Directory : TarEntryType.RegularFile;
@@ -58,17 +61,22 @@ internal static class BundleArchive
             while (tar.GetNextEntry() is { } entry)
             {
                 if (++count > MaxEntries || entry.Length > MaxBytes || (bytes += entry.Length) > MaxBytes)
-                    throw new InvalidDataException($"it has over {Figures.Count(MaxEntries, "file")} or {Figures.Bytes(MaxBytes)}");
+                    throw new InvalidDataException(
+                        $"it has over {Figures.Count(MaxEntries, "file")} or {Figures.Bytes(MaxBytes)}");
                 var target = Path.GetFullPath(entry.Name, folder);
-                if (!(target + Path.DirectorySeparatorChar).StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+                if (!(target + Path.DirectorySeparatorChar)
+                    .StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
                     || entry.EntryType is not (TarEntryType.Directory or TarEntryType.RegularFile))
                     throw new InvalidDataException($"{entry.Name} is no file or folder within it");
-                Directory.CreateDirectory(entry.EntryType == TarEntryType.Directory ? target : Path.GetDirectoryName(target)!);
-                if (entry.EntryType == TarEntryType.Directory) folders.Add((target, entry.ModificationTime.UtcDateTime));
+                Directory.CreateDirectory(
+                    entry.EntryType == TarEntryType.Directory ? target : Path.GetDirectoryName(target)!);
+                if (entry.EntryType == TarEntryType.Directory)
+                    folders.Add((target, entry.ModificationTime.UtcDateTime));
                 else entry.ExtractToFile(target, overwrite: false);
                 if (OperatingSystem.IsWindows()) continue;
                 var own = entry.EntryType == TarEntryType.Directory ? 0b111_000_000 : 0b100_000_000;
-                if (target.TrimEnd('/') != folder) File.SetUnixFileMode(target, (entry.Mode & Rights) | (UnixFileMode)own);
+                if (target.TrimEnd('/') != folder)
+                    File.SetUnixFileMode(target, (entry.Mode & Rights) | (UnixFileMode)own);
             }
 
             foreach (var (made, time) in folders) Directory.SetLastWriteTimeUtc(made, time);
@@ -77,7 +85,8 @@ internal static class BundleArchive
             or ArgumentException or FormatException or OverflowException or NotSupportedException or InvalidOperationException)
         {
             throw new BadInputException(
-                $"{path} cannot be unpacked: {error.Message.TrimEnd('.')}; give a file that `faultline bundle` wrote", error);
+                $"{path} cannot be unpacked: {error.Message.TrimEnd('.')}; give a file that `faultline bundle` wrote",
+                error);
         }
     }
 }

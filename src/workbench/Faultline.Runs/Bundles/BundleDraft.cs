@@ -15,7 +15,9 @@ namespace Faultline.Workbench.Bundles;
 /// </remarks>
 public sealed class BundleDraft : IDisposable
 {
-    /// <summary>With other variables a seed can take another course, so the same faults are tried with some others.</summary>
+    /// <summary>
+    /// With other variables a seed can take another course, so the same faults are tried with some others.
+    /// </summary>
     private const int MaxSeeds = 6;
 
     private BundleManifest _manifest = new() { Format = BundleManifest.CurrentFormat, Build = BuildIdentity.Current };
@@ -25,7 +27,8 @@ public sealed class BundleDraft : IDisposable
 
     /// <summary>Gets the full paths of the user's files that it holds.</summary>
     public IReadOnlyList<string> Files => Directory.Exists(Copy)
-        ? [.. Directory.GetFiles(Copy, "*", SearchOption.AllDirectories).Select(path => path[Copy.Length..]).Order(StringComparer.Ordinal)]
+        ? [.. Directory.GetFiles(Copy, "*", SearchOption.AllDirectories).Select(path => path[Copy.Length..])
+            .Order(StringComparer.Ordinal)]
         : [];
 
     /// <summary>Gets the names of the variables that it holds.</summary>
@@ -81,12 +84,15 @@ public sealed class BundleDraft : IDisposable
     public void Write(CompletedRun run, string path)
     {
         ArgumentNullException.ThrowIfNull(run);
-        foreach (var used in run.Inputs.Paths.Except(Files).Where(used => !used.StartsWith(Copy, StringComparison.Ordinal)))
+        foreach (var used in run.Inputs.Paths.Except(Files)
+            .Where(used => !used.StartsWith(Copy, StringComparison.Ordinal)))
         {
-            if (used is not ("/etc/hosts" or "/etc/resolv.conf") && FileHash.Sha256(used) is { } hash) _manifest.Needs[used] = hash;
+            if (used is not ("/etc/hosts" or "/etc/resolv.conf") && FileHash.Sha256(used) is { } hash)
+                _manifest.Needs[used] = hash;
         }
 
-        Folder.WriteText(BundleManifest.Name, output => output.Write(JsonSerializer.Serialize(_manifest, BundleJson.Default.BundleManifest)));
+        Folder.WriteText(BundleManifest.Name,
+            output => output.Write(JsonSerializer.Serialize(_manifest, BundleJson.Default.BundleManifest)));
         Folder.WriteText(IssuePage.Name, output => output.Write(IssuePage.Of(run, this, Path.GetFileName(path))));
         RunFolder.WriteFile(path, output => BundleArchive.Write(Folder.Path, output));
     }
@@ -103,7 +109,8 @@ public sealed class BundleDraft : IDisposable
         try
         {
             var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan), options);
-            return run.Report.Verdict == original.Report.Verdict && Failures(run.Report).SequenceEqual(Failures(original.Report)) ? run : null;
+            return run.Report.Verdict == original.Report.Verdict
+                && Failures(run.Report).SequenceEqual(Failures(original.Report)) ? run : null;
         }
         catch (BadInputException)
         {

@@ -31,7 +31,9 @@ internal sealed record BundleManifest
     /// <summary>The variables that programs get in place of those of the shell.</summary>
     public SortedDictionary<string, string> Variables { get; init; } = new(StringComparer.Ordinal);
 
-    /// <summary>The SHA-256 of each program, library and other file that the run has used, and the bundle lacks.</summary>
+    /// <summary>
+    /// The SHA-256 of each program, library and other file that the run has used, and the bundle lacks.
+    /// </summary>
     public SortedDictionary<string, string> Needs { get; init; } = new(StringComparer.Ordinal);
 }
 

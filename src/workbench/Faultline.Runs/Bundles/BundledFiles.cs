@@ -12,7 +12,8 @@ namespace Faultline.Workbench.Bundles;
 internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun run)
 {
     /// <summary>Other machines have their own files there.</summary>
-    private static readonly string[] Installed = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc", "/opt", "/var/lib", "/dev"];
+    private static readonly string[] Installed =
+        ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc", "/opt", "/var/lib", "/dev"];
 
     private readonly string _file = Path.GetFullPath(system.Path);
     private readonly ProgramSystem _resolved = system.With(run.Setup.Settings);
@@ -34,20 +35,27 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     /// <exception cref="BadInputException">They are too large.</exception>
     public BundleManifest CopyTo(string target)
     {
-        if (Folder == "/") throw new BadInputException($"{system.Path} is in the root folder: move it into a folder of its own");
-        var named = Programs.SelectMany(static one => one.Words.Append(one.Name).SelectMany(static word => word.Split('=')))
+        if (Folder == "/")
+            throw new BadInputException($"{system.Path} is in the root folder: move it into a folder of its own");
+        var named = Programs.SelectMany(
+            static one => one.Words.Append(one.Name).SelectMany(static word => word.Split('=')))
             .Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))
-            .Select(word => Path.GetFullPath(word, Path.GetDirectoryName(_file)!).TrimEnd('/')).Where(Path.Exists).ToList();
-        var given = system.Declared.Where(static one => one.IsFile).Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
+            .Select(word => Path.GetFullPath(word, Path.GetDirectoryName(_file)!).TrimEnd('/')).Where(Path.Exists)
+            .ToList();
+        var given = system.Declared.Where(static one => one.IsFile)
+            .Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
         string[] others =
         [
-            .. named.Intersect(run.Inputs.Paths).Where(static path => File.Exists(path) && !Installed.Any(place => IsIn(path, place)))
+            .. named.Intersect(run.Inputs.Paths)
+            .Where(static path => File.Exists(path) && !Installed.Any(place => IsIn(path, place)))
                 .Union(given.OfType<string>()).Where(path => !IsIn(path, Folder)),
         ];
-        string[] all = [.. run.Inputs.Paths.Union(named).Append(_file).Where(path => IsIn(path, Folder) && Path.Exists(path)).Union(others)];
+        string[] all = [.. run.Inputs.Paths.Union(named).Append(_file)
+            .Where(path => IsIn(path, Folder) && Path.Exists(path)).Union(others)];
         if (all.Where(File.Exists).Sum(static path => new FileInfo(path).Length) > BundleArchive.MaxBytes / 2)
         {
-            throw new BadInputException($"the run uses over {Figures.Bytes(BundleArchive.MaxBytes / 2)} of files in {Folder}: "
+            throw new BadInputException(
+                $"the run uses over {Figures.Bytes(BundleArchive.MaxBytes / 2)} of files in {Folder}: "
                 + "move its programs out of that folder");
         }
 
@@ -69,12 +77,15 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
 
     /// <summary>Gets the variables of the shell that the copied files name.</summary>
     public IEnumerable<string> NamedVariables(string target) => system.UsesShellVariables
-        ? Directory.GetFiles(target, "*", SearchOption.AllDirectories).Where(static path => new FileInfo(path).Length < 1 << 20)
+        ? Directory.GetFiles(target, "*", SearchOption.AllDirectories)
+            .Where(static path => new FileInfo(path).Length < 1 << 20)
             .SelectMany(static path => Word.Matches(File.ReadAllText(path))).Select(static word => word.Value)
-            .Intersect(ProgramOptions.ShellVariables.Keys).Except(ProgramSystemReader.FixedVariables.Keys).Order(StringComparer.Ordinal)
+            .Intersect(ProgramOptions.ShellVariables.Keys).Except(ProgramSystemReader.FixedVariables.Keys)
+            .Order(StringComparer.Ordinal)
         : [];
 
-    private static bool IsIn(string path, string folder) => (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
+    private static bool IsIn(string path, string folder) =>
+        (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
 
     /// <summary>A link is copied as what it leads to.</summary>
     private static void Copy(string path, string copy)
@@ -83,7 +94,8 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
         if (Directory.Exists(path)) return;
 
         // Reading a named pipe would wait. Like an empty file, it has no length.
-        if ((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
+        if ((File.ResolveLinkTarget(path, returnFinalTarget: true)
+            ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
             File.WriteAllBytes(copy, []);
         else File.Copy(path, copy);
 
@@ -95,10 +107,12 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     /// <summary>The fixed ones, with those folders of the user's <c>PATH</c> from which programs have come.</summary>
     private SortedDictionary<string, string> Variables()
     {
-        var variables = new SortedDictionary<string, string>(ProgramSystemReader.FixedVariables.ToDictionary(), StringComparer.Ordinal);
+        var variables = new SortedDictionary<string,
+            string>(ProgramSystemReader.FixedVariables.ToDictionary(), StringComparer.Ordinal);
         if (!system.UsesShellVariables) return variables;
         var used = run.Inputs.Paths.Select(Path.GetDirectoryName).ToHashSet();
-        var folders = ProgramOptions.ShellVariables.GetValueOrDefault("PATH", "").Split(':').Where(folder => used.Contains(folder.TrimEnd('/')));
+        var folders = ProgramOptions.ShellVariables.GetValueOrDefault("PATH", "").Split(':')
+            .Where(folder => used.Contains(folder.TrimEnd('/')));
         variables["PATH"] = string.Join(':', folders.Union(variables["PATH"].Split(':')));
         return variables;
     }

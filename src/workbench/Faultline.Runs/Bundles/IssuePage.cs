@@ -21,6 +21,7 @@ internal static partial class IssuePage
         var report = run.Report;
         var failed = report.Promises.Where(static one => one.Result.Verdict != Verdict.Held).ToList();
         var what = failed is [var first, ..] ? $"{Markdown.Code(first.Name)} does not hold" : "every guarantee holds";
+        string[] verbs = report.Programs is null ? ["replay", "logs"] : ["replay", "logs", "debug"];
         string?[] story =
         [
             .. failed.Select(static one => $"{one.Name}: {one.Result.Detail}"), FailureCause.Of(report),
@@ -30,13 +31,13 @@ internal static partial class IssuePage
         [
             $"# {Markdown.Code(report.Settings.System)}: {what}\n",
             "Faultline has run this in its deterministic simulator. All times are virtual.\n",
-            Section("What happened", story.OfType<string>().SelectMany(static text => Wrapped.Matches(text + " ").Select(static line => line.Value.TrimEnd()).Append(""))),
+            Section("What happened", story.OfType<string>().SelectMany(static text => Wrap(text).Append(""))),
             Section("Stack", report.Stack),
-            Section("Faults", LogLine.Of(report.Faults).OrderBy(static line => line.Time).Select(static line => $"{line}")),
+            Section("Faults",
+                LogLine.Of(report.Faults).OrderBy(static line => line.Time).Select(static line => $"{line}")),
             Section("Log around the decisive moment", LogOf(report)),
             .. ProgramParts(report.Programs),
-            "## Repeat it\n\n" + Markdown.Block([$"{ThisProgram.Command} replay {archive}", $"{ThisProgram.Command} logs {archive}",
-                .. report.Programs is null ? [] : (string[])[$"{ThisProgram.Command} debug {archive} --host {run.Setup.Naming.Rename("n1")}"]]),
+            Section("Repeat it", verbs.Select(verb => $"{ThisProgram.Command} {verb} {archive}")),
             $"The trace hash is `{report.TraceHash}`, with Faultline {BuildIdentity.Current}. If a machine gets another one, "
                 + "`replay` names the programs and libraries that differ.\n",
             Section("In the bundle",
@@ -51,21 +52,28 @@ internal static partial class IssuePage
 
     private static IEnumerable<string?> ProgramParts(ProgramFacts? facts) => facts is null ? [] :
     [
-        Section("Programs", facts.Programs.SelectMany(static one => one.Commands.Select(static command => "  " + command)
+        Section("Programs",
+            facts.Programs.SelectMany(static one => one.Commands.Select(static command => "  " + command)
             .Prepend($"{one.File}: {one.Version ?? "version unknown"}, SHA-256 {one.Sha256}"))),
-        Section("Packages", Wrapped.Matches(string.Join(", ", facts.Packages) + " ").Select(static line => line.Value.Trim()).Where(static line => line != "")),
+        Section("Packages", Wrap(string.Join(", ", facts.Packages))),
         .. facts.Configurations.Take(MaxConfigurations).Select(static one =>
-            Section($"{Markdown.Code(Path.GetFileName(one.Path))} on {one.Hosts}", one.Text.Split('\n').Take(MaxConfigurationLines))),
+            Section($"{Markdown.Code(Path.GetFileName(one.Path))} on {one.Hosts}",
+                one.Text.Split('\n').Take(MaxConfigurationLines))),
     ];
 
     private static IEnumerable<string> LogOf(RunReport report)
     {
         var focus = report.Trace?.Window.Focus.From ?? report.VirtualTime;
         var before = report.Log.TakeWhile(line => line.Time < focus).Count();
-        return report.Log.Skip(Math.Min(before - (MaxLines / 4), report.Log.Count - MaxLines)).Select(static line => $"{line}");
+        return report.Log.Skip(Math.Min(before - (MaxLines / 4), report.Log.Count - MaxLines))
+            .Select(static line => $"{line}");
     }
 
-    private static string? Section(string title, IEnumerable<string> lines) => lines.Take(MaxLines + 1).ToList() is [_, ..] some
+    private static IEnumerable<string> Wrap(string text) =>
+        Wrapped.Matches(text + " ").Select(static line => line.Value.TrimEnd());
+
+    private static string? Section(string title, IEnumerable<string> lines) =>
+        lines.Take(MaxLines + 1).ToList() is [_, ..] some
         ? $"## {title}\n\n" + Markdown.Block(some.Select(static (line, place) =>
             place == MaxLines ? "…" : line.Length > MaxLetters ? line[..MaxLetters] + "…" : line))
         : null;

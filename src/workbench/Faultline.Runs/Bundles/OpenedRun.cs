@@ -6,7 +6,9 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Bundles;
 
-/// <summary>A recorded run that can be repeated: a <c>run.json</c>, or a bundle, which is unpacked until this is disposed.</summary>
+/// <summary>
+/// A recorded run that can be repeated: a <c>run.json</c>, or a bundle, which is unpacked until this is disposed.
+/// </summary>
 public sealed class OpenedRun : IDisposable
 {
     private const int MaxNamed = 8;
@@ -45,7 +47,8 @@ public sealed class OpenedRun : IDisposable
             BundleArchive.Read(path, scratch);
             var run = System.IO.Path.Combine(scratch, RunFolder.RunName);
             return new OpenedRun(run, scratch, ManifestBeside(run)
-                ?? throw new BadInputException($"{path} has no {BundleManifest.Name}: give a file that `faultline bundle` wrote"));
+                ?? throw new BadInputException(
+                    $"{path} has no {BundleManifest.Name}: give a file that `faultline bundle` wrote"));
         }
         catch (BadInputException)
         {
@@ -62,8 +65,10 @@ public sealed class OpenedRun : IDisposable
         var files = bundle.Needs.Select(static one => (Path: one.Key, Now: FileHash.Sha256(one.Key), Then: one.Value))
             .Where(static one => one.Now != one.Then).OrderBy(static one => !IsCode(one.Path))
             .Select(static one => $"{one.Path} {(one.Now is null ? "is missing here" : "differs here")}").ToList();
-        if (files.Count > MaxNamed) files = [.. files[..MaxNamed], $"and {Figures.Count(files.Count - MaxNamed, "more file")}"];
-        if (bundle.Build != BuildIdentity.Current) files.Add($"Faultline was {bundle.Build}, and is {BuildIdentity.Current} here");
+        if (files.Count > MaxNamed)
+            files = [.. files[..MaxNamed], $"and {Figures.Count(files.Count - MaxNamed, "more file")}"];
+        if (bundle.Build != BuildIdentity.Current)
+            files.Add($"Faultline was {bundle.Build}, and is {BuildIdentity.Current} here");
         if (MachineCheck.Result.RemedyForNamespaces is not null)
             files.Add("this machine allows no namespaces, so programs see another folder and user");
         else if (!bundle.HadNamespaces) files.Add("the run was recorded without namespaces, as in a container");
@@ -78,11 +83,14 @@ public sealed class OpenedRun : IDisposable
         if (_scratch is not null) Directory.Delete(_scratch, recursive: true);
     }
 
-    /// <summary>Makes a folder whose path has the same length each time, since programs without namespaces see it.</summary>
+    /// <summary>
+    /// Makes a folder whose path has the same length each time, since programs without namespaces see it.
+    /// </summary>
     internal static string NewScratch() => Directory.CreateTempSubdirectory("faultline-bundle-").FullName;
 
     /// <summary>Creates a run whose programs have only the files of an unpacked bundle.</summary>
-    internal static RunSetup SetupIn(string folder, BundleManifest bundle, RunSettings settings, Simulation.Faults.FaultPlan plan)
+    internal static RunSetup SetupIn(
+        string folder, BundleManifest bundle, RunSettings settings, Simulation.Faults.FaultPlan plan)
     {
         var copy = System.IO.Path.GetFullPath(System.IO.Path.Combine(folder, BundleManifest.FilesFolder));
         var origin = new RunOrigin(new RecordedPlace(copy, bundle.Paths, bundle.User, bundle.Group), bundle.Variables);
@@ -98,9 +106,12 @@ public sealed class OpenedRun : IDisposable
         if (!System.IO.File.Exists(path)) return null;
         try
         {
-            var bundle = InputFile.ReadRecorded(path, static text => JsonSerializer.Deserialize(text, BundleJson.Default.BundleManifest));
-            if (bundle?.Format != BundleManifest.CurrentFormat) throw new JsonException($"its format is not {BundleManifest.CurrentFormat}");
-            return bundle.Paths.Append(bundle.System ?? "/none").Concat(bundle.Needs.Keys).FirstOrDefault(IsOdd) is { } odd
+            var bundle = InputFile.ReadRecorded(
+                path, static text => JsonSerializer.Deserialize(text, BundleJson.Default.BundleManifest));
+            if (bundle?.Format != BundleManifest.CurrentFormat)
+                throw new JsonException($"its format is not {BundleManifest.CurrentFormat}");
+            return bundle.Paths.Append(bundle.System ?? "/none").Concat(bundle.Needs.Keys)
+                .FirstOrDefault(IsOdd) is { } odd
                 ? throw new JsonException($"{odd} is no full path")
                 : bundle;
         }
@@ -111,6 +122,7 @@ public sealed class OpenedRun : IDisposable
         }
 
         static bool IsOdd(string? path) => path?.Split('/') is not ["", _, ..] names
-            || names[1..].Any(static name => name is "" or "." or ".." || name.Contains('\0', StringComparison.Ordinal));
+            || names[1..].Any(
+                static name => name is "" or "." or ".." || name.Contains('\0', StringComparison.Ordinal));
     }
 }

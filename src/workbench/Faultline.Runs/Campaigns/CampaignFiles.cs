@@ -23,14 +23,17 @@ public static class CampaignFiles
             $"## {VerdictWords.Word(tally.Verdict)}: {Markdown.Code(tally.Title)}\n",
             $"{Figures.Count(tally.Runs, "run")} in {Figures.Duration(tally.WallTime)}.\n",
             Markdown.Table(["guarantee", "held", "broken", "undecided"], tally.Guarantees.Select(static one =>
-                (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken), Figures.Count(one.Undecided)])),
+                (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken),
+                    Figures.Count(one.Undecided)])),
         ];
         if (tally.Findings.Count > 0)
         {
-            parts.Add(Markdown.Table(["finding", "verdict", "runs", "first", "faults in all of them"], tally.Findings.Take(MaxFindings)
+            parts.Add(Markdown.Table(
+                ["finding", "verdict", "runs", "first", "faults in all of them"], tally.Findings.Take(MaxFindings)
                 .Select(static group => (string[])
                 [
-                    Markdown.Code($"{group.Guarantee}: {Cut(group.Detail)}"), RunSummary.NameOf(group.Verdict), Figures.Count(group.Count),
+                    Markdown.Code($"{group.Guarantee}: {Cut(group.Detail)}"), RunSummary.NameOf(group.Verdict),
+                        Figures.Count(group.Count),
                     group.First, string.Join(", ", group.Faults),
                 ])));
         }
@@ -38,7 +41,8 @@ public static class CampaignFiles
         if (tally.Faults.Count > 0)
         {
             parts.Add(Markdown.Table(["fault", "planned", "struck", "effect"], tally.Faults.Select(static kind =>
-                (string[])[kind.Kind, Figures.Count(kind.Count), Figures.Count(kind.Count - kind.Inert), kind.Effect])));
+                (string[])[kind.Kind, Figures.Count(kind.Count), Figures.Count(kind.Count - kind.Inert),
+                    kind.Effect])));
         }
 
         if (tally.Growth is [.., var (run, behaviors)])
@@ -59,7 +63,8 @@ public static class CampaignFiles
             new XAttribute("skipped", all.Count(static one => one.Broken + one.Held == 0)),
             new XAttribute("time", tally.WallTime.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture)),
             all.Select(one => new XElement(
-                "testcase", new XAttribute("classname", Text(tally.Title)), new XAttribute("name", Text(one.Name)), Outcome(tally, one))));
+                "testcase", new XAttribute("classname", Text(tally.Title)), new XAttribute("name", Text(one.Name)),
+                Outcome(tally, one))));
         return $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{new XElement("testsuites", suite)}\n";
     }
 
@@ -71,7 +76,8 @@ public static class CampaignFiles
             $"{RunSummary.NameOf(group.Verdict)} in {Figures.Count(group.Count, "run")}, first in {group.First}: {Cut(group.Detail)}")));
         return first.Verdict != Verdict.Broken && guarantee.Held > 0
             ? new XElement("system-out", text)
-            : new XElement(first.Verdict == Verdict.Broken ? "failure" : "skipped", new XAttribute("message", Text(Cut(first.Detail))), text);
+            : new XElement(first.Verdict == Verdict.Broken ? "failure" : "skipped",
+                new XAttribute("message", Text(Cut(first.Detail))), text);
     }
 
     private static string Cut(string detail) => detail.Length > MaxDetail ? detail[..MaxDetail] + "…" : detail;

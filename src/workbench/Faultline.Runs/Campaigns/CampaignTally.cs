@@ -29,13 +29,18 @@ public sealed class CampaignTally(string title)
     /// <summary>Gets each guarantee with the number of runs that had each verdict.</summary>
     public IReadOnlyList<GuaranteeTally> Guarantees => [.. _guarantees.Values];
 
-    /// <summary>Gets the runs that did not hold, grouped by what failed: broken ones first, then by their first run.</summary>
-    public IReadOnlyList<FindingGroup> Findings => [.. _findings.Values.OrderBy(static group => group.Verdict != Verdict.Broken)];
+    /// <summary>
+    /// Gets the runs that did not hold, grouped by what failed: broken ones first, then by their first run.
+    /// </summary>
+    public IReadOnlyList<FindingGroup> Findings =>
+        [.. _findings.Values.OrderBy(static group => group.Verdict != Verdict.Broken)];
 
     /// <summary>Gets the faults by kind, with how many had no effect.</summary>
     public IReadOnlyList<FaultKindReport> Faults => _faults ?? [.. _sums.Reports()];
 
-    /// <summary>Gets the number of behaviours after each run that met a new one. Only a search looks for them.</summary>
+    /// <summary>
+    /// Gets the number of behaviours after each run that met a new one. Only a search looks for them.
+    /// </summary>
     public IReadOnlyList<(int Run, int Behaviors)> Growth => _growth;
 
     /// <summary>Counts the seeds of a campaign.</summary>
@@ -44,7 +49,8 @@ public sealed class CampaignTally(string title)
     public static CampaignTally Of(CampaignReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        var tally = new CampaignTally($"{report.Settings.System}, seeds {report.Seeds}") { WallTime = report.WallTime, _faults = report.FaultKinds };
+        var tally = new CampaignTally($"{report.Settings.System}, seeds {report.Seeds}");
+        (tally.WallTime, tally._faults) = (report.WallTime, report.FaultKinds);
         var setup = RunSetup.Create(report.Settings, Simulation.Faults.FaultPlan.Empty);
         foreach (var guarantee in setup.Promises) tally.Know(guarantee.Name, guarantee.Statement);
         tally.Know(GuaranteeChecks.Invariants, setup.Engine.Invariants);
@@ -60,11 +66,14 @@ public sealed class CampaignTally(string title)
     {
         ArgumentNullException.ThrowIfNull(report);
         var tally = report.Tally ?? new CampaignTally($"{system}, search");
-        foreach (var found in report.Findings.Where(found => tally.Guarantees.All(known => known.Name != found.Guarantee || known.Broken == 0)))
+        foreach (var found in report.Findings.Where(
+            found => tally.Guarantees.All(known => known.Name != found.Guarantee || known.Broken == 0)))
         {
             // An objective or an idle leader is no guarantee of a run.
-            tally._findings[found.Failure] = new(found.Guarantee, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
-            tally._guarantees[found.Guarantee] = new(found.Guarantee, "", report.Progress.Runs - found.Count, found.Count, 0);
+            tally._findings[found.Failure] =
+                new(found.Guarantee, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
+            tally._guarantees[found.Guarantee] =
+                new(found.Guarantee, "", report.Progress.Runs - found.Count, found.Count, 0);
         }
 
         (tally.Runs, tally.WallTime) = (report.Progress.Runs, report.WallTime);
@@ -127,4 +136,5 @@ public sealed record GuaranteeTally(string Name, string Statement, int Held, int
 /// <param name="First">That run, such as <c>seed 7</c>.</param>
 /// <param name="Count">The number of runs.</param>
 /// <param name="Faults">The kinds of fault that struck in every one of them; none if that is unknown.</param>
-public sealed record FindingGroup(string Guarantee, Verdict Verdict, string Detail, string First, int Count, IReadOnlyList<string> Faults);
+public sealed record FindingGroup(
+    string Guarantee, Verdict Verdict, string Detail, string First, int Count, IReadOnlyList<string> Faults);

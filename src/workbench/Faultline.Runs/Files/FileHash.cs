@@ -21,7 +21,8 @@ internal static class FileHash
         try
         {
             // Devices and named pipes have no length, and may never end.
-            if ((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
+            if ((File.ResolveLinkTarget(path, returnFinalTarget: true)
+                ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
                 return null;
             using var file = File.OpenRead(path);
             return Convert.ToHexStringLower(SHA256.HashData(file));

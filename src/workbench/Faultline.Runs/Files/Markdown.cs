@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Faultline.Workbench.Files;
 
-/// <summary>Puts any text into Markdown so that it stays text: no link, picture, HTML, mention or end of a table.</summary>
+/// <summary>
+/// Puts any text into Markdown so that it stays text: no link, picture, HTML, mention or end of a table.
+/// </summary>
 internal static partial class Markdown
 {
     /// <summary>Gets one line as code, which can stand in a table too.</summary>
@@ -26,7 +28,8 @@ internal static partial class Markdown
         rows.Prepend(Array.ConvertAll(columns, static _ => "---")).Prepend(columns)
             .Select(static cells => $"| {string.Join(" | ", cells)} |\n"));
 
-    private static int LongestTicks(string text) => Ticks.Matches(text).Select(static run => run.Length).DefaultIfEmpty().Max();
+    private static int LongestTicks(string text) =>
+        Ticks.Matches(text).Select(static run => run.Length).DefaultIfEmpty().Max();
 
     [GeneratedRegex("`+")]
     private static partial Regex Ticks { get; }

@@ -13,7 +13,8 @@ internal static class ClientGuarantee
     /// <param name="model">The data model; null to detect it.</param>
     /// <param name="initial">The initial value of registers; null if it is unknown.</param>
     public static CheckedPromise Create(string name, string? model, string? initial) =>
-        CheckedPromise.Create(name, $"the operations of all clients pass the check {name}", history => Check(name, model, initial, history));
+        CheckedPromise.Create(name, $"the operations of all clients pass the check {name}",
+            history => Check(name, model, initial, history));
 
     private static CheckResult Check(string name, string? modelName, string? initial, History history)
     {

@@ -24,7 +24,8 @@ internal static class DebianPackages
         return found;
     }
 
-    private static string WithoutUsr(string path) => path.StartsWith("/usr/", StringComparison.Ordinal) ? path[4..] : path;
+    private static string WithoutUsr(string path) =>
+        path.StartsWith("/usr/", StringComparison.Ordinal) ? path[4..] : path;
 
     private static Dictionary<string, string> Versions()
     {

@@ -35,8 +35,10 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         using var lines = new StringReader(log.Replace('\r', ' '));
         while (lines.ReadLine() is { } line)
         {
-            if (line.Split(' ', 2) is [var seconds, var text] && decimal.TryParse(seconds, CultureInfo.InvariantCulture, out var time))
-                yield return (TimeSpan.FromTicks((long)(time * TimeSpan.TicksPerSecond)), WithoutColors(text).TrimEnd());
+            if (line.Split(' ', 2) is [var seconds, var text]
+                && decimal.TryParse(seconds, CultureInfo.InvariantCulture, out var time))
+                yield return (TimeSpan.FromTicks((long)(time * TimeSpan.TicksPerSecond)),
+                    WithoutColors(text).TrimEnd());
         }
     }
 
@@ -80,7 +82,8 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         rest = rest[(rest.IndexOf('\n', StringComparison.Ordinal) + 1)..];
         _length -= log.Length;
         log.Clear();
-        if (rest.Length > 0) log.Append(rest.Split(' ', 2)[0]).Append(" faultline: earlier lines are left out\n").Append(rest);
+        if (rest.Length > 0)
+            log.Append(rest.Split(' ', 2)[0]).Append(" faultline: earlier lines are left out\n").Append(rest);
         _length += log.Length;
     }
 

@@ -9,7 +9,8 @@ namespace Faultline.Workbench.Programs;
 /// <param name="Configurations">The files with settings that nodes have read.</param>
 /// <param name="Packages">Debian's packages of all files that programs have used, each with its version.</param>
 public sealed record ProgramFacts(
-    IReadOnlyList<ProgramFact> Programs, IReadOnlyList<ConfigurationFact> Configurations, IReadOnlyList<string> Packages)
+    IReadOnlyList<ProgramFact> Programs, IReadOnlyList<ConfigurationFact> Configurations,
+    IReadOnlyList<string> Packages)
 {
     /// <summary>So many programs without a package are asked for their versions.</summary>
     private const int MaxAsked = 4;
@@ -37,11 +38,14 @@ public sealed record ProgramFacts(
         return new ProgramFacts(
             programs,
             [.. inputs.Configurations.GroupBy(static one => (one.Path, one.Text)).Select(same => new ConfigurationFact(
-                same.Key.Path, string.Join(' ', same.Select(static one => one.Host).Order().Select(naming.NameOf)), same.Key.Text))],
+                same.Key.Path, string.Join(' ', same.Select(static one => one.Host).Order().Select(naming.NameOf)),
+                same.Key.Text))],
             [.. packages.Values.Distinct().Order(StringComparer.Ordinal)]);
     }
 
-    /// <summary>Runs a program with <c>--version</c> in the simulator, where it can do no harm if it does not know that.</summary>
+    /// <summary>
+    /// Runs a program with <c>--version</c> in the simulator, where it can do no harm if it does not know that.
+    /// </summary>
     private static string? AskVersion(string file, CancellationToken cancellation)
     {
         const int longest = 200;
@@ -56,10 +60,12 @@ public sealed record ProgramFacts(
         };
         try
         {
-            var line = ProgramRunner.Run(cluster, patience.Token).ExitCode == 0 ? lines.Find(static one => one.Any(char.IsDigit)) : null;
+            var line = ProgramRunner.Run(cluster, patience.Token).ExitCode == 0
+                ? lines.Find(static one => one.Any(char.IsDigit)) : null;
             return line?[..Math.Min(line.Length, longest)].Trim();
         }
-        catch (Exception error) when (error is ProgramException or OperationCanceledException && !cancellation.IsCancellationRequested)
+        catch (Exception error) when (error is ProgramException or OperationCanceledException
+            && !cancellation.IsCancellationRequested)
         {
             return null;
         }

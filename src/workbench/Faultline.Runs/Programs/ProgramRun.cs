@@ -70,7 +70,8 @@ internal sealed class ProgramRun
 
     /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
     /// <exception cref="BadInputException">A program cannot run.</exception>
-    public void Visit(HostVisit visit) => Guard(() => ProgramRunner.Run(_cluster with { Visit = visit }, _options.Cancellation));
+    public void Visit(HostVisit visit) =>
+        Guard(() => ProgramRunner.Run(_cluster with { Visit = visit }, _options.Cancellation));
 
     /// <summary>Runs the programs. An observer gets the steps after the run.</summary>
     /// <exception cref="BadInputException">A program cannot run, or clients print what is no history.</exception>

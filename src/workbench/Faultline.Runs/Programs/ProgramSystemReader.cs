@@ -45,7 +45,8 @@ internal static partial class ProgramSystemReader
     /// <param name="name">The name of the system, if it is not the path of its file.</param>
     /// <param name="run">The run whose options and clients the programs get; null for those of the file.</param>
     /// <param name="origin">The bundle that has the file; null for none.</param>
-    public static ProgramSystem Read(YamlMap file, string? name = null, RunSettings? run = null, RunOrigin? origin = null)
+    public static ProgramSystem Read(
+        YamlMap file, string? name = null, RunSettings? run = null, RunOrigin? origin = null)
     {
         if (origin is not null && run is not null) run = origin.WithCopies(run);
         if (!HasPrograms(file))

@@ -41,7 +41,9 @@ public static class Replay
 /// <param name="HasFingerprints">Whether single events could be compared.</param>
 public sealed record ReplayResult(RunFile Recorded, CompletedRun Run, bool HasFingerprints)
 {
-    /// <summary>Whether the same build, with the same files, has recorded the run. Only then must both be identical.</summary>
+    /// <summary>
+    /// Whether the same build, with the same files, has recorded the run. Only then must both be identical.
+    /// </summary>
     public bool IsOfThisBuild => Recorded.Build == Run.Report.Build;
 
     /// <summary>Whether both runs are identical.</summary>

@@ -7,7 +7,8 @@ namespace Faultline.Workbench.Traces;
 
 /// <summary>Finds the decisive moments of a run.</summary>
 /// <remarks>
-/// In a broken run: the operations that prove the violation, first a lost change that was noticed much later. Or the time at which it became visible. Otherwise: the first change of a
+/// In a broken run: the operations that prove the violation, and first a change whose loss was noticed much later. Or
+/// the time at which it became visible. Otherwise: the first change of a
 /// node's state during a fault, such as a new leader; else the first fault with an effect; else the first change of state; else the
 /// start.
 /// </remarks>
@@ -60,7 +61,8 @@ public static class DecisiveMoments
         var moments = MomentsOf(guarantee).ToList();
         if (Harm.In(guarantee.Result) is { IsNoticedLate: true } harm
             && moments.Find(moment => moment.Operation == harm.Change.Invoked.Index) is { } change)
-            return ($"around the change that was confirmed, and the read that shows its loss ({guarantee.Name})", change);
+            return ($"around the change that was confirmed, and the read that shows its loss ({guarantee.Name})",
+                change);
 
         // The contradiction is complete when the last operation of the proof is.
         var focus = moments.Find(static moment => moment.Operation is null) ?? moments.MaxBy(static moment => moment.Until);

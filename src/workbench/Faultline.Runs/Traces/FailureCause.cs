@@ -66,17 +66,22 @@ public static class FailureCause
 
     private static string Outcome(FaultCause cause) => cause.IsOfAnswer ? "the answer is right" : "the run holds";
 
-    /// <summary>Tells a failure that is no wrong read of a key: what was confirmed and missed, and the faults.</summary>
+    /// <summary>
+    /// Tells a failure that is no wrong read of a key: what was confirmed and missed, and the faults.
+    /// </summary>
     private static string? OfAnyFailure(RunReport report)
     {
         const int longest = 80;
-        var failed = report.Promises.FirstOrDefault(static one => one.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
+        var failed = report.Promises.FirstOrDefault(
+            static one => one.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
         var cause = report.Cause is null ? null : Sentence(report.Cause);
         if (failed is null || Harm.In(failed.Result) is not var (change, read)) return cause;
         var text = $"{ServerOf(report.Trace, change) ?? "The system"} confirmed \"{change.Operation}\" to {change.Who} at "
             + $"{TimeOf(change)}. At {TimeOf(read)}, {ServerOf(report.Trace, read) ?? "the system"} answered a read by "
             + $"{read.Who}{(read.Answer.Length > longest ? " with an answer that contradicts this" : $" with {read.Answer}")}.";
-        return cause is null ? text + Meanwhile(report.Faults, change.Invoked.Time, read.Completed.Time) : $"{text} {cause}";
+        return cause is null
+            ? text + Meanwhile(report.Faults, change.Invoked.Time, read.Completed.Time)
+            : $"{text} {cause}";
     }
 
     /// <summary>Says what was seen, where nothing was proven: the faults that were active between two moments.</summary>

@@ -8,13 +8,16 @@ namespace Faultline.Workbench.Traces;
 /// <param name="Read">The read.</param>
 internal sealed record Harm(HistoryEntry Change, HistoryEntry Read)
 {
-    /// <summary>Gets whether so much time lies between them that a diagram of the read would not show the harm.</summary>
+    /// <summary>
+    /// Gets whether so much time lies between them that a diagram of the read would not show the harm.
+    /// </summary>
     public bool IsNoticedLate => Read.Invoked.Time - Change.Completed.Time > TimeSpan.FromSeconds(1);
 
     /// <summary>Finds it in the proof of a failure; null if that does not end with a read after a change.</summary>
     public static Harm? In(CheckResult result)
     {
-        var answered = result.Evidence.Where(static entry => entry is { Outcome: OperationOutcome.Ok, HasEnded: true }).ToList();
+        var answered = result.Evidence.Where(static entry => entry is { Outcome: OperationOutcome.Ok, HasEnded: true })
+            .ToList();
         if (answered.MaxBy(static entry => entry.Completed) is not { } read || !IsRead(read.Operation)) return null;
         return answered.Where(entry => !IsRead(entry.Operation) && entry.Completed < read.Invoked)
             .MaxBy(static entry => entry.Completed) is { } change

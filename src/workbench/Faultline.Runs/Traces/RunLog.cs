@@ -27,7 +27,9 @@ public static partial class RunLog
         return Of(run, run.Report.History.Entries);
     }
 
-    /// <summary>Gets whether a line of the file is one of some hosts in a part of the run. Faults are for all.</summary>
+    /// <summary>
+    /// Gets whether a line of the file is one of some hosts in a part of the run. Faults are for all.
+    /// </summary>
     /// <param name="line">The line.</param>
     /// <param name="hosts">The names of the hosts; none for all.</param>
     /// <param name="window">The part.</param>
@@ -53,10 +55,12 @@ public static partial class RunLog
         var (report, naming) = (run.Report, run.Setup.Naming);
         var lives = (run.Steps?.Entries ?? []).Where(static step => step.Kind is TraceKind.Started or TraceKind.Stopped)
             .Select(step => new LogLine(
-                step.Time, naming.NameOf(step.Host), LogKind.Life, step.Kind == TraceKind.Started ? "starts" : "goes down"));
+                step.Time, naming.NameOf(step.Host), LogKind.Life,
+                step.Kind == TraceKind.Started ? "starts" : "goes down"));
         var ends = run.Exits.Select(exit =>
             new LogLine(exit.Time, naming.NameOf(exit.Host), LogKind.Life, $"ends with exit code {exit.ExitCode}"));
-        var events = report.NodeEvents.Select(static said => new LogLine(said.Time, said.Node, LogKind.Output, said.Text));
+        var events = report.NodeEvents.Select(
+            static said => new LogLine(said.Time, said.Node, LogKind.Output, said.Text));
         IEnumerable<LogLine> all =
         [
             .. LogLine.Of(report.Faults), .. lives, .. Printed(run), .. events, .. operations.SelectMany(Of), .. ends,
@@ -76,7 +80,8 @@ public static partial class RunLog
     private static IEnumerable<LogLine> Printed(CompletedRun run)
     {
         var (hosts, naming) = (run.Setup.Hosts, run.Setup.Naming);
-        var names = hosts.Nodes.Concat(hosts.Clients).ToDictionary(static id => $"{ProgramCluster.AddressOf(id)}", naming.NameOf);
+        var names = hosts.Nodes.Concat(hosts.Clients)
+            .ToDictionary(static id => $"{ProgramCluster.AddressOf(id)}", naming.NameOf);
         return run.Logs.Select(log => (Name: naming.Rename(log.Key), Lines: HostLogs.LinesOf(log.Value)))
             .SelectMany(log => log.Lines.Select(line => new LogLine(
                 line.Time, log.Name, LogKind.Output,

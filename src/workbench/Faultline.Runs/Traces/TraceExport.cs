@@ -69,7 +69,8 @@ public abstract class TraceExport(TraceWindow window) : WorldObserver
         using var opened = OpenedRun.Open(path);
         var (file, setup) = (opened.File, opened.Setup);
         if (options.Packets is not null && !setup.Settings.HasPrograms)
-            throw new BadInputException($"{setup.System.Name} sends objects, and no packets: use --format instead of --pcap");
+            throw new BadInputException(
+                $"{setup.System.Name} sends objects, and no packets: use --format instead of --pcap");
         var run = Runner.Run(setup, options with { Results = Path.GetDirectoryName(Path.GetFullPath(path)) });
         if (file.Build == run.Report.Build && run.Report.TraceHash != file.Result.TraceHash)
         {
