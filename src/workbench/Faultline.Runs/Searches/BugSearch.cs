@@ -91,8 +91,14 @@ public static class BugSearch
                 foreach (var finding in found)
                 {
                     if (!RunAssertions.IsOne(finding.Guarantee)) source.Avoid(finding);
-                    if (findings.Find(known => known.Failure == finding.Failure) is { } same) same.Count++;
-                    else findings.Add(finding with { WallTime = watch.Elapsed });
+                    if (findings.Find(known => known.Failure == finding.Failure) is { } same)
+                    {
+                        same.Count++;
+                        continue;
+                    }
+
+                    findings.Add(finding with { WallTime = watch.Elapsed });
+                    options.Found?.Invoke(finding, run);
                 }
 
                 options.Progress?.Invoke(Progress());

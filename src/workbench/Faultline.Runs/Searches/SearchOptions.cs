@@ -1,4 +1,5 @@
 using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
 
@@ -37,6 +38,9 @@ public sealed record SearchOptions
 
     /// <summary>Called after each run, one call at a time; null for none.</summary>
     public Action<SearchProgress>? Progress { get; init; }
+
+    /// <summary>Called with each new finding and its run, one call at a time; null for none.</summary>
+    internal Action<SearchFinding, CompletedRun>? Found { get; init; }
 
     /// <summary>Cancels the search. What it has found until then is reported.</summary>
     public CancellationToken Cancellation { get; init; }
