@@ -3,9 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace Faultline.Programs.Tests.Code;
 
-/// <summary>Programs in Go, whose runtime wakes its threads, polls its sockets and sleeps without a stop.</summary>
+/// <summary>Programs in Go, whose runtime wakes its threads, and polls and reads its sockets without a stop.</summary>
 public sealed class GoShortcutsTests : IDisposable
 {
+    private const int Read = 0;
     private const int Sleep = 35;
     private const int Futex = 202;
     private const int Poll = 281;
@@ -46,19 +47,51 @@ public sealed class GoShortcutsTests : IDisposable
         Assert.InRange(calls[Poll], Rounds, 3 * Rounds);
     }
 
-    /// <summary>After each wait, the runtime's monitor looks around a few times.</summary>
+    /// <summary>Each side reads once too often in a round. The end of the stream must still be seen.</summary>
     [Fact, Slow]
-    public void Short_sleeps_in_which_nothing_happens_need_no_stop()
+    public void An_empty_socket_is_read_without_a_stop()
     {
         var calls = Run($$"""
-            import ("syscall"; "time")
+            import ("io"; "net")
             func main() {
-                for i := 0; i < {{Rounds}}; i++ { syscall.Select(0, nil, nil, nil, &syscall.Timeval{Usec: 5000}); time.Sleep(time.Second) }
+                server, _ := net.Listen("tcp", "127.0.0.1:7000")
+                go func() { c, _ := server.Accept(); io.CopyN(struct{ io.Writer }{c}, c, 2 * {{Rounds}}); c.Close() }()
+                c, _ := net.Dial("tcp", "127.0.0.1:7000")
+                one := []byte{0}
+                for i := 0; i < {{Rounds}}; i++ { c.Write([]byte{1, 2}); c.Read(one); c.Read(one) }
+                if _, end := c.Read(one); end != io.EOF || one[0] != 2 { panic(end) }
             }
             """);
 
-        Assert.InRange(calls[Sleep], 1, Rounds * 9 / 4);
+        Assert.InRange(calls[Read], 3 * Rounds, 7 * Rounds / 2);
     }
+
+    [Fact, Slow]
+    public void The_monitor_sleeps_on_while_no_thread_is_stuck()
+    {
+        var calls = Run($$"""
+            import "time"
+            func main() { for i := 0; i < {{Rounds}}; i++ { time.Sleep(time.Millisecond) } }
+            """);
+
+        Assert.InRange(calls[Sleep], 1, Rounds / 4);
+    }
+
+    /// <summary>Servers answer during a sync, and some of their bugs need that.</summary>
+    [Fact, Slow]
+    public void The_monitor_passes_on_the_work_of_a_stuck_thread_at_once() => Run("""
+        import ("runtime"; "syscall"; "time")
+        func main() {
+            runtime.GOMAXPROCS(1)
+            for i := 0; i < 20; i++ {
+                time.Sleep(2 * time.Millisecond)
+                began, waited := time.Now(), make(chan time.Duration)
+                go func() { waited <- time.Since(began) }()
+                syscall.Select(0, nil, nil, nil, &syscall.Timeval{Usec: 900})
+                if delay := <-waited; delay > 500 * time.Microsecond { panic(delay) }
+            }
+        }
+        """);
 
     /// <summary>The runtime never waits here, so only a poll that does not wait can find the connections.</summary>
     [Fact, Slow]

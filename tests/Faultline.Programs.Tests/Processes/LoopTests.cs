@@ -41,6 +41,31 @@ public sealed class LoopTests : IDisposable
         Assert.InRange(result.VirtualTime.TotalSeconds, 3600.5, 3600.52);
     }
 
+    /// <summary>A thread stops only after 1,000 readings, which take 3 ms. Erlang waits in this way.</summary>
+    [Fact]
+    public void A_thread_that_reads_the_clock_in_a_loop_gives_way_at_each_stop()
+    {
+        var program = _compiler.Compile("""
+            #include <pthread.h>
+            #include <semaphore.h>
+            #include <time.h>
+            static volatile int answers;
+            static sem_t asked;
+            static void *answer(void *unused) { for (;;) { sem_wait(&asked); answers++; } }
+            int main(void) {
+              pthread_t other; struct timespec now;
+              sem_init(&asked, 0, 0); pthread_create(&other, 0, answer, 0);
+              for (int i = 0; i < 100; i++)
+                for (sem_post(&asked); answers == i;) clock_gettime(CLOCK_MONOTONIC, &now);
+            }
+            """);
+
+        var (result, _) = Simulated.Run(new ProgramOptions(program));
+
+        Assert.Equal((0, null), (result.ExitCode, result.Warning));
+        Assert.InRange(result.VirtualTime.TotalSeconds, 0, 1);
+    }
+
     /// <summary>The ordinary registers of these loops repeat, but they do not wait.</summary>
     [Fact]
     public void A_computation_that_counts_only_in_memory_or_with_fractions_takes_no_time()

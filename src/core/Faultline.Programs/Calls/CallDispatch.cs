@@ -1,6 +1,7 @@
 using Faultline.Programs.Machines;
 using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -19,6 +20,9 @@ internal static class CallDispatch
     {
         var machine = thread.Machine;
         if (thread.Call is not (SystemCall.nanosleep or SystemCall.clock_nanosleep)) thread.ShortSleeps = 0;
+
+        // Whoever reads a clock so often mostly waits for another thread, and each such stop has cost a long time.
+        machine.HasYielded |= thread.Process.ClockPage!.Reading.Readings >= ClockPage.MaxReadings;
         var time = TimeOf(thread);
         machine.Now += time;
         thread.Spend(time);
@@ -72,6 +76,7 @@ internal static class CallDispatch
                 thread.Complete(answer.Value);
                 break;
             case AnswerKind.Wait:
+                thread.Process.GoMonitor?.OnWait(thread);
                 Interruptions.BeginWait(thread);
                 break;
         }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Code;
 using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Calls;
@@ -19,7 +20,7 @@ internal static class ClockCalls
     private const long MaxSlack = 1_000 * Machine.Microsecond;
 
     /// <summary>The number of short sleeps in a row that end on time.</summary>
-    public const int PromptSleeps = 2;
+    private const int PromptSleeps = 2;
 
     private const long YieldTime = 10 * Machine.Microsecond;
 
@@ -62,7 +63,8 @@ internal static class ClockCalls
     {
         var duration = thread.ReadValidTime(thread.Arguments[0]);
         if (duration < 0) return duration;
-        return Sleep(thread, new ProgramClock(thread.Process.Host, IsDate: false).Due(duration, isAbsolute: false));
+        var end = new ProgramClock(thread.Process.Host, IsDate: false).Due(duration, isAbsolute: false);
+        return Sleep(thread, duration, end);
     }
 
     public static Answer ClockNanosleep(ProgramThread thread)
@@ -75,7 +77,7 @@ internal static class ClockCalls
         if (time < 0) return time;
         var end = clock.Due(time, isAbsolute);
         thread.FollowsDate = isAbsolute && clock.IsDate;
-        if (clock.Processor is not { } processor) return Sleep(thread, end);
+        if (clock.Processor is not { } processor) return Sleep(thread, time, end);
         if (end <= processor.Time) return 0;
         var wait = thread.Waits;
         processor.At(end, () =>
@@ -120,10 +122,11 @@ internal static class ClockCalls
     private static long Date(ProgramThread thread) => new ProgramClock(thread.Process.Host, IsDate: true).Read();
 
     /// <summary>A thread that polls, as Go's monitor does every 20 µs, wakes later: else it makes most calls of a server.</summary>
-    private static Answer Sleep(ProgramThread thread, long end)
+    private static Answer Sleep(ProgramThread thread, long duration, long end)
     {
         thread.ShortSleeps = end - thread.Machine.Now < ShortSleep ? thread.ShortSleeps + 1 : 0;
-        return thread.Wait(RunState.Sleeps, end + (thread.ShortSleeps > PromptSleeps ? MaxSlack : Slack));
+        var due = end + (thread.ShortSleeps > PromptSleeps ? MaxSlack : Slack);
+        return thread.Wait(RunState.Sleeps, GoMonitor.EndOfSleep(thread, duration, due));
     }
 
     /// <summary>The kernel's <c>rusage</c>: the time in programs, the memory in KiB, and else zeros.</summary>

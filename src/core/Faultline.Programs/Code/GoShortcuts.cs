@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Code;
@@ -9,8 +9,9 @@ namespace Faultline.Programs.Code;
 /// <summary>Lets programs in Go make the most frequent calls of their runtime without a stop, on x64.</summary>
 /// <remarks>
 /// <para>
-/// Nothing else happens before a thread's next stop. So the tracer can say in advance that no socket is ready, and for how long the thread
-/// can sleep without missing anything. A thread that it wakes cannot run yet, so that is only noted until the stop.
+/// Nothing else happens before a thread's next stop. So the tracer can say in advance that no socket is ready, and that
+/// the one it has just used has nothing to read. A thread that it wakes cannot run yet, so that is only noted until the
+/// stop. Sleeps are only marked, for <see cref="GoMonitor"/>.
 /// </para>
 /// <para>
 /// The runtime makes these calls in four functions, which are known by their instructions. Where a version of Go has others, its calls
@@ -20,13 +21,14 @@ namespace Faultline.Programs.Code;
 internal static class GoShortcuts
 {
     private const ulong Address = 0x100000020000;
-    private const long NoList = long.MinValue;
+    private const ulong SleepEntry = 0xd0;
+    private const long NoDescriptor = long.MinValue;
     private const byte NoOperation = 0x90;
 
     private static readonly byte[] Code = Convert.FromBase64String(
-        "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAHV+g/oBdXlJg3sgAHVySYl7IDHA62LMzMzMzMzMzMyLfCQQSIt0JBiLVCQg"
-        + "RItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABIPRkBAAB1I0WF0nUeSTt7KHUYSYF7COgDAAB9Dkn/QwgxwEmBA+gDAADDDwXDzMzMzMzM"
-        + "zMzMzMzMSI18JAgx9rgjAAAASbsAAAAAABAAAEiLD0kLSyB10kmDezAAfstIi08ISIH5oIYBAHO+SIHBUMMAAEkDC0k7Szh9rkmJC0n/SzAxwOub");
+        "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAA+FfwAAAIP6AXV6SYN7IAB1c0mJeyAxwOtjzMzM"
+        + "zMyLfCQQSIt0JBiLVCQgRItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABJgXsI6AMAAH0mSIXAdCRIPRkBAAB1"
+        + "GUWF0nUUSTt7KHUOMcBJ/0MISYED6AMAAMMPBcNJO3swdfdIhdJ08kjHwPX////r3czMzEiNfCQIMfa4IwAAAA8Fww==");
 
     /// <summary>The functions up to their <c>syscall</c>, and where their parts of <c>GoShortcuts.s</c> begin.</summary>
     private static readonly (byte[] Instructions, ulong Entry)[] Functions =
@@ -34,7 +36,7 @@ internal static class GoShortcuts
         (Convert.FromHexString("488b7c24088b7424108b5424144c8b5424184c8b442420448b4c2428b8ca0000000f05"), 0),
         (Convert.FromHexString("8b7c2408488b7424108b542418448b54241c49c7c000000000b8190100000f05"), 0x50),
         (Convert.FromHexString("4989f24889fa4889ce4889df0f05"), 0x70),
-        (Convert.FromHexString("4889e7be00000000b8230000000f05"), 0xc0),
+        (Convert.FromHexString("4889e7be00000000b8230000000f05"), SleepEntry),
     ];
 
     /// <summary>Finds the functions in the code of a program in Go.</summary>
@@ -72,28 +74,33 @@ internal static class GoShortcuts
     {
         var process = thread.Process;
         var isQuiet = process.Files[process.PolledList] is ReadinessList { Readiness: Readiness.Nothing };
+        var used = thread.Int(0);
+        var isEmpty = process.Files[used] is InternetStream { IsNonblocking: true, HasNothingToRead: true };
         process.ClockPage!.Shortcuts = new ShortcutNotes(
-            Woken: 0, isQuiet ? process.PolledList : NoList, ClockCalls.PromptSleeps - thread.ShortSleeps, process.Machine.AloneUntil);
+            Woken: 0, isQuiet ? process.PolledList : NoDescriptor, isEmpty ? used : NoDescriptor);
     }
+
+    /// <summary>Gets whether a thread has made its present call in one of the functions.</summary>
+    public static bool IsInShortcut(ProgramThread thread) =>
+        thread.Tracee.Registers.Next - Address < (ulong)Code.Length;
+
+    /// <summary>Gets whether that call is a sleep of the runtime itself.</summary>
+    public static bool IsRuntimesSleep(ProgramThread thread) =>
+        IsInShortcut(thread) && thread.Tracee.Registers.Next > Address + SleepEntry;
 
     /// <summary>Does what a thread has noted in its turn.</summary>
     public static void Settle(ProgramThread thread)
     {
         ref var notes = ref thread.Process.ClockPage!.Shortcuts;
-        if (notes.Woken != 0)
-        {
-            thread.Machine.Futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
-            notes = notes with { Woken = 0, Sleeps = ClockCalls.PromptSleeps, AloneUntil = 0 };
-        }
-
-        thread.ShortSleeps = (int)(ClockCalls.PromptSleeps - notes.Sleeps);
+        if (notes.Woken == 0) return;
+        thread.Machine.Futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
+        notes = notes with { Woken = 0 };
     }
 }
 
 /// <summary>The part of a program's <see cref="ClockPage"/> for <see cref="GoShortcuts"/>.</summary>
 /// <param name="Woken">The address of a futex at which the running thread has woken another; 0 for none.</param>
 /// <param name="QuietList">The descriptor of a readiness list in which nothing is ready.</param>
-/// <param name="Sleeps">The number of short sleeps that still end on time.</param>
-/// <param name="AloneUntil">The virtual time before which they must end.</param>
+/// <param name="EmptySocket">The descriptor of a socket whose reads fail with <c>EAGAIN</c>.</param>
 [StructLayout(LayoutKind.Sequential)]
-internal readonly record struct ShortcutNotes(ulong Woken, long QuietList, long Sleeps, long AloneUntil);
+internal readonly record struct ShortcutNotes(ulong Woken, long QuietList, long EmptySocket);

@@ -6,8 +6,7 @@
     .set READINGS, 8
     .set WOKEN, 32
     .set QUIET, 40
-    .set SLEEPS, 48
-    .set ALONE_UNTIL, 56
+    .set EMPTY, 48
 
 futex:
     mov rdi, [rsp+16]
@@ -39,49 +38,44 @@ poll:                                   # up to Go 1.19
     jmp decide
 
     .org 0x70, 0xcc
-any:                                    # from Go 1.20 on
+any:                                    # reads from Go 1.19 on, and polls from 1.20 on
     mov r10, rsi
     mov rdx, rdi
     mov rsi, rcx
     mov rdi, rbx
 decide:
     movabs r11, PAGE
+    cmp qword ptr [r11+READINGS], 1000  # A loop of these must let others run: ClockPage.MaxReadings.
+    jge kernel
+    test rax, rax
+    jz read
     cmp rax, 281                        # epoll_pwait
     jne kernel
     test r10d, r10d
     jnz kernel
     cmp rdi, [r11+QUIET]
     jne kernel
-    cmp qword ptr [r11+READINGS], 1000  # A loop of these must let others run.
-    jge kernel
-    inc qword ptr [r11+READINGS]
     xor eax, eax
+counted:
+    inc qword ptr [r11+READINGS]
 answered:
     add qword ptr [r11+NOW], 1000
     ret
 kernel:
     syscall
     ret
+read:
+    cmp rdi, [r11+EMPTY]
+    jne kernel
+    test rdx, rdx
+    jz kernel
+    mov rax, -11                        # EAGAIN
+    jmp counted
 
-    .org 0xc0, 0xcc
-sleep:
+    .org 0xd0, 0xcc
+sleep:                                  # Always stops, at an address that tells it from the program's own sleeps.
     lea rdi, [rsp+8]
     xor esi, esi
     mov eax, 35
-    movabs r11, PAGE
-    mov rcx, [rdi]                      # No seconds, and no other thread has been woken.
-    or rcx, [r11+WOKEN]
-    jnz kernel
-    cmp qword ptr [r11+SLEEPS], 0
-    jle kernel
-    mov rcx, [rdi+8]
-    cmp rcx, 100000                     # ClockCalls.ShortSleep
-    jae kernel
-    add rcx, 50000                      # ClockCalls.Slack
-    add rcx, [r11+NOW]
-    cmp rcx, [r11+ALONE_UNTIL]
-    jge kernel
-    mov [r11+NOW], rcx
-    dec qword ptr [r11+SLEEPS]
-    xor eax, eax
-    jmp answered
+    syscall
+    ret

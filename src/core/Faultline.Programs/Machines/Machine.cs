@@ -190,9 +190,6 @@ internal sealed class Machine(World world, CallLog log)
     public bool CanOthersRun(ProgramThread thread) =>
         _hasLimit || World.Events.Count > 0 || Runnable.Exists(other => other != thread);
 
-    /// <summary>Gets the time before which nothing happens but what the running thread does.</summary>
-    public long AloneUntil => Runnable.Count > 1 ? Now : World.Events.Count > 0 ? World.Events.NextTime * Tick : long.MaxValue;
-
     /// <summary>Gets whether the world has an event for which the programs have to stop.</summary>
     public bool IsEventDue => World.Events.Count > 0 && World.Events.NextTime * Tick <= Now;
 }

@@ -65,6 +65,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets the descriptor of the readiness list that it has asked last without waiting; -1 for none.</summary>
     public int PolledList { get; set; } = -1;
 
+    /// <summary>Gets or sets the monitor of its runtime; null if it is no program in Go.</summary>
+    public Code.GoMonitor? GoMonitor { get; set; }
+
     /// <summary>Gets or sets whether it has code whose readings of the cycle counter cannot be replaced, so that they must fail.</summary>
     public bool NeedsTrap { get; set; }
 

@@ -48,6 +48,10 @@ internal sealed class InternetStream : SimulatedSocket
     /// <summary>Gets the byte out of band; null if reads have passed the last one.</summary>
     public UrgentByte? Urgent => _urgent is { Distance: >= 0 } ? _urgent : null;
 
+    /// <summary>Gets whether a read would find neither bytes nor an end or error, and change nothing.</summary>
+    public bool HasNothingToRead =>
+        Tcp is { Connection.Inbound.IsComplete: false, Available: 0, HasError: false, IsReadShut: false };
+
     private bool IsReadable =>
         Tcp.Waiting > 0 || Tcp.IsReadShut || Tcp.Available >= LowWater + (Urgent is { IsInTheWay: true } ? 1 : 0);
 

@@ -18,6 +18,9 @@ namespace Faultline.Programs.Tracing;
 /// </remarks>
 internal sealed unsafe class ClockPage : SafeHandle
 {
+    /// <summary>After so many readings in a turn, the next one stops.</summary>
+    public const int MaxReadings = 1_000;
+
     private const ulong Address = 0x100000000000;
 
     /// <summary>Behind the page, however large pages are on this machine.</summary>

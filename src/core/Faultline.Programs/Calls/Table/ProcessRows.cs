@@ -23,7 +23,8 @@ internal static class ProcessRows
         new(madvise, 28, 233, Kernel),
         new(pause, 34, null, Full, SignalCalls.Pause),
         new(nanosleep, 35, 101, Partial, ClockCalls.Nanosleep,
-            Note: "After two sleeps of less than 100 µs in a row, the next ones end 1 ms late."),
+            Note: "After two sleeps of less than 100 µs in a row, the next ones end 1 ms late. "
+                + "Go's idle monitor sleeps for 10 ms."),
         new(getitimer, 36, 102, Full, TimerCalls.Getitimer),
         new(alarm, 37, null, Full, TimerCalls.Alarm),
         new(setitimer, 38, 103, Full, TimerCalls.Setitimer),
