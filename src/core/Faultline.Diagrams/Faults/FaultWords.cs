@@ -15,7 +15,13 @@ public static class FaultWords
     /// <summary>A line that names the kinds of fault that were active between two moments; nothing if none was.</summary>
     public static string During(IReadOnlyList<FaultReport> faults, TimeSpan from, TimeSpan to)
     {
-        var kinds = faults.Where(fault => fault.Start < to && fault.End > from).Select(fault => fault.Kind).Distinct().ToList();
+        var kinds = new List<string>();
+        for (var place = 0; place < faults.Count; place++)
+        {
+            var fault = faults[place];
+            if (fault.Start < to && fault.End > from && !kinds.Contains(fault.Kind)) kinds.Add(fault.Kind);
+        }
+
         return kinds.Count == 0 ? "" : $"\nduring {string.Join(", ", kinds)}";
     }
 

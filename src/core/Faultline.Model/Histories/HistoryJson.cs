@@ -32,6 +32,16 @@ public static class HistoryJson
         foreach (var part in HistoryLines.Of(history)) output.Write(part.Span);
     }
 
+    /// <summary>Writes a range of the lines of a history as UTF-8.</summary>
+    /// <param name="history">The history. Operations may complete meanwhile, after the range.</param>
+    /// <param name="output">The stream. It is not closed.</param>
+    /// <param name="from">The lowest index of a line.</param>
+    /// <param name="until">The index before which the lines end.</param>
+    public static void Write(History history, Stream output, long from, long until)
+    {
+        foreach (var part in HistoryLines.Of(history, from, until)) output.Write(part.Span);
+    }
+
     /// <summary>Reads a history.</summary>
     /// <param name="input">The reader.</param>
     /// <returns>The history.</returns>

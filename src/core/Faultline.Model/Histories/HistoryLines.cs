@@ -16,13 +16,17 @@ internal static class HistoryLines
     private static readonly JsonEncodedText Type = JsonEncodedText.Encode("type");
 
     /// <summary>The lines in their order, in parts of whole lines. A part is valid until the next one is asked for.</summary>
-    public static IEnumerable<ReadOnlyMemory<byte>> Of(History history)
+    /// <param name="history">The history.</param>
+    /// <param name="from">The lowest index of a line.</param>
+    /// <param name="until">The index before which the lines end.</param>
+    public static IEnumerable<ReadOnlyMemory<byte>> Of(
+        History history, long from = long.MinValue, long until = long.MaxValue)
     {
         var operations = (JsonTypeInfo<Operation>)OperationTypes.Json.GetTypeInfo(typeof(Operation));
         var results = (JsonTypeInfo<OperationResult>)OperationTypes.Json.GetTypeInfo(typeof(OperationResult));
         var part = new ArrayBufferWriter<byte>();
         using var json = new Utf8JsonWriter(part, new JsonWriterOptions { SkipValidation = true });
-        foreach (var (place, isCompletion) in InOrder(history))
+        foreach (var (place, isCompletion) in InOrder(history, from, until))
         {
             if (isCompletion) WriteCompletion(json, history.Entries[place], results);
             else WriteInvocation(json, history.Entries[place], operations);
@@ -38,7 +42,7 @@ internal static class HistoryLines
     }
 
     /// <summary>The invocations and completions, each with the place of its entry.</summary>
-    private static IEnumerable<(int Place, bool IsCompletion)> InOrder(History history)
+    private static IEnumerable<(int Place, bool IsCompletion)> InOrder(History history, long from, long until)
     {
         var indexes = new long[2 * history.Entries.Count];
         var lines = new int[indexes.Length];
@@ -46,8 +50,9 @@ internal static class HistoryLines
         for (var place = 0; place < history.Entries.Count; place++)
         {
             var entry = history.Entries[place];
-            (indexes[count], lines[count++]) = (entry.Invoked.Index, 2 * place);
-            if (entry.HasEnded) (indexes[count], lines[count++]) = (entry.Completed.Index, (2 * place) + 1);
+            var (invoked, completed) = (entry.Invoked.Index, entry.Completed.Index);
+            if (invoked >= from && invoked < until) (indexes[count], lines[count++]) = (invoked, 2 * place);
+            if (completed >= from && completed < until) (indexes[count], lines[count++]) = (completed, (2 * place) + 1);
         }
 
         Array.Sort(indexes, lines, 0, count);

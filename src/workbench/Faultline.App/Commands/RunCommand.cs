@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Screens;
+using Faultline.Checking.Linearizability;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
@@ -14,6 +15,9 @@ namespace Faultline.App.Commands;
 internal static class RunCommand
 {
     public const string Help = "Run a system under load and faults, and check its guarantees.";
+
+    /// <summary>Each can need the memory of a search.</summary>
+    private const int MaxCheckThreads = 4;
 
     public static Command Create()
     {
@@ -95,12 +99,13 @@ internal static class RunCommand
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
         Rehearsal.Begin(setup);
+        using var draft = new HistoryDraft();
         var (run, repetition) = setup.Settings.HasPrograms
             ? SimulatePrograms(request, setup, cancellation)
-            : (Simulate(request, setup, cancellation), null);
+            : (Simulate(request, setup, draft, cancellation), null);
         run = Waited.For(run);
         var folder = request.Folder(run);
-        run = Waited.For(await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false));
+        run = Waited.For(await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false));
         var tally = new CampaignTally(
             $"{setup.Settings.System}, seed {setup.Settings.Seed}")
         { WallTime = run.Report.WallTime };
@@ -147,11 +152,17 @@ internal static class RunCommand
         }
     }
 
-    private static CompletedRun Simulate(RunRequest request, RunSetup setup, CancellationToken cancellation) =>
-        ProgressLine.DuringRun(
-            options => Runner.Run(setup, options with { KeepFingerprints = true })
+    /// <summary>One run leaves the other cores free: they write its history, and share its checks.</summary>
+    private static CompletedRun Simulate(
+        RunRequest request, RunSetup setup, HistoryDraft draft, CancellationToken cancellation)
+    {
+        var limits = SearchLimits.Default with { Threads = Math.Min(Environment.ProcessorCount, MaxCheckThreads) };
+        return ProgressLine.DuringRun(
+            options => Runner
+                .Run(setup, options with { KeepFingerprints = true, HistorySoFar = draft.Follow, CheckLimits = limits })
                 .With(request.Objectives, cancellation),
             cancellation);
+    }
 
     private static RunScreen ScreenOf(RunRequest request, CompletedRun run, RunFolder folder) =>
         new(run, folder, request.Verbose, request.Scenario)
@@ -212,10 +223,11 @@ internal static class RunCommand
         {
             // The finding is worth a report of its own: run that seed once more, and keep everything.
             var settings = seeds.SettingsOf(SystemRegistry.Find(request.Settings.System), request.Settings, found.Seed);
-            var run = Simulate(request, RunSetup.Create(settings), cancellation);
+            using var draft = new HistoryDraft();
+            var run = Simulate(request, RunSetup.Create(settings), draft, cancellation);
             if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
             var folder = request.Folder(run);
-            run = await RunFiles.WriteAsync(run, folder, cancellation).ConfigureAwait(false);
+            run = await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false);
             var screen = ScreenOf(request, run, folder);
             if (!request.Json) campaign.Show(found, screen);
             shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);

@@ -16,8 +16,16 @@ internal static class RunFiles
     public static async Task<CompletedRun> WriteAsync(
         CompletedRun run, RunFolder folder, CancellationToken cancellation)
     {
+        using var nothing = new HistoryDraft();
+        return await WriteAsync(run, nothing, folder, cancellation).ConfigureAwait(false);
+    }
+
+    /// <returns>The run with the cause of its failure, as the report explains it.</returns>
+    public static async Task<CompletedRun> WriteAsync(
+        CompletedRun run, HistoryDraft draft, RunFolder folder, CancellationToken cancellation)
+    {
         // A long history takes as long to write as its decisive moments to record.
-        var files = Task.Run(() => folder.Write(run), CancellationToken.None);
+        var files = Task.Run(() => folder.Write(run, draft), CancellationToken.None);
 
         // Programs run again to find the cause, and only whole results are hidden from them.
         if (run.Setup.Settings.HasPrograms) await files.ConfigureAwait(false);

@@ -25,9 +25,10 @@ internal sealed class ClientActivity
         Rows = new Cell[((_clients - 1) / ClientsPerRow) + 1][];
         for (var row = 0; row < Rows.Length; row++) Rows[row] = new Cell[_columns];
 
-        var lastAnswer = new TimeSpan[_clients];
-        foreach (var entry in history.Entries.OrderBy(entry => entry.Completed.Index)) Count(entry, lastAnswer);
-        for (var client = 0; client < _clients; client++) Wait(client, lastAnswer[client], end);
+        var answers = new List<HistoryMoment>[_clients];
+        for (var client = 0; client < _clients; client++) answers[client] = [];
+        foreach (var entry in history.Entries) Count(entry, answers);
+        for (var client = 0; client < _clients; client++) FindLongestWait(client, answers[client], end);
     }
 
     /// <summary>The totals of each client, by client number from 0.</summary>
@@ -53,7 +54,7 @@ internal sealed class ClientActivity
         return first == last ? $"c{Figures.Count(first)}" : $"c{Figures.Count(first)} to c{Figures.Count(last)}";
     }
 
-    private void Count(HistoryEntry entry, TimeSpan[] lastAnswer)
+    private void Count(HistoryEntry entry, List<HistoryMoment>[] answers)
     {
         var client = (int)((uint)entry.Process % (uint)_clients);
         ref var total = ref Totals[client];
@@ -63,8 +64,7 @@ internal sealed class ClientActivity
             case OperationOutcome.Ok:
                 total.Ok++;
                 cell.Ok++;
-                Wait(client, lastAnswer[client], entry.Completed.Time);
-                lastAnswer[client] = entry.Completed.Time;
+                answers[client].Add(entry.Completed);
                 break;
             case OperationOutcome.Fail:
                 total.Failed++;
@@ -75,6 +75,19 @@ internal sealed class ClientActivity
                 cell.Unknown++;
                 break;
         }
+    }
+
+    private void FindLongestWait(int client, List<HistoryMoment> answers, TimeSpan end)
+    {
+        answers.Sort();
+        var last = TimeSpan.Zero;
+        foreach (var answer in answers)
+        {
+            Wait(client, last, answer.Time);
+            last = answer.Time;
+        }
+
+        Wait(client, last, end);
     }
 
     private void Wait(int client, TimeSpan from, TimeSpan to)

@@ -62,7 +62,7 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
         FaultVariation.Shorter(wanted, asked.Duration);
 
     public override CompletedRun Run(RunSetup setup, RunOptions options) => Run(setup, options, (world, load) =>
-        Simulate(setup, options.Moments is null ? options : Keeping(new WorldScene(world, load), options), world));
+        Simulate(setup, Following(world, load, options), world));
 
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         ReadCauseSearch.Find(run, options.Cancellation);
@@ -116,15 +116,20 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
         }
     }
 
-    /// <summary>Leaves a moment whenever there is progress.</summary>
-    private static RunOptions Keeping(WorldScene run, RunOptions options) => options with
+    /// <summary>Leaves a moment, and shows the history, whenever there is progress.</summary>
+    private static RunOptions Following(World world, ClientLoad load, RunOptions options)
     {
-        Progress = progress =>
+        var run = options.Moments is null ? null : new WorldScene(world, load);
+        return options with
         {
-            options.Moments!.Keep(run);
-            options.Progress?.Invoke(progress);
-        },
-    };
+            Progress = progress =>
+            {
+                options.Moments?.Keep(run!);
+                options.HistorySoFar?.Invoke(load.History);
+                options.Progress?.Invoke(progress);
+            },
+        };
+    }
 
     private static void Tell(RunOptions options, string stage, RunSetup setup, World world) =>
         options.Progress?.Invoke(new RunProgress(stage, world.Now, setup.Settings.Duration, world.Trace.Events));

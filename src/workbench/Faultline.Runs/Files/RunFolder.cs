@@ -51,8 +51,17 @@ public sealed class RunFolder(string path)
     /// <exception cref="BadInputException">The folder is not writable.</exception>
     public void Write(CompletedRun run)
     {
+        using var nothing = new HistoryDraft();
+        Write(run, nothing);
+    }
+
+    /// <inheritdoc cref="Write(CompletedRun)"/>
+    /// <param name="run">The run.</param>
+    /// <param name="draft">Has followed the history of this run.</param>
+    public void Write(CompletedRun run, HistoryDraft draft)
+    {
         Write(TraceName, stream => stream.Write(MemoryMarshal.AsBytes(run.Fingerprints.AsSpan())));
-        Write(HistoryName, stream => HistoryJson.Write(run.Report.History, stream));
+        Write(HistoryName, stream => draft.WriteTo(run.Report.History, stream));
         WriteText(RunName, output => output.Write(RunFile.From(run).ToJson()));
         foreach (var (host, log) in run.Logs)
             foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())

@@ -26,6 +26,9 @@ public sealed record RunOptions
     /// <summary>Called about 400 times with the progress; null for none.</summary>
     public Action<RunProgress>? Progress { get; init; }
 
+    /// <summary>Called as often with the history so far, unless the nodes are programs; null for none.</summary>
+    public Action<History>? HistorySoFar { get; init; }
+
     /// <summary>Called with a sentence that says why the run does not get on; null for none.</summary>
     public Action<string>? Notice { get; init; }
 

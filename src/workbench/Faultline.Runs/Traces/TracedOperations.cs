@@ -12,6 +12,7 @@ internal sealed class TracedOperations
     private readonly TracedRun _run;
     private readonly DecisiveWindow _window;
     private readonly TraceLines _lines;
+    private readonly TimeSpan _end;
     private readonly Dictionary<long, int> _numbers = [];
     private readonly List<HistoryEntry> _entries;
 
@@ -22,7 +23,7 @@ internal sealed class TracedOperations
 
     public TracedOperations(TracedRun run, DecisiveWindow window, TraceLines lines)
     {
-        (_run, _window, _lines) = (run, window, lines);
+        (_run, _window, _lines, _end) = (run, window, lines, window.Stretches[^1].Until);
         foreach (var proof in run.Proofs)
             foreach (var (place, entry) in proof.Index())
                 _numbers.TryAdd(entry.Invoked.Index, place + 1);
@@ -90,8 +91,12 @@ internal sealed class TracedOperations
         }
     }
 
-    private bool IsWithin(HistoryEntry entry) => _lines.OfProcess(entry.Process) >= 0
-        && _window.Stretches.Any(stretch => entry.Invoked.Time <= stretch.Until && entry.Completed.Time >= stretch.From);
+    /// <summary>Most operations of a long run fail the first test.</summary>
+    private bool IsWithin(HistoryEntry entry) =>
+        entry.Invoked.Time <= _end && _lines.OfProcess(entry.Process) >= 0 && Overlaps(entry);
+
+    private bool Overlaps(HistoryEntry entry) =>
+        _window.Stretches.Any(stretch => entry.Invoked.Time <= stretch.Until && entry.Completed.Time >= stretch.From);
 
     /// <summary>The operation that a request is: asked by one of the host's users, open now, the same words; -1 for none.</summary>
     private int FindOpen(in TraceEntry request)
