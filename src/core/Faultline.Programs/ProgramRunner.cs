@@ -1,4 +1,4 @@
-using Faultline.Programs.Machines;
+using Faultline.Programs.Snapshots;
 
 namespace Faultline.Programs;
 
@@ -12,10 +12,7 @@ public static class ProgramRunner
     /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
     public static ProgramResult Run(ProgramCluster cluster, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
-        if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
-        using var run = new ClusterRun(cluster, cancellation);
-        run.Prepare();
+        using var run = new OpenRun(cluster, cancellation);
         return run.Finish();
     }
 }

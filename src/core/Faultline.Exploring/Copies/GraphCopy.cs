@@ -10,9 +10,21 @@ public sealed class GraphCopy
     private readonly Dictionary<object, object> _copies = new(ReferenceEqualityComparer.Instance);
     private readonly Queue<(object Copy, Action<object, GraphCopy> Fix)> _open = new();
     private readonly List<object> _hashed = [];
+    private Func<object, object?>? _substitute;
 
     /// <summary>The number of objects so far.</summary>
     public int Count => _copies.Count;
+
+    /// <summary>Copies an object with everything that it refers to, apart from some things.</summary>
+    /// <param name="original">The object.</param>
+    /// <param name="substitute">Gets what the copy refers to instead of an object; null to copy that.</param>
+    /// <returns>The copy, and all objects that were made or substituted for it.</returns>
+    /// <exception cref="NotSupportedException">It refers to something of which there cannot be two.</exception>
+    public static (object Copy, IReadOnlyCollection<object> Parts) Of(object original, Func<object, object?> substitute)
+    {
+        var graph = new GraphCopy { _substitute = substitute };
+        return (graph.Copy(original), graph._copies.Values);
+    }
 
     /// <summary>Begins another copy, which shares nothing with the last one.</summary>
     public void Clear() => _copies.Clear();
@@ -52,6 +64,7 @@ public sealed class GraphCopy
         var kind = CopyKind.Of(original.GetType());
         if (kind.IsShared || original is HistoryEntry { HasEnded: true }) return original;
         if (_copies.TryGetValue(original, out var known)) return known;
+        if (_substitute?.Invoke(original) is { } other) return _copies[original] = other;
         if (kind.Objection is { } objection) throw new NotSupportedException(objection);
         var copy = CopyKind.Clone(original);
         _copies.Add(original, copy);

@@ -22,6 +22,14 @@ public sealed class Prng
     /// <summary>A part of the state that changes with each draw.</summary>
     internal ulong State => _s0;
 
+    /// <summary>Lets the stream go on with other numbers, which depend on a seed and on how far it has come.</summary>
+    /// <param name="seed">The seed.</param>
+    public void Reseed(ulong seed)
+    {
+        var other = new Prng(StableHash.Mix(NextUInt64(), seed));
+        (_s0, _s1, _s2, _s3) = (other._s0, other._s1, other._s2, other._s3);
+    }
+
     /// <summary>Creates an independent stream of random numbers for one purpose.</summary>
     /// <param name="seed">The run's seed.</param>
     /// <param name="name">The purpose of the stream, such as <c>network</c>.</param>

@@ -6,10 +6,13 @@ namespace Faultline.Programs.Calls;
 
 /// <summary>Named pipes (<c>mkfifo</c>): whoever opens one waits for its other end.</summary>
 /// <param name="machine">The simulation.</param>
-internal sealed class NamedPipes(Machine machine)
+internal sealed class NamedPipes(Machine machine) : IRenumbered
 {
     /// <summary>What has been opened, by its host and its file.</summary>
-    private readonly Dictionary<(NodeId Host, FileNumber File), Pipe> _pipes = [];
+    private Dictionary<(NodeId Host, FileNumber File), Pipe> _pipes = [];
+
+    public void Renumber(Relocation moves) => _pipes = _pipes.Where(one => moves.Files.ContainsKey(one.Key.File))
+        .ToDictionary(one => (one.Key.Host, moves.Files[one.Key.File]), static one => one.Value);
 
     /// <summary>Opens a named pipe.</summary>
     /// <param name="thread">Who opens it.</param>

@@ -32,6 +32,7 @@ internal static class StateCalls
         }
 
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
+        At<ulong>(state, 8) = thread.Sandbox.NumberFor(At<FileNumber>(state, 0));
         At<ulong>(state, 0) = thread.Sandbox.DeviceFor(DeviceNumber.Of(At<ulong>(state, 0))).Joined;
         var ownerAt = Processor.Own.Layout.OwnerAt;
         if (ShowInContainer(thread, state, ownerAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt) is { } disk)
@@ -50,7 +51,7 @@ internal static class StateCalls
     public static Answer Statx(ProgramThread thread)
     {
         const int size = 152, blockSizeAt = 4, linksAt = 16, modeAt = 28, sizeAt = 40, deviceAt = 136, mountAt = 144;
-        const int accessedAt = 64, createdAt = 80, touchedAt = 96, changedAt = 112;
+        const int numberAt = 32, accessedAt = 64, createdAt = 80, touchedAt = 96, changedAt = 112;
 
         // The bits that say that the number of the mount is there. The kernel counts those for the whole machine.
         const uint hasMount = 0x1000 | 0x4000;
@@ -60,8 +61,10 @@ internal static class StateCalls
         if (result == -ENOENT && SdkCalls.NamesLibrary(thread, argument: 1))
             return DescribeLibrary(thread, place, [.. BasicStats, .. new byte[size]], modeAt, linksAt, sizeAt);
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
+        var real = new FileNumber(At<DeviceNumber>(state, deviceAt).Joined, At<ulong>(state, numberAt));
+        At<ulong>(state, numberAt) = thread.Sandbox.NumberFor(real);
         At<DeviceNumber>(state, deviceAt) = thread.Sandbox.DeviceFor(At<DeviceNumber>(state, deviceAt));
-        if (ShowInContainer(thread, state, ownerAt: 20, numberAt: 32, sizeAt, blockSizeAt, blocksAt: 48) is { } disk)
+        if (ShowInContainer(thread, state, ownerAt: 20, numberAt, sizeAt, blockSizeAt, blocksAt: 48) is { } disk)
             At<DeviceNumber>(state, deviceAt) = disk;
         if (IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
             (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);

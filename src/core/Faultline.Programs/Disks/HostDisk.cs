@@ -2,6 +2,7 @@ using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Microsoft.Win32.SafeHandles;
 using static System.FormattableString;
 
@@ -13,7 +14,7 @@ namespace Faultline.Programs.Disks;
 /// <remarks>
 /// The kernel's files are always what programs see. A fault changes them to what the disk would have.
 /// </remarks>
-internal sealed class HostDisk : IDisposable
+internal sealed class HostDisk : IRenumbered, IDisposable
 {
     /// <summary>So many files that need nothing stay open, because most of them are written again.</summary>
     private const int MaxIdle = 128;
@@ -32,6 +33,9 @@ internal sealed class HostDisk : IDisposable
     private readonly List<(TimeSpan Time, List<(string, SavedFile?)> Files)> _images = [];
     private int _maxFiles = MaxIdle;
     private bool _watchesMaps;
+
+    /// <summary>The last time at which it went on comparing maps, and the first at which it did not.</summary>
+    private (long Last, long Over) _watched = (-1, long.MaxValue);
 
     /// <summary>
     /// The step for which a fault has waited, in words; null if there was none, or another one since.
@@ -57,9 +61,26 @@ internal sealed class HostDisk : IDisposable
 
     private long Ticks => _machine.Now / Machine.Tick;
 
+    /// <summary>Gets whether a planned fault can strike the disk of a host, or waits for it.</summary>
+    public static bool IsNeeded(FaultPlan plan, NodeId host) => plan.Faults.Any(fault =>
+        (fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault
+            && (((HostFault)fault).Nodes.Contains(host) || (fault.Aim is not null && !host.IsClient)))
+        || (fault.When is { Event: Moment.Sync or Moment.Disk } moment && (moment.Node ?? host) == host));
+
     /// <summary>Gets whether a planned fault lets reads of a host fail.</summary>
-    public static bool MayFailReads(Machine machine, NodeId host) => machine.World.Plan.Faults.OfType<IoErrorFault>()
+    public static bool MayFailReads(FaultPlan plan, NodeId host) => plan.Faults.OfType<IoErrorFault>()
         .Any(fault => fault.Nodes.Contains(host) && fault.Operations?.Contains(DiskOperation.Read) == true);
+
+    /// <summary>Gets whether it would have compared maps at the same times so far under another plan.</summary>
+    public bool AgreesWith(FaultPlan plan) =>
+        plan.HealedAt.Ticks > _watched.Last && plan.HealedAt.Ticks <= _watched.Over;
+
+    public void Renumber(Relocation moves)
+    {
+        var files = _files.Values.ToList();
+        _files.Clear();
+        foreach (var file in files) _files.TryAdd(file.State.Id, file);
+    }
 
     /// <summary>Finds the file or folder behind a descriptor; null if it is not on this disk.</summary>
     public RealFile? Find(ProgramThread thread, int descriptor)
@@ -333,6 +354,7 @@ internal sealed class HostDisk : IDisposable
     private void WatchMaps()
     {
         _watchesMaps = Ticks < _machine.World.Plan.HealedAt.Ticks;
+        _watched = _watchesMaps ? (Ticks, _watched.Over) : (_watched.Last, Math.Min(Ticks, _watched.Over));
         if (!_watchesMaps) return;
         _machine.After(MapInterval, () =>
         {

@@ -24,6 +24,8 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
     /// <summary>The time of its last change by a program, while the simulator changes it.</summary>
     private long? _date;
 
+    public ProgramHost Host => host;
+
     public FileState State => SandboxFiles.StateOf(_place)!.Value;
 
     public override long Length => State is { IsFile: true } state ? state.Size : 0;
@@ -59,6 +61,9 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
 
     /// <summary>Gets the number of the descriptor by which the tracer holds it.</summary>
     public long Place => _place.DangerousGetHandle();
+
+    /// <summary>Gets the same descriptor, which a copy of this object has too up to <see cref="LetGo"/>.</summary>
+    public SafeFileHandle Handle => _place;
 
     /// <summary>Gets the time of its last change by a program, in nanoseconds since 1970.</summary>
     public long Date => _date ?? (File.GetLastWriteTimeUtc(_place) - DateTime.UnixEpoch).Ticks * Machine.Tick;
@@ -172,6 +177,16 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
     {
         Dispose();
         _place = other;
+    }
+
+    /// <summary>Holds nothing from now on, because its descriptors belong to the run of which this is a copy.</summary>
+    /// <returns>The <see cref="Handle"/> that it had.</returns>
+    public SafeFileHandle LetGo()
+    {
+        var former = _place;
+        (_place, _reader, _writer, _date) = (new SafeFileHandle(), null, null, null);
+        _place.Dispose();
+        return former;
     }
 
     /// <summary>The simulator has made its changes, which leave no trace in the time of the file.</summary>

@@ -22,6 +22,11 @@ internal sealed unsafe class FileWatcher : IDisposable
     /// <summary>The kernel numbers renamings for the whole machine. The two events of one follow each other.</summary>
     private (uint Real, uint Own) _renaming;
 
+    public bool IsWatching => _watches.Count > 0;
+
+    /// <summary>Forgets the kernel's side, which belongs to the run of which this is a copy.</summary>
+    public void LetGo() => _real = null;
+
     /// <summary>Adds a watch, or changes the one that a list has for a file.</summary>
     /// <returns>Its number in the list, or a negative error number.</returns>
     public long Add(WatchList list, SafeFileHandle file, uint mask)

@@ -11,7 +11,8 @@ internal static class DescriptorConstants
     // fcntl(2), flock(2)
     public const int F_GETFL = 3, F_GETLK = 5, F_SETLK = 6, F_SETLKW = 7, F_OFD_GETLK = 36, F_OFD_SETLK = 37;
     public const int F_OFD_SETLKW = 38, F_NOTIFY = 1026, F_SETLEASE = 1024, F_SETPIPE_SZ = 1031, F_GETPIPE_SZ = 1032;
-    public const int F_UNLCK = 2, O_ASYNC = 0x2000, LOCK_NB = 4, CLOSE_RANGE_UNSHARE = 2;
+    public const int F_RDLCK = 0, F_WRLCK = 1, F_UNLCK = 2, O_ASYNC = 0x2000, CLOSE_RANGE_UNSHARE = 2;
+    public const int LOCK_SH = 1, LOCK_EX = 2, LOCK_NB = 4;
     public const int F_SETSIG = 10, F_SETOWN_EX = 15, F_GETOWN_EX = 16;
     public const int F_OWNER_TID = 0, F_OWNER_PID = 1, F_OWNER_PGRP = 2;
     public const uint DN_MULTISHOT = 0x80000000;

@@ -31,7 +31,7 @@ internal static class FileConstants
 
     // mount(2), mount_setattr(2)
     public const int MS_RDONLY = 1, MS_REMOUNT = 32, MS_NOATIME = 1 << 10, MS_BIND = 1 << 12, MS_REC = 1 << 14;
-    public const int MS_PRIVATE = 1 << 18, MOUNT_ATTR_RDONLY = 1, AT_RECURSIVE = 0x8000;
+    public const int MS_PRIVATE = 1 << 18, MOUNT_ATTR_RDONLY = 1, AT_RECURSIVE = 0x8000, OPEN_TREE_CLONE = 1;
 
     public static int O_DIRECTORY => Processor.Own.Layout.OnlyFolder;
 

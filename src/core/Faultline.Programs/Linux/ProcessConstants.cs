@@ -9,6 +9,7 @@ internal static class ProcessConstants
     public const int CLONE_NEWNS = 0x20000, CLONE_NEWUTS = 0x4000000, CLONE_NEWIPC = 0x8000000;
     public const int CLONE_NEWUSER = 0x10000000, CLONE_NEWPID = 0x20000000, CLONE_NEWNET = 0x40000000;
     public const int CLONE_NEWTIME = 0x80, CLONE_NEWCGROUP = 0x2000000;
+    public const int CLONE_FS = 0x200, CLONE_SIGHAND = 0x800, CLONE_SYSVSEM = 0x40000;
     public const int CLONE_PIDFD = 0x1000, CLONE_PARENT = 0x8000, CLONE_THREAD = 0x10000, CLONE_UNTRACED = 0x800000;
 
     // wait(2), getrusage(2)
@@ -18,7 +19,12 @@ internal static class ProcessConstants
     // prctl(2), personality(2), setrlimit(2)
     public const int PR_CAPBSET_DROP = 24, PR_SET_TSC = 26, PR_SET_CHILD_SUBREAPER = 36, PR_SET_NO_NEW_PRIVS = 38;
     public const int PR_TSC_ENABLE = 1, PR_TSC_SIGSEGV = 2, PR_SET_SYSCALL_USER_DISPATCH = 59;
-    public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2;
+    public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3, RLIM_NLIMITS = 16;
+    public const int PR_SET_PDEATHSIG = 1, PR_GET_PDEATHSIG = 2, PR_SET_MM = 35, PR_SET_MM_MAP = 14;
+
+    // membarrier(2), getpriority(2)
+    public const int MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED = 16, PRIO_PROCESS = 0;
+    public const int MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE = 64;
 
     // capabilities(7)
     public const int CAP_CHOWN = 0, CAP_DAC_OVERRIDE = 1, CAP_FOWNER = 3, CAP_FSETID = 4, CAP_KILL = 5, CAP_SETGID = 6;

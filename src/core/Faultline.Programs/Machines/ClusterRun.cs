@@ -1,4 +1,5 @@
 using Faultline.Programs.Containers;
+using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
@@ -7,7 +8,7 @@ namespace Faultline.Programs.Machines;
 
 /// <summary>One run of a cluster: its clients start when its nodes are ready, and it ends with them.</summary>
 /// <remarks>
-/// Between two calls all its state is in objects, which can be copied except for <see cref="Shared"/>.
+/// Between two calls all its state is in objects, which a <see cref="RunSnapshot"/> copies.
 /// </remarks>
 internal sealed class ClusterRun : IDisposable
 {
@@ -18,19 +19,20 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>The time for the command that ends a test. Many of them wait until the system has recovered.</summary>
     private static readonly TimeSpan EndingLimit = TimeSpan.FromMinutes(5);
 
-    private readonly ProgramCluster _cluster;
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
     private readonly Visitor? _visitor;
     private readonly TestTimeline? _test;
 
+    private ProgramCluster _cluster;
     private HostProgram[] _nodes = [];
     private Container[] _containers = [];
     private StartOrder _order = new([], static _ => { });
     private ClusterClients _clients = new([]);
     private RunPhase _phase;
     private ProgramCrash? _crash;
+    private TimeSpan _served;
     private TimeSpan _delay;
     private TimeSpan _nextProgress;
 
@@ -62,11 +64,10 @@ internal sealed class ClusterRun : IDisposable
         _test = new TestTimeline(commands, cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
     }
 
-    /// <summary>Gets the objects of which there cannot be two: a copy of the run refers to the same ones.</summary>
-    public IEnumerable<object> Shared => _hosts.Shared;
+    public ProgramHosts Hosts => _hosts;
 
-    /// <summary>Gets a hash of all that has happened.</summary>
-    public ulong Hash => _hosts.Machine.Hash;
+    /// <summary>Gets the time as the plan counts it, which a slow start has postponed.</summary>
+    public TimeSpan PlanTime => Now - _delay;
 
     /// <summary>Gives each host its sandbox and its program.</summary>
     public void Prepare()
@@ -79,15 +80,40 @@ internal sealed class ClusterRun : IDisposable
     }
 
     /// <summary>Runs the programs up to the first moment between two turns that is not before a time.</summary>
+    /// <param name="time">A <see cref="PlanTime"/>. A plan that waits for the set-up has none before its end.</param>
     /// <returns>Whether the run goes on. The stop changes nothing in its course.</returns>
-    public bool RunUntil(TimeSpan time) =>
-        _hosts.Run(_cluster.Limit, () => IsDone() || _world.Now >= time) == ProgramEnd.Exited && !IsDone();
+    public bool RunUntil(TimeSpan time)
+    {
+        bool HasCome()
+        {
+            _hosts.Machine.StopsAt = (time + _delay).Ticks * Machine.Tick;
+            return PlanTime >= time;
+        }
+
+        return time < _cluster.Limit && (_cluster.ReadyBy is null || Start() == ProgramEnd.Exited)
+            && _hosts.Run(Limit, () => IsDone() || HasCome()) == ProgramEnd.Exited && !IsDone();
+    }
+
+    /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
+    public bool Precedes(Future future) => (future.ReadyBy is null) == (_cluster.ReadyBy is null)
+        && DelayFor(future.ReadyBy) == _delay && SharedPast.Has(_hosts.Machine, PlanTime, future.Plan);
+
+    /// <summary>Gets whether an object only hears how far the run has come, so that no copy needs one.</summary>
+    public bool IsListener(object part) =>
+        ReferenceEquals(part, _cluster.Progress) || ReferenceEquals(part, _cluster.Watch?.Notice);
+
+    /// <summary>Lets a copy take another course. Its hosts have no sandboxes yet.</summary>
+    public void Continue(Future future, CancellationToken cancellation)
+    {
+        _cluster = _cluster with { Plan = future.Plan, ReadyBy = future.ReadyBy, Progress = future.Progress };
+        _world.Replan(future.Plan);
+        _hosts.Renew(cancellation);
+    }
 
     /// <summary>Runs the programs until the clients have ended.</summary>
     public ProgramResult Finish()
     {
-        var start = _cluster.StartLimit > _cluster.Limit ? _cluster.StartLimit : _cluster.Limit;
-        var end = _hosts.Run(start, () => IsDone() || _phase >= RunPhase.Serving);
+        var end = Start();
         if (_phase >= RunPhase.Serving) end = _hosts.Run(Limit, IsDone);
 
         // Containers without clients may all come to rest.
@@ -101,7 +127,7 @@ internal sealed class ClusterRun : IDisposable
         HostProgram[] late = _phase == RunPhase.Starting ? [.. _order.Late] : unwell;
         _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Host.Host.Id);
         _world.Outages.CountPresent();
-        return new ProgramResult(end, Hash, Now)
+        return new ProgramResult(end, _hosts.Machine.Hash, Now)
         {
             Exits =
             [
@@ -141,6 +167,13 @@ internal sealed class ClusterRun : IDisposable
         || (_cluster.StopsClients && _clients.HasFailed) || _test?.HasFailed == true
         || (_phase == RunPhase.Starting && _order.Unhealthy is not null)
         || Array.Exists(_containers, static container => container.FailedHook is not null);
+
+    private ProgramEnd Start() => _hosts.Run(
+        _cluster.StartLimit > _cluster.Limit ? _cluster.StartLimit : _cluster.Limit,
+        () => IsDone() || _phase >= RunPhase.Serving);
+
+    private TimeSpan DelayFor(TimeSpan? readyBy) =>
+        TimeSpan.FromSeconds(Math.Max(0, Math.Ceiling((_served - (readyBy ?? _served)).TotalSeconds)));
 
     private void Soon(Action action) => _hosts.Machine.After(0, action);
 
@@ -249,13 +282,9 @@ internal sealed class ClusterRun : IDisposable
 
     private void Serve()
     {
-        _phase = RunPhase.Serving;
-        if (_cluster.ReadyBy is { } expected)
-        {
-            _delay = TimeSpan.FromSeconds(Math.Max(0, Math.Ceiling((Now - expected).TotalSeconds)));
-            _world.Release(_delay);
-        }
-
+        (_phase, _served) = (RunPhase.Serving, Now);
+        _delay = DelayFor(_cluster.ReadyBy);
+        if (_cluster.ReadyBy is not null) _world.Release(_delay);
         _clients.Start();
         _test?.Begin(Limit, _cluster.Overtime);
     }

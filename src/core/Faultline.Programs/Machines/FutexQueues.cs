@@ -1,14 +1,24 @@
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Machines;
 
 /// <summary>The threads that wait at futexes.</summary>
 /// <param name="machine">The simulation.</param>
-internal sealed class FutexQueues(Machine machine)
+internal sealed class FutexQueues(Machine machine) : IRenumbered
 {
     /// <summary>Who waits for each futex, in the order in which they came.</summary>
     /// <remarks>A time limit or a signal leaves an outdated entry.</remarks>
-    private readonly Dictionary<FutexKey, List<Waiter>> _queues = [];
+    private Dictionary<FutexKey, List<Waiter>> _queues = [];
+
+    public void Renumber(Relocation moves)
+    {
+        var spaces = moves.Maps.ToDictionary(
+            static one => FutexKey.SpaceOf(one.Key), static one => FutexKey.SpaceOf(one.Value));
+        _queues = _queues.Where(static one => one.Value.Exists(static waiter => !waiter.IsOutdated)).ToDictionary(
+            one => one.Key with { Space = spaces.GetValueOrDefault(one.Key.Space, one.Key.Space) },
+            static one => one.Value);
+    }
 
     /// <summary>Puts a thread that is about to wait at the end of a queue.</summary>
     public void Add(FutexKey key, ProgramThread thread, uint bits, int result = 0) =>
@@ -83,7 +93,10 @@ internal readonly record struct FutexKey(ulong Space, ulong Place)
     {
         var region = isPrivate ? null : MemoryRegion.Of(thread.Tracee).FirstOrDefault(one => one.Contains(address));
         return region is { IsShared: true }
-            ? new FutexKey(StableHash.Of(region.File) | (1UL << 63), region.Offset + address - region.Memory.Address)
+            ? new FutexKey(SpaceOf(region.File), region.Offset + address - region.Memory.Address)
             : new FutexKey(thread.Process.Memory, address);
     }
+
+    /// <summary>Gets the space of a file that is named as in <see cref="MemoryRegion.File"/>.</summary>
+    public static ulong SpaceOf(string file) => StableHash.Of(file) | (1UL << 63);
 }

@@ -38,7 +38,7 @@ internal sealed class ProgramHost : IDisposable
             : Place is null ? FileView.Of(program, program.FindFile(), machine.Results)
             : FileView.Of(Place.AsSeen(program), AsSeen(program.FindFile()), results: null) with { Hidden = [] };
         var (folders, place) = Container is null ? (program.LikelyFolders.Select(AsSeen), Place) : ([], null);
-        var stopsAtReads = HostDisk.MayFailReads(machine, id);
+        var stopsAtReads = HostDisk.MayFailReads(machine.World.Plan, id);
         _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
             ? new KernelSandbox(Name, _names, fileSpace, view, folders, place, Container)
             {
@@ -186,6 +186,13 @@ internal sealed class ProgramHost : IDisposable
     {
         Container?.LoseDisk();
         RenewSandbox();
+    }
+
+    /// <summary>Gets a sandbox without programs and changes, because this is a copy.</summary>
+    public void Renew(Relocation moves)
+    {
+        Sandbox = Sandbox.Renew(_createSandbox, moves);
+        Machine.Hosts.Add(this);
     }
 
     public void Dispose()

@@ -2,7 +2,6 @@ using Faultline.Programs.Disks;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
-using Faultline.Simulation.Moments;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Machines;
@@ -17,9 +16,9 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>The first date of programs that are by themselves. Hashes and scripts of clients rely on it.</summary>
     private static readonly DateTimeOffset OwnEpoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly TracerThread _tracer = new();
     private readonly SortedDictionary<NodeId, HostProgram> _programs = [];
     private readonly Action<ProgramOutput> _output;
+    private TracerThread _tracer = new();
 
     /// <summary>Prepares a world for programs; no host has one yet.</summary>
     /// <param name="world">The world.</param>
@@ -53,10 +52,6 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>Gets the program of each host that has one.</summary>
     public IReadOnlyDictionary<NodeId, HostProgram> Programs => _programs;
 
-    /// <summary>Gets what belongs to the real machine: its threads, and the writer of calls.</summary>
-    public IEnumerable<object> Shared =>
-        Machine.Log.Text?.Writer is { } calls ? [_tracer, Runner.Watchdog, calls] : [_tracer, Runner.Watchdog];
-
     /// <summary>Gives a host its sandbox and its program, which does not start yet.</summary>
     /// <param name="id">The host.</param>
     /// <param name="program">The program.</param>
@@ -85,6 +80,14 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
         action();
     });
 
+    /// <summary>Gets a tracer of its own, because this is a copy. Its hosts have no sandboxes yet.</summary>
+    public void Renew(CancellationToken cancellation)
+    {
+        _tracer = new TracerThread();
+        Machine.Hosts.Clear();
+        _tracer.Do(() => Runner.Attach(cancellation));
+    }
+
     /// <summary>Ends all programs, and removes their files.</summary>
     public void Dispose()
     {
@@ -104,10 +107,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     }
 
     /// <summary>To follow unsynced writes costs time. Only other code can begin a fault that is not planned.</summary>
-    private bool HasDiskFaults(NodeId id) => Machine.Turns is not null || Machine.World.Plan.Faults.Any(fault =>
-        (fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault
-            && (((HostFault)fault).Nodes.Contains(id) || (fault.Aim is not null && !id.IsClient)))
-        || (fault.When is { Event: Moment.Sync or Moment.Disk } moment && (moment.Node ?? id) == id));
+    private bool HasDiskFaults(NodeId id) => Machine.Turns is not null || HostDisk.IsNeeded(Machine.World.Plan, id);
 
     /// <summary>Lets faults strike a disk on the tracer's thread.</summary>
     private sealed class TracedDisk(ProgramHosts hosts, HostDisk disk) : IRealFiles

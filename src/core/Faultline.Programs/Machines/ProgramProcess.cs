@@ -20,7 +20,7 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public ProgramHost Host { get; } = host;
 
-    public int Id { get; } = id;
+    public int Id { get; set; } = id;
 
     /// <summary>Gets or sets who it believes to be; null if the kernel knows.</summary>
     public Sandboxes.Identity? Identity { get; set; }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
@@ -25,13 +26,14 @@ namespace Faultline.Programs.Machines;
 internal sealed class ThreadRunner : IDisposable
 {
     private readonly Machine _machine;
-    private readonly TracerProcessor? _processor;
     private readonly FileTimes _times;
     private readonly LoopDetector _loops;
     private readonly PointSurvey _survey;
 
     /// <summary>Null if nobody cares about functions.</summary>
-    private readonly FunctionEntries? _functions;
+    private FunctionEntries? _functions;
+
+    private TracerProcessor? _processor;
 
     /// <summary>Makes the present thread the tracer of a simulation.</summary>
     /// <param name="machine">The simulation.</param>
@@ -39,19 +41,13 @@ internal sealed class ThreadRunner : IDisposable
     /// <param name="survey">Takes the points at which faults could strike; null for nothing.</param>
     public ThreadRunner(Machine machine, CancellationToken cancellation, PointSurvey? survey = null)
     {
-        (_machine, Watchdog) = (machine, new Watchdog(cancellation));
-        _processor = TracerProcessor.KeepOne();
-        StopSignals.TurnOff();
-        _times = new FileTimes();
-        _loops = new LoopDetector(machine);
+        (_machine, _times, _loops) = (machine, new FileTimes(), new LoopDetector(machine));
         _survey = survey ?? new PointSurvey();
-        if (_survey.CountsFunctions || _survey.Coverage is not null
-            || machine.World.Plan.Faults.Any(static one => one.When?.Event == Moment.Function))
-            _functions = new FunctionEntries(machine, _survey);
         machine.World.Threads = new ThreadFaults(machine);
+        Attach(cancellation);
     }
 
-    public Watchdog Watchdog { get; }
+    public Watchdog Watchdog { get; private set; }
 
     /// <summary>Gets the names of programs whose run may not repeat.</summary>
     public IReadOnlyCollection<string> Unrepeatable =>
@@ -67,6 +63,17 @@ internal sealed class ThreadRunner : IDisposable
                 + "could read this machine's real cycle counter; "
                 + "if two runs of a seed have different hashes, use another machine"
         : null;
+
+    /// <summary>Makes the present thread the tracer, for the present plan of the world.</summary>
+    [MemberNotNull(nameof(Watchdog))]
+    public void Attach(CancellationToken cancellation)
+    {
+        (Watchdog, _processor) = (new Watchdog(cancellation), TracerProcessor.KeepOne());
+        StopSignals.TurnOff();
+        if (_survey.CountsFunctions || _survey.Coverage is not null
+            || _machine.World.Plan.Faults.Any(static one => one.When?.Event == Moment.Function))
+            _functions ??= new FunctionEntries(_machine, _survey);
+    }
 
     /// <summary>Lets a thread run until it stops.</summary>
     public void Run(ProgramThread thread)

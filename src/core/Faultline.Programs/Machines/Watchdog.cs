@@ -70,6 +70,7 @@ internal sealed unsafe class Watchdog : IDisposable
         _end.Set();
         _thread.Join();
         _end.Dispose();
+        (_watched, Standstill) = (null, null);
     }
 
     /// <summary>The handler need not do anything, so any function of the C library that takes a number will do.</summary>

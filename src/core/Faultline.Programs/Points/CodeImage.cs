@@ -38,7 +38,7 @@ internal sealed record CodeImage(long Began)
             .Where(static region => region is { IsCode: true, IsShared: false, Path: ['/', ..] });
         Code =
         [
-            .. regions.Select(region => Array.Find(Code, known => known.Region == region)
+            .. regions.Select(region => Array.Find(Code, known => known.Region.IsSameAs(region))
                 ?? new MappedCode(region, FunctionTable.Of(thread.Process.Host, region.Path))),
         ];
         IsOutdated = false;

@@ -27,6 +27,10 @@ internal readonly struct FileState
     [FieldOffset(88)]
     public readonly long Changed;
 
+    /// <summary>The same two with their nanoseconds, as <c>utimensat</c> takes them.</summary>
+    [FieldOffset(72)]
+    public readonly Calls.TimerValue Times;
+
     [FieldOffset(104)]
     private readonly long _touchedSeconds;
 

@@ -9,7 +9,7 @@ namespace Faultline.Programs.Sandboxes;
 
 /// <summary>A sandbox that the kernel keeps, with namespaces and mounts. Changes to files exist in memory only.</summary>
 /// <remarks>The kernel ends its first process with the tracer, and everything in the sandbox with it.</remarks>
-internal sealed class KernelSandbox : Sandbox
+internal sealed partial class KernelSandbox : Sandbox
 {
     /// <summary>Reading leaves no trace: the kernel would write the real time.</summary>
     private const int NoAccessTimes = MS_NOATIME;
@@ -106,17 +106,16 @@ internal sealed class KernelSandbox : Sandbox
         _devices = [.. File.ReadLines(_first.Process.ProcessFile("mountinfo"))
             .Select(static line => Array.ConvertAll(line.Split(' ')[2].Split(':'), uint.Parse))
             .Select(static halves => new DeviceNumber(halves[0], halves[1])).Distinct()];
+        _mounted = _devices.Count;
     }
 
     public override SandboxFiles Files { get; }
 
     public override Launcher Keeper => _first;
 
-    public override Tracee Start(string path, ProgramOptions program)
-    {
-        var filter = Container is null ? CallFilter.Code : ContainerFilter;
-        return _first.Start(path, program, StopsAtReads ? CallFilter.WithReads(filter) : filter);
-    }
+    protected override byte[] UsualFilter => Container is null ? CallFilter.Code : ContainerFilter;
+
+    public override Tracee Start(string path, ProgramOptions program) => _first.Start(path, program, Filter);
 
     public override void MakeFolders(string path) => _first.MakeFolders(path);
 

@@ -11,6 +11,9 @@ internal sealed class Launcher
     /// <summary>The size of the memory in which the tracer writes what calls refer to, such as the arguments of programs.</summary>
     private const int AreaSize = 2 << 20;
 
+    /// <summary>Where a process that becomes another program has that memory, behind a page for its calls.</summary>
+    private const ulong FixedArea = 0xfff_0000_0000, CodeSize = 0x10000;
+
     private readonly ulong _area;
 
     /// <summary>Where the next thing for the next call goes.</summary>
@@ -69,15 +72,83 @@ internal sealed class Launcher
     /// <returns>Its address; 0 for null.</returns>
     public long Text(string? text) => text is null ? 0 : Put<byte>(PathText.BytesOf(text + "\0"));
 
-    /// <summary>Creates another process like this one.</summary>
-    public Launcher Fork()
+    /// <summary>Executes a system call that has to succeed.</summary>
+    /// <returns>The result.</returns>
+    /// <exception cref="ProgramException">It has failed.</exception>
+    public long Must(SystemCall call, params ReadOnlySpan<long> arguments)
+    {
+        var result = Call(call, arguments);
+        if (result < 0) Check(result, $"{call} fails");
+        return result;
+    }
+
+    /// <summary>Creates another process like this one, or with other flags of <c>clone</c> a thread.</summary>
+    public Launcher Fork(int flags = SIGCHLD)
     {
         // Without an address for its stack, a clone is a fork.
-        Check(Call(SystemCall.clone, SIGCHLD), "no further process can be created");
+        Check(Call(SystemCall.clone, flags), "no further process can be created");
         var child = new Tracee(Process.Created);
         child.WaitOut();
         return new Launcher(child, _area);
     }
+
+    /// <summary>Lets the process become a program that does not run either, and has no memory but its calls'.</summary>
+    /// <param name="path">The program's file.</param>
+    /// <returns>The launcher that takes the place of this one, until <see cref="Leave"/>.</returns>
+    /// <exception cref="ProgramException">The kernel cannot start it.</exception>
+    public Launcher Empty(string path)
+    {
+        Must(SystemCall.execve, Text(path), Put(Text(path), 0), 0);
+        var regions = MemoryRegion.Of(Process).Where(static region => !region.IsKernels).ToList();
+        const int flags = Mapping.PrivateFixedAnonymous;
+        Must(SystemCall.mmap, (long)(FixedArea - CodeSize), (long)CodeSize, Mapping.ReadExecute, flags, -1, 0);
+        var instruction = Processors.Processor.Own.CallInstruction;
+        Process.WriteCode(FixedArea - CodeSize, instruction);
+        Process.Registers.Next = FixedArea - CodeSize + (ulong)instruction.Length;
+        Process.WriteRegisters();
+        Must(SystemCall.mmap, (long)FixedArea, AreaSize, Mapping.ReadWrite, flags, -1, 0);
+        foreach (var (address, length) in regions.Select(static region => region.Memory))
+            Must(SystemCall.munmap, (long)address, (long)length);
+        return new Launcher(Process, FixedArea);
+    }
+
+    /// <summary>Takes the memory for calls out of a process that <see cref="Empty"/> has made.</summary>
+    public void Leave() => Must(SystemCall.munmap, (long)(FixedArea - CodeSize), (long)CodeSize + AreaSize);
+
+    /// <summary>Ends the process.</summary>
+    public void Exit(int code)
+    {
+        Process.ReadRegisters();
+        Process.PrepareRepeat(SystemCall.exit_group, CallArguments.Of([code]));
+        do Process.Resume();
+        while (!Process.WaitOut().HasEnded);
+    }
+
+    /// <summary>Lets the process, and all that it starts, stop at the system calls that a filter selects.</summary>
+    public void AddFilter(byte[] filter)
+    {
+        Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
+        var code = Put(filter.Length / 8, Put<byte>(filter));
+        Check(Call(SystemCall.seccomp, SECCOMP_SET_MODE_FILTER, 0, code), "system calls cannot be filtered (seccomp)");
+    }
+
+    /// <summary>Opens a pipe to put behind a simulated file: programs must learn that they cannot seek in it.</summary>
+    /// <returns>The descriptor of one end. The other one is closed.</returns>
+    public long OpenPipe(bool writes)
+    {
+        var place = Put(0, 0);
+        Check(Call(SystemCall.pipe2, place, 0), "no further pipe can be created");
+        var (reader, writer) = Process.Read<(int, int)>((ulong)place);
+
+        // A program that has become another user can still open /dev/stdout.
+        Call(SystemCall.fchmod, reader, 0b110_110_110);
+        Call(SystemCall.close, writes ? reader : writer);
+        return writes ? writer : reader;
+    }
+
+    /// <summary>Sets what happens when a signal comes. Programs inherit it.</summary>
+    public void SetAction(int signal, long action) =>
+        Call(SystemCall.rt_sigaction, signal, Put(action, 0, 0, 0), 0, sizeof(long));
 
     /// <summary>Lets nobody ask for the exit codes of its children, among which are the processes whose parents have ended.</summary>
     public void IgnoreChildren() => SetAction(SIGCHLD, SIG_IGN);
@@ -128,35 +199,21 @@ internal sealed class Launcher
 
         // Its parent may hold descriptors for other programs.
         Call(SystemCall.close_range, 3, uint.MaxValue, 0);
-        for (var descriptor = 0; descriptor < 3; descriptor++) OpenPipe(descriptor);
+        for (var descriptor = 0; descriptor < 3; descriptor++)
+        {
+            var pipe = OpenPipe(writes: descriptor > 0);
+            Call(SystemCall.dup3, pipe, descriptor, 0);
+            Call(SystemCall.close, pipe);
+        }
+
         SetAction(SIGCHLD, SIG_DFL);
         Check(Call(SystemCall.chdir, Text(program.Folder)), $"the folder {program.Folder} cannot be opened");
-        Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
         if (program.Memory > 0)
             Call(SystemCall.setrlimit, RLIMIT_DATA, Put((long)program.Memory << 20, (long)program.Memory << 20));
-        var code = Put(filter.Length / 8, Put<byte>(filter));
-        Check(Call(SystemCall.seccomp, SECCOMP_SET_MODE_FILTER, 0, code), "system calls cannot be filtered (seccomp)");
+        AddFilter(filter);
         var arguments = Put<long>([Text(program.Name), .. program.Arguments.Select(Text), 0]);
         var variables = Put<long>([.. program.Variables().Select(Text), 0]);
         var result = Call(SystemCall.execve, Text(path), arguments, variables);
         if (result < 0) throw new ProgramException($"{path} cannot be started: {Marshal.GetPInvokeErrorMessage((int)-result)}");
     }
-
-    /// <summary>
-    /// Puts a pipe behind a standard file, which is simulated: programs must learn that they cannot seek in it.
-    /// </summary>
-    private void OpenPipe(int descriptor)
-    {
-        const int reader = 3, writer = 4;
-        Check(Call(SystemCall.pipe2, Put(reader, writer), 0), "no further pipe can be created");
-
-        // A program that has become another user can still open /dev/stdout.
-        Call(SystemCall.fchmod, reader, 0b110_110_110);
-        Call(SystemCall.dup3, descriptor == 0 ? reader : writer, descriptor, 0);
-        Call(SystemCall.close_range, reader, writer, 0);
-    }
-
-    /// <summary>Sets what happens when a signal comes. Programs inherit it.</summary>
-    private void SetAction(int signal, long action) =>
-        Call(SystemCall.rt_sigaction, signal, Put(action, 0, 0, 0), 0, sizeof(long));
 }

@@ -11,7 +11,7 @@ namespace Faultline.Programs.Sandboxes;
 /// </summary>
 /// <remarks>The virtual methods have something to do only where the sandbox is emulated.</remarks>
 /// <param name="container">The container that it shows; null for the files of this machine.</param>
-internal abstract class Sandbox(Container? container) : IDisposable
+internal abstract partial class Sandbox(Container? container) : IDisposable
 {
     public const string NamesFile = "/etc/hosts";
     protected const string ResolverFile = "/etc/resolv.conf";
@@ -34,6 +34,12 @@ internal abstract class Sandbox(Container? container) : IDisposable
 
     /// <summary>Gets whether its programs stop at each read of a file, because a fault can let it fail.</summary>
     public bool StopsAtReads { get; init; }
+
+    /// <summary>Gets the filter that selects the calls at which its programs stop.</summary>
+    public byte[] Filter => StopsAtReads ? CallFilter.WithReads(UsualFilter) : UsualFilter;
+
+    /// <summary>Gets that filter where no read can fail.</summary>
+    protected abstract byte[] UsualFilter { get; }
 
     /// <summary>Gets the files that each container has in place of its image's.</summary>
     public static (string Path, string Text)[] FilesOfHost(string hostName, string names) =>
@@ -63,6 +69,9 @@ internal abstract class Sandbox(Container? container) : IDisposable
 
     /// <summary>Gets the number that programs see for a disk.</summary>
     public virtual DeviceNumber DeviceFor(DeviceNumber real) => real;
+
+    /// <summary>Gets the number that programs see for a file: a snapshot has given some files other ones.</summary>
+    public virtual ulong NumberFor(FileNumber real) => real.Number;
 
     /// <summary>Gets a path by which the tracer can open the program of a thread.</summary>
     public virtual string ProgramLink(Tracee thread) => thread.ProcessFile("exe");

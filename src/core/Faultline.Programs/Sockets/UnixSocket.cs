@@ -14,7 +14,7 @@ namespace Faultline.Programs.Sockets;
 /// <param name="host">Its host.</param>
 /// <param name="kind">Its type.</param>
 internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
-    : MessageSocket(machine, host, AF_UNIX, kind)
+    : MessageSocket(machine, host, AF_UNIX, kind), IRenumbered
 {
     /// <summary>What a stream sends at once, and what a message leaves free of the buffer.</summary>
     private const int MaxPiece = 36_544, Reserve = 32;
@@ -22,6 +22,9 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
     private List<UnixSocket>? _turnedAway;
     private FileNumber? _file;
     private int _charged;
+
+    public void Renumber(Relocation moves) =>
+        _file = _file is { } former && moves.Files.TryGetValue(former, out var file) ? file : null;
 
     public override SocketAddress Own => new(AF_UNIX, Path: Name);
 

@@ -21,7 +21,8 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <summary>After so many readings in a turn, the next one stops.</summary>
     public const int MaxReadings = 1_000;
 
-    private const ulong Address = 0x100000000000;
+    /// <summary>Where programs have it.</summary>
+    public const ulong Address = 0x100000000000;
 
     /// <summary>Behind the page, however large pages are on this machine.</summary>
     private const ulong CodeAddress = Address + 0x10000;
@@ -50,18 +51,27 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <exception cref="ProgramException">There is no memory or no descriptor left for it.</exception>
     public static ClockPage AddTo(Tracee program, ulong emptyText)
     {
-        const int keepsSize = F_SEAL_SEAL | F_SEAL_SHRINK | F_SEAL_GROW;
         var descriptor = program.Inject(SystemCall.memfd_create, (long)emptyText, MFD_ALLOW_SEALING);
-        using var file = SandboxFiles.OpenLink(program.DescriptorLink(descriptor), O_RDWR)
+        var page = In(program.DescriptorLink(descriptor));
+        const int flags = MAP_SHARED | MAP_FIXED;
+        if (program.Inject(SystemCall.mmap, (long)Address, Size, Mapping.ReadWrite, flags, descriptor, 0) < 0)
+            throw new ProgramException("a program cannot get its clock: use a kernel with addresses of 48 bits");
+        program.Inject(SystemCall.close, descriptor);
+        return page;
+    }
+
+    /// <summary>Makes a file in memory a page, which a program has or will have at the <see cref="Address"/>.</summary>
+    /// <param name="link">The kernel's link to the file.</param>
+    /// <exception cref="ProgramException">There is no memory or no descriptor left for it.</exception>
+    public static ClockPage In(string link)
+    {
+        const int keepsSize = F_SEAL_SEAL | F_SEAL_SHRINK | F_SEAL_GROW;
+        using var file = SandboxFiles.OpenLink(link, O_RDWR)
             ?? throw new ProgramException("a program cannot get its clock: too many files are open");
         RandomAccess.SetLength(file, Size);
 
         // A program that could shorten the file would end the tracer with it.
         var isSealed = Libc.Call(SystemCall.fcntl, file.DangerousGetHandle(), F_ADD_SEALS, keepsSize) == 0;
-        const int flags = MAP_SHARED | MAP_FIXED;
-        if (program.Inject(SystemCall.mmap, (long)Address, Size, Mapping.ReadWrite, flags, descriptor, 0) < 0)
-            throw new ProgramException("a program cannot get its clock: use a kernel with addresses of 48 bits");
-        program.Inject(SystemCall.close, descriptor);
         var own = (int)file.DangerousGetHandle();
         var memory = isSealed ? Libc.Map(0, Size, Mapping.ReadWrite, MAP_SHARED, own, 0) : -1;
         return memory != -1

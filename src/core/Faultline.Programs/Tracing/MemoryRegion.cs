@@ -12,19 +12,32 @@ internal sealed record MemoryRegion(Block Memory, string Rights, ulong Offset, s
 {
     public bool IsCode => Rights[2] == 'x';
 
+    /// <summary>Gets the number of the file on its disk.</summary>
+    public ulong Number => ulong.Parse(File.Split(' ')[1], CultureInfo.InvariantCulture);
+
     public bool IsShared => Rights[3] == 's';
+
+    /// <summary>Gets whether the kernel gives it to each program: its functions, and their data.</summary>
+    public bool IsKernels => Path.StartsWith("[v", StringComparison.Ordinal);
 
     /// <summary>Gets the regions of a process, from the lowest address on.</summary>
     public static IEnumerable<MemoryRegion> Of(Tracee thread) => System.IO.File.ReadLines(thread.ProcessFile("maps")).Select(Parse);
 
+    /// <summary>Gets whether it is the same part of a file, to which a snapshot may have given another number.</summary>
+    public bool IsSameAs(MemoryRegion other) => (Memory, Offset) == (other.Memory, other.Offset)
+        && System.IO.Path.GetFileName(Path) == System.IO.Path.GetFileName(other.Path);
+
     public bool Contains(ulong address) => address - Memory.Address < Memory.Length;
 
-    private static MemoryRegion Parse(string line)
+    /// <summary>Reads a line of <c>maps</c>.</summary>
+    public static MemoryRegion Parse(string line)
     {
         var fields = line.Split(' ', 6);
-        var range = Array.ConvertAll(fields[0].Split('-'), Number);
-        return new(new Block(range[0], range[1] - range[0]), fields[1], Number(fields[2]), fields[3] + fields[4], fields[5].TrimStart());
+        var range = Array.ConvertAll(fields[0].Split('-'), Hex);
+        return new(
+            new Block(range[0], range[1] - range[0]), fields[1], Hex(fields[2]), $"{fields[3]} {fields[4]}",
+            fields[5].TrimStart());
     }
 
-    private static ulong Number(string digits) => ulong.Parse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+    private static ulong Hex(string digits) => ulong.Parse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 }

@@ -118,16 +118,27 @@ internal sealed unsafe class Tracee(int id)
     public void ReadRegisters() => Processor.Own.ReadRegisters(this);
 
     /// <summary>Reads the registers of floating point numbers and vectors.</summary>
-    public byte[] ReadVectors()
+    /// <param name="set">Which of them, as the kernel names that.</param>
+    /// <param name="room">The most bytes that they can have.</param>
+    public byte[] ReadVectors(int set = NT_PRFPREG, int room = VectorsSize)
     {
-        var vectors = new byte[VectorsSize];
+        var vectors = new byte[room];
         fixed (byte* start = vectors)
         {
-            var block = new Block((ulong)start, VectorsSize);
-            Order(PTRACE_GETREGSET, (void*)NT_PRFPREG, &block);
+            var block = new Block((ulong)start, (ulong)room);
+            Order(PTRACE_GETREGSET, (void*)set, &block);
+            return vectors[..(int)block.Length];
         }
+    }
 
-        return vectors;
+    /// <summary>Writes what <see cref="ReadVectors"/> has read.</summary>
+    public void WriteVectors(int set, byte[] vectors)
+    {
+        fixed (byte* start = vectors)
+        {
+            var block = new Block((ulong)start, (ulong)vectors.Length);
+            Order(PTRACE_SETREGSET, (void*)set, &block);
+        }
     }
 
     /// <summary>Writes <see cref="Registers"/> to the thread.</summary>

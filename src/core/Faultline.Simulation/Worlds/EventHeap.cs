@@ -48,6 +48,16 @@ internal sealed class EventHeap
     /// <summary>Removes the event that <see cref="First"/> has just returned.</summary>
     public void RemoveFirst() => _isTopFree = true;
 
+    /// <summary>Removes some events. For rare changes, not for the hot path.</summary>
+    /// <returns>Those events.</returns>
+    public List<EventKey> RemoveAll(Func<EventKey, bool> match)
+    {
+        var keys = All.ToLookup(match);
+        (_count, _isTopFree) = (0, false);
+        foreach (var key in keys[false]) Add(key);
+        return [.. keys[true]];
+    }
+
     /// <summary>Gives the free place at the top to the last key.</summary>
     private void FillTop()
     {

@@ -49,6 +49,36 @@ internal sealed class EventQueue
         item.Payload = action;
     }
 
+    /// <summary>Reserves turns for actions that count as scheduled now, whenever that is done.</summary>
+    public Turns Reserve(int count)
+    {
+        var turns = new Turns(_sequence, count);
+        _sequence += (long)count * EventKey.MaxSlots;
+        return turns;
+    }
+
+    /// <summary>Schedules an action in one of some reserved turns.</summary>
+    public void At(long time, WorldAction action, Turns turns, int turn)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, Now);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(turn, turns.Count);
+        var slot = _freeCount > 0 ? _free[--_freeCount] : NewSlot();
+        _heap.Add(new EventKey(time, (turns.First + ((long)turn * EventKey.MaxSlots)) | (uint)slot));
+        _slab[slot] = new WorldEvent { Kind = WorldEventKind.Action, Payload = action };
+        Count++;
+    }
+
+    /// <summary>Removes the actions that still wait in reserved turns.</summary>
+    public void Cancel(Turns turns)
+    {
+        var end = turns.First + ((long)turns.Count * EventKey.MaxSlots);
+        foreach (var key in _heap.RemoveAll(key => key.Order >= turns.First && key.Order < end))
+        {
+            Free(key.Slot);
+            Count--;
+        }
+    }
+
     /// <summary>Schedules the start of a host's process for now.</summary>
     public void Start(Host host)
     {
@@ -96,3 +126,8 @@ internal sealed class EventQueue
         return _slabUsed++;
     }
 }
+
+/// <summary>Places in the order of events that are due at the same time.</summary>
+/// <param name="First">The order of the first one.</param>
+/// <param name="Count">Their number.</param>
+internal readonly record struct Turns(long First, int Count);

@@ -24,11 +24,17 @@ public sealed class World
 
     private const long AtOnce = 10 * TimeSpan.TicksPerMillisecond;
 
+    /// <summary>So many faults more than its own can another plan have that takes the place of the first.</summary>
+    private const int SpareTurns = 1 << 16;
+
     private readonly WorldOptions _options;
     private readonly int _maxAtOnce;
 
     /// <summary>The actions that heal the present faults of the plan.</summary>
     private readonly List<WorldAction> _ends = [];
+
+    /// <summary>The turns in which faults begin, and by how much they are postponed; null while they are held.</summary>
+    private (Turns Turns, TimeSpan Delay)? _released;
 
     private TimeSpan _faultsStoppedUntil;
     private long _momentEnds;
@@ -40,7 +46,7 @@ public sealed class World
     /// <param name="expected">The fingerprints of an earlier run to compare with, or null.</param>
     public World(WorldOptions options, bool keepFingerprints = false, ushort[]? expected = null)
     {
-        _options = options;
+        (_options, Plan) = (options, options.Plan);
         Trace = new Trace(keepFingerprints, expected);
         Observers = new ObserverList(Events, Trace);
         Hosts = new HostTable(options, Events);
@@ -55,9 +61,9 @@ public sealed class World
             if (Hosts[place] is { IsTwin: false } host && !notYetThere.Contains(host.Id))
                 Events.Start(host);
         Effects = [.. options.Plan.Faults.Select(static _ => new FaultEffect())];
-        foreach (var (fault, effect) in options.Plan.Faults.Zip(Effects))
-            if (!options.HoldsPlan || fault.NotYetThere.Count > 0)
-                Schedule(fault, effect);
+        var turns = Events.Reserve(Effects.Count + SpareTurns);
+        Schedule(turns, TimeSpan.Zero, fault => !options.HoldsPlan || fault.NotYetThere.Count > 0);
+        if (!options.HoldsPlan) _released = (turns, TimeSpan.Zero);
     }
 
     /// <summary>The virtual time since the start.</summary>
@@ -73,7 +79,7 @@ public sealed class World
     public long DiskBytesWritten => Hosts.NodePlaces.Sum(place => Hosts[place].Disk.Written);
 
     /// <summary>The effects of the plan's faults so far, in the plan's order.</summary>
-    public IReadOnlyList<FaultEffect> Effects { get; }
+    public IReadOnlyList<FaultEffect> Effects { get; private set; }
 
     /// <summary>The error that stopped the world, or null.</summary>
     public Finding? Finding { get; private set; }
@@ -103,7 +109,7 @@ public sealed class World
 
     internal Cluster Cluster => _options.Cluster;
 
-    internal FaultPlan Plan => _options.Plan;
+    internal FaultPlan Plan { get; private set; }
 
     /// <summary>The threads of Linux programs; null if there are none.</summary>
     internal IProgramThreads? Threads { get; set; }
@@ -330,9 +336,21 @@ public sealed class World
     /// <summary>Schedules the faults that were held back: all but those that keep a host away from the start.</summary>
     internal void Release(TimeSpan delay)
     {
-        foreach (var (fault, effect) in _options.Plan.Postponed(delay).Faults.Zip(Effects))
-            if (fault.NotYetThere.Count == 0)
-                Schedule(fault, effect);
+        _released = (Events.Reserve(Effects.Count + SpareTurns), delay);
+        Schedule(_released.Value.Turns, delay, static fault => fault.NotYetThere.Count == 0);
+    }
+
+    /// <summary>Goes on as if the world had had another plan from its start.</summary>
+    /// <param name="plan">The plan. The faults that have begun must be the same in it, in the same order.</param>
+    internal void Replan(FaultPlan plan)
+    {
+        var (turns, delay) = _released ?? throw new InvalidOperationException("the plan is still held back");
+        bool HasBegun(Fault fault) => fault.NotYetThere.Count > 0 || fault.Start + delay <= Now;
+        var effects = new Queue<FaultEffect>(Effects.Where((_, place) => HasBegun(Plan.Faults[place])));
+        Invariant.Holds(effects.Count == plan.Faults.Count(HasBegun), $"another plan has the same past at {Now}");
+        (Plan, Effects) = (plan, [.. plan.Faults.Select(fault => HasBegun(fault) ? effects.Dequeue() : new())]);
+        Events.Cancel(turns);
+        Schedule(turns, delay, fault => !HasBegun(fault));
     }
 
     /// <summary>Heals the faults of the plan, and leaves out those that would begin before a time.</summary>
@@ -345,13 +363,18 @@ public sealed class World
         for (var place = 0; place < Hosts.Count; place++) Hosts[place].EndPause(Events.Now);
     }
 
-    private void Schedule(Fault fault, FaultEffect effect)
+    private void Schedule(Turns turns, TimeSpan delay, Func<Fault, bool> isMeant)
     {
-        if (fault.When is { } moment) Events.At(fault.Start.Ticks, WaitingOf(fault, moment, effect));
-        else StrikeAt(fault.Start, fault, effect);
+        foreach (var (turn, fault) in (delay == TimeSpan.Zero ? Plan : Plan.Postponed(delay)).Faults.Index())
+        {
+            if (!isMeant(Plan.Faults[turn])) continue;
+            var effect = Effects[turn];
+            var action = fault.When is { } moment ? WaitingOf(fault, moment, effect) : StrikeOf(fault, effect);
+            Events.At(fault.Start.Ticks, action, turns, turn);
+        }
     }
 
-    private void StrikeAt(TimeSpan time, Fault fault, FaultEffect effect) => Events.At(time.Ticks, BeginningOf(fault, effect, heal =>
+    private WorldAction StrikeOf(Fault fault, FaultEffect effect) => BeginningOf(fault, effect, heal =>
     {
         var end = EndOf(fault.Aim is null ? fault : effect.Struck!, heal);
         if (fault is not ClockJumpFault) _ends.Add(end);
@@ -360,7 +383,7 @@ public sealed class World
         {
             if (_ends.Remove(end) || fault is ClockJumpFault) end.Run();
         }));
-    }));
+    });
 
     private WorldAction WaitingOf(Fault fault, Moment moment, FaultEffect effect) => new($"{fault.Kind} waits for {moment}", () =>
     {
@@ -371,7 +394,7 @@ public sealed class World
             if (time > Now && time >= fault.End) return;
             effect.Struck = isAimed ? fault.Struck(time).AimedAt(host) : fault.Struck(time);
             effect.HostOfEvent = host;
-            StrikeAt(time, effect.Struck, effect);
+            Events.At(time.Ticks, StrikeOf(effect.Struck, effect));
         }, host => fault.WaitsAt(host, Observers.Leader) && !(isAimed && _options.Spares(fault, host)));
         Events.At(fault.End.Ticks, new WorldAction($"{fault.Kind} waits no more", giveUp));
     });

@@ -9,9 +9,9 @@ internal sealed class Volume
 {
     private const UnixFileMode Usual = (UnixFileMode)0b111_101_101, Open = (UnixFileMode)0b1_111_111_111;
 
-    private readonly string _folder = ScratchFolders.Create();
     private readonly string? _original;
     private readonly string[] _hidden;
+    private string _folder = ScratchFolders.Create();
     private long _bytes;
     private int _entries;
 
@@ -66,6 +66,9 @@ internal sealed class Volume
                 + "mount less, or set TMPDIR to a folder with room", error);
         }
     }
+
+    /// <summary>Takes a folder without files, because its own belongs to the run of which this is a copy.</summary>
+    public void Renew(Relocation moves) => _folder = moves.Renew(_folder);
 
     /// <summary>A container has ended for good. The files go with the last one.</summary>
     public void Leave(Container container)

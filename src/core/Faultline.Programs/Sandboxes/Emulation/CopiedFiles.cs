@@ -17,7 +17,6 @@ internal sealed class CopiedFiles : SandboxFiles
     private const int MaxLinks = 40;
     private const string MemoryFiles = "/dev/shm";
 
-    private readonly string _root = ScratchFolders.Create();
     private readonly KernelFiles _kernel;
     private readonly string[] _hidden;
     private readonly Container? _container;
@@ -33,7 +32,8 @@ internal sealed class CopiedFiles : SandboxFiles
     private readonly HashSet<string> _standIns = [];
 
     /// <summary>The disk and number that programs see for each file of the sandbox. The real ones depend on what else happens.</summary>
-    private readonly Dictionary<FileNumber, FileNumber> _numbers = [];
+    private Dictionary<FileNumber, FileNumber> _numbers = [];
+    private string _root = ScratchFolders.Create();
     private ulong _created = 1UL << 31;
 
     /// <summary>Creates the files.</summary>
@@ -60,6 +60,9 @@ internal sealed class CopiedFiles : SandboxFiles
                 Directory.SetLastWriteTimeUtc(own.Real, DateTime.UnixEpoch);
         }
     }
+
+    /// <summary>Gets the temporary folder with the copies.</summary>
+    public string Root => _root;
 
     public bool HasImage => _container is not null;
 
@@ -134,6 +137,13 @@ internal sealed class CopiedFiles : SandboxFiles
     }
 
     public override void Dispose() => ScratchFolders.Remove(_root);
+
+    /// <summary>Takes an empty folder, because its own belongs to the run of which this is a copy.</summary>
+    public void Renew(Relocation moves) => _root = moves.Renew(_root);
+
+    /// <summary>Lets the files of a snapshot keep the numbers that programs have seen.</summary>
+    public void Renumber(Dictionary<FileNumber, FileNumber> files) => _numbers = _numbers
+        .Where(one => files.ContainsKey(one.Key)).ToDictionary(one => files[one.Key], static one => one.Value);
 
     /// <summary>Gets the paths of all that belongs to the sandbox.</summary>
     public IEnumerable<string> OwnPaths() =>

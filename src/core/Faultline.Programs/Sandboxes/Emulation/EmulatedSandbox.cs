@@ -13,25 +13,25 @@ namespace Faultline.Programs.Sandboxes.Emulation;
 /// changes the arguments and results of the calls that would show the real machine.
 /// </summary>
 /// <remarks>This takes no virtual time. It keeps ordinary programs apart, but it is no wall against hostile ones.</remarks>
-internal sealed class EmulatedSandbox : Sandbox
+internal sealed partial class EmulatedSandbox : Sandbox
 {
     /// <summary>Where <c>uname</c> has the name of the host, and the room for it.</summary>
     private const int NameSize = 65;
 
     /// <summary>Only root can change who it is.</summary>
-    private static readonly byte[] Filter = CallFilter.Create(static row =>
+    private static readonly byte[] PlainFilter = CallFilter.Create(static row =>
         row.Emulated != Emulated.Unchanged && (row.Emulated != Emulated.Identity || Identity.Present.Owner.User == 0));
 
     private static readonly byte[] ContainerFilter =
         CallFilter.Create(static row => row.Emulated != Emulated.Unchanged || ContainerCalls.Stops(row));
 
     private readonly byte[] _hostName;
-    private readonly Launcher _launcher = new();
     private readonly ProcessNumbers _numbers = new();
     private readonly Segments _segments = new();
     private readonly CopiedFiles _files;
     private readonly PathCalls _paths;
     private readonly Dictionary<ProgramProcess, AddressSpace> _addresses = [];
+    private Launcher _launcher;
 
     /// <summary>Creates the sandbox.</summary>
     /// <param name="hostName">The name of its machine.</param>
@@ -42,8 +42,7 @@ internal sealed class EmulatedSandbox : Sandbox
     public EmulatedSandbox(string hostName, string names, FileView view, Container? container = null) : base(container)
     {
         _hostName = Encoding.UTF8.GetBytes(hostName.PadRight(NameSize, '\0'));
-        _launcher.Call(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
-        _launcher.IgnoreChildren();
+        _launcher = CreateLauncher();
         _numbers.Add(_launcher.Process);
         _files = new CopiedFiles(_numbers, view, container);
         _paths = new PathCalls(_files);
@@ -62,11 +61,12 @@ internal sealed class EmulatedSandbox : Sandbox
 
     public override Launcher Keeper => _launcher;
 
+    protected override byte[] UsualFilter => Container is null ? PlainFilter : ContainerFilter;
+
     public override Tracee Start(string path, ProgramOptions program)
     {
         if (Container is not null) (path, program) = _paths.Starts.PrepareFirst(path, program);
-        var filter = Container is null ? Filter : ContainerFilter;
-        var thread = _launcher.Start(path, program, StopsAtReads ? CallFilter.WithReads(filter) : filter);
+        var thread = _launcher.Start(path, program, Filter);
         _numbers.Add(thread);
         return thread;
     }
@@ -146,6 +146,14 @@ internal sealed class EmulatedSandbox : Sandbox
             _ => null,
         };
         return result is { } value ? call.Return(value) : null;
+    }
+
+    private static Launcher CreateLauncher()
+    {
+        var launcher = new Launcher();
+        launcher.Call(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
+        launcher.IgnoreChildren();
+        return launcher;
     }
 
     private static long? ChangeIdentity(KernelCall call)

@@ -68,6 +68,13 @@ internal sealed class ProcessNumbers
             created.Write(creator.Arguments[Processor.Own.Layout.ThreadAddress], number);
     }
 
+    /// <summary>Lets no number lead to a thread, because these belong to the run of which this is a copy.</summary>
+    /// <remarks>Their own numbers stay known: a signal that is still pending names its sender.</remarks>
+    public void Forget() => CollectionsMarshal.AsSpan(_real).Fill(Nobody);
+
+    /// <summary>Gives a number that has been forgotten to the copy of its thread.</summary>
+    public void Replace(int own, Tracee copy) => (_real[own - 1], _own[copy.Id]) = (copy.Id, own);
+
     /// <summary>Lets a thread that has created another one learn its number.</summary>
     public void FinishCreation(ProgramThread thread)
     {
@@ -133,7 +140,8 @@ internal sealed class ProcessNumbers
     public void KillAll()
     {
         // The first thread of a process ends only when the later ones have been waited for.
-        var dying = _real.Select(static id => new Tracee(id)).Reverse().Where(static thread => thread.Kill()).ToList();
+        var dying = _real.Where(static id => id != Nobody).Select(static id => new Tracee(id)).Reverse()
+            .Where(static thread => thread.Kill()).ToList();
         foreach (var thread in dying)
         {
             while (thread.Wait(out var status) is var found && (found == 0 || (found > 0 && !status.HasEnded))) continue;

@@ -15,18 +15,30 @@ internal sealed class Segments : IDisposable
 
     private readonly List<Segment?> _segments = [];
 
+    /// <summary>Gets the kernel's numbers of the segments.</summary>
+    public IEnumerable<long> Real => _segments.OfType<Segment>().Select(static segment => segment.Real);
+
     public long Shmget(KernelCall call)
     {
         (int key, ulong size, int flags) = call.Arguments;
         if (key != IPC_PRIVATE && _segments.FindIndex(segment => segment?.Key == key) is var number and >= 0)
             return (flags & (IPC_CREAT | IPC_EXCL)) == (IPC_CREAT | IPC_EXCL) ? -EEXIST : number;
         if (key != IPC_PRIVATE && (flags & IPC_CREAT) == 0) return -ENOENT;
-        var real = Libc.Call(SystemCall.shmget, IPC_PRIVATE, (long)size, IPC_CREAT | OwnersOnly);
-        if (real < 0) return -Marshal.GetLastSystemError();
-        _segments.Add(new Segment(key, real, size, Libc.Call(SystemCall.shmat, real)));
-        _ = Libc.Call(SystemCall.shmctl, real, IPC_RMID);
+        if (Create(key, size) is not { } created) return -Marshal.GetLastSystemError();
+        _segments.Add(created);
         return _segments.Count - 1;
     }
+
+    /// <summary>Replaces each segment by an empty one, because it belongs to the run of which this is a copy.</summary>
+    public void Renew()
+    {
+        for (var number = 0; number < _segments.Count; number++)
+            if (_segments[number] is { } former)
+                _segments[number] = Create(former.Key, former.Size) is { } own ? own with { Former = former.Real } : null;
+    }
+
+    /// <summary>Gets the kernel's number of the segment that has replaced another; -1 for none.</summary>
+    public long InPlaceOf(long former) => _segments.Find(segment => segment?.Former == former)?.Real ?? -1;
 
     public long Shmat(KernelCall call, AddressSpace addresses)
     {
@@ -52,6 +64,15 @@ internal sealed class Segments : IDisposable
         for (var number = 0; number < _segments.Count; number++) Release(number);
     }
 
+    private static Segment? Create(int key, ulong size)
+    {
+        var real = Libc.Call(SystemCall.shmget, IPC_PRIVATE, (long)size, IPC_CREAT | OwnersOnly);
+        if (real < 0) return null;
+        var segment = new Segment(key, real, size, Libc.Call(SystemCall.shmat, real));
+        _ = Libc.Call(SystemCall.shmctl, real, IPC_RMID);
+        return segment;
+    }
+
     /// <summary>Finds a segment, and gives the call the kernel's number for it.</summary>
     private Segment? Translate(KernelCall call, int id)
     {
@@ -67,5 +88,5 @@ internal sealed class Segments : IDisposable
     }
 
     /// <summary>A segment with the program's key, the kernel's number, its size, and its address in the tracer.</summary>
-    private sealed record Segment(int Key, long Real, ulong Size, long Address);
+    private sealed record Segment(int Key, long Real, ulong Size, long Address, long Former = -1);
 }

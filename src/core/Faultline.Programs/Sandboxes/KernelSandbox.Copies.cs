@@ -1,0 +1,127 @@
+using System.Globalization;
+using System.Text;
+
+namespace Faultline.Programs.Sandboxes;
+
+// What a snapshot needs in order to save this sandbox, and to make it again.
+internal sealed partial class KernelSandbox
+{
+    private const string LastNumberFile = "sys/kernel/ns_last_pid";
+
+    /// <summary>A new file gets a number that is so much higher if an older one is seen to have its own.</summary>
+    private const ulong NumberShift = 1 << 24;
+
+    /// <summary>The numbers that programs see for the files that a snapshot has made again.</summary>
+    private readonly Dictionary<FileNumber, ulong> _numbers = [];
+
+    /// <summary>The same, with their disks.</summary>
+    private readonly HashSet<FileNumber> _taken = [];
+
+    /// <summary>The number of disks that are mounted. Others of <see cref="_devices"/> belong to the kernel.</summary>
+    private readonly int _mounted;
+
+    /// <summary>The keeper's descriptor for <see cref="LastNumberFile"/>, while threads are made again.</summary>
+    private long _numbering = -1;
+
+    public override IEnumerable<FileTree> Trees
+    {
+        get
+        {
+            var mounts = File.ReadLines(_first.Process.ProcessFile("mountinfo"))
+                .Select(line => Outside(Root + line.Split(' ')[4].TrimEnd('/'))).ToHashSet();
+            foreach (var (i, (place, _)) in _places.Index().Where(static one => one.Item.HasLayer))
+                yield return new(Outside(LayerOf(i) + "/changes"), Outside(Root + place.TrimEnd('/')), mounts);
+            if (_places is not [{ Place: "/" }, ..]) yield return new(Outside(Root), Outside(Root), mounts);
+            if (Directory.Exists(Outside(Temporary)))
+                yield return new(Outside(Temporary), Outside(Root + FileView.TemporaryFolder), mounts);
+            yield return new(Outside(Root + "/dev/shm"), Outside(Root + "/dev/shm"));
+        }
+    }
+
+    public override IEnumerable<long> SegmentNumbers
+    {
+        get
+        {
+            var last = _first.Call(SystemCall.shmctl, 0, SHM_INFO, _first.Put(default(SegmentState)));
+            for (var index = 0; index <= last; index++)
+                if (_first.Call(SystemCall.shmctl, index, SHM_STAT, _first.Put(default(SegmentState))) is >= 0 and var id)
+                    yield return id;
+        }
+    }
+
+    /// <remarks>Setting it ends the making of threads.</remarks>
+    public override int LastNumber
+    {
+        get
+        {
+            var file = _first.Must(SystemCall.openat, AT_FDCWD, _first.Text("/proc/" + LastNumberFile), O_RDONLY);
+            var text = _first.Put(0L, 0L);
+            _first.Call(SystemCall.read, file, text, sizeof(long));
+            _first.Call(SystemCall.close, file);
+            return int.Parse(_first.Process.ReadText((ulong)text, 2 * sizeof(long)), CultureInfo.InvariantCulture);
+        }
+
+        set
+        {
+            CountFrom(value);
+            _first.Call(SystemCall.close, _numbering);
+            _numbering = -1;
+        }
+    }
+
+    public override string KeeperPath(string outside) => Files.PathOf(outside) is [_, ..] path ? path : "/";
+
+    public override Sandbox Renew(Func<Sandbox> create, Relocation moves) => create();
+
+    public override void Renumber(Sandbox former, Dictionary<FileNumber, FileNumber> files)
+    {
+        // An overlay can give its files disks that are not mounted. A container numbers its files by itself.
+        var disks = files.DistinctBy(static one => one.Key.Device).ToDictionary(
+            static one => DeviceNumber.Of(one.Key.Device), static one => DeviceNumber.Of(one.Value.Device));
+        var kernel = (KernelSandbox)former;
+        _devices.AddRange(kernel._devices.Skip(kernel._mounted).Select(disk => disks.GetValueOrDefault(disk, disk)));
+        foreach (var (before, file) in files.Where(_ => Container is null))
+            _taken.Add(file with { Number = _numbers[file] = former.NumberFor(before) });
+    }
+
+    public override ulong NumberFor(FileNumber real)
+    {
+        if (_numbers.TryGetValue(real, out var kept)) return kept;
+        while (_taken.Contains(real)) real = real with { Number = real.Number + NumberShift };
+        return real.Number;
+    }
+
+    public override Launcher Recreate(int number, Launcher creator, int flags)
+    {
+        CountFrom(number - 1);
+        return creator.Fork(flags);
+    }
+
+    /// <remarks>The kernel counts segments, so those before it are made and removed.</remarks>
+    public override long Recreate(long number, in SegmentState segment)
+    {
+        const int maxTries = 4_096;
+        for (var tries = 0; tries < maxTries; tries++)
+        {
+            var id = _first.Must(SystemCall.shmget, segment.Key, segment.Size, IPC_CREAT | IPC_EXCL | segment.Mode);
+            _first.Must(SystemCall.shmctl, id, id == number ? IPC_SET : IPC_RMID, _first.Put(segment));
+            if (id == number) return id;
+        }
+
+        throw new ProgramException("shared memory of System V cannot get its number again");
+    }
+
+    private void CountFrom(int last)
+    {
+        if (_numbering < 0)
+        {
+            // A clone of the mount lacks the one that protects the kernel's settings.
+            var tree = _first.Must(SystemCall.open_tree, AT_FDCWD, _first.Text("/proc"), OPEN_TREE_CLONE);
+            _numbering = _first.Must(SystemCall.openat, tree, _first.Text(LastNumberFile), O_WRONLY | O_CLOEXEC);
+            _first.Call(SystemCall.close, tree);
+        }
+
+        var text = Encoding.ASCII.GetBytes(last.ToString(CultureInfo.InvariantCulture));
+        _first.Must(SystemCall.pwrite64, _numbering, _first.Put<byte>(text), text.Length, 0);
+    }
+}

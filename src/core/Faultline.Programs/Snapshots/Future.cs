@@ -1,0 +1,19 @@
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Programs.Snapshots;
+
+/// <summary>What can differ in a run that goes on from a <see cref="RunSnapshot"/>.</summary>
+/// <param name="Plan">All its faults, also those that have begun.</param>
+public sealed record Future(FaultPlan Plan)
+{
+    /// <inheritdoc cref="ProgramCluster.ReadyBy"/>
+    public TimeSpan? ReadyBy { get; init; }
+
+    /// <inheritdoc cref="ProgramCluster.Progress"/>
+    public Action<TimeSpan, long> Progress { get; init; } = static (_, _) => { };
+
+    /// <summary>
+    /// Gets a seed for all that the simulator draws from now on; null to keep them. No run from nothing repeats that.
+    /// </summary>
+    public ulong? Reseed { get; init; }
+}

@@ -1,0 +1,89 @@
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Sandboxes.Containers;
+
+namespace Faultline.Programs.Snapshots;
+
+/// <summary>A file that is open or mapped and has no name: it has been removed, or exists in memory only.</summary>
+internal sealed class NamelessFile
+{
+    private const string InMemory = "/memfd:";
+
+    /// <summary>The path that it had in its sandbox, or its name in memory.</summary>
+    private readonly string _name;
+
+    /// <summary>Null if it is made again in memory.</summary>
+    private readonly SavedEntry? _removed;
+
+    private readonly FileNumber? _number;
+
+    /// <summary>Describes a file of which only maps are left. Its content has to be added.</summary>
+    public NamelessFile(string name) => _name = Path.GetFileName(name)[..^Inodes.Deleted.Length];
+
+    /// <summary>Reads a file that somebody has open.</summary>
+    /// <param name="link">The kernel's link to it.</param>
+    /// <param name="files">The files of its sandbox.</param>
+    /// <exception cref="IOException">It cannot be read.</exception>
+    public NamelessFile(string link, SandboxFiles files)
+    {
+        var path = SandboxFiles.LinkTarget(link)![..^Inodes.Deleted.Length];
+        var state = SandboxFiles.StateOf(link, follows: true)!.Value;
+        (_number, HasContent) = (state.Id, true);
+        if (path.StartsWith(InMemory, StringComparison.Ordinal))
+            (_name, Content, Length) = (path[InMemory.Length..], SparseBytes.Of(link, state.Size), state.Size);
+        else (_name, _removed) = (files.PathOf(path), new SavedEntry(new FileTree(link, link), follows: true));
+    }
+
+    /// <summary>Gets whether it has been read through a descriptor.</summary>
+    public bool HasContent { get; }
+
+    public SparseBytes Content { get; } = new();
+
+    public long Length { get; set; }
+
+    /// <summary>Gets the number of bytes that it keeps.</summary>
+    public long Size => _removed?.Size ?? Content.Size;
+
+    /// <summary>Makes it again.</summary>
+    /// <param name="sandbox">Its sandbox.</param>
+    /// <param name="made">The path of each file that has been made again, by its former number.</param>
+    /// <param name="numbers">Takes its number, by its former one.</param>
+    /// <returns>The descriptor by which the sandbox's keeper holds it.</returns>
+    public long Create(Sandbox sandbox, Dictionary<FileNumber, string> made, Dictionary<FileNumber, FileNumber> numbers)
+    {
+        var held = _removed is null ? CreateInMemory(sandbox.Keeper) : CreateRemoved(sandbox, _removed, made);
+        if (_number is { } former)
+            numbers[former] = SandboxFiles.StateOf(sandbox.Keeper.Process.DescriptorLink(held), follows: true)!.Value.Id;
+        return held;
+    }
+
+    private long CreateInMemory(Launcher keeper)
+    {
+        var held = keeper.Must(SystemCall.memfd_create, keeper.Text(_name), MFD_ALLOW_SEALING);
+        using var file = SandboxFiles.OpenLink(keeper.Process.DescriptorLink(held), O_RDWR)
+            ?? throw new IOException("too many files are open");
+        RandomAccess.SetLength(file, Length);
+        Content.WriteTo(file);
+        return held;
+    }
+
+    /// <summary>It gets its name for a moment, in the nearest folder that is left.</summary>
+    private long CreateRemoved(Sandbox sandbox, SavedEntry removed, Dictionary<FileNumber, string> made)
+    {
+        var (parent, name, held) = (Path.GetDirectoryName(_name) ?? "/", Path.GetFileName(_name), -1L);
+        while (sandbox.Files.StateAt(parent) is not { IsFolder: true }) parent = Path.GetDirectoryName(parent) ?? "/";
+        using var place = sandbox.Files.Open(parent, SandboxFiles.Folder)
+            ?? throw new IOException($"{parent} cannot be opened");
+        var folder = FormattableString.Invariant($"/proc/self/fd/{place.DangerousGetHandle()}");
+        SavedEntry.WithoutEntry(folder, name, () =>
+        {
+            var (keeper, path) = (sandbox.Keeper, $"{folder}/{name}");
+            removed.Create(path, made.TryGetValue(removed.Number, out var other) ? new() { [removed.Number] = other } : []);
+            removed.Finish(path);
+            var own = keeper.Text($"{sandbox.KeeperPath(SandboxFiles.PathOf(place))}/{name}");
+            held = keeper.Must(SystemCall.openat, AT_FDCWD, own, O_PATH | O_NOFOLLOW);
+            if (SandboxFiles.StateOf(path) is { IsFolder: true }) Directory.Delete(path);
+            else File.Delete(path);
+        });
+        return held;
+    }
+}

@@ -1,0 +1,76 @@
+using Faultline.Programs.Machines;
+
+namespace Faultline.Programs.Snapshots;
+
+/// <summary>A run of programs that can stop on its way, and be saved there. Neither changes its course.</summary>
+public sealed class OpenRun : IDisposable
+{
+    /// <summary>For so long a run goes on to find a moment at which it can be saved.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(40);
+
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(2);
+
+    private readonly ClusterRun _run;
+
+    /// <summary>Starts a run.</summary>
+    /// <param name="cluster">The programs.</param>
+    /// <param name="cancellation">Ends the run, and all programs.</param>
+    /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
+    public OpenRun(ProgramCluster cluster, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(cluster);
+        if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
+        _run = new ClusterRun(cluster, cancellation);
+        try
+        {
+            _run.Prepare();
+        }
+        catch
+        {
+            _run.Dispose();
+            throw;
+        }
+    }
+
+    internal OpenRun(ClusterRun run) => _run = run;
+
+    /// <summary>Runs the programs up to a time, as the plan of faults counts it.</summary>
+    /// <param name="time">The time.</param>
+    /// <returns>False if the run has come to its end before.</returns>
+    /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
+    public bool RunUntil(TimeSpan time) => _run.RunUntil(time);
+
+    /// <summary>Saves the run now, or within the <see cref="Patience"/> if a program is in the middle of something.</summary>
+    /// <param name="copy">Copies the simulator's state.</param>
+    /// <param name="own">What the caller wants back with each copy, such as what takes the output; may be null.</param>
+    /// <returns>The snapshot.</returns>
+    /// <exception cref="SnapshotException">It cannot be saved; the message names the program.</exception>
+    public RunSnapshot Save(StateCopier copy, object? own = null)
+    {
+        for (var end = _run.PlanTime + Patience; ;)
+        {
+            try
+            {
+                RunSnapshot? snapshot = null;
+                _run.Hosts.Do(() => snapshot = new RunSnapshot(_run, own, copy));
+                return snapshot!;
+            }
+            catch (SnapshotException error) when (error.IsPassing)
+            {
+                if (_run.PlanTime + Step > end || !_run.RunUntil(_run.PlanTime + Step)) throw;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                throw new SnapshotException(error.Message, error);
+            }
+        }
+    }
+
+    /// <summary>Runs the programs until their clients have ended.</summary>
+    /// <returns>How it ended.</returns>
+    /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
+    public ProgramResult Finish() => _run.Finish();
+
+    /// <summary>Ends all programs, and removes their files.</summary>
+    public void Dispose() => _run.Dispose();
+}

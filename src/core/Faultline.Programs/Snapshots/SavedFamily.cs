@@ -1,0 +1,99 @@
+using System.Globalization;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Snapshots;
+
+/// <summary>The parent, group and session of each process of a host, and the ends that no parent has asked for.</summary>
+/// <remarks>
+/// A process has its session from its creator. So one whose parent has another is created by a sibling, or by a
+/// stand-in for the leader that has ended.
+/// </remarks>
+internal sealed class SavedFamily
+{
+    /// <summary>The number of the keeper, who is the parent of all that have no other.</summary>
+    private const int Keeper = 1;
+
+    /// <summary>Parents come before their children.</summary>
+    private readonly List<Member> _members = [];
+
+    /// <summary>Reads the family.</summary>
+    /// <param name="processes">The processes of a host, in the order of their creation.</param>
+    /// <exception cref="SnapshotException">It cannot be made again.</exception>
+    public SavedFamily(IReadOnlyList<ProgramProcess> processes)
+    {
+        foreach (var process in processes)
+        {
+            _members.Add(MemberOf(process.Host.Sandbox, process.Leader!.Tracee) with { Parent = process.Parent?.OwnId ?? Keeper });
+            var children = process.Threads.SelectMany(static thread => KernelText.Numbers(
+                KernelText.Of(thread.Tracee, FormattableString.Invariant($"task/{thread.Tracee.Id}/children"))));
+            foreach (var ended in children.Except(processes.Select(static one => one.Id)).Select(static id => new Tracee(id)))
+            {
+                var status = new WaitStatus(int.Parse(KernelText.FieldsOf(ended)[52], CultureInfo.InvariantCulture));
+                if (status.FatalSignal != 0) throw SnapshotException.Of(process, "has a dead child", isPassing: true);
+                _members.Add(MemberOf(process.Host.Sandbox, ended) with { Parent = process.OwnId, ExitCode = status.ExitCode });
+            }
+        }
+
+        foreach (var (place, member) in _members.Index())
+        {
+            var hasGroup = member.Group == member.Session || Find(member.Group)?.Group == member.Group;
+            var hasSession = Creator(place) is not null || (member.Parent == Keeper && Find(member.Session) is null);
+            if (hasGroup && hasSession) continue;
+            throw SnapshotException.Of(
+                processes.FirstOrDefault(one => one.OwnId == member.Number) ?? processes[0],
+                "is in a group whose leader has left it", isPassing: true);
+        }
+    }
+
+    /// <summary>Creates the processes, as copies of the keeper.</summary>
+    /// <returns>Those that have not ended, by their numbers.</returns>
+    public Dictionary<int, Launcher> Restore(Sandbox sandbox)
+    {
+        var made = new Dictionary<int, Launcher> { [Keeper] = sandbox.Keeper };
+        foreach (var (place, (number, parent, _, session, _)) in _members.Index())
+        {
+            var creator = Creator(place) ?? session;
+            if (!made.ContainsKey(creator)) Lead(made[creator] = sandbox.Recreate(creator, sandbox.Keeper, SIGCHLD));
+            made[number] = sandbox.Recreate(number, made[creator], SIGCHLD | (creator == parent ? 0 : CLONE_PARENT));
+            if (number == session) Lead(made[number]);
+        }
+
+        foreach (var member in _members.Where(static one => one.Group != one.Session).OrderBy(static one => one.Group != one.Number))
+            made[member.Number].Must(SystemCall.setpgid, 0, made[member.Group].Call(SystemCall.getpid));
+        made.Remove(Keeper);
+        foreach (var number in made.Keys.Order().ToList())
+            if (Find(number) is null or { ExitCode: not null } && made.Remove(number, out var ending))
+                ending.Exit(Find(number)?.ExitCode ?? 0);
+        return made;
+    }
+
+    private static void Lead(Launcher process)
+    {
+        process.Must(SystemCall.setsid);
+        process.SetAction(SIGCHLD, SIG_DFL);
+    }
+
+    private static Member MemberOf(Sandbox sandbox, Tracee process)
+    {
+        var status = KernelText.StatusOf(process);
+        int Own(string line) => sandbox.NumberFor(KernelText.Numbers(status[line])[^1]);
+        return new Member(Own("NSpid"), Keeper, Own("NSpgid"), Own("NSsid"));
+    }
+
+    private Member? Find(int number) => _members.Find(member => member.Number == number);
+
+    /// <summary>Gets the number of the process that can create a member; null if none before it can.</summary>
+    private int? Creator(int place)
+    {
+        var (member, earlier) = (_members[place], _members.Take(place));
+        var parent = earlier.FirstOrDefault(one => one.Number == member.Parent);
+        return parent is null && member.Parent != Keeper ? null
+            : member.Number == member.Session || parent?.Session == member.Session ? member.Parent
+            : earlier.FirstOrDefault(one => (one.Parent, one.Session) == (member.Parent, member.Session))?.Number;
+    }
+
+    /// <summary>A process, with numbers as programs see them, and its exit code if it has ended.</summary>
+    private sealed record Member(int Number, int Parent, int Group, int Session, int? ExitCode = null);
+}

@@ -1,0 +1,126 @@
+using System.Runtime.CompilerServices;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Points;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Tracing;
+
+namespace Faultline.Programs.Snapshots;
+
+/// <summary>What the kernel knows of a process, apart from its descriptors and its family.</summary>
+/// <remarks>It is made again from a new start of its program, which loses its memory before it has run.</remarks>
+internal sealed unsafe class SavedProcess
+{
+    private const int ThreadFlags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
+
+    /// <summary>The lines of <c>status</c> that say what a process may do.</summary>
+    private static readonly string[] Rights = ["Uid", "Gid", "Groups", "CapInh", "CapPrm", "CapEff", "Seccomp_filters"];
+
+    private readonly SavedThread[] _threads;
+    private readonly SavedMemory _memory;
+    private readonly Dictionary<string, string> _status;
+    private readonly FileReference _program;
+    private readonly FileReference _folder;
+    private readonly List<(int Signal, TrapHandler Action)> _actions = [];
+    private readonly List<SignalInformation> _pending;
+    private readonly Limits _limits;
+
+    /// <summary>Reads a process whose threads are outside their calls.</summary>
+    /// <param name="process">The process.</param>
+    /// <param name="threads">Its threads, the first one first.</param>
+    /// <param name="memory">Its memory.</param>
+    /// <param name="files">Takes its program and its working folder.</param>
+    /// <exception cref="SnapshotException">No snapshot can hold it.</exception>
+    public SavedProcess(ProgramProcess process, SavedThread[] threads, SavedMemory memory, SavedFiles files)
+    {
+        var (tracee, sandbox) = (process.Leader!.Tracee, process.Host.Sandbox);
+        (_threads, _memory, _status) = (threads, memory, KernelText.StatusOf(tracee));
+        if (SandboxFiles.LinkTarget(tracee.ProcessFile("root"))
+            != SandboxFiles.LinkTarget(sandbox.Keeper.Process.ProcessFile("root")))
+            throw SnapshotException.Of(process, "has another root folder");
+        (_program, _folder) =
+            (files.Hold(sandbox, tracee.ProcessFile("exe")), files.Hold(sandbox, tracee.ProcessFile("cwd")));
+        _pending = SavedThread.PendingOf(process.Leader, isOfProcess: true);
+        var set = Convert.ToUInt64(_status["SigCgt"], 16) | Convert.ToUInt64(_status["SigIgn"], 16);
+        foreach (var signal in Enumerable.Range(1, SIGRTMAX).Where(one => one == SIGCHLD || (set & Signals.Bit(one)) != 0))
+        {
+            _actions.Add((signal, SavedThread.Ask<TrapHandler>(
+                tracee, place => tracee.Inject(SystemCall.rt_sigaction, signal, 0, place, sizeof(ulong)))));
+        }
+
+        for (var kind = 0; kind < RLIM_NLIMITS; kind++)
+            fixed (void* limit = &_limits[kind])
+                _ = Libc.Call(SystemCall.prlimit64, tracee.Id, kind, 0, (long)limit);
+    }
+
+    /// <summary>Gets its number, as programs see it.</summary>
+    public int Number => _threads[0].Number;
+
+    public long Size => _memory.Size;
+
+    /// <inheritdoc cref="SavedMemory.Clock"/>
+    public FileReference Clock => _memory.Clock;
+
+    /// <summary>Makes a new process this one.</summary>
+    /// <param name="process">The simulator's side.</param>
+    /// <param name="created">The new process, which has its place in the family.</param>
+    /// <param name="files">The files of its sandbox.</param>
+    /// <param name="openDescriptors">Gives it its descriptors.</param>
+    public void Restore(ProgramProcess process, Launcher created, RestoredFiles files, Action<Launcher> openDescriptors)
+    {
+        // The kernel places all maps by this limit when a program starts.
+        SetLimit(created.Process, RLIMIT_STACK);
+        var first = created.Empty(files.Inside(_program));
+        first.Must(SystemCall.chdir, first.Text(files.Inside(_folder)));
+        first.Call(SystemCall.umask, Convert.ToInt32(_status["Umask"], 8));
+        _memory.Restore(first, files);
+        openDescriptors(first);
+
+        // This drops the news of children that have ended once more.
+        first.SetAction(SIGCHLD, SIG_DFL);
+        foreach (var (signal, action) in _actions)
+            first.Must(SystemCall.rt_sigaction, signal, first.Put(action), 0, sizeof(ulong));
+        first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED);
+        first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE);
+        if (process.AdoptsOrphans) first.Must(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
+        first.AddFilter(process.Host.Sandbox.Filter);
+        SetRights(process, first);
+        Launcher[] real =
+            [first, .. _threads.Skip(1).Select(one => process.Host.Sandbox.Recreate(one.Number, first, ThreadFlags))];
+        var threads = Array.ConvertAll(_threads, saved => process.Threads.Find(one => one.OwnId == saved.Number)!);
+        var own = first.Call(SystemCall.getpid);
+        for (var i = 0; i < real.Length; i++) _threads[i].Restore(threads[i], real[i], own);
+        foreach (var signal in _pending) first.Must(SystemCall.rt_sigqueueinfo, own, signal.Signal, first.Put(signal));
+        first.Leave();
+        for (var kind = 0; kind < RLIM_NLIMITS; kind++) SetLimit(first.Process, kind);
+        for (var i = 0; i < real.Length; i++) _threads[i].Finish(threads[i].Tracee, real[i].Process.Id);
+        process.Id = first.Process.Id;
+    }
+
+    private void SetLimit(Tracee process, int kind)
+    {
+        var limit = _limits[kind];
+        _ = Libc.Call(SystemCall.prlimit64, process.Id, kind, (long)&limit);
+    }
+
+    /// <summary>Only root can have changed who it is.</summary>
+    private void SetRights(ProgramProcess process, Launcher real)
+    {
+        string? Different() => KernelText.StatusOf(real.Process) is var status
+            ? Array.Find(Rights, name => status.GetValueOrDefault(name) != _status.GetValueOrDefault(name))
+            : null;
+        if (Different() is null) return;
+        var (users, groups) = (KernelText.Numbers(_status["Uid"]), KernelText.Numbers(_status["Gid"]));
+        var others = KernelText.Numbers(_status["Groups"]);
+        real.Call(SystemCall.setgroups, others.Length, real.Put<int>(others));
+        real.Call(SystemCall.setresgid, groups[0], groups[1], groups[2]);
+        real.Call(SystemCall.setresuid, users[0], users[1], users[2]);
+        if (Different() is { } line) throw SnapshotException.Of(process, $"has changed its {line}");
+    }
+
+    /// <summary>The soft and the hard limit of each kind.</summary>
+    [InlineArray(RLIM_NLIMITS)]
+    private struct Limits
+    {
+        private Block _first;
+    }
+}
