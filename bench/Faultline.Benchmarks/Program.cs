@@ -63,6 +63,13 @@ if (args is [BugsBenchmark.Name, .. var more])
     return new BugsBenchmark(more.FirstOrDefault("artifacts/bugs"), limit).Run([.. more.Skip(2)]) ? Met : Missed;
 }
 
+if (args is [BranchesBenchmark.Name, .. var parts])
+{
+    Console.WriteLine($"{BranchesBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    var seconds = parts is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 300;
+    return new BranchesBenchmark(seconds).Run([.. parts.Skip(1)]) ? Met : Missed;
+}
+
 if (args is [SpeedBenchmark.Name, var builds, .. var rest] && rest is [] or ["--only-build"])
     return SpeedBenchmark.Run(builds, onlyBuilds: rest.Length > 0) ? Met : Missed;
 
@@ -113,5 +120,6 @@ Console.Error.WriteLine(
     + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, "
     + "programs, images, all; or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
     + "or bugs [FOLDER [MINUTES [SYSTEM...]]], which keeps its results in FOLDER; "
+    + "or branches [SECONDS [PART...]]; "
     + "or stores MEGABYTES VALUE-BYTES; or speed FOLDER [--only-build], which keeps its two builds in FOLDER");
 return BadInput;

@@ -22,10 +22,10 @@ internal sealed class ClusterRun : IDisposable
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
-    private readonly Visitor? _visitor;
     private readonly TestTimeline? _test;
 
     private ProgramCluster _cluster;
+    private Visitor? _visitor;
     private HostProgram[] _nodes = [];
     private Container[] _containers = [];
     private StartOrder _order = new([], static _ => { });
@@ -58,7 +58,7 @@ internal sealed class ClusterRun : IDisposable
             _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch,
             place: cluster.Place);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
-        if (cluster.Visit is { } visit) _visitor = new Visitor(visit, _hosts, () => IsDone());
+        if (cluster.Visit is { } visit) Expect(visit);
         if (cluster.Observer is { } observer) _world.Observe(observer);
         if (cluster.TestCommands is not [_, ..] commands) return;
         _test = new TestTimeline(commands, cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
@@ -94,9 +94,13 @@ internal sealed class ClusterRun : IDisposable
             && _hosts.Run(Limit, () => IsDone() || HasCome()) == ProgramEnd.Exited && !IsDone();
     }
 
+    /// <summary>Lets the run end with a visit, which is not before the present time.</summary>
+    public void Expect(HostVisit visit) => _visitor = new Visitor(visit, _hosts, () => IsDone());
+
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
     public bool Precedes(Future future) => (future.ReadyBy is null) == (_cluster.ReadyBy is null)
-        && DelayFor(future.ReadyBy) == _delay && SharedPast.Has(_hosts.Machine, PlanTime, future.Plan);
+        && DelayFor(future.ReadyBy) == _delay && SharedPast.Is(_world.Plan, future.Plan, _hosts.Programs.Keys, PlanTime)
+        && _hosts.Machine.Hosts.TrueForAll(host => host.Disk?.AgreesWith(future.Plan) != false);
 
     /// <summary>Gets whether an object only hears how far the run has come, so that no copy needs one.</summary>
     public bool IsListener(object part) =>

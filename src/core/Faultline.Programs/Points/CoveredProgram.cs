@@ -47,10 +47,13 @@ internal sealed class CoveredProgram
     public IEnumerable<long> Unreached => _places.Where((_, block) => _reaches[block] == CodeReach.Never);
 
     /// <summary>A thread has come to a place. Runs at the same time write the same value.</summary>
-    public void Reach(long place, CodeReach how)
+    /// <returns>Whether it begins a block that was never reached.</returns>
+    public bool Reach(long place, CodeReach how)
     {
-        if (Array.BinarySearch(_places, place) is >= 0 and var block && _reaches[block] == CodeReach.Never)
-            _reaches[block] = how;
+        var block = Array.BinarySearch(_places, place);
+        if (block < 0 || _reaches[block] != CodeReach.Never) return false;
+        _reaches[block] = how;
+        return true;
     }
 
     public ProgramCoverage Describe() => new(_name, Path,

@@ -12,8 +12,7 @@ public sealed record Future(FaultPlan Plan)
     /// <inheritdoc cref="ProgramCluster.Progress"/>
     public Action<TimeSpan, long> Progress { get; init; } = static (_, _) => { };
 
-    /// <summary>
-    /// Gets a seed for all that the simulator draws from now on; null to keep them. No run from nothing repeats that.
-    /// </summary>
+    /// <summary>Gets another seed for all that the simulator draws from now on; null for none.</summary>
+    /// <remarks>No run from nothing repeats such a future. So it need only have the faults that have begun.</remarks>
     public ulong? Reseed { get; init; }
 }

@@ -11,6 +11,7 @@ public sealed class OpenRun : IDisposable
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(2);
 
     private readonly ClusterRun _run;
+    private bool _hasEnded;
 
     /// <summary>Starts a run.</summary>
     /// <param name="cluster">The programs.</param>
@@ -33,6 +34,9 @@ public sealed class OpenRun : IDisposable
     }
 
     internal OpenRun(ClusterRun run) => _run = run;
+
+    /// <summary>Gets the assertions inside its programs so far.</summary>
+    public IReadOnlyList<ProgramAssertion> Assertions => _run.Hosts.Machine.Assertions.All;
 
     /// <summary>Runs the programs up to a time, as the plan of faults counts it.</summary>
     /// <param name="time">The time.</param>
@@ -71,6 +75,19 @@ public sealed class OpenRun : IDisposable
     /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
     public ProgramResult Finish() => _run.Finish();
 
+    /// <summary>Runs the programs up to a visit, with which the run ends.</summary>
+    /// <param name="visit">The host, and a moment that has not passed.</param>
+    /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
+    public void Visit(HostVisit visit)
+    {
+        _run.Expect(visit);
+        _run.Finish();
+    }
+
     /// <summary>Ends all programs, and removes their files.</summary>
-    public void Dispose() => _run.Dispose();
+    public void Dispose()
+    {
+        if (!_hasEnded) _run.Dispose();
+        _hasEnded = true;
+    }
 }

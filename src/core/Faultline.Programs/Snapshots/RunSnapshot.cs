@@ -78,7 +78,9 @@ public sealed class RunSnapshot
     /// <exception cref="SnapshotException">Its programs cannot be made again.</exception>
     public (OpenRun Run, object? Own) Resume(Future future, CancellationToken cancellation = default)
     {
-        if (!Precedes(future)) throw new ArgumentException("the run has another past", nameof(future));
+        ArgumentNullException.ThrowIfNull(future);
+        if (future.Reseed is null && !Precedes(future))
+            throw new ArgumentException("the run has another past", nameof(future));
         var ((run, own), parts) = Copy(_state);
 
         // From here on nothing in the copy can close or end what belongs to the original.

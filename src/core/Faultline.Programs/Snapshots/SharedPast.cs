@@ -1,32 +1,30 @@
 using System.Text.Json;
 using Faultline.Programs.Disks;
-using Faultline.Programs.Machines;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 
 namespace Faultline.Programs.Snapshots;
 
-/// <summary>Knows all ways in which a fault changes a run before it begins.</summary>
-internal static class SharedPast
+/// <summary>Knows the ways in which a fault changes a run of programs before it begins.</summary>
+public static class SharedPast
 {
-    /// <summary>A thread that sleeps for less looks ahead to the next event.</summary>
-    private static readonly TimeSpan Foresight = TimeSpan.FromMilliseconds(1);
-
-    /// <summary>Gets whether a run would have been the same so far under another plan.</summary>
-    /// <param name="machine">The run.</param>
-    /// <param name="time">Its time, as plans count it.</param>
-    /// <param name="other">The plan.</param>
-    public static bool Has(Machine machine, TimeSpan time, FaultPlan other)
+    /// <summary>Gets whether two plans lead to the same run up to a time.</summary>
+    /// <param name="one">One plan.</param>
+    /// <param name="other">The other one.</param>
+    /// <param name="hosts">The hosts of the run.</param>
+    /// <param name="time">The time.</param>
+    /// <returns>True if they have the same faults until then, and let the simulator follow the same disks.</returns>
+    public static bool Is(FaultPlan one, FaultPlan other, IEnumerable<NodeId> hosts, TimeSpan time)
     {
-        var own = machine.World.Plan;
-        return machine.Hosts.TrueForAll(host => HostDisk.IsNeeded(other, host.Host.Id) == host.Disk is not null
-                && HostDisk.MayFailReads(other, host.Host.Id) == host.Sandbox.StopsAtReads
-                && host.Disk?.AgreesWith(other) != false)
-            && PastOf(own, time).SequenceEqual(PastOf(other, time));
+        ArgumentNullException.ThrowIfNull(one);
+        ArgumentNullException.ThrowIfNull(other);
+        return hosts.All(host => HostDisk.IsNeeded(one, host) == HostDisk.IsNeeded(other, host)
+                && HostDisk.MayFailReads(one, host) == HostDisk.MayFailReads(other, host))
+            && PastOf(one, time).SequenceEqual(PastOf(other, time));
     }
 
     private static IEnumerable<string> PastOf(FaultPlan plan, TimeSpan time) => plan.Faults
-        .Where(fault => fault.Start <= time + Foresight || fault.NotYetThere.Count > 0
+        .Where(fault => fault.Start <= time || fault.NotYetThere.Count > 0
             || fault is DiskLossFault { Age: not null } || fault.When?.Event == Moment.Prints)
         .Select(static fault => JsonSerializer.Serialize(fault, FaultJson.Default.Fault));
 }

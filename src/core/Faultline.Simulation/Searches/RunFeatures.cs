@@ -112,11 +112,15 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
     /// <param name="line">The line.</param>
     public void Hear(string host, string line)
     {
-        var words = line.Split(' ', MaxWords + 1).Take(MaxWords).Where(static word => !word.AsSpan().ContainsAnyInRange('0', '9'));
-        var said = words.Aggregate(0UL, static (hash, word) => StableHash.Mix(hash, StableHash.Of(word)));
+        var said = KindOf(line);
         Increment(said, 600, _heard.GetValueOrDefault(host));
         _heard[host] = said;
     }
+
+    /// <summary>Gets a hash of a log line, which is the same for lines that differ only in their numbers.</summary>
+    internal static ulong KindOf(string line) => line.Split(' ', MaxWords + 1).Take(MaxWords)
+        .Where(static word => !word.AsSpan().ContainsAnyInRange('0', '9'))
+        .Aggregate(0UL, static (hash, word) => StableHash.Mix(hash, StableHash.Of(word)));
 
     internal override bool Wants(TraceKind kind) => kind is TraceKind.Arrived or TraceKind.Timer or TraceKind.DiskDone
         or TraceKind.Started or TraceKind.Stopped or TraceKind.Requested or TraceKind.Answered or TraceKind.FaultBegan;

@@ -6,6 +6,7 @@ using Faultline.Programs;
 using Faultline.Workbench;
 using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.App.Commands;
 
@@ -19,8 +20,8 @@ internal static class DebugCommand
         var path = RunFileArgument.Create("The run.json of a run, its folder, or a bundle");
         var words = CommandArgument.ZeroOrMore(
             "COMMAND", "After --: a command to run instead of the shell, or arguments for gdb");
-        var at = CommandOption.Create<string?>(
-            "--at", "TIME", "Virtual time at which to stop, such as 12.3s (default: the failure)");
+        var at = CommandOption.Create<string[]>(
+            "--at", "TIME", "Virtual time at which to stop, such as 12.3s; may be repeated (default: the failure)");
         var host = CommandOption.Create<string?>(
             "--host", "NAME", "Host to look into (default: that of a crash, or n1)");
         var files = CommandOption.Create<string?>(
@@ -34,42 +35,55 @@ internal static class DebugCommand
         {
             var request = new Request(
                 parsed.GetValue(words) ?? [], parsed.GetValue(files), parsed.GetValue(gdb), parsed.GetValue(process));
-            var time = OptionValues.Time(parsed, at, static time => time >= TimeSpan.Zero);
-            return Task.FromResult(Debug(parsed.GetValue(path)!, request, time, parsed.GetValue(host), cancellation));
+            var times = Array.ConvertAll(
+                parsed.GetValue(at) ?? [], text => OptionValues.Time(text, at.Name, static time => time >= TimeSpan.Zero));
+            return Task.FromResult(Debug(parsed.GetValue(path)!, request, times, parsed.GetValue(host), cancellation));
         });
         return command;
     }
 
-    private static int Debug(string path, Request request, TimeSpan? at, string? host, CancellationToken cancellation)
+    private static int Debug(string path, Request request, TimeSpan[] times, string? host, CancellationToken cancellation)
     {
-        request.Check();
+        request.Check(times.Length);
         using var run = OpenedRun.Open(path);
         var result = run.File.Result;
         var end = TimeSpan.FromSeconds(result.VirtualSeconds);
-        if (at > end) throw new BadInputException($"--at is after the end of the run: give at most {Duration.Format(end)}");
+        if (times.Any(time => time > end))
+            throw new BadInputException($"--at is after the end of the run: give at most {Duration.Format(end)}");
 
         // A crash ends the run by itself, in the very moment that is wanted.
         var isAnswer = result.Promises.FirstOrDefault(
             static one => one.Verdict == "broken") is { Name: not "invariants" };
-        at ??= isAnswer && result.FailedAtSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue;
+        if (times is [])
+            times = [isAnswer && result.FailedAtSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue];
+        var visited = host is null ? (NodeId?)null : HostOption.Find(run.Setup, host);
+        if (run.File.Build != Workbench.Files.BuildIdentity.Of(run.Setup.System))
+            Words.Note("the programs, their file or Faultline have changed since this run was recorded, so it may take another course");
+
+        // A visit changes its run. So each has one of its own, which goes on from a snapshot of an earlier one.
+        var options = new RunOptions
+        {
+            Results = Path.GetDirectoryName(Path.GetFullPath(run.Path)),
+            Snapshots = times.Length > 1 ? new SnapshotStore { Interval = TimeSpan.FromSeconds(1) } : null,
+            Cancellation = cancellation,
+        };
+        return Array.ConvertAll(times, time => Visit(run, request, visited, time, options))
+            .FirstOrDefault(static code => code != ExitCode.Held);
+    }
+
+    private static int Visit(OpenedRun run, Request request, NodeId? host, TimeSpan at, RunOptions options)
+    {
         using var gdb = request.Gdb ? new GdbSession(request.Words) : null;
         using var line = new ProgressLine();
         var (code, hasArrived) = (ExitCode.Held, false);
-        var visit = new HostVisit(host is null ? null : HostOption.Find(run.Setup, host), at.Value, visited =>
+        var visit = new HostVisit(host, at, visited =>
         {
             hasArrived = true;
             line.Dispose();
             code = Arrive(visited, request, gdb);
         })
-        { ArrivesBeforeCrash = request.Gdb && result.Stack is not null };
-        if (run.File.Build != Workbench.Files.BuildIdentity.Of(run.Setup.System))
-            Words.Note("the programs, their file or Faultline have changed since this run was recorded, so it may take another course");
-        Runner.Visit(run.Setup, visit, new RunOptions
-        {
-            Progress = progress => { if (!hasArrived) line.Show(progress); },
-            Results = Path.GetDirectoryName(Path.GetFullPath(run.Path)),
-            Cancellation = cancellation,
-        });
+        { ArrivesBeforeCrash = request.Gdb && run.File.Result.Stack is not null };
+        Runner.Visit(run.Setup, visit, options with { Progress = progress => { if (!hasArrived) line.Show(progress); } });
         return gdb?.AwaitEnd() ?? code;
     }
 
@@ -130,8 +144,10 @@ internal static class DebugCommand
 
     private sealed record Request(string[] Words, string? Files, bool Gdb, string? Process)
     {
-        public void Check()
+        public void Check(int moments)
         {
+            if (moments > 1 && (Gdb || Files is not null))
+                throw new BadInputException($"{(Gdb ? "--gdb" : "--files")} is for one moment: give --at once");
             if (Process is not null && !Gdb) throw new BadInputException("--process is for gdb: add --gdb");
             if (Files is not null && (string.IsNullOrWhiteSpace(Files) || File.Exists(Files)
                 || (Directory.Exists(Files) && Directory.EnumerateFileSystemEntries(Files).Any())))

@@ -28,13 +28,16 @@ internal static class OptionValues
 
     /// <summary>Parses a time; null if the option is missing.</summary>
     /// <exception cref="BadInputException">It is none, or not allowed.</exception>
-    public static TimeSpan? Time(ParseResult parsed, Option<string?> option, Func<TimeSpan, bool>? isAllowed = null)
-    {
-        if (parsed.GetValue(option) is not { } text) return null;
-        return Duration.TryParse(text, out var time) && (isAllowed is null || isAllowed(time))
+    public static TimeSpan? Time(
+        ParseResult parsed, Option<string?> option, Func<TimeSpan, bool>? isAllowed = null) =>
+        parsed.GetValue(option) is { } text ? Time(text, option.Name, isAllowed) : null;
+
+    /// <summary>Parses the time of an option with a name.</summary>
+    /// <exception cref="BadInputException">It is none, or not allowed.</exception>
+    public static TimeSpan Time(string text, string name, Func<TimeSpan, bool>? isAllowed) =>
+        Duration.TryParse(text, out var time) && (isAllowed is null || isAllowed(time))
             ? time
-            : throw new BadInputException($"{option.Name} cannot be \"{text}\": write {Duration.Form}");
-    }
+            : throw new BadInputException($"{name} cannot be \"{text}\": write {Duration.Form}");
 
     /// <summary>Parses a time above zero; null if the option is missing.</summary>
     public static TimeSpan? TimeLimit(ParseResult parsed, Option<string?> option) =>

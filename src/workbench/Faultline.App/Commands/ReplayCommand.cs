@@ -4,6 +4,7 @@ using Faultline.Workbench;
 using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Replays;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.App.Commands;
 
@@ -19,18 +20,27 @@ internal static class ReplayCommand
         var (verbose, json) = (VerboseOption.Create(), JsonOutput.Option());
         var folder = CommandOption.Create<string?>("--out", "DIR",
             "Folder for a report of the run (default: no report)");
-        var command = new Command("replay", Help) { path, folder, verbose, json };
+        var futures = CommandOption.Create<int?>("--futures", "N",
+            "For programs: find when the failure was decided, with N other futures of some moments, such as 8");
+        var command = new Command("replay", Help) { path, folder, futures, verbose, json };
         command.SetAction((parsed, cancellation) => ReplayAsync(
-            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(verbose), parsed.GetValue(json),
-            cancellation));
+            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(futures), parsed.GetValue(verbose),
+            parsed.GetValue(json), cancellation));
         return command;
     }
 
     private static async Task<int> ReplayAsync(
-        string path, string? folder, bool isVerbose, bool json, CancellationToken cancellation)
+        string path, string? folder, int? futures, bool isVerbose, bool json, CancellationToken cancellation)
     {
+        if (futures is not null) OptionValues.Number(futures.Value, 1, DecisionSearch.MaxFutures, "--futures");
         using var opened = OpenedRun.Open(path);
+        if (futures is not null) DecisionSearch.Check(opened.Setup);
         var result = Replay(opened, cancellation);
+        if (futures is { } count)
+        {
+            var decided = ProgressLine.DuringRun(options => DecisionSearch.Run(result.Run, count, options), cancellation);
+            result = result with { Run = decided };
+        }
 
         // Only the report is written: the folder may be that of the recording.
         var run = folder is null

@@ -79,6 +79,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (!IsShrunkNext || isVerbose)
         {
             if (Report.Cause is { } cause) ShowReason(run.Setup.Naming.Rename(FailureCause.Sentence(cause)));
+            ShowDecision();
             ShowDisks();
             ShowStack();
             foreach (var guarantee in Report.Promises) EvidenceScreen.Show(guarantee.Name, guarantee.Result);
@@ -196,6 +197,16 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         table.Write();
         if (held.Count > 0) Terminal.Paragraph($"  Held: {string.Join(", ", held)}", Terminal.Grey);
         Terminal.Line();
+    }
+
+    private void ShowDecision()
+    {
+        if (Report.Decision is not { } decision) return;
+        ShowReason(decision.Sentence(Report.Faults));
+        var table = new PlainTable("from", "futures that fail", "");
+        foreach (var moment in decision.Moments)
+            table.Add(TimeWords.Of(moment.Time), $"{moment}", new string('#', 20 * moment.Failed / moment.Futures));
+        table.Show();
     }
 
     private void ShowDisks()

@@ -30,6 +30,9 @@ internal static class SearchScreen
         AssertionScreen.Show(tally.Assertions, isVerbose);
         var facts = new PlainTable();
         facts.Add("searched", $"{runs} of {system} in {report.WallTime.TotalSeconds:N1} s");
+        if (progress.Futures > 0)
+            facts.Add("futures", $"{Figures.Count(progress.Futures)} more, which showed nothing new and ended early");
+        if (report.Obstacle is { } obstacle) facts.Add("no snapshots", obstacle);
         if (isVerbose) facts.Add("time", Words.Speed(progress.VirtualTime, report.WallTime));
         var last = progress.LastNew > 0 ? $", the last new one in run {Figures.Count(progress.LastNew)}" : "";
         facts.Add("behaviours", Figures.Count(progress.Behaviors) + last);

@@ -139,13 +139,20 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     public override CompletedRun Run(RunSetup setup, RunOptions options)
     {
-        var run = new ProgramRun(system, setup, options).Run();
+        using var programs = new ProgramRun(setup, options);
+        programs.SaveOnTheWay(setup.Settings.Duration);
+        var run = programs.Finish();
         options.Moments?.Keep(RecordedRun.From(run));
         return run;
     }
 
-    public override void Visit(RunSetup setup, HostVisit visit, RunOptions options) =>
-        new ProgramRun(system, setup, options).Visit(visit);
+    public override void Visit(RunSetup setup, HostVisit visit, RunOptions options)
+    {
+        using var run = new ProgramRun(setup, options, latest: visit.At - ProgramRun.Lead);
+        run.SaveOnTheWay(visit.At);
+        run.SaveAt(visit.At - (2 * ProgramRun.Lead));
+        run.Visit(visit);
+    }
 
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         ProgramCauseSearch.Find(run, options);

@@ -89,6 +89,9 @@ public sealed record RunSummary
     /// <summary>The second of virtual time at which a failure became visible; null if there is none.</summary>
     public double? FailedAtSeconds { get; init; }
 
+    /// <summary>How many other futures of earlier moments fail too; absent if none were tried.</summary>
+    public IReadOnlyList<FutureCount>? Futures { get; init; }
+
     /// <summary>The calls of a program that died of a signal, the innermost first; null if none did.</summary>
     public IReadOnlyList<string>? Stack { get; init; }
 
@@ -131,6 +134,8 @@ public sealed record RunSummary
         NeededDiskModel = report.NeededDiskModel,
         FailedAtSeconds = report.Promises.Where(static one => one.Result.Verdict == Checking.Verdicts.Verdict.Broken)
             .Select(static one => DecisiveMoments.NoticedAt(one.Result)).FirstOrDefault()?.TotalSeconds,
+        Futures = report.Decision?.Moments
+            .Select(static one => new FutureCount(one.Time.TotalSeconds, one.Futures, one.Failed)).ToList(),
         Stack = report.Stack.Count > 0 ? report.Stack : null,
         Evidence = report.Evidence.Count > 0 ? RunFolder.EvidenceName : null,
     };
@@ -257,3 +262,9 @@ public sealed record CampaignSummary
 public sealed record SeedSummary(
     ulong Seed, string Verdict, string TraceHash, string? NotCovered, IReadOnlyList<string>? Swarm,
     IReadOnlyList<PromiseSummary> Promises);
+
+/// <summary>The other futures of one moment of a run.</summary>
+/// <param name="FromSeconds">The second of virtual time.</param>
+/// <param name="Tried">The number of futures.</param>
+/// <param name="Failed">The number of those that failed like the run.</param>
+public sealed record FutureCount(double FromSeconds, int Tried, int Failed);

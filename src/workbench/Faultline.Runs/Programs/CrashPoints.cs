@@ -3,6 +3,7 @@ using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Programs;
 
@@ -61,9 +62,14 @@ public static class CrashPoints
 
         var setup = RunSetup.Create(settings, FaultPlan.Empty);
         var (points, states, notHeld) = (0, 0, new List<CrashState>());
-        RunReport Try(PowerLossFault fault) =>
-            Runner.Run(RunSetup.Create(settings, new FaultPlan([fault])),
-                new RunOptions { Cancellation = cancellation }).Report;
+        var options = new RunOptions { Snapshots = new SnapshotStore(), Cancellation = cancellation };
+        RunReport Try(PowerLossFault fault)
+        {
+            var one = RunSetup.Create(settings, new FaultPlan([fault]));
+            var run = Runner.Run(one, options);
+            var isFirstFailure = run.Report.Verdict != Verdict.Held && notHeld.Count == 0;
+            return (isFirstFailure ? options.Snapshots.Confirm(run, one, options) : run).Report;
+        }
 
         // Returns when the power failed; null if the step never came.
         TimeSpan? TryPoint(PowerLossFault fault)

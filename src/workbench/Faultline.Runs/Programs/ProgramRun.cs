@@ -1,119 +1,158 @@
 using System.Diagnostics;
 using System.Globalization;
-using Faultline.Checking.Formats;
+using Faultline.Checking.Verdicts;
 using Faultline.Programs;
-using Faultline.Programs.Points;
-using Faultline.Simulation.Faults;
+using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Searches;
-using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Checks;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Programs;
 
-/// <summary>Runs a system of programs, and checks what its clients have printed.</summary>
-internal sealed class ProgramRun
+/// <summary>Runs a system of programs, from nothing or from a snapshot, and checks what its clients print.</summary>
+/// <remarks>Each method throws a <see cref="BadInputException"/> if a program cannot run.</remarks>
+internal sealed class ProgramRun : IDisposable
 {
     /// <summary>The beginning of a step in which a program prints a line.</summary>
     public const string Printed = "prints ";
 
-    private const int MaxSteps = 1_000_000;
+    /// <summary>A snapshot that is begun so long before a fault is over in time.</summary>
+    public static readonly TimeSpan Lead = OpenRun.Patience + TimeSpan.FromMilliseconds(10);
 
-    /// <summary>
-    /// The time in which containers must start. Each health check in their order can take half a minute.
-    /// </summary>
-    private static readonly TimeSpan ContainersStart = TimeSpan.FromMinutes(5);
-
+    private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly ProgramSystem _system;
     private readonly RunSetup _setup;
     private readonly RunOptions _options;
-    private readonly Recording _steps = new(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
-    private readonly PrintedHistory _printed;
-    private readonly ClientLog _log;
-    private readonly PointSurvey _survey;
-    private readonly ProgramCluster _cluster;
-    private string? _stall;
+    private readonly SnapshotStore? _store;
+    private readonly ProgramRecord _record;
+    private readonly OpenRun _run;
 
-    /// <summary>Prepares one run.</summary>
-    public ProgramRun(ProgramSystem system, RunSetup setup, RunOptions options)
+    /// <summary>The virtual and the real time of its start, or of its last snapshot.</summary>
+    private (TimeSpan Time, TimeSpan Real) _saved;
+
+    /// <summary>Starts a run, from the latest snapshot of its past if its options have some.</summary>
+    /// <param name="setup">The run.</param>
+    /// <param name="options">The options.</param>
+    /// <param name="latest">The time after which no snapshot is wanted; null for none.</param>
+    public ProgramRun(RunSetup setup, RunOptions options, TimeSpan? latest = null)
+        : this(setup, options, future => options.Snapshots!.Resume(setup, options, future, latest))
     {
-        (_system, _setup, _options) = (system = system.With(setup.Settings), setup, options);
-        _printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
-        {
-            SkipsBadLines = system.Allowed.Has(Allowances.BadLines),
-        };
-        _log = new ClientLog(_printed, (host, time, line) => _steps.OnTrace(new TraceEntry(
-            _steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
-            new NodeEvent(NodeEventKind.Note, Text: Printed + line))));
-        _survey = RunPoints.SurveyFor(system, options);
-        _cluster = new ProgramCluster
-        {
-            Setup = system.Setup,
-            Finally = system.Finally,
-            StopsClients = system.StopsClients,
-            ReadyBy = ReadyBy(system, setup),
-            EndsAt = system.Allowed.Forbidden,
-            OutlastsNodes = system.Allowed.Has(Allowances.Exits),
-            Overtime = system.Recovery,
-            IsUnsettled = state =>
-            {
-                var checking = setup.Promises.Count == 0 && !system.StopsClients ? state.Limit : (TimeSpan?)null;
-                (var isOpen, _stall) =
-                    _printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
-                return isOpen;
-            },
-            Nodes = system.Nodes,
-            Containers = system.Compose?.Containers ?? new Dictionary<NodeId, ContainerOptions>(),
-            TestCommands = system.Compose?.Templates.Commands ?? [],
-            TestScript = system.TestScript,
-            AwaitsSetUp = system.Compose?.AwaitsSetUp ?? false,
-            StartLimit = system.Compose is null ? TimeSpan.Zero : ContainersStart,
-            ChecksHealth = system.Compose is not null && !system.Allowed.Has(Allowances.NoRecovery),
-            Clients = system.Clients,
-            Seed = setup.Settings.Seed,
-            Limit = setup.Settings.Duration,
-            Plan = setup.Plan,
-            Spares = (fault, node) => system.Compose?.Spared.Has(node, FaultKinds.Of(fault)) ?? false,
-            Latency = setup.Settings.Latency,
-            DiskModel = setup.Settings.DiskModel,
-            Output = options.Output + _log.Add,
-            Calls = options.Calls,
-            Watch = new ProgramWatch
-            {
-                Notice = options.Notice,
-                Results = options.Results,
-                Packets = options.Packets,
-                Survey = _survey,
-            },
-            Place = system.Origin?.Place,
-            Observer = _steps,
-            Progress = (time, events) => options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
-        };
     }
 
-    /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
-    /// <exception cref="BadInputException">A program cannot run.</exception>
-    public void Visit(HostVisit visit) =>
-        Guard(() => ProgramRunner.Run(_cluster with { Visit = visit }, _options.Cancellation));
-
-    /// <summary>Runs the programs. An observer gets the steps after the run.</summary>
-    /// <exception cref="BadInputException">A program cannot run, or clients print what is no history.</exception>
-    public CompletedRun Run()
+    /// <summary>Goes on from a snapshot with other random numbers, and with any faults after it.</summary>
+    /// <exception cref="SnapshotException">Its programs cannot be made again.</exception>
+    public ProgramRun(RunSetup setup, RunOptions options, RunSnapshot snapshot, ulong seed)
+        : this(setup, options, future => (snapshot, snapshot.Resume(future with { Reseed = seed }, options.Cancellation)))
     {
-        var (system, setup, options, watch) = (_system, _setup, _options, Stopwatch.StartNew());
-        var result = Guard(() => ProgramRunner.Run(_cluster, options.Cancellation));
-        RunPoints.CheckFunctions(system, setup.Plan, _survey);
-        (options.Observer as RunFeatures)?.Reach(_survey.Moments(result.VirtualTime));
+    }
+
+    private ProgramRun(RunSetup setup, RunOptions options, Func<Future, (RunSnapshot, (OpenRun, object?))?> resume)
+    {
+        (_system, _setup, _options) = (((ProgramSystem)setup.System).With(setup.Settings), setup, options);
+        _store = options is { Calls: null, Output: null, Packets: null } ? options.Snapshots : null;
+        var future = new Future(setup.Plan)
+        {
+            ReadyBy = ReadyBy(_system, setup),
+            Progress = (time, events) =>
+                options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
+        };
+
+        // A survey of functions needs the whole run.
+        if (_store is not null && options.Observer is not RunFeatures { WantsFunctions: true }
+            && resume(future) is var (snapshot, (run, own)))
+        {
+            (_run, _record, _saved) = (run, (ProgramRecord)own!, (snapshot.Time, _watch.Elapsed));
+            _record.Survey.CountsFunctions = false;
+            IsResumed = true;
+            return;
+        }
+
+        _record = new ProgramRecord(_system, setup, options, future);
+        _run = Guard(() => new OpenRun(_record.Cluster, options.Cancellation));
+    }
+
+    /// <summary>Gets whether it has begun at a snapshot.</summary>
+    public bool IsResumed { get; }
+
+    /// <summary>Gets what its programs have printed and done so far.</summary>
+    public ProgramRecord Record => _record;
+
+    /// <inheritdoc cref="OpenRun.Assertions"/>
+    public IReadOnlyList<ProgramAssertion> Assertions => _run.Assertions;
+
+    /// <summary>Does something with programs. What they cannot do is the user's bad input.</summary>
+    public static T Guard<T>(Func<T> act)
+    {
+        try
+        {
+            return act();
+        }
+        catch (ProgramException error) when (!error.IsInternal)
+        {
+            throw new BadInputException(error.Message, error);
+        }
+    }
+
+    /// <inheritdoc cref="OpenRun.RunUntil"/>
+    public bool RunUntil(TimeSpan time) => Guard(() => _run.RunUntil(time));
+
+    /// <summary>Runs up to a time, and adds a snapshot to the store, unless the run has begun there or later.</summary>
+    /// <returns>The snapshot; null if there is none.</returns>
+    public RunSnapshot? SaveAt(TimeSpan time)
+    {
+        if (_store is not { Obstacle: null } || time <= _saved.Time || !RunUntil(time)) return null;
+        var snapshot = Guard(() => _store.Save(_run, _record, _setup, _options));
+        _saved = (snapshot?.Time ?? time, _watch.Elapsed);
+        return snapshot;
+    }
+
+    /// <summary>Runs up to the last moment at which a later run may differ, and saves those that are worth it.</summary>
+    /// <remarks>Real time decides only which snapshots there are, and none of them changes a run.</remarks>
+    /// <param name="end">The time before which it stops.</param>
+    public void SaveOnTheWay(TimeSpan end)
+    {
+        if (_store is null) return;
+        foreach (var time in _store.MomentsOf(_setup).Where(time => time > _saved.Time && time + Lead < end))
+        {
+            if (_store.Obstacle is not null || !RunUntil(time)) return;
+            if (_store.IsWorth(_watch.Elapsed - _saved.Real)) SaveAt(time);
+        }
+    }
+
+    /// <summary>Gets whether the operations so far look like a failure. Only the whole run can tell.</summary>
+    public bool LooksBroken() => Assertions.Any(static one => one.Failure is not null) || GuaranteeChecks
+        .Check(
+            _setup, new RunEnd(null, null, IsStopped: true), _record.ReadHistory(), new RunWatch(_setup), excess: null,
+            static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation))
+        .Any(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
+
+    /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
+    public void Visit(HostVisit visit) => Guard(() =>
+    {
+        _run.Visit(visit);
+        return true;
+    });
+
+    /// <summary>Runs the programs to their end. An observer gets the steps after the run.</summary>
+    /// <exception cref="BadInputException">Clients print what is no history.</exception>
+    public CompletedRun Finish()
+    {
+        var (system, setup, options, watch) = (_system, _setup, _options, _watch);
+        var result = Guard(_run.Finish);
+        _run.Dispose();
+        RunPoints.CheckFunctions(system, setup.Plan, _record.Survey);
+        (options.Observer as RunFeatures)?.Reach(_record.Survey.Moments(result.VirtualTime));
         if (options.Observer is { } observer)
-            foreach (var step in _steps.Entries)
+            foreach (var step in _record.Steps.Entries)
                 observer.OnTrace(step);
-        var history = ReadHistory(system, _printed.Text, _printed.Format);
+        var history = _record.ReadHistory();
         var command = CommandLine.Of(setup);
         setup = setup.Postponed(result.Delay);
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = new ProgramEnding(system, setup, result, _printed, _log.Logs).Judge(_stall),
+            End = new ProgramEnding(system, setup, result, _record.Printed, _record.Log.Logs).Judge(_record.Stall),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
@@ -139,12 +178,12 @@ internal sealed class ProgramRun
         };
         return new CompletedRun(setup, report, [], Divergence: null)
         {
-            Logs = _log.Logs.Texts,
-            Steps = _steps,
+            Logs = _record.Log.Logs.Texts,
+            Steps = _record.Steps,
             Inputs = result.Inputs,
             Exits = result.Exits,
             Warning = result.Warning,
-            Invocations = _cluster.TestCommands.Count == 0 ? _printed.Invocations :
+            Invocations = _record.Cluster.TestCommands.Count == 0 ? _record.Printed.Invocations :
             [
                 .. result.Commands.Select(run => ClientScript.Step(
                     run.Start < setup.Settings.Duration ? run.Start : setup.Settings.Duration,
@@ -153,18 +192,7 @@ internal sealed class ProgramRun
         };
     }
 
-    /// <summary>Does something with programs. What they cannot do is the user's bad input.</summary>
-    public static T Guard<T>(Func<T> act)
-    {
-        try
-        {
-            return act();
-        }
-        catch (ProgramException error) when (!error.IsInternal)
-        {
-            throw new BadInputException(error.Message, error);
-        }
-    }
+    public void Dispose() => _run.Dispose();
 
     /// <summary>
     /// Gets the time by which the plan expects the set-up to have ended; null if it does not wait for that.
@@ -180,20 +208,4 @@ internal sealed class ProgramRun
             .Select(static fault => fault.Start).DefaultIfEmpty(setup.Settings.Duration).Min(),
         _ => null,
     };
-
-    private static History ReadHistory(ProgramSystem system, string text, string? format)
-    {
-        if (text.Length == 0) return History.Empty;
-        try
-        {
-            var entries = HistoryFile.Read(new StringReader(text), format, system.Model).History.Entries;
-            return new History([.. entries.Select(entry =>
-                entry.Named(system.NameOf(NodeId.Client((entry.Process % system.Clients.Count) + 1))))]);
-        }
-        catch (HistoryFormatException error)
-        {
-            var line = error.Line > 0 ? text.Split('\n')[error.Line - 1] : "";
-            throw new BadInputException($"the clients of {system.Name} print what is no history: {error.Message}: {line}", error);
-        }
-    }
 }

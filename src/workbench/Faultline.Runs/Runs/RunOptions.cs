@@ -47,6 +47,10 @@ public sealed record RunOptions
     /// <summary>Takes the code that the Linux programs of nodes reach; null for none.</summary>
     public Faultline.Programs.Points.CodeCoverage? Coverage { get; init; }
 
+    /// <summary>Keeps moments of runs of Linux programs, from which later runs go on; null for none.</summary>
+    /// <remarks>A run with <see cref="Calls"/>, <see cref="Output"/> or <see cref="Packets"/> uses none.</remarks>
+    public Snapshots.SnapshotStore? Snapshots { get; init; }
+
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;
 

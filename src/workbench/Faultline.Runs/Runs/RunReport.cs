@@ -135,6 +135,9 @@ public sealed record RunReport
     /// <summary>The calls of a program that died of a signal, the innermost first. Default: none.</summary>
     public IReadOnlyList<string> Stack { get; init; } = [];
 
+    /// <summary>When its failure was decided; null if no other futures were tried.</summary>
+    public Snapshots.Decision? Decision { get; init; }
+
     /// <summary>The first disk model with which the run breaks; null if no power loss has a part in that.</summary>
     public DiskModel? NeededDiskModel { get; init; }
 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Faultline.Checking.Linearizability;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
@@ -37,22 +38,40 @@ public static class BugSearch
         var gate = new Lock();
         var findings = new List<SearchFinding>();
         var tally = new Campaigns.CampaignTally($"{system.Name}, search");
-        var begun = 0;
+        var branching = system is ProgramSystem programs && options.Futures > 0
+            ? new BranchingRuns(programs, source, options, Prng.Stream(seed, "branches"), gate)
+            : null;
+        var (begun, roots) = (0, 0);
         var virtualTime = TimeSpan.Zero;
         Threads.Run(Work, Math.Min(options.Threads, options.Runs));
-        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed) { Tally = tally };
+        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed)
+        {
+            Tally = tally,
+            Obstacle = branching?.Obstacle,
+        };
 
-        SearchProgress Progress() => new(course.Runs, virtualTime, course.Behaviors, course.LastNew, course.KeptCount, findings.Count);
+        int Dropped() => branching?.Dropped ?? 0;
+
+        SearchProgress Progress() =>
+            new(course.Runs, virtualTime, course.Behaviors, course.LastNew, course.KeptCount, findings.Count)
+            {
+                Futures = Dropped(),
+            };
 
         void Work()
         {
             var features = new RunFeatures(ReflectedShape.Of);
-            while (Next() is var (trial, number))
+            while (Next() is var (trial, number, branch))
             {
                 features.Clear();
                 try
                 {
-                    Learn(trial, features, Observe(system, trial, number, features, options.Cancellation));
+                    var run = branching is null
+                        ? Observe(system, trial, number, features, options.Cancellation)
+                        : branching.Run(trial, branch, OptionsFor(number, features, options.Cancellation));
+                    if (run is not null && branching is not null) Hear(run, features);
+                    if (run is not null) Learn(trial, features, run);
+                    else lock (gate) options.Progress?.Invoke(Progress());
                 }
                 catch (BadInputException)
                 {
@@ -65,13 +84,15 @@ public static class BugSearch
             }
         }
 
-        (Trial, int)? Next()
+        (Trial, int, Branch?)? Next()
         {
             lock (gate)
             {
-                var isOver = begun >= options.Runs || watch.Elapsed >= options.TimeLimit || (findings.Count > 0 && !options.KeepGoing);
+                var isOver = begun - Dropped() >= options.Runs || watch.Elapsed >= options.TimeLimit
+                    || (findings.Count > 0 && !options.KeepGoing);
                 if (isOver || options.Cancellation.IsCancellationRequested) return null;
-                return (course.Next(), begun++);
+                begun++;
+                return branching?.Next() is { } branch ? (branch.Trial, -1, branch) : (course.Next(), roots++, null);
             }
         }
 
@@ -110,9 +131,8 @@ public static class BugSearch
     internal static CompletedRun Observe(
         SystemDefinition system, Trial trial, int number, RunFeatures features, CancellationToken cancellation)
     {
-        features.WantsFunctions = number % SurveyedShare == 0;
         var setup = RunSetup.Create(system, trial.Settings, trial.Plan);
-        var run = Runner.Run(setup, new RunOptions { Observer = features, CheckLimits = Limits, Cancellation = cancellation });
+        var run = Runner.Run(setup, OptionsFor(number, features, cancellation));
         Hear(run, features);
         return run;
     }
@@ -129,4 +149,10 @@ public static class BugSearch
     /// <summary>A search that continues another one does not start with the same runs again.</summary>
     internal static ulong SeedOf(SearchOptions options) =>
         options.Corpus.Aggregate(options.Seed, static (hash, trial) => StableHash.Mix(hash, trial.Settings.Seed));
+
+    private static RunOptions OptionsFor(int number, RunFeatures features, CancellationToken cancellation)
+    {
+        features.WantsFunctions = number % SurveyedShare == 0;
+        return new RunOptions { Observer = features, CheckLimits = Limits, Cancellation = cancellation };
+    }
 }

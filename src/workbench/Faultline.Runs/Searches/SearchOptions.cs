@@ -33,6 +33,14 @@ public sealed record SearchOptions
     /// </summary>
     public TimeSpan? LeaderDecidesWithin { get; init; }
 
+    /// <summary>
+    /// For Linux programs, the number of short futures of an earlier moment that follow each run from nothing.
+    /// </summary>
+    public int Futures { get; init; }
+
+    /// <summary>Whether a block of code that no run has reached makes such a future promising.</summary>
+    public bool UsesCoverage { get; init; }
+
     /// <summary>Runs to begin with, such as the corpus of an earlier search. Default: none.</summary>
     public IReadOnlyList<Trial> Corpus { get; init; } = [];
 
@@ -53,4 +61,9 @@ public sealed record SearchOptions
 /// <param name="LastNew">The run that reached a new one last, counted from 1.</param>
 /// <param name="Kept">The number of runs in the corpus.</param>
 /// <param name="Findings">The number of findings with different causes.</param>
-public readonly record struct SearchProgress(int Runs, TimeSpan VirtualTime, int Behaviors, int LastNew, int Kept, int Findings);
+public readonly record struct SearchProgress(
+    int Runs, TimeSpan VirtualTime, int Behaviors, int LastNew, int Kept, int Findings)
+{
+    /// <summary>The number of short futures that showed nothing new, and so did not become runs.</summary>
+    public int Futures { get; init; }
+}

@@ -17,6 +17,9 @@ namespace Faultline.Workbench.Searches;
 public sealed record SearchReport(
     SearchProgress Progress, IReadOnlyList<SearchFinding> Findings, IReadOnlyList<Trial> Corpus, TimeSpan WallTime)
 {
+    /// <summary>Why all runs of programs had to start from nothing; null if there was no such reason.</summary>
+    public string? Obstacle { get; init; }
+
     /// <summary>What its runs have shown; null for a search on a farm.</summary>
     internal Campaigns.CampaignTally? Tally { get; init; }
 }

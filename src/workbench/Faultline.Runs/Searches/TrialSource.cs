@@ -1,8 +1,10 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Engines;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
@@ -35,6 +37,9 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
     /// <summary>The usual duration of a run after the last fault: users are served again by then.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(2);
+
+    /// <summary>The least time for the faults of a <see cref="Searches.Branch"/>.</summary>
+    private static readonly TimeSpan ShortestFuture = TimeSpan.FromMilliseconds(250);
 
     private static readonly string Progress = Promise.Progress(default).Name;
 
@@ -131,6 +136,34 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         return new Trial(settings, FaultVariation.Possible(faults, FrameOf(settings, rest), settings.Duration));
     }
 
+    /// <summary>Gets the first and the last moment of a run of programs that can have other futures.</summary>
+    public (TimeSpan Start, TimeSpan End) BranchTimes(Trial trial)
+    {
+        var frame = FrameOf(trial.Settings, TimeSpan.Zero);
+        return (frame.Start - (2 * ProgramRun.Lead), frame.End - (ShortestFuture * 2));
+    }
+
+    /// <summary>Gives a run of programs other faults for a short time after a moment; null if none is possible.</summary>
+    public Branch? Branch(Trial kept, TimeSpan from)
+    {
+        const int maxDraws = 50;
+        var (settings, start) = (kept.Settings, from + (2 * ProgramRun.Lead));
+        var (whole, scale) = (FrameOf(settings, TimeSpan.Zero), _engine.Times!.QuietIn(settings));
+        for (var draws = 0; draws < maxDraws; draws++)
+        {
+            var end = FaultVariation.Shorter(start + ShortestFuture + (scale * random.Pick([1, 1, 2, 4]) / 4), whole.End);
+            var until = end + (scale / 2);
+            var added = FaultsOf(settings).Draw(random.NextUInt64(), whole with { Start = start, End = end }).Faults;
+            var others = kept.Plan.Faults.Where(fault => fault.Start < start || fault.Start > until);
+            var plan = FaultVariation.Possible(others.Concat(added), whole, settings.Duration);
+            if (plan.Faults.Any(fault => fault.Start >= start && fault.Start < end)
+                && SharedPast.Is(kept.Plan, plan, whole.Hosts.Nodes, start - TimeSpan.FromTicks(1)))
+                return new Branch(new Trial(settings, plan), from, until);
+        }
+
+        return null;
+    }
+
     /// <summary>
     /// The same run, but long enough to see whether the users who were still waiting at its end are ever served; null if there were none.
     /// </summary>
@@ -202,7 +235,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         {
             Graph = setup.Graph,
             Tolerance = system.Tolerates(setup.Cluster),
-            Programs = (system as Programs.ProgramSystem)?.With(settings) is { } programs
+            Programs = (system as ProgramSystem)?.With(settings) is { } programs
                 ? new ProgramLimits(programs.Recovery, programs.MayLose)
                 {
                     Narrow = fault => programs.Compose is { } own ? own.Spared.Narrow(fault, setup.Hosts) : fault,

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -14,6 +15,9 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
 {
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly ConcurrentDictionary<ulong, bool> _known = [];
+
+    /// <summary>The moments that candidates of programs share; null if each starts from nothing.</summary>
+    public SnapshotStore? Snapshots { get; } = options.UsesSnapshots ? new() : null;
 
     /// <summary>The number of candidates tried.</summary>
     public int Tries { get; private set; }
@@ -67,9 +71,12 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
     {
         var digest = candidate.Digest();
         if (_known.TryGetValue(digest, out var known)) return known;
-        return _known[digest] = Run(candidate) is { } run && ResultOf(run) is { } result
-            && candidate.Rules.IsSameFailure(guarantee, result);
+        return _known[digest] = Run(candidate) is { } run && Fails(candidate.Rules, run);
     }
+
+    /// <summary>Whether a run fails like the original one.</summary>
+    public bool Fails(ShrinkRules rules, CompletedRun run) =>
+        ResultOf(run) is { } result && rules.IsSameFailure(guarantee, result);
 
     /// <summary>Runs a candidate; null if such a run is not possible.</summary>
     public CompletedRun? Run(Candidate candidate)
@@ -84,7 +91,8 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
             return null;
         }
 
-        return candidate.Rules.TryRun(setup, new RunOptions { Cancellation = options.Cancellation });
+        return candidate.Rules.TryRun(
+            setup, new RunOptions { Snapshots = Snapshots, Cancellation = options.Cancellation });
     }
 
     /// <summary>The result of a run for the guarantee; null if it was not checked.</summary>

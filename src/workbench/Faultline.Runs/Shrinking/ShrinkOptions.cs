@@ -17,6 +17,11 @@ public sealed record ShrinkOptions
     /// <summary>The number of candidates to run in parallel. The result does not depend on it. Default: one per core.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
+    /// <summary>
+    /// Whether candidates of Linux programs go on from snapshots. The result does not depend on it. Default: true.
+    /// </summary>
+    public bool UsesSnapshots { get; init; } = true;
+
     /// <summary>Called with the progress after each round of candidates; null for none.</summary>
     public Action<ShrinkProgress>? Progress { get; init; }
 

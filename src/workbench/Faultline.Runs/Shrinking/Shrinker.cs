@@ -33,6 +33,10 @@ public static class Shrinker
         rules.Shrink(search, oracle);
         var shrunk = Runner.Run(
             search.Current.Setup(), new RunOptions { KeepFingerprints = true, Cancellation = options.Cancellation });
+
+        // That run was from nothing. If it holds, a snapshot has misled the search.
+        if (oracle.Snapshots is { Resumed: > 0 } && !oracle.Fails(rules, shrunk))
+            return Shrink(run, options with { UsesSnapshots = false });
         return new ShrunkRun(guarantee.Name, (original, run), (search.Current, shrunk), oracle.Tries, oracle.End, oracle.Elapsed);
     }
 

@@ -19,7 +19,8 @@ public static class TraceRecorder
         ArgumentNullException.ThrowIfNull(options);
         var trace = Record(run, options);
         var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
-        var (log, facts) = (RunLog.Around(run, trace.Window.Focus.From), ProgramFacts.Of(run, options.Cancellation));
+        var focus = run.Report.Decision?.FindStep()?.Before.Time ?? trace.Window.Focus.From;
+        var (log, facts) = (RunLog.Around(run, focus), ProgramFacts.Of(run, options.Cancellation));
         run = run with { Report = run.Report with { Trace = trace, Cause = cause, Log = log, Programs = facts } };
         return run with { Report = run.Report with { NeededDiskModel = DiskCause.NeededModel(run, options) } };
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Faultline.Workbench;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Web.Runs;
 
@@ -13,6 +14,10 @@ internal sealed class RunShelf
     private readonly Dictionary<string, WebRun> _runs = [];
     private readonly Queue<string> _order = new();
     private readonly HashSet<string> _replaced = [];
+
+    /// <summary>A fault by hand makes another run with the same past, which goes on from one of these.</summary>
+    private readonly SnapshotStore _snapshots = new() { Interval = TimeSpan.FromSeconds(1) };
+
     private long _last;
 
     /// <summary>Starts a run.</summary>
@@ -30,7 +35,7 @@ internal sealed class RunShelf
             }
 
             var name = (++_last).ToString(CultureInfo.InvariantCulture);
-            _runs.Add(name, new WebRun(setup));
+            _runs.Add(name, new WebRun(setup, _snapshots));
             _order.Enqueue(name);
             if (_order.Count > MaxRuns && _runs.Remove(_order.Dequeue(), out var oldest)) oldest.Dispose();
             return name;

@@ -1,5 +1,7 @@
+using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Mining;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 using Faultline.Workbench.Stages;
 using Faultline.Workbench.Stepping;
 using Faultline.Workbench.Traces;
@@ -14,15 +16,16 @@ internal sealed class WebRun : IDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly SemaphoreSlim _stage = new(1);
     private readonly SemaphoreSlim _inside = new(1);
+    private readonly SnapshotStore _snapshots;
     private readonly RunMoments _moments;
     private readonly StageFeed _feed;
     private readonly Lazy<Stepper> _stepper;
     private readonly Lazy<Task<CompletedRun>> _outcome;
     private readonly Lazy<Task<BlockHistory>> _blocks;
 
-    public WebRun(RunSetup setup)
+    public WebRun(RunSetup setup, SnapshotStore snapshots)
     {
-        Setup = setup;
+        (Setup, _snapshots) = (setup, snapshots);
         _moments = new RunMoments(setup);
         _feed = new StageFeed(setup, _moments);
         _stepper = new Lazy<Stepper>(() => new Stepper(setup, _moments));
@@ -79,9 +82,12 @@ internal sealed class WebRun : IDisposable
         {
             KeepFingerprints = true,
             Moments = _moments,
+            Snapshots = _snapshots,
             Progress = progress => Progress = progress.Virtual / progress.Duration,
             Cancellation = _stop.Token,
         };
-        return TraceRecorder.Explain(Runner.Run(Setup, options), new RunOptions { Cancellation = _stop.Token });
+        var run = Runner.Run(Setup, options);
+        if (run.Report.Verdict == Verdict.Broken) run = _snapshots.Confirm(run, Setup, options);
+        return TraceRecorder.Explain(run, new RunOptions { Cancellation = _stop.Token });
     }
 }

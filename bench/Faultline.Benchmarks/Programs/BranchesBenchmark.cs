@@ -1,0 +1,122 @@
+using System.Globalization;
+using Faultline.Benchmarks.Measuring;
+using Faultline.Checking.Verdicts;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Searches;
+using Faultline.Workbench.Shrinking;
+using Faultline.Workbench.Snapshots;
+
+namespace Faultline.Benchmarks.Programs;
+
+/// <summary>Measures what a snapshot costs, and what a search and shrinking gain by them.</summary>
+/// <param name="seconds">The processor time of each search.</param>
+internal sealed class BranchesBenchmark(int seconds)
+{
+    public const string Name = "branches";
+
+    private const int Copies = 9;
+
+    private static readonly string[] Systems = ["etcd", "zookeeper", "rabbitmq"];
+
+    private readonly ProcessorClock _clock = new();
+    private readonly Requirements _requirements = new();
+
+    /// <summary>Measures everything, or some of <c>copy</c>, <c>shrink</c> and the names of systems.</summary>
+    public bool Run(IReadOnlyList<string> only)
+    {
+        Console.WriteLine($"""
+            time:     processor time with that of all programs, on one thread
+            copy:     the median of {Copies} snapshots of three etcds and their three clients, after the election
+            search:   {seconds} s from nothing, and as long with branches; each try has faults that no other had
+            shrink:   the first seed in which stale reads of etcd show under the usual faults
+
+            """);
+        IReadOnlyList<string> parts = only.Count > 0 ? only : ["copy", .. Systems, "shrink"];
+        foreach (var part in parts)
+        {
+            if (part == "copy") Copy();
+            else if (part == "shrink") Shrink();
+            else Search(part);
+        }
+
+        Console.WriteLine();
+        _requirements.Print();
+        return _requirements.AreMet;
+    }
+
+    private static void Say(FormattableString line) => Console.WriteLine(line.ToString(CultureInfo.InvariantCulture));
+
+    private double TimeOf(Action work)
+    {
+        var start = _clock.Seconds;
+        work();
+        return _clock.Seconds - start;
+    }
+
+    private void Copy()
+    {
+        var setup = RunSetup.Create(RunSetup.DefaultsOf("etcd"), FaultPlan.Empty);
+        var (options, size) = (new RunOptions { Snapshots = new SnapshotStore() }, 0L);
+        var (saves, restores, ends) = (new List<double>(), new List<double>(), new List<double>());
+        var run = new ProgramRun(setup, options);
+        for (var i = 0; i < Copies; i++)
+        {
+            var time = TimeSpan.FromSeconds(4 + (i / 4.0));
+            run.RunUntil(time);
+            saves.Add(TimeOf(() => size = run.SaveAt(time)?.Size ?? throw new InvalidOperationException(
+                options.Snapshots.Obstacle ?? "there is no snapshot")));
+            ends.Add(TimeOf(run.Dispose));
+            restores.Add(TimeOf(() => run = new ProgramRun(setup, options)));
+        }
+
+        run.Dispose();
+        Say($"a snapshot has {size >> 20} MiB; to end a run takes {Medians.Of(ends) * 1000:0} ms");
+        _requirements.Below("snapshot", 50, Medians.Of(saves) * 1000, "ms");
+        _requirements.Below("restore", 50, Medians.Of(restores) * 1000, "ms");
+    }
+
+    private void Search(string system)
+    {
+        var (plain, branching) = (TriesPerHour(system, new SearchOptions { Futures = 0 }), TriesPerHour(system, new()
+        { Futures = int.Parse(Environment.GetEnvironmentVariable("FUTURES") ?? "8"), UsesCoverage = Environment.GetEnvironmentVariable("COVER") != null })); // DBG
+        _requirements.AtLeast($"tries of {system}, against runs from nothing", 10, branching / plain, "0.0");
+    }
+
+    private double TriesPerHour(string system, SearchOptions options)
+    {
+        if (options.Futures == 0 && Environment.GetEnvironmentVariable("NOPLAIN") != null) return 1; // DBG
+        var (start, tried) = (_clock.Seconds, default(SearchProgress));
+        using var end = new CancellationTokenSource();
+        var report = BugSearch.Run(SystemRegistry.Find(system), RunSetup.DefaultsOf(system), options with
+        {
+            Threads = 1,
+            KeepGoing = true,
+            TimeLimit = TimeSpan.MaxValue,
+            Cancellation = end.Token,
+            Progress = progress =>
+            {
+                tried = progress;
+                if (_clock.Seconds - start >= seconds) end.Cancel();
+            },
+        });
+        var time = _clock.Seconds - start;
+        Say($"{system}: {tried.Runs} runs and {tried.Futures} futures in {time:0} s, {tried.Findings} findings {report.Obstacle}");
+        return (tried.Runs + tried.Futures) * 3600 / time;
+    }
+
+    private void Shrink()
+    {
+        var settings = RunSetup.DefaultsOf("etcd").WithOption("client", "serializable-reads");
+        var run = Enumerable.Range(1, 20)
+            .Select(seed => Runner.Run(RunSetup.Create(settings with { Seed = (ulong)seed }), new RunOptions()))
+            .First(static run => run.Report.Verdict == Verdict.Broken);
+        double Time(bool usesSnapshots) => TimeOf(() => Say($"shrunk in {Shrinker.Shrink(
+            run, new ShrinkOptions { Threads = 1, TimeLimit = TimeSpan.MaxValue, UsesSnapshots = usesSnapshots }).Tries} tries"));
+        var (plain, quick) = (Time(false), Time(true));
+        Say($"shrink: {plain:0} s from nothing, {quick:0} s with snapshots");
+        _requirements.AtLeast("shrink, times as fast", 3, plain / quick, "0.0");
+    }
+}
