@@ -1,4 +1,5 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Model.Nodes;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench;
 using Faultline.Workbench.Programs;
@@ -30,6 +31,34 @@ public abstract class InstalledSystem(string name)
         Assert.True(report.Verdict is Verdict.Held or Verdict.Undecided, $"{report.Verdict}: {report.Command}");
         Assert.True(report.ServiceLevels.Ok > 0, $"no operation has succeeded: {report.Command}");
         Assert.Equal(report.TraceHash, Run(settings).TraceHash);
+    }
+
+    [Fact]
+    public void From_snapshots_it_takes_the_course_of_a_run_that_was_never_copied()
+    {
+        Assert.SkipUnless(System.Runtime.Intrinsics.X86.X86Base.IsSupported, "snapshots need x64");
+        TimeSpan At(double second) => InstalledSystems.Find(name)!.Times.Calm + TimeSpan.FromSeconds(second);
+        var settings = RunSetup.DefaultsOf(name) with { Seed = Seeds.First, Duration = At(12) };
+        var plan = new FaultPlan(
+        [
+            new CrashFault { Start = At(2), End = At(3), Nodes = [NodeId.Node(1)] },
+            new PowerLossFault { Start = At(6), End = At(7), Nodes = [NodeId.Node(settings.Nodes)] },
+        ]);
+        var (expected, setup) = (Run(settings, plan), RunSetup.Create(settings, plan));
+        var options = new RunOptions { Snapshots = new(), Cancellation = TestContext.Current.CancellationToken };
+
+        // Each goes on from the one before: at work, while a node is down, while it recovers, and before the loss.
+        foreach (var second in (double[])[1, 2.5, 3.25, 5.5, 8])
+        {
+            using var part = new ProgramRun(setup, options);
+            part.SaveAt(At(second));
+        }
+
+        var copied = Runner.Run(setup, options).Report;
+
+        Assert.Equal((null, 5), (options.Snapshots.Obstacle, options.Snapshots.Resumed));
+        Assert.Equal((expected.TraceHash, expected.Verdict), (copied.TraceHash, copied.Verdict));
+        Assert.Equal(expected.History.Entries.Count, copied.History.Entries.Count);
     }
 
     [Theory]

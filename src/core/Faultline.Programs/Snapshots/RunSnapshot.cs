@@ -123,6 +123,7 @@ public sealed class RunSnapshot
         try
         {
             var (copy, parts) = _copy(state, part => IsShared(part) || state.Run.IsListener(part) ? part : null);
+            Invariant.Holds(!parts.OfType<RunSnapshot>().Any(), $"no run leads to a snapshot: one of {Time} does");
             return ((State)copy, parts);
         }
         catch (NotSupportedException error)

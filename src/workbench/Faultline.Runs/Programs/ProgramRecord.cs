@@ -21,7 +21,7 @@ internal sealed class ProgramRecord
     private readonly ProgramSystem _system;
 
     /// <summary>Prepares a run from nothing.</summary>
-    public ProgramRecord(ProgramSystem system, RunSetup setup, RunOptions options, Future future)
+    public ProgramRecord(ProgramSystem system, RunOptions options)
     {
         _system = system;
         Printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
@@ -32,7 +32,24 @@ internal sealed class ProgramRecord
             Steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: ProgramRun.Printed + line))));
         Survey = RunPoints.SurveyFor(system, options);
-        Cluster = new ProgramCluster
+    }
+
+    public Recording Steps { get; } = new(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
+
+    public PrintedHistory Printed { get; }
+
+    public ClientLog Log { get; }
+
+    public PointSurvey Survey { get; }
+
+    /// <summary>Gets the finding of <see cref="Liveness"/>; null for none.</summary>
+    public string? Stall { get; private set; }
+
+    /// <summary>Gets the programs of the run, which report to this record.</summary>
+    public ProgramCluster ClusterOf(RunSetup setup, RunOptions options, Future future)
+    {
+        var system = _system;
+        return new ProgramCluster
         {
             Setup = system.Setup,
             Finally = system.Finally,
@@ -76,20 +93,6 @@ internal sealed class ProgramRecord
             Progress = future.Progress,
         };
     }
-
-    /// <summary>Gets the programs, as a run from nothing starts them.</summary>
-    public ProgramCluster Cluster { get; }
-
-    public Recording Steps { get; } = new(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
-
-    public PrintedHistory Printed { get; }
-
-    public ClientLog Log { get; }
-
-    public PointSurvey Survey { get; }
-
-    /// <summary>Gets the finding of <see cref="Liveness"/>; null for none.</summary>
-    public string? Stall { get; private set; }
 
     /// <summary>Reads the operations so far.</summary>
     /// <exception cref="BadInputException">Clients print what is no history.</exception>

@@ -68,8 +68,8 @@ internal sealed class ProgramRun : IDisposable
             return;
         }
 
-        _record = new ProgramRecord(_system, setup, options, future);
-        _run = Guard(() => new OpenRun(_record.Cluster, options.Cancellation));
+        _record = new ProgramRecord(_system, options);
+        _run = Guard(() => new OpenRun(_record.ClusterOf(setup, options, future), options.Cancellation));
     }
 
     /// <summary>Gets whether it has begun at a snapshot.</summary>
@@ -183,7 +183,7 @@ internal sealed class ProgramRun : IDisposable
             Inputs = result.Inputs,
             Exits = result.Exits,
             Warning = result.Warning,
-            Invocations = _record.Cluster.TestCommands.Count == 0 ? _record.Printed.Invocations :
+            Invocations = system.Compose?.Templates.Commands is null or [] ? _record.Printed.Invocations :
             [
                 .. result.Commands.Select(run => ClientScript.Step(
                     run.Start < setup.Settings.Duration ? run.Start : setup.Settings.Duration,
