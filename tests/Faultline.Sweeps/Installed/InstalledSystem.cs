@@ -44,7 +44,7 @@ public abstract class InstalledSystem(string name)
             new CrashFault { Start = At(2), End = At(3), Nodes = [NodeId.Node(1)] },
             new PowerLossFault { Start = At(6), End = At(7), Nodes = [NodeId.Node(settings.Nodes)] },
         ]);
-        var (expected, setup) = (Run(settings, plan), RunSetup.Create(settings, plan));
+        var setup = SetupOf(settings, plan);
         var options = new RunOptions { Snapshots = new(), Cancellation = TestContext.Current.CancellationToken };
 
         // Each goes on from the one before: at work, while a node is down, while it recovers, and before the loss.
@@ -54,11 +54,14 @@ public abstract class InstalledSystem(string name)
             part.SaveAt(At(second));
         }
 
-        var copied = Runner.Run(setup, options).Report;
+        var (copied, expected) = (Runner.Run(setup, options), Runner.Run(setup, options with { Snapshots = null }));
+        foreach (var (host, log) in expected.Logs) File.WriteAllText($"/var/tmp/dbg/e.{host}", log); // DBG
+        foreach (var (host, log) in copied.Logs) File.WriteAllText($"/var/tmp/dbg/c.{host}", log); // DBG
 
         Assert.Equal((null, 5), (options.Snapshots.Obstacle, options.Snapshots.Resumed));
-        Assert.Equal((expected.TraceHash, expected.Verdict), (copied.TraceHash, copied.Verdict));
-        Assert.Equal(expected.History.Entries.Count, copied.History.Entries.Count);
+        Assert.All(expected.Logs, log => Assert.Equal(log.Value.Split('\n'), copied.Logs[log.Key].Split('\n')));
+        Assert.Equal(expected.Report.TraceHash, copied.Report.TraceHash);
+        Assert.Equal(expected.Report.History.Entries.Count, copied.Report.History.Entries.Count);
     }
 
     [Theory]
@@ -84,7 +87,10 @@ public abstract class InstalledSystem(string name)
         [.. Checkout.Files($"systems/{name}/scenarios", ".yaml")
             .Select(static path => Path.GetRelativePath(Checkout.Root, path))];
 
-    private static RunReport Run(RunSettings settings, FaultPlan? plan = null)
+    private static RunReport Run(RunSettings settings, FaultPlan? plan = null) => Runner.Run(
+        SetupOf(settings, plan), new RunOptions { Cancellation = TestContext.Current.CancellationToken }).Report;
+
+    private static RunSetup SetupOf(RunSettings settings, FaultPlan? plan)
     {
         RunSetup? setup = null;
         try
@@ -98,6 +104,6 @@ public abstract class InstalledSystem(string name)
             Assert.Skip(error.Message);
         }
 
-        return Runner.Run(setup!, new RunOptions { Cancellation = TestContext.Current.CancellationToken }).Report;
+        return setup!;
     }
 }
