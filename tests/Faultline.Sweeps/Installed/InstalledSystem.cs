@@ -55,8 +55,6 @@ public abstract class InstalledSystem(string name)
         }
 
         var (copied, expected) = (Runner.Run(setup, options), Runner.Run(setup, options with { Snapshots = null }));
-        foreach (var (host, log) in expected.Logs) File.WriteAllText($"/var/tmp/dbg/e.{host}", log); // DBG
-        foreach (var (host, log) in copied.Logs) File.WriteAllText($"/var/tmp/dbg/c.{host}", log); // DBG
 
         Assert.Equal((null, 5), (options.Snapshots.Obstacle, options.Snapshots.Resumed));
         Assert.All(expected.Logs, log => Assert.Equal(log.Value.Split('\n'), copied.Logs[log.Key].Split('\n')));

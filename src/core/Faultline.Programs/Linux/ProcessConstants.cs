@@ -19,7 +19,7 @@ internal static class ProcessConstants
     // prctl(2), personality(2), setrlimit(2)
     public const int PR_CAPBSET_DROP = 24, PR_SET_TSC = 26, PR_SET_CHILD_SUBREAPER = 36, PR_SET_NO_NEW_PRIVS = 38;
     public const int PR_TSC_ENABLE = 1, PR_TSC_SIGSEGV = 2, PR_SET_SYSCALL_USER_DISPATCH = 59;
-    public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3, RLIM_NLIMITS = 16;
+    public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3;
     public const int PR_SET_PDEATHSIG = 1, PR_GET_PDEATHSIG = 2, PR_SET_MM = 35, PR_SET_MM_MAP = 14;
 
     // membarrier(2), getpriority(2)

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using System.Globalization;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Points;
 using Faultline.Programs.Sandboxes;
@@ -8,7 +8,7 @@ namespace Faultline.Programs.Snapshots;
 
 /// <summary>What the kernel knows of a process, apart from its descriptors and its family.</summary>
 /// <remarks>It is made again from a new start of its program, which loses its memory before it has run.</remarks>
-internal sealed unsafe class SavedProcess
+internal sealed class SavedProcess
 {
     private const int ThreadFlags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
 
@@ -22,7 +22,9 @@ internal sealed unsafe class SavedProcess
     private readonly FileReference _folder;
     private readonly List<(int Signal, TrapHandler Action)> _actions = [];
     private readonly List<SignalInformation> _pending;
-    private readonly Limits _limits;
+
+    /// <summary>The soft and the hard limit of each kind.</summary>
+    private readonly (long, long)[] _limits;
 
     /// <summary>Reads a process whose threads are outside their calls.</summary>
     /// <param name="process">The process.</param>
@@ -47,9 +49,7 @@ internal sealed unsafe class SavedProcess
                 tracee, place => tracee.Inject(SystemCall.rt_sigaction, signal, 0, place, sizeof(ulong)))));
         }
 
-        for (var kind = 0; kind < RLIM_NLIMITS; kind++)
-            fixed (void* limit = &_limits[kind])
-                _ = Libc.Call(SystemCall.prlimit64, tracee.Id, kind, 0, (long)limit);
+        _limits = LimitsOf(tracee);
     }
 
     /// <summary>Gets its number, as programs see it.</summary>
@@ -68,7 +68,7 @@ internal sealed unsafe class SavedProcess
     public void Restore(ProgramProcess process, Launcher created, RestoredFiles files, Action<Launcher> openDescriptors)
     {
         // The kernel places all maps by this limit when a program starts.
-        SetLimit(created.Process, RLIMIT_STACK);
+        SetLimit(created, RLIMIT_STACK);
         var first = created.Empty(files.Inside(_program));
         first.Must(SystemCall.chdir, first.Text(files.Inside(_folder)));
         first.Call(SystemCall.umask, Convert.ToInt32(_status["Umask"], 8));
@@ -82,6 +82,8 @@ internal sealed unsafe class SavedProcess
         first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED);
         first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE);
         if (process.AdoptsOrphans) first.Must(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
+        foreach (var (kind, _) in LimitsOf(first.Process).Index().Where(one => one.Item != _limits[one.Index]))
+            SetLimit(first, kind);
         first.AddFilter(process.Host.Sandbox.Filter);
         SetRights(process, first);
         Launcher[] real =
@@ -91,16 +93,22 @@ internal sealed unsafe class SavedProcess
         for (var i = 0; i < real.Length; i++) _threads[i].Restore(threads[i], real[i], own);
         foreach (var signal in _pending) first.Must(SystemCall.rt_sigqueueinfo, own, signal.Signal, first.Put(signal));
         first.Leave();
-        for (var kind = 0; kind < RLIM_NLIMITS; kind++) SetLimit(first.Process, kind);
         for (var i = 0; i < real.Length; i++) _threads[i].Finish(threads[i].Tracee, real[i].Process.Id);
         process.Id = first.Process.Id;
     }
 
-    private void SetLimit(Tracee process, int kind)
+    /// <summary>Not even root may always ask for those of another user.</summary>
+    private static (long, long)[] LimitsOf(Tracee process)
     {
-        var limit = _limits[kind];
-        _ = Libc.Call(SystemCall.prlimit64, process.Id, kind, (long)&limit);
+        const int softAt = 26, hardAt = 47, width = 20;
+        static long Number(string line, int at) =>
+            long.TryParse(line.AsSpan(at, width), CultureInfo.InvariantCulture, out var limit) ? limit : -1;
+        return Array.ConvertAll(
+            KernelText.Of(process, "limits").Split('\n')[1..^1], static line => (Number(line, softAt), Number(line, hardAt)));
     }
+
+    private void SetLimit(Launcher process, int kind) =>
+        process.Must(SystemCall.prlimit64, 0, kind, process.Put(_limits[kind]), 0);
 
     /// <summary>Only root can have changed who it is.</summary>
     private void SetRights(ProgramProcess process, Launcher real)
@@ -115,12 +123,5 @@ internal sealed unsafe class SavedProcess
         real.Call(SystemCall.setresgid, groups[0], groups[1], groups[2]);
         real.Call(SystemCall.setresuid, users[0], users[1], users[2]);
         if (Different() is { } line) throw SnapshotException.Of(process, $"has changed its {line}");
-    }
-
-    /// <summary>The soft and the hard limit of each kind.</summary>
-    [InlineArray(RLIM_NLIMITS)]
-    private struct Limits
-    {
-        private Block _first;
     }
 }

@@ -108,14 +108,14 @@ internal sealed unsafe class SavedThread
     /// <param name="process">The number by which the kernel names its process to it.</param>
     public void Restore(ProgramThread thread, Launcher real, long process)
     {
-        const int highest = 20;
+        const int usual = 20;
         var own = real.Must(SystemCall.set_tid_address, (long)thread.ClearedAddress);
         real.Must(SystemCall.prctl, PR_SET_NAME, real.Text(_name));
         if (_robustList.Head != 0) real.Must(SystemCall.set_robust_list, _robustList.Head, _robustList.Size);
         if (_signalStack.Item1 != 0) real.Must(SystemCall.sigaltstack, real.Put(_signalStack), 0);
         if (_deathSignal != 0) real.Must(SystemCall.prctl, PR_SET_PDEATHSIG, _deathSignal);
         if (thread.Tracee.HasTrap) real.Call(SystemCall.prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
-        _ = Libc.Call(SystemCall.setpriority, PRIO_PROCESS, real.Process.Id, highest - _priority);
+        if (_priority != usual) real.Call(SystemCall.setpriority, PRIO_PROCESS, 0, usual - _priority);
         foreach (var signal in _pending)
             real.Must(SystemCall.rt_tgsigqueueinfo, process, own, signal.Signal, real.Put(signal));
     }
