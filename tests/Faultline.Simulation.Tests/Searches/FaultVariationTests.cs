@@ -42,4 +42,19 @@ public sealed class FaultVariationTests
 
         Assert.InRange(runs, least, most);
     }
+
+    [Theory]
+    [InlineData("partition,crash", 20, 80)]
+    [InlineData("partition,pause", 0, 0)]
+    public void In_some_runs_of_programs_all_others_restart_while_a_node_is_cut_off(string kinds, int least, int most)
+    {
+        var frame = new FaultFrame(Cluster(3, 2), Ms(2000), Ms(16_000)) { Programs = new ProgramLimits(Ms(30_000), 0) };
+        var variation = new FaultVariation(FaultKinds.OfProfile(kinds), new Prng(1));
+
+        var runs = Enumerable.Range(1, 200).Select(seed => variation.Draw((ulong)seed, frame).Faults)
+            .Count(static faults => faults is [PartitionFault cut, CrashFault { Nodes.Count: 2 } crash, ..]
+                && crash.Nodes.SequenceEqual(cut.Other) && crash.Start <= cut.End);
+
+        Assert.InRange(runs, least, most);
+    }
 }

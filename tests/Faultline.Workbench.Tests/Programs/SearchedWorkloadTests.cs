@@ -1,6 +1,7 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Randomness;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;
@@ -79,8 +80,30 @@ public sealed class SearchedWorkloadTests : IDisposable
         int Watching(params string[] failed) => Trials(static run => run.WithOption("client", "wide"), failed).Take(60)
             .Count(static trial => Values([trial], "operations")[0].Contains("watch", StringComparison.Ordinal));
 
-        Assert.InRange(Watching("put,watch", "get,watch"), 25, 60);
-        Assert.InRange(Watching("put,watch", "get,watch", "watch,compact"), 1, 15);
+        Assert.InRange(Watching("put,watch"), 25, 60);
+        Assert.InRange(Watching("put,watch", "get,watch"), 1, 15);
+    }
+
+    [Fact]
+    public void New_runs_seldom_have_the_value_that_all_runs_of_a_frequent_failure_had()
+    {
+        var source = Source(static run => run.WithOption("client", "wide"), out var settings);
+        foreach (var operations in (string[])["put", "get"])
+            Fail(source, settings.WithOption("operations", operations).WithOption("pause", "5"));
+
+        Assert.InRange(Enumerable.Range(0, 60).Count(_ => source.Fresh().Settings.Options["pause"] == "5"), 1, 15);
+    }
+
+    [Fact]
+    public void Faults_wait_only_for_what_runs_with_their_kinds_have_reached()
+    {
+        var source = Source(static run => run, out var settings);
+        source.Learn(new Trial(settings, FaultPlan.Empty), [(new Moment { Event = Moment.Rename, Type = "log" }, 1)]);
+
+        var aimed = Enumerable.Range(0, 60).SelectMany(_ => source.Fresh().Plan.Faults)
+            .Where(static fault => fault.When is not null);
+
+        Assert.Equal(["crash"], aimed.Select(static fault => fault.Kind).Distinct());
     }
 
     [Fact, Slow]
@@ -147,15 +170,22 @@ public sealed class SearchedWorkloadTests : IDisposable
     private static string[] Kinds(IEnumerable<Trial> trials) =>
         [.. trials.SelectMany(static trial => trial.Plan.Faults).Select(static fault => fault.Kind).Distinct()];
 
+    private static void Fail(TrialSource source, RunSettings run) =>
+        source.Avoid(new SearchFinding(new Trial(run, FaultPlan.Empty), "linearizable", "", 1, default));
+
     /// <summary>New runs, and runs that are varied from two of them.</summary>
     private List<Trial> Trials(Func<RunSettings, RunSettings> change, params string[] failed)
     {
-        ProgramStore.SkipWhereImpossible();
-        var settings = change(Scenario.Read(_file.Write("cluster.yaml", Programs + Search)).Settings);
-        var source = new TrialSource(SystemRegistry.Find(settings.System), settings, Prng.Stream(1, "trials"));
-        foreach (var run in failed.Select(operations => settings.WithOption("operations", operations)))
-            source.Avoid(new SearchFinding(new Trial(run, FaultPlan.Empty), "linearizable", "", 1, default));
+        var source = Source(change, out var settings);
+        foreach (var operations in failed) Fail(source, settings.WithOption("operations", operations));
         var trials = Enumerable.Range(0, 60).Select(_ => source.Fresh()).ToList();
         return [.. trials, .. trials.Zip(trials.Skip(1), source.Vary)];
+    }
+
+    private TrialSource Source(Func<RunSettings, RunSettings> change, out RunSettings settings)
+    {
+        ProgramStore.SkipWhereImpossible();
+        settings = change(Scenario.Read(_file.Write("cluster.yaml", Programs + Search)).Settings);
+        return new(SystemRegistry.Find(settings.System), settings, Prng.Stream(1, "trials")) { FreshWorkloads = 60 };
     }
 }

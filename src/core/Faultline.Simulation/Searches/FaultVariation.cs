@@ -145,8 +145,11 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
         FaultKind[] failures = [.. kinds.Where(static kind => kind.Name is CrashFault.Name or PowerLossFault.Name)];
         var pause = kinds.FirstOrDefault(kind => kind.Name == PauseFault.Name && _aimed.CanAim(kind));
         bool Has(string name) => kinds.Any(kind => kind.Name == name);
-        return random.Below(14) switch
+
+        // Several nodes take longer to run, so they get more of the faults that a single one cannot have.
+        return random.Below(frame.Hosts.Nodes.Count > 1 ? 28 : 14) switch
         {
+            >= 14 => _long.DrawAbsences(kinds, frame),
             0 => [],
             1 => New(frame) is { } one ? [one] : [],
             2 or 3 => AtRandom(some),

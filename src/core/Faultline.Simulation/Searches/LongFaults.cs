@@ -1,3 +1,4 @@
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 
 namespace Faultline.Simulation.Searches;
@@ -17,6 +18,15 @@ internal sealed record ProgramLimits(TimeSpan Recovery, int MayLose)
 /// <param name="random">Decides everything.</param>
 internal sealed class LongFaults(Prng random)
 {
+    /// <summary>The kinds that take a node away. Those after which it keeps its memory come more often.</summary>
+    private static readonly string[] Absences =
+    [
+        PartitionFault.Name, PartitionFault.Name, PartitionFault.Name, SlowDiskFault.Name, SlowDiskFault.Name,
+        PauseFault.Name, CrashFault.Name,
+    ];
+
+    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(50);
+
     /// <summary>Draws one fault of each kind. In some runs, nodes never return.</summary>
     /// <param name="kinds">The kinds.</param>
     /// <param name="frame">The limits for the faults.</param>
@@ -56,7 +66,7 @@ internal sealed class LongFaults(Prng random)
     public IEnumerable<Fault> DrawUnsynced(FaultFrame frame)
     {
         // Programs need time to start and to elect a leader in between.
-        var interval = TimeSpan.FromSeconds(random.Pick([3, 5, 8]));
+        var interval = TimeSpan.FromSeconds(random.Pick([2, 3, 5]) * (frame.Hosts.Nodes.Count > 1 ? 1.5 : 1));
         for (var start = frame.Start + (interval / 3); start + (interval / 2) <= frame.End; start += interval)
         {
             // A majority, so that the others cannot make up for it, or all.
@@ -64,11 +74,48 @@ internal sealed class LongFaults(Prng random)
             random.Shuffle<NodeId>(nodes);
             nodes = nodes[..(random.Below(2) == 0 ? nodes.Length : (nodes.Length / 2) + 1)];
             var loss = start + TimeSpan.FromMilliseconds(100 << random.Below(4));
-            var end = loss + TimeSpan.FromMilliseconds(50);
+            var end = loss + Moment;
+            Survivors? keeps = random.Below(2) == 0 ? Survivors.Nothing : null;
             yield return new SlowDiskFault { Start = start, End = end, Nodes = nodes, Stalls = true };
-            yield return new PowerLossFault { Start = loss, End = end, Nodes = nodes };
+            yield return new PowerLossFault { Start = loss, End = end, Nodes = nodes, Keeps = keeps };
         }
     }
+
+    /// <summary>
+    /// Draws a run in which one node after another is away for seconds, while clients can still ask it. In some runs
+    /// the others restart before it returns. They then have only what is on their disks, such as a snapshot in place
+    /// of the entries that it lacks.
+    /// </summary>
+    /// <param name="kinds">All kinds of the search.</param>
+    /// <param name="frame">The limits for the faults.</param>
+    public IEnumerable<Fault> DrawAbsences(IReadOnlyList<FaultKind> kinds, FaultFrame frame)
+    {
+        string[] ways = [.. Absences.Where(way => kinds.Any(kind => kind.Name == way))];
+        if (ways.Length == 0) yield break;
+        var way = random.Pick(ways);
+        var restarts = way != SlowDiskFault.Name && ways.Contains(CrashFault.Name) && random.Below(3) > 0;
+        NodeId[] nodes = [.. frame.Hosts.Nodes];
+        random.Shuffle<NodeId>(nodes);
+        for (var (start, turn) = (frame.Start + Seconds(0, 1), 0); start < frame.End; turn++)
+        {
+            var node = nodes[turn % nodes.Length];
+            var end = FaultVariation.Shorter(start + Seconds(2, restarts ? 5 : 9), frame.End);
+            var (draw, others) = (new FaultDraw(random, frame.Hosts, start, end), nodes.Except([node]).ToArray());
+            yield return way switch
+            {
+                PartitionFault.Name => new PartitionFault { Start = start, End = end, Side = [node], Other = others },
+                SlowDiskFault.Name => draw.At<SlowDiskFault>(node) with { Stalls = true },
+                PauseFault.Name => draw.At<PauseFault>(node),
+                _ => draw.At<CrashFault>(node),
+            };
+            var restart = random.Between(start + ((end - start) / 2), end);
+            if (restarts) yield return new CrashFault { Start = restart, End = restart + Moment, Nodes = others };
+            start = end + (restarts ? Seconds(2, 4) : Seconds(0, 1));
+        }
+    }
+
+    private TimeSpan Seconds(int least, int most) =>
+        random.Between(TimeSpan.FromSeconds(least), TimeSpan.FromSeconds(most));
 
     private Fault Lengthen(Fault fault, FaultDraw draw, FaultFrame frame)
     {

@@ -19,6 +19,11 @@ public interface ITrialSource<T>
 
     /// <summary>Learns the moments of a run for which faults could have waited.</summary>
     void Learn(IEnumerable<(Moment Moment, long Count)> moments);
+
+    /// <summary>Learns the moments of a run that is known. Default: they count for all runs.</summary>
+    /// <param name="trial">The run.</param>
+    /// <param name="moments">Its moments.</param>
+    void Learn(T trial, IEnumerable<(Moment Moment, long Count)> moments) => Learn(moments);
 }
 
 /// <summary>The course of a search: decides which run is next, and learns from each run. Only one thread at a time may call it.</summary>
@@ -69,6 +74,6 @@ public sealed class SearchCourse<T>(ITrialSource<T> source, IEnumerable<T> first
     {
         Runs++;
         if (!hasFailed && _corpus.Add(trial, features)) LastNew = Runs;
-        source.Learn(moments);
+        source.Learn(trial, moments);
     }
 }

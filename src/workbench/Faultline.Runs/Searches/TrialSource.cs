@@ -52,11 +52,23 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         [asked.Faults] = new(KindsOf(system, asked), random),
     };
 
+    private int _fresh;
+
+    /// <summary>
+    /// The number of new runs of programs with workloads before the first variation. Until then nearly each run reaches
+    /// something new, and a variation would only repeat its options.
+    /// </summary>
+    public int FreshWorkloads { get; init; } = 200;
+
     public void Learn(IEnumerable<(Moment Moment, long Count)> moments)
     {
         (Moment, long)[] all = [.. moments];
         foreach (var faults in _faults.Values) faults.Learn(all);
     }
+
+    /// <summary>Other workloads of programs have other files, so faults would wait for these moments in vain.</summary>
+    public void Learn(Trial trial, IEnumerable<(Moment Moment, long Count)> moments) =>
+        FaultsOf(trial.Settings).Learn(moments);
 
     /// <summary>A run of an earlier search with the user's current settings; a new one if they do not go together.</summary>
     public Trial Adopt(Trial earlier) => _workloads.Adopt(earlier) ?? Fresh();
@@ -70,8 +82,11 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         return new Trial(settings, RunSetup.Create(system, settings).Plan);
     }
 
-    public Trial Fresh() =>
-        random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } changing ? changing : Swarm();
+    public Trial Fresh()
+    {
+        _fresh++;
+        return random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } run ? run : Swarm();
+    }
 
     /// <summary>
     /// A run in which majorities change. It ends early enough to be continued within the limit (<see cref="Longer"/>). Half of these runs
@@ -107,6 +122,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
     public Trial Vary(Trial kept, Trial other)
     {
+        if (_workloads.HasAny && _fresh < FreshWorkloads) return Fresh();
         var (settings, faults) = (kept.Settings, kept.Plan.Faults.ToList());
         if (other.Settings.Faults != settings.Faults) other = kept;
         if (random.Below(8) == 0)

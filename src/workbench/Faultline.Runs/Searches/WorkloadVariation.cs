@@ -9,20 +9,23 @@ namespace Faultline.Workbench.Searches;
 internal sealed class WorkloadVariation(SystemDefinition system, RunSettings asked)
 {
     /// <summary>A failure is frequent from so many runs on.</summary>
-    private const int Frequent = 3;
+    private const int Frequent = 2;
 
     /// <summary>One run out of this many ignores frequent failures: others may need the same items.</summary>
     private const int CarelessShare = 5;
 
     private const int MaxDraws = 20;
 
-    /// <summary>For each failure, the items of lists that all its runs had.</summary>
+    /// <summary>For each failure, the values of options and the items of lists that all its runs had.</summary>
     private readonly Dictionary<string, (HashSet<string> Items, int Runs)> _failures = [];
 
     private RunSettings Usual => field ??= RunSetup.DefaultsOf(system);
 
     private IReadOnlyList<SearchedWorkload> Suited => field ??=
         [.. (system as ProgramSystem)?.Workloads.Where(workload => workload.Suits(asked, Usual)) ?? []];
+
+    /// <summary>Whether there are workloads to draw from.</summary>
+    public bool HasAny => Suited.Count > 0;
 
     /// <summary>Gets the settings of a seed.</summary>
     public RunSettings Draw(ulong seed)
@@ -32,7 +35,7 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
         if (lots.Length == 0) return settings;
         var workload = random.Pick(lots);
         var draws = Enumerable.Range(0, MaxDraws).Select(_ => workload.Draw(settings, Usual, random)).ToList();
-        return random.Below(CarelessShare) == 0 ? draws[0] : draws.Find(IsPromising) ?? draws[0];
+        return random.Below(CarelessShare) == 0 ? draws[0] : draws.MinBy(LikelyFailures)!;
     }
 
     /// <summary>Learns of a failure. It ends its run, so it hides all others if most runs have what it needs.</summary>
@@ -56,12 +59,12 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
         return settings.Faults == earlier.Settings.Faults ? earlier with { Settings = settings } : null;
     }
 
-    private bool IsPromising(RunSettings run) => !_failures.Values.Any(failure =>
-        failure is { Runs: >= Frequent, Items.Count: > 0 } && failure.Items.IsSubsetOf(ItemsOf(run)));
+    private int LikelyFailures(RunSettings run) =>
+        _failures.Values.Count(failure => failure.Runs >= Frequent && failure.Items.IsSubsetOf(ItemsOf(run)));
 
     private HashSet<string> ItemsOf(RunSettings run) =>
     [
-        .. (system as ProgramSystem)?.Declared.Where(static option => option.IsList).SelectMany(option =>
+        .. (system as ProgramSystem)?.Declared.Where(static option => !option.IsScript).SelectMany(option =>
             option.WrittenIn(run).Split(',').Select(item => $"{option.Option.Name}={item}")) ?? [],
     ];
 
