@@ -8,7 +8,6 @@ import socket
 import sys
 import threading
 import time
-import traceback
 
 CLIENT = os.environ.get("CLIENT") or socket.gethostname()
 SCRIPT = os.environ.get("SCRIPT", "random")
@@ -101,6 +100,11 @@ def accuse(finding):
     os._exit(1)
 
 
+def complain(finding, details):
+    """Reports a broken guarantee as an assertion. The run goes on, so that a frequent bug hides no other."""
+    record(antithesis_assert={"message": finding, "assert_type": "reachability", "must_hit": False, "details": details})
+
+
 def common_state(state_of, members):
     """Waits until the faults are over and all members answer alike. Returns their state, a mapping of its parts."""
     differences = 0
@@ -120,7 +124,11 @@ def common_state(state_of, members):
 
 def in_background(work, *arguments):
     """Starts a thread. If it fails, so does the client: a check must not go missing unnoticed."""
-    threading.excepthook = lambda failure: accuse("".join(traceback.format_exception(failure.exc_value)))
+    def fail(failure):
+        import traceback  # It would make each start slower.
+        accuse("".join(traceback.format_exception(failure.exc_value)))
+
+    threading.excepthook = fail
     thread = threading.Thread(target=work, args=arguments, daemon=True)
     thread.start()
     return thread

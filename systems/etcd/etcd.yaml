@@ -16,8 +16,8 @@ options:
     summary: Whether a server asks for votes only if it could win them; false is the default of etcd 3.4
   operations:
     type: list
-    default: delete,txn,past,watch,progress,compact,defragment,role,auth,member
-    values: [delete, txn, past, watch, progress, compact, defragment, role, auth, member]
+    default: delete,txn,past,watch,progress,compact,defragment,role,auth,member,lock
+    values: [delete, txn, past, watch, progress, compact, defragment, role, auth, member, lock]
     summary: What the clients key-space and leases do besides putting and reading
   pause: { type: number, default: 150, summary: The mean pause of these clients for each operation in milliseconds }
   burst: { type: number, default: 1, summary: The mean number of operations that they do without a pause }
@@ -25,10 +25,6 @@ options:
   value-size: { type: number, default: 0, summary: The bytes that they add to each value }
   watches: { type: number, default: 1, summary: The number of watches on each of their streams }
   timeout: { type: number, default: 1, summary: The seconds for which they wait for an answer }
-  backlog:
-    type: number
-    default: 0
-    summary: The entries up to which the clients fill the log once a member is missing
   snapshot-count: { type: number, default: 100000, summary: The entries of the log between two snapshots }
   compaction-batch: { type: number, default: 1000, summary: The revisions that a compaction deletes at once }
   commit-interval: { default: 100ms, summary: The longest time between two commits of the database }
@@ -36,7 +32,7 @@ options:
   script:
     type: script
     default: random
-    values: [put, get, read, add, delete, txn, past, watch, compact, defragment, role, auth, member, lease]
+    values: [put, get, read, add, delete, txn, past, watch, compact, defragment, role, auth, member, lease, lock]
     summary: The operations of the clients, such as "5s c1 put, 7s c2 get"
 
 nodes:
@@ -48,6 +44,7 @@ nodes:
     --snapshot-count {snapshot-count} --backend-batch-interval {commit-interval} --bcrypt-cost 4
   environment:
     GOMAXPROCS: "{threads}"
+    GOGC: "800" # With so little data, Go would collect its garbage all the time.
     # A version that lacks one of these ignores it.
     ETCD_EXPERIMENTAL_COMPACTION_BATCH_LIMIT: "{compaction-batch}"
     ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL: 1s
@@ -55,7 +52,7 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {client} {node}
+  command: python3 -S client.py {client} {node}
   environment:
     PYTHONPATH: ..
     SCRIPT: "{script}"
@@ -68,52 +65,53 @@ clients:
     VALUE_SIZE: "{value-size}"
     WATCHES: "{watches}"
     TIMEOUT: "{timeout}"
-    BACKLOG: "{backlog}"
 
 faults: crash,partition,pause
 for: 30s
 allow: disk-crashes # etcd panics on purpose after an error of its disk.
 
 search:
-  - weight: 5
-    nodes: &nodes [1, 1, 1, 1, 1, 3, 3, 3, 3, 5] # A run of five costs as much as four of one.
-    for: &for [12s, 12s, 18s, 30s]
+  - weight: 4
+    nodes: 1
+    for: [12s, 12s, 18s]
+    faults: crash,power-loss,pause,slow-disk,disk-full,io-error
+    options:
+      client: key-space
+      operations:
+        [delete, delete, txn, past, watch, watch, progress, compact, compact, defragment, defragment, role, role, auth]
+      pause: [150, 80]
+      burst: [1, 10, 50]
+      keys: [4, 1, 20]
+      value-size: [0, 0, 0, 1000, 20000]
+      watches: [1, 5, 200]
+      timeout: [1, 5]
+      snapshot-count: [100000, 5, 50]
+      compaction-batch: &batch [1000, 1, 2, 10]
+      commit-interval: &interval [100ms, 5ms, 2s]
+      threads: &threads [1, 4]
+  - weight: 4
+    nodes: [3, 3, 3, 3, 3, 3, 3, 5] # A run of five costs as much as four of one.
+    for: 18s
     faults: &faults crash,power-loss,pause,partition,slow-disk,disk-full,io-error
     options:
       client: key-space
-      operations: [delete, delete, txn, past, watch, watch, progress, compact, compact, defragment, role, auth, member]
+      operations: [delete, txn, past, watch, watch, watch, watch, progress, compact, defragment, role, auth, member]
       pre-vote: ["false", "true"]
-      pause: [150, 50]
-      burst: [1, 10, 50]
+      burst: [1, 1, 10]
       keys: [4, 1, 20]
-      value-size: [0, 0, 1000, 20000]
-      watches: [1, 1, 5, 30]
-      timeout: [1, 5]
-      snapshot-count: [100000, 5, 50]
-      compaction-batch: [1000, 1, 2, 10]
-      commit-interval: [100ms, 5ms, 2s]
-      threads: [1, 4]
-  - weight: 2
-    nodes: *nodes
-    for: *for
+      watches: [5, 10]
+      snapshot-count: [100000, 2, 2, 5, 5]
+      compaction-batch: *batch
+      commit-interval: *interval
+      threads: *threads
+  - weight: 3
+    nodes: [1, 3, 3, 3]
+    for: [12s, 18s]
     faults: *faults
     options:
       client: leases
-      operations: [defragment, role, auth, member]
+      operations: [defragment, role, auth, member, lock]
       pre-vote: ["false", "true"]
-      timeout: [1, 5]
       snapshot-count: [100000, 5, 50]
-      commit-interval: [100ms, 5ms, 2s]
-      threads: [1, 4]
-  - for: 18s # A missing member needs a snapshot if it is 5,000 entries behind one.
-    faults: crash,power-loss,pause,partition
-    options:
-      client: [key-space, key-space, key-space, leases]
-      operations: [delete, txn, watch, watch, compact, defragment, role, auth]
-      pre-vote: ["false", "true"]
-      pause: [150, 50]
-      watches: [1, 5]
-      backlog: 6200
-      snapshot-count: [1000, 100]
-      compaction-batch: [1000, 1]
-      threads: [1, 4]
+      commit-interval: *interval
+      threads: *threads

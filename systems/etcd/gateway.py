@@ -52,17 +52,10 @@ class Server:
         return self.ask_once(path, request)
 
     def ask_once(self, path, request):
-        self.send_request(path, request)
-        return self.read_answer()
-
-    def send_request(self, path, request, times=1):
         body = json.dumps(request).encode()
         self.connect()
         with self.closed_on_error():
-            self.socket.sendall((self.head(path, f"Content-Length: {len(body)}") + body) * times)
-
-    def read_answer(self):
-        with self.closed_on_error():
+            self.socket.sendall(self.head(path, f"Content-Length: {len(body)}") + body)
             length = self.read_head()
             answer = json.loads(self.answers.read(length) if length else b"".join(iter(self.read_chunk, b"")))
         if error := answer.get("message") or answer.get("error"):
@@ -77,8 +70,12 @@ class Server:
             self.close()
             raise ConnectionError(str(error)) from error
 
+    def has_ended(self):
+        """Whether the server has closed the connection."""
+        return self.socket and select.select([self.socket], [], [], 0)[0]
+
     def connect(self):
-        if self.socket and select.select([self.socket], [], [], 0)[0]:  # The server has closed it.
+        if self.has_ended():
             self.close()
         if not self.socket:
             try:
@@ -120,9 +117,9 @@ class Server:
 class Stream(Server):
     """A call with many requests and many answers."""
 
-    def __init__(self, server, path, timeout):
-        super().__init__(server.name, timeout)
-        self.token = server.token
+    def __init__(self, name, token, path, timeout):
+        super().__init__(name, timeout)
+        self.token = token
         self.connect()
 
         # Only with `close` does Go's server answer before the body of the request has ended.

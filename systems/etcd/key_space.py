@@ -6,10 +6,10 @@ import upkeep
 import watches
 from gateway import Server
 from keys import ALL, KEYS, Keys, any_range
-from operations import END, Refused, in_background, mixed_turns
+from operations import CLIENT, END, UNTIL, Refused, in_background, mixed_turns
 
 ALWAYS = {"put": 20, "get": 10}
-OPTIONAL = {"delete": 15, "txn": 15, "past": 5, "watch": 4, "compact": 5} | upkeep.WEIGHTS
+OPTIONAL = {"delete": 15, "txn": 15, "past": 5, "watch": 10, "compact": 5} | upkeep.WEIGHTS
 MAX_STREAMS = 2
 
 
@@ -40,8 +40,9 @@ class Client:
         result = self.keys.read("watch")
         self.streams = [stream for stream in self.streams if stream.is_alive()]
         if result and len(self.streams) < MAX_STREAMS:
-            starts = [0, self.old_revision(), self.compacted, self.keys.revision + random.choice([3, 3000])]
-            self.streams.append(in_background(watches.watch, self.server, starts))
+            future = self.keys.revision + random.choice([3, 3000])
+            starts = [0, self.old_revision(), self.compacted, random.randint(1, self.compacted), future]
+            self.streams.append(in_background(watches.watch, self.server.token, starts))
         return result
 
     def compact(self, _):
@@ -76,7 +77,9 @@ def any_actions(value):
 
 def main(name):
     client, is_served = Client(Server(name)), True
-    for kind, number in mixed_turns(ALWAYS, OPTIONAL, END):
+
+    # The others go on while the first compares the members, so that their watches see what comes after the faults.
+    for kind, number in mixed_turns(ALWAYS, OPTIONAL, END if CLIENT == "c1" else UNTIL + 1):
         if not is_served:  # Each write without an answer makes the history harder to check.
             is_served = client.keys.read("get")
         elif kind not in upkeep.WEIGHTS:

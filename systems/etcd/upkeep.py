@@ -5,7 +5,7 @@ import random
 from gateway import ROOT, SERVERS, Server, encode, revision_of
 from operations import CLIENT, Refused, accuse, common_state, record
 
-WEIGHTS = {"defragment": 3, "role": 6, "auth": 1, "member": 1}
+WEIGHTS = {"defragment": 5, "role": 10, "auth": 1, "member": 1}
 
 added, deleted = set(), set()  # The roles of this client, as far as etcd has confirmed it.
 
@@ -51,7 +51,7 @@ def change_members(server, number):
     """Hands the lead over, or adds or removes a learner. It never starts, and so leaves the quorum as it is."""
     members = server.ask("cluster/member/list")["members"]
     member = random.choice(members)
-    if "name" not in member:
+    if "isLearner" in member:
         server.ask("cluster/member/remove", ID=member["ID"])
     elif random.random() < 0.5:
         server.ask("maintenance/transfer-leadership", targetID=member["ID"])

@@ -1,19 +1,23 @@
 """Watches keys, and checks that events are ordered, unique, atomic and without gaps, and that progress is true."""
 import contextlib
+import itertools
 import os
 import random
 import threading
 import time
 
-from gateway import Stream, revision_of
+from gateway import SERVERS, Stream, revision_of
 from keys import ALL, any_range, item_of, range_request
-from operations import Refused, accuse, in_background, now, record
+from operations import Refused, complain, in_background, now, record
 
 WATCHES = max(1, int(os.environ["WATCHES"]))
 ASKS_FOR_PROGRESS = "progress" in os.environ["OPERATIONS"].split(",")
 
 # The history gets the events of so many watches of a stream. The others are only checked here.
 RECORDED = 2
+
+# Each answer takes time, and a stream with many watches gets many.
+MAX_ANSWERS = 500
 
 
 class Watch:
@@ -24,7 +28,7 @@ class Watch:
         self.keys = random.choice([ALL, any_range()])
         self.filter = random.choice([None] * 8 + ["NOPUT", "NODELETE"])
         self.is_recorded = is_recorded and not self.filter
-        self.since, self.changes = start, []
+        self.since, self.changes, self.is_broken = start, [], False
 
     def request(self):
         options = {"prev_kv": self.is_recorded or random.random() < 0.5, "progress_notify": ASKS_FOR_PROGRESS}
@@ -40,8 +44,8 @@ class Watch:
         for event in events:
             revision = int(event["kv"]["mod_revision"])
             if self.filter == "NO" + event.get("type", "PUT"):
-                accuse(f"a watch on {self.server} got an event that its filter excludes")
-            if revision != last:
+                self.complain("a watch has got an event that its filter excludes", revision)
+            elif revision != last:
                 self.advance(revision)
             last = revision
             self.remember(event)
@@ -50,16 +54,22 @@ class Watch:
 
     def advance(self, revision):
         if revision < self.start:
-            accuse(f"a watch on {self.server} that begins at revision {self.start} got the earlier revision {revision}")
-        if revision < self.due:
-            accuse(f"a watch on {self.server} went back to revision {revision} when {self.due} was due")
-        if revision <= self.bookmark:
-            accuse(f"a watch on {self.server} got revision {revision} after a notice of progress up to {self.bookmark}")
-        if self.keys == ALL and not self.filter and revision > max(self.due, 2):  # Each revision changes a key.
-            if revision == self.start + 1:
-                accuse(f"a watch on {self.server} missed the revision {self.start} at which it began")
-            accuse(f"a watch on {self.server} skipped to revision {revision} when {self.due} was due")
+            self.complain("a watch has got an event from before its start", revision)
+        elif revision < self.due:
+            self.complain("a watch has gone back", revision)
+        elif revision <= self.bookmark:
+            self.complain("a watch has got an event after a notice of progress that covered it", revision)
+        elif self.keys == ALL and not self.filter and revision > max(self.due, 2):  # Each revision changes a key.
+            missed = "one revision" if revision == self.due + 1 else "several revisions"
+            self.complain(f"a watch has missed {missed}", revision)
         self.due = revision + 1
+
+    def complain(self, finding, revision):
+        """Only the first mistake of a watch counts, and the history gets no more of it."""
+        if not self.is_broken:
+            state = f"start {self.start}, due {self.due}, progress {self.bookmark}"
+            complain(finding, f"revision {revision} from {self.server}; {state}")
+        self.is_broken, self.is_recorded, self.changes = True, False, []
 
     def remember(self, event):
         # The model wants to know what a deletion has deleted. A compaction can have taken that.
@@ -83,18 +93,22 @@ class Watch:
         self.since, self.changes = until, []
 
 
-def watch(server, starts):
+def watch(token, starts):
     """Reads one stream of watches for some seconds. Some readers are slow, so that the server cannot send."""
-    end = now() + random.choice([0.3, 3, 20])
+    end = now() + random.choice([0.3, 3, 20, 20])
     delay = random.choice([0, 0, 0.5, 3])
-    waiting = [Watch(server.name, random.choice(starts), place < RECORDED) for place in range(WATCHES)]
-    watches = {}
-    with contextlib.suppress(Refused, OSError), contextlib.closing(Stream(server, "watch", timeout=10)) as stream:
+    starts = random.sample(starts, random.choice([1, 2, len(starts)]))
+    name = random.choice(SERVERS)
+    waiting = [Watch(name, random.choice(starts), place < RECORDED) for place in range(WATCHES)]
+    watches, ended = {}, 0
+    with contextlib.suppress(Refused, OSError), contextlib.closing(Stream(name, token, "watch", timeout=10)) as stream:
         stream.send(*(one.request() for one in waiting))
-        for result in stream.results():
+        for result in itertools.islice(stream.results(), MAX_ANSWERS):
             number = int(result.get("watch_id", 0))
             if "canceled" in result:
                 if "created" in result:
+                    break
+                if (ended := ended + 1) == WATCHES:
                     break
             elif "created" in result:
                 watches[number] = waiting.pop(0)

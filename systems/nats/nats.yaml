@@ -34,7 +34,7 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {node}
+  command: python3 -S client.py {node}
   environment:
     PYTHONPATH: ..
     SCRIPT: "{script}"

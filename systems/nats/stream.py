@@ -88,9 +88,11 @@ class Stream:
 
         # A server that knows no leader names its own end of the stream, which can be an old one.
         places = range(first, self.add(connection, MARK) + 1)
-        if not all([self.fetch(connection, place) for place in places]) or not self.is_consumed(connection):
+        if not all([self.fetch(connection, place) for place in places]):
             return None
-        self.compare(places[-1])
+        self.compare(places[-1])  # First, because a consumer misses messages in a stream that is wrong.
+        if not self.is_consumed(connection):
+            return None
         return [self.found[place] for place in places if self.found.get(place, MARK) != MARK]
 
     def fetch(self, connection, place):
@@ -105,9 +107,11 @@ class Stream:
 
     def is_consumed(self, connection):
         """A consumer gets each message at least once."""
-        while self.has_consumer and set(self.found.values()) - {MARK} - set(self.delivered):
+        while self.has_consumer and (missing := set(self.found.values()) - {MARK} - set(self.delivered)):
             if not self.pull(connection):
                 if (count := self.empty_pulls + 1) == MAX_EMPTY_PULLS:
+                    print([place for place, element in self.found.items() if element in missing], "are missing:",
+                          connection.request(f"$JS.API.CONSUMER.INFO.set.{CLIENT}"))
                     accuse("a consumer never gets a message that the stream has")
                 self.empty_pulls = count
                 return False

@@ -114,6 +114,8 @@ def think():
 
 def maintain(kind):
     with contextlib.suppress(Refused, OSError):
+        if kind == "index":  # The next one would hide a mistake in the last.
+            verify()
         connection = primary(timeout=10)
         for statement in ["set lock_timeout = '2s'", *random.choice(MAINTENANCE[kind])]:
             connection.ask(statement)
@@ -132,10 +134,10 @@ def work(name, level):
 
 def verify():
     """Checks that each commit has lasted, and that each index finds what the table has."""
-    ask = primary(timeout=5).ask
+    ask, due = primary(timeout=5).ask, set(committed)
     ask("begin isolation level repeatable read; set enable_indexscan = off; set enable_bitmapscan = off")
     rows = sorted(ask("select key, elements from lists"))
-    if lost := committed - {(int(key), element) for key, text in rows for element in parse(text)}:
+    if lost := due - {(int(key), element) for key, text in rows for element in parse(text)}:
         accuse(f"{len(lost)} committed elements are lost, such as {min(lost)[1]} of list {min(lost)[0]}")
     ask("set enable_indexscan = on; set enable_seqscan = off")
     for column in ("key", "copy"):

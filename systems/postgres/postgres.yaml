@@ -46,7 +46,7 @@ options:
 
 nodes:
   count: 3
-  command: python3 node.py {program} {name} {synchronous-commit} {config}
+  command: python3 -S node.py {program} {name} {synchronous-commit} {config}
   environment:
     PYTHONPATH: ..
     NODES: "{nodes}"
@@ -55,7 +55,7 @@ nodes:
 
 clients:
   count: 3
-  command: python3 client.py {check} {reads} {node}
+  command: python3 -S client.py {check} {reads} {node}
   environment:
     PYTHONPATH: ..
     SCRIPT: "{script}"
@@ -83,8 +83,20 @@ quiet: 40s
 allow: [no-recovery, endless-clients, disk-crashes]
 
 search:
-  - weight: 7
+  - weight: 5 # Isolation is a matter of many transactions at once, and a failed server has none.
     nodes: 1
+    faults: pause
+    options:
+      check: [serializable, serializable, serializable, strong-session-snapshot-isolation]
+      operations: [upsert, upsert, savepoint, rollback, lock, prepare, vacuum, index]
+      sessions: 4
+      pause: 80
+      think: [50, 200]
+      keys: [4, 2]
+      scan: [any, index, bitmap]
+  - weight: 5
+    nodes: 1
+    for: [30s, 70s]
     faults: crash,power-loss,pause,slow-disk,disk-full,io-error
     options:
       check: [serializable, serializable, strong-session-snapshot-isolation, read-committed]

@@ -1,7 +1,7 @@
 """Talks to Redis servers."""
 import socket
 
-from operations import UNTIL, Answers, Refused, operate, turns
+from operations import UNTIL, Answers, Refused, accuse, operate, turns
 
 
 class Connection:
@@ -12,18 +12,30 @@ class Connection:
         self.answers = Answers(self.socket)
 
     def ask(self, *words):
-        self.socket.sendall((" ".join(map(str, words)) + "\r\n").encode())
-        return self.read()
+        self.send(" ".join(map(str, words)))
+        if isinstance(answer := self.read(), Refused):
+            raise answer
+        return answer
+
+    def ask_all(self, *commands):
+        """Sends commands at once, and returns their answers. An error is an answer, too."""
+        self.send(*commands)
+        return [self.read() for _ in commands]
+
+    def send(self, *commands):
+        self.socket.sendall("".join(f"{command}\r\n" for command in commands).encode())
 
     def read(self):
         line = self.answers.readline().decode().strip()
-        kind, text = line[0], line[1:]
+        kind, text = line[:1], line[1:]
+        if kind not in [*"+-:$*"]:
+            accuse("an answer does not follow the protocol")
         if kind == "-":
-            raise Refused(text)
+            return Refused(text)
         if kind == "*":
             return [self.read() for _ in range(int(text))]
-        if kind == "$" and text != "-1":
-            return self.answers.read(int(text) + 2)[:-2].decode()
+        if kind == "$":
+            return None if text == "-1" else self.answers.read(int(text) + 2)[:-2].decode("latin-1")
         return int(text) if kind == ":" else text
 
 

@@ -6,12 +6,13 @@ import random
 import sys
 import time
 
+import data_types
 from connection import Connection
 from operations import UNTIL, Refused, accuse, mixed_turns, now, operate, record, sleep_until
 
 PERSISTENCE, WAITS = os.environ["PERSISTENCE"], os.environ["WAIT_AOF"] == "yes"
 ALWAYS = {"add": 20}
-OPTIONAL = {"multi": 10, "eval": 10, "rewrite": 2, "snapshot": 2}
+OPTIONAL = {"multi": 10, "eval": 10, "rewrite": 2, "snapshot": 2} | data_types.WEIGHTS
 
 # With everysec a write can wait two seconds for the log, and one more for its sync.
 SECONDS_AT_RISK = 3.5
@@ -25,13 +26,14 @@ class Session:
 
     def __init__(self):
         self.connection, self.pending = Connection("n1"), []
+        data_types.compare(self.connection)
 
     def write(self, step, element):
         record(type="invoke", process=element, f="add", step=step, value=element)
         self.pending.append(Write(element, now()))
         try:
             if step == "multi":  # These two change a second set, too: both or none.
-                self.transact(["sadd", "set", element], ["sadd", "pairs", element], ["sadd", "twins", element])
+                self.transact(*(f"sadd {key} {element}" for key in ("set", "pairs", "twins")))
             elif step == "eval":
                 script = "\"for _, key in ipairs(KEYS) do redis.call('sadd', key, ARGV[1]) end return 1\""
                 self.connection.ask("eval", script, 3, "set", "pairs", "twins", element)
@@ -44,8 +46,8 @@ class Session:
         self.pending[-1] = Write(element, now())
 
     def transact(self, *commands):
-        for command in [["multi"], *commands, ["exec"]]:
-            self.connection.ask(*command)
+        if isinstance(answer := self.connection.ask_all("multi", *commands, "exec")[-1], Refused):
+            raise answer
 
     def confirm(self):
         """Ends the writes that have become durable."""
@@ -70,7 +72,7 @@ class Session:
 
 
 def read():
-    connection = Connection("n1")
+    connection = Session().connection
     elements, pairs, twins = (sorted(map(int, connection.ask("smembers", key))) for key in ("set", "pairs", "twins"))
     if pairs != twins or not set(pairs) <= set(elements):
         accuse("only a part of a transaction or a script has lasted")
@@ -86,13 +88,18 @@ def main():
         try:
             session = session or Session()
             session.write(step, element)
-            if step == "snapshot" or (step == "rewrite" and PERSISTENCE != "snapshots"):
+            if step == "block":
+                data_types.block(session.connection)
+            elif step in data_types.COMMANDS:
+                data_types.change(session.connection, step)
+            elif step == "snapshot" or (step == "rewrite" and PERSISTENCE != "snapshots"):
                 session.succeeds("bgsave" if step == "snapshot" else "bgrewriteaof")
             session.confirm()
-        except (OSError, Refused) as error:
+        except Refused as error:
             if "unknown command" in str(error):
                 print("this version lacks WAITAOF: leave out wait-aof", file=sys.stderr)
                 return os.EX_USAGE
+        except OSError:
             if session:
                 session.end(len(session.pending), "info")
             session = None

@@ -29,13 +29,15 @@ options:
   operations:
     type: list
     default: multi,eval,rewrite,snapshot
-    values: [multi, eval, rewrite, snapshot]
+    values: [multi, eval, rewrite, snapshot, string, list, hash, set, sorted-set, stream, block]
     summary: What they do besides plain writes
   pause: { type: number, default: 300, summary: Their mean pause for each operation in milliseconds }
   burst: { type: number, default: 1, summary: The mean number of operations that they do without a pause }
   rewrite-size: { default: 64mb, summary: The size from which that server rewrites its log by itself }
   preamble: { default: "yes", values: ["yes", "no"], summary: Whether a rewrite has the format of snapshots }
   save-delay: { type: number, default: 0, summary: "The microseconds that it takes to save a key, as if it were large" }
+  save-changes: { type: number, default: 1000000, summary: The changes after which it takes a snapshot by itself }
+  packed: { type: number, default: 128, summary: The most items that it packs into one block of memory }
   config:
     type: file
     default: redis.conf
@@ -43,7 +45,7 @@ options:
   script:
     type: script
     default: random
-    values: [add, multi, eval, rewrite, snapshot]
+    values: [add, multi, eval, rewrite, snapshot, string, list, hash, set, sorted-set, stream, block]
     summary: The operations of the clients, such as "5s c1 add, 7s c2 add"
 
 nodes:
@@ -54,11 +56,13 @@ nodes:
     PERSISTENCE: "{persistence}"
     SETTINGS: >-
       --auto-aof-rewrite-min-size {rewrite-size} --aof-use-rdb-preamble {preamble} --rdb-key-save-delay {save-delay}
+      --save 1 {save-changes} --databases 1000 --list-max-ziplist-size {packed} --hash-max-ziplist-entries {packed}
+      --set-max-intset-entries {packed} --zset-max-ziplist-entries {packed} --stream-node-max-entries {packed}
   ready: port 6379
 
 clients:
   count: 3
-  command: python3 client.py {node} {wait}
+  command: python3 -S client.py {node} {wait}
   environment:
     PYTHONPATH: ..
     SCRIPT: "{script}"
@@ -80,50 +84,55 @@ quiet: 30s
 allow: [no-recovery, endless-clients]
 
 search:
-  - weight: 2
+  - weight: 6
     nodes: 1
+    for: [9s, 9s, 15s]
     faults: &faults crash,power-loss,pause,slow-disk,disk-full,io-error
     options:
       check: set-elements
       persistence: always
-      operations: &operations [multi, eval, rewrite, snapshot]
+      operations: [multi, eval, rewrite, snapshot, string, list, hash, set, sorted-set, stream, stream, block, block]
       pause: &pause [300, 60]
       burst: &burst [1, 10]
       rewrite-size: &size [64mb, 1kb]
       preamble: &preamble ["yes", "no"]
       save-delay: &delay [0, 50000, 2000000]
-  - weight: 2
+      save-changes: &changes [1000000, 1, 1]
+      packed: [128, 3, 0]
+  - weight: 4
     nodes: 1
-    faults: *faults
+    for: &for [15s, 30s]
+    faults: power-loss,disk-full
     options:
       check: set-elements
       persistence: snapshots
       operations: [multi, eval, snapshot]
       pause: *pause
       burst: *burst
-  - weight: 3
+      save-changes: *changes
+  - weight: 2
     nodes: 1
+    for: *for
     faults: *faults
     options:
       check: set-elements
       persistence: [everysec, everysec, "no"]
       wait-aof: "yes"
-      operations: *operations
+      operations: [multi, eval, rewrite, snapshot]
       pause: *pause
       burst: *burst
       rewrite-size: *size
       preamble: *preamble
       save-delay: *delay
-  - weight: 3
+  - weight: 5
     nodes: 1
     faults: power-loss # Only a sound disk syncs each second.
     options:
       check: set-elements
       persistence: everysec
-      operations: *operations
-      pause: *pause
+      operations: [multi, eval, rewrite, rewrite, snapshot]
       burst: *burst
       rewrite-size: *size
       preamble: *preamble
-      save-delay: *delay
+      save-delay: [0, 50000, 2000000, 5000000]
   - nodes: 3

@@ -3,10 +3,11 @@ system: etcd
 options:
   client: key-space
   operations: watch
-  pause: 50
-  backlog: 6200
-  snapshot-count: 1000
+  script: 3s c1 watch, 3s c2 watch, 3.5s c1 put, 5.5s c2 put, 5.5s c2 put, 5.5s c2 put, 5.5s c2 put
+  snapshot-count: 2
+  watches: 5
 faults:
-  - { kind: partition, start: 5s, end: 9s, side: [n1], other: [n2, n3] }
-for: 16s
+  - { kind: partition, start: 4s, end: 6s, side: [n1], other: [n2, n3] }
+  - { kind: crash, start: 5.9s, end: 5.95s, nodes: [n2, n3] }
+for: 14s
 expect: broken

@@ -1,3 +1,4 @@
+import itertools
 from unittest.mock import Mock, patch
 
 import leases
@@ -37,23 +38,37 @@ def watch(*revisions, **fields):
 
 
 caught("its filter excludes")(lambda: watch(5, filter="NOPUT"))
-caught("got the earlier revision 4")(lambda: watch(4))
-caught("went back to revision 6")(lambda: watch(5, 6, 6))
+caught("from before its start")(lambda: watch(4))
+caught("has gone back")(lambda: watch(5, 6, 6))
 caught("after a notice of progress")(lambda: watch(5, bookmark=5))
-caught("missed the revision 5")(lambda: watch(6))
-caught("skipped to revision 7")(lambda: watch(5, 7))
+caught("missed one revision")(lambda: watch(6))
+caught("missed several revisions")(lambda: watch(5, 8))
 
 
-def hold(renews, has_key):
-    answers = {"lease/keepalive": {"result": {"TTL": 2} if renews else {}}, "kv/range": {"kvs": []} if has_key else {}}
-    with patch.object(leases, "Server", return_value=server(answers)):
-        leases.hold("n1", 1)
+def hold(renewals, has_key, seconds, left=1):
+    """The server renews a lease so many times."""
+    def ask(path, **_):
+        if path == "lease/keepalive":
+            return {"result": {"TTL": 2} if next(counter) < renewals else {}}
+        return {"TTL": left} | ({"kvs": []} if has_key else {})
+
+    counter = itertools.count()
+    with patch.object(leases, "Server", return_value=Mock(ask=ask)):
+        leases.hold("n1", 1, seconds, is_for_lock=False)
 
 
-caught("refuses to renew")(lambda: hold(renews=False, has_key=True))
-caught("too early")(lambda: hold(renews=True, has_key=False))
-caught("has renewed the revoked lease")(lambda: hold(renews=True, has_key=True))
-caught("has the key of the revoked lease")(lambda: hold(renews=False, has_key=True))
+caught("unknown just after it was granted")(lambda: hold(renewals=0, has_key=True, seconds=1))
+caught("cannot be renewed")(lambda: hold(renewals=1, has_key=True, seconds=1))
+caught("the key of a lease is gone")(lambda: hold(renewals=99, has_key=False, seconds=1))
+caught("far more time left")(lambda: hold(renewals=99, has_key=True, seconds=1, left=99))
+caught("a revoked lease was renewed")(lambda: hold(renewals=99, has_key=True, seconds=0))
+caught("a revoked lease still has its key")(lambda: hold(renewals=1, has_key=True, seconds=0))
+
+
+@caught("a lock was granted")
+def _():
+    with patch.object(leases, "Server", return_value=server({"lock/lock": {"key": "", "header": {"revision": 5}}})):
+        leases.lock("n1", 1)
 
 
 def change_roles(listed):

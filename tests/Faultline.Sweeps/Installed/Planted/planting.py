@@ -1,6 +1,6 @@
 """Gives the clients of an installed system the answers of a server with a bug: python3 planting.py etcd
 
-It fails unless each bug is caught with the expected words, and each call of `accuse` in the system has caught one.
+It fails unless each bug is caught with the expected words, and each `accuse` and `complain` has caught one.
 """
 import contextlib
 import importlib
@@ -8,8 +8,10 @@ import io
 import os
 import pathlib
 import random
+import re
 import sys
 import time
+import traceback
 
 SYSTEMS = pathlib.Path(__file__).resolve().parents[4] / "systems"
 SEEDS = 30  # Clients choose at random what they do.
@@ -21,9 +23,8 @@ class Accused(Exception):
     pass
 
 
-def accuse(finding):
-    caller = sys._getframe(1)
-    reached.add((caller.f_code.co_filename, caller.f_lineno))
+def accuse(finding, _=None):
+    reached.update((caller.f_code.co_filename, line) for caller, line in traceback.walk_stack(sys._getframe(1)))
     raise Accused(finding)
 
 
@@ -50,13 +51,13 @@ def main(system):
     sys.path += [str(SYSTEMS / system), str(SYSTEMS)]
     time.monotonic, time.time = lambda: clock[0], lambda: 1767225600 + clock[0]
     time.sleep = lambda seconds: clock.__setitem__(0, clock[0] + seconds)
-    importlib.import_module("operations").accuse = accuse
+    vars(importlib.import_module("operations")).update(accuse=accuse, complain=accuse)
     importlib.import_module(f"{system}_bugs")
     missed = [f"not caught: {words}" for words, plant in bugs if not any(words in one for one in findings_of(plant))]
     missed += [
         f"no bug is planted for {file}:{number}"
         for file in (SYSTEMS / system).glob("*.py") for number, line in enumerate(file.read_text().splitlines(), 1)
-        if "accuse(" in line and (str(file), number) not in reached]
+        if re.search(r"(?<!def )\b(accuse|complain)\w*\(", line) and (str(file), number) not in reached]
     return "\n".join(missed) or 0
 
 

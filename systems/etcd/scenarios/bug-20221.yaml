@@ -1,0 +1,13 @@
+summary: After a snapshot, a watch of etcd 3.4.23 from a future revision gets earlier events (etcd issue 20221)
+system: etcd
+options:
+  client: key-space
+  operations: watch
+  script: 3s c1 watch, 3s c2 watch, 5.5s c2 put, 5.5s c2 put, 5.5s c2 put, 5.5s c2 put, 10s c2 put
+  snapshot-count: 2
+  watches: 5
+faults:
+  - { kind: partition, start: 4s, end: 6s, side: [n1], other: [n2, n3] }
+  - { kind: crash, start: 5.9s, end: 5.95s, nodes: [n2, n3] }
+for: 14s
+expect: broken

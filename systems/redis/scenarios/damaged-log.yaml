@@ -1,0 +1,12 @@
+summary: The power fails just as a rewrite begins. Redis then refuses its old log, and redis-check-aof cannot repair it
+system: redis
+nodes: 1
+clients: 1
+options:
+  check: set-elements
+  persistence: everysec
+  script: 2.1s c1 add, 2.2s c1 multi, 2.3s c1 multi, 2.4s c1 multi, 2.5s c1 multi, 2.6s c1 rewrite
+faults:
+  - { kind: power-loss, start: 2s, end: 4s, nodes: [n1], when: { write: temp-rewriteaof-*.aof }, lasts: 100ms }
+for: 15s
+expect: broken
