@@ -12,55 +12,94 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
 {
     private static readonly SystemVersion DebianEtcd = new("etcd", "3.4.23", "/usr/bin/etcd");
     private static readonly SystemVersion DebianRedis = new("redis", "7.0.15", "/usr/bin/redis-server");
+    private static readonly SystemVersion OldEtcd = new("etcd", "3.4.3"), OldRedis = new("redis", "7.0.0");
+    private static readonly SystemVersion NewRedis = new("redis", "8.8.0");
 
-    /// <summary>All bugs. No two of one version have the same symptom.</summary>
+    /// <summary>All bugs. A finding counts for the first of its version that it shows.</summary>
     public static IReadOnlyList<PublishedBug> All { get; } =
     [
+        new("11456", DebianEtcd, "a lock was granted"),
         new("15220", DebianEtcd, "after a notice of progress"),
-        new("18089", DebianEtcd, "missed the revision"),
-        new("17529", DebianEtcd, "skipped to revision"),
-        new("15271", DebianEtcd, "went back to revision"),
-        new("20221", DebianEtcd, "got the earlier revision"),
-        new("17780", DebianEtcd, "revision has gone back|different revisions"),
-        new("18810", DebianEtcd, "nil pointer"),
-        new("15247", DebianEtcd, "too early|refuses to renew"),
-        new("12578", DebianEtcd, "still waits") { Log = @"(?s)lastindex: 0,(?!.*voters=\(\d)" },
-        new("12535", new("etcd", "3.4.16"), "outlived its lease -", DebianEtcd),
-        new("14370", new("etcd", "3.4.16"), "revision has gone back|role .* is lost|^linearizable", DebianEtcd)
+        new("15247", DebianEtcd, "before its time is over|revoked lease was renewed")
         {
-            Nodes = 1,
+            Trigger = static run => run.Has("slow-disk"),
         },
-        new("11414", new("etcd", "3.4.3"), "refuses the password", new("etcd", "3.4.7")),
-        new("11613", new("etcd", "3.4.3"), "deleted role .* has returned", new("etcd", "3.4.7")),
-        new("10219", new("etcd", "3.4.7"), "failed to find database snapshot|snapshot not found", new("etcd", "3.4.9")),
-        new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")),
-        new("fsync-retry", new("postgres", "10.6"), "committed elements are lost", new("postgres", "13.2")),
-        new("prepared-index", new("postgres", "12.3"), "finds other rows", new("postgres", "14.5")),
-        new("concurrent-index", new("postgres", "14.3"), "finds other rows", new("postgres", "14.5")),
-        new("10737", new("redis", "7.0.0"), "^set-elements", DebianRedis) { Option = ("persistence", "snapshots") },
-        new("11004", new("redis", "7.0.4"), "^set-elements", DebianRedis) { Option = ("persistence", "everysec") },
+        new("15271", DebianEtcd, "a watch has gone back") { Trigger = static run => run.Logs("restored snapshot") },
+        new("17529", DebianEtcd, "missed several revisions") { Trigger = static run => run.Uses("compact") },
+        new("18089", DebianEtcd, "missed one revision") { Trigger = static run => run.Uses("compact") },
+        new("18810", DebianEtcd, "nil pointer") { Trigger = static run => run.Uses("defragment") },
+        new("20221", DebianEtcd, "from before its start") { Trigger = static run => run.Logs("restored snapshot") },
+        new("12578", DebianEtcd, "still waits")
+        {
+            Trigger = static run => run.Logs(@"(?s)lastindex: 0,(?!.*voters=\(\d)"),
+            IsRare = true,
+        },
+        new("17780", DebianEtcd, "revision has gone back|different revisions")
+        {
+            Trigger = static run => run.Uses("compact"),
+            IsRare = true,
+        },
+        new("11414", OldEtcd, "refuses the password", new("etcd", "3.4.7")),
+        new("11613", OldEtcd, "deleted role .* has returned", new("etcd", "3.4.7"))
+        {
+            Trigger = static run => run.Uses("defragment") && !run.Has("power-loss", "slow-disk"),
+        },
+        new("12535", OldEtcd, "(outlived its|cannot be renewed.*) \"?lease -|different revisions", DebianEtcd)
+        {
+            Trigger = static run => run.Uses("leases") && run.Logs("unexpected Attach error"),
+        },
+        new("13675", OldEtcd, "just after it was granted", DebianEtcd) { Trigger = static run => run.Nodes > 1 },
+        new("14370", OldEtcd, "revision has gone back|role .* is lost|^linearizable", DebianEtcd)
+        {
+            // Two bugs of compactions have these symptoms as well.
+            Trigger = static run => run.Nodes == 1 && (!run.Uses("compact") || run.Logs("role .* is lost")),
+        },
+        new("10737", OldRedis, "^set-elements", DebianRedis) { Trigger = static run => run.Uses("snapshots") },
+        new("10764", OldRedis, "another key than it named.*bzmpop", DebianRedis),
+        new("10767", OldRedis, "SIGABRT", DebianRedis) { Trigger = static run => run.Logs("zrangestore") },
+        new("10786", OldRedis, "does not follow the protocol", DebianRedis),
+        new("11688", OldRedis, @"after its timeout.* 0\.001", DebianRedis),
+        new("12898", OldRedis, "has changed without a command: entries-read", NewRedis),
+        new("lag", OldRedis, "the lag of a group", NewRedis),
+        new("11004", new("redis", "7.0.4"), "^set-elements", DebianRedis)
+        {
+            Trigger = static run => run.Uses("everysec"),
+        },
+        new("13004", new("redis", "7.2.0"), "after its timeout.*xreadgroup", NewRedis),
+        new("4777", new("nats", "2.9.10", "/usr/sbin/nats-server"), "but has confirmed it at")
+        {
+            Trigger = static run => run.Has("crash") && (run.Uses("repeat") || run.Uses("expect")),
+        },
+        new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")) { IsRare = true },
+        new("prepared-index", new("postgres", "12.3"), "finds other rows", new("postgres", "14.5"))
+        {
+            Trigger = static run => run.Uses("prepare"),
+        },
     ];
 
-    /// <summary>The number of nodes that it needs; null for any.</summary>
-    private int? Nodes { get; init; }
+    /// <summary>Whether searches seldom find it. They then do not go on for its sake.</summary>
+    public bool IsRare { get; private init; }
 
-    /// <summary>The value of an option that it needs; null for none.</summary>
-    private (string Name, string Value)? Option { get; init; }
+    /// <summary>Says whether a run has what the bug needs. Default: each run has.</summary>
+    private Func<FailedRun, bool> Trigger { get; init; } = static _ => true;
 
-    /// <summary>A regular expression for the log of a node; null for any log.</summary>
-    private string? Log { get; init; }
+    /// <summary>Gets whether a finding has its symptom and its trigger.</summary>
+    public bool Shows(TimedFinding found) => Regex.IsMatch(found.Words, Symptom) && Trigger(new FailedRun(found.Folder));
 
-    /// <summary>Gets whether a finding has its symptom.</summary>
-    /// <param name="found">The finding.</param>
-    /// <param name="folder">The folder in which the search has run.</param>
-    public bool Shows(FindingSummary found, string folder)
+    private sealed class FailedRun(string folder)
     {
-        if (!Regex.IsMatch($"{found.Guarantee}: {found.Detail}", Symptom)) return false;
-        var file = Path.Combine(folder, found.RunFile);
-        var run = RunFile.Read(file).Settings;
-        var logs = Directory.GetFiles(Path.GetDirectoryName(file)!, "n?.log").Select(File.ReadAllText);
-        return (Nodes ?? run.Nodes) == run.Nodes
-            && (Log is null || logs.Any(log => Regex.IsMatch(log, Log)))
-            && (Option is not var (name, value) || run.Options.GetValueOrDefault(name) == value);
+        private readonly RunFile _file = RunFile.Read(Path.Combine(folder, RunFolder.RunName));
+
+        public int Nodes => _file.Settings.Nodes;
+
+        /// <summary>Gets whether it has faults of all these kinds.</summary>
+        public bool Has(params string[] kinds) => kinds.All(kind => _file.Plan.Faults.Any(fault => fault.Kind == kind));
+
+        /// <summary>Gets whether an option has a value, alone or in a list.</summary>
+        public bool Uses(string value) => _file.Settings.Options.Values.Any(list => list.Split(',').Contains(value));
+
+        /// <summary>Gets whether the log of a host matches a regular expression.</summary>
+        public bool Logs(string pattern) =>
+            Directory.GetFiles(folder, "*.log").Any(log => Regex.IsMatch(File.ReadAllText(log), pattern));
     }
 }

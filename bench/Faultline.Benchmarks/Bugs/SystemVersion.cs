@@ -22,6 +22,7 @@ internal sealed record SystemVersion(string System, string Number, string? Debia
         {
             "postgres" => ("postgresql", "postgres"),
             "redis" => ("redis-server", "redis-server"),
+            "nats" => ("nats-server", "nats-server"),
             _ => (System, System),
         };
         var folder = $"{Folder}/{package}-{Number}";
