@@ -34,6 +34,8 @@ def hold(name, number, seconds, is_for_lock):
         end = min(now() + seconds, END)
         while now() < min(end, safe_until):
             try:
+                if int(server.ask("lease/timetolive", ID=lease).get("TTL", 0)) > ttl + EXTENSION:
+                    return complain_of("a lease has far more time left than was granted")
                 asked = now()
                 if is_renewed(server, lease):
                     safe_until = asked + ttl
@@ -41,8 +43,6 @@ def hold(name, number, seconds, is_for_lock):
                     return complain_of("a lease cannot be renewed before its time is over")
                 if not exists(server, key) and now() < safe_until:
                     return complain_of("the key of a lease is gone before its time is over")
-                if int(server.ask("lease/timetolive", ID=lease).get("TTL", 0)) > ttl + EXTENSION:
-                    return complain_of("a lease has far more time left than was granted")
             except (Refused, OSError):
                 server.move()
             time.sleep(random.uniform(0, ttl / 4))

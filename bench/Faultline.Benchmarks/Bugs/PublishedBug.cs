@@ -26,6 +26,7 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         },
         new("15271", DebianEtcd, "a watch has gone back") { Trigger = static run => run.Logs("restored snapshot") },
         new("17529", DebianEtcd, "missed several revisions") { Trigger = static run => run.Uses("compact") },
+        new("17642", DebianEtcd, "far more time left") { Trigger = static run => run.Logs("lost leader") },
         new("18089", DebianEtcd, "missed one revision") { Trigger = static run => run.Uses("compact") },
         new("18810", DebianEtcd, "nil pointer") { Trigger = static run => run.Uses("defragment") },
         new("20221", DebianEtcd, "from before its start") { Trigger = static run => run.Logs("restored snapshot") },
@@ -48,7 +49,7 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         {
             Trigger = static run => run.Uses("leases") && run.Logs("unexpected Attach error"),
         },
-        new("13675", OldEtcd, "just after it was granted", DebianEtcd) { Trigger = static run => run.Nodes > 1 },
+        new("13932", OldEtcd, "just after it was granted", DebianEtcd) { Trigger = static run => run.Nodes > 1 },
         new("14370", OldEtcd, "revision has gone back|role .* is lost|^linearizable", DebianEtcd)
         {
             // Two bugs of compactions have these symptoms as well.
@@ -84,7 +85,8 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
     private Func<FailedRun, bool> Trigger { get; init; } = static _ => true;
 
     /// <summary>Gets whether a finding has its symptom and its trigger.</summary>
-    public bool Shows(TimedFinding found) => Regex.IsMatch(found.Words, Symptom) && Trigger(new FailedRun(found.Folder));
+    public bool Shows(TimedFinding found) =>
+        Regex.IsMatch(found.Words, Symptom) && Trigger(new FailedRun(found.Folder));
 
     private sealed class FailedRun(string folder)
     {

@@ -19,10 +19,12 @@ internal sealed record VersionSearch(int Runs, double Seconds, IReadOnlyList<Tim
     /// <param name="seconds">Its limit of processor time.</param>
     /// <param name="clock">Counts that time.</param>
     /// <param name="folder">Gets the run of each finding, and the result. If it has one, that is returned.</param>
-    public static VersionSearch Run(PublishedBug[] bugs, ulong seed, double seconds, ProcessorClock clock, string folder)
+    public static VersionSearch Run(
+        PublishedBug[] bugs, ulong seed, double seconds, ProcessorClock clock, string folder)
     {
         var (version, file) = (bugs[0].Buggy, Path.Combine(folder, "search.json"));
-        if (File.Exists(file)) return JsonSerializer.Deserialize(File.ReadAllText(file), BugsJson.Default.VersionSearch)!;
+        if (File.Exists(file))
+            return JsonSerializer.Deserialize(File.ReadAllText(file), BugsJson.Default.VersionSearch)!;
         if (Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
         Directory.CreateDirectory(folder);
         var settings = RunSetup.DefaultsOf(version.System).WithOption("program", version.Install());

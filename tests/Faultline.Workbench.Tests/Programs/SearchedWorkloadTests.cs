@@ -177,7 +177,8 @@ public sealed class SearchedWorkloadTests : IDisposable
     private List<Trial> Trials(Func<RunSettings, RunSettings> change, params string[] failed)
     {
         var source = Source(change, out var settings);
-        foreach (var operations in failed) Fail(source, settings.WithOption("operations", operations));
+        foreach (var (number, operations) in failed.Index())
+            Fail(source, settings.WithOption("operations", operations).WithOption("pause", $"{number}"));
         var trials = Enumerable.Range(0, 60).Select(_ => source.Fresh()).ToList();
         return [.. trials, .. trials.Zip(trials.Skip(1), source.Vary)];
     }
