@@ -23,11 +23,9 @@ def connect():
 def until_answered(act):
     """Tries again with a new connection until there is a result."""
     while True:
-        try:
+        with contextlib.suppress(OSError):
             if (result := act(connect())) not in (None, False):
                 return result
-        except OSError as error:
-            print(error)
         time.sleep(0.5)
 
 

@@ -110,8 +110,7 @@ class Stream:
         while self.has_consumer and (missing := set(self.found.values()) - {MARK} - set(self.delivered)):
             if not self.pull(connection):
                 if (count := self.empty_pulls + 1) == MAX_EMPTY_PULLS:
-                    print([place for place, element in self.found.items() if element in missing], "are missing:",
-                          connection.request(f"$JS.API.CONSUMER.INFO.set.{CLIENT}"))
+                    print([place for place, element in self.found.items() if element in missing], "are missing")
                     accuse("a consumer never gets a message that the stream has")
                 self.empty_pulls = count
                 return False

@@ -1,4 +1,7 @@
 using System.Text.RegularExpressions;
+using Faultline.Checking.Formats;
+using Faultline.Model.Operations;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Files;
 
 namespace Faultline.Benchmarks.Bugs;
@@ -49,11 +52,10 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         {
             Trigger = static run => run.Uses("leases") && run.Logs("unexpected Attach error"),
         },
-        new("13932", OldEtcd, "just after it was granted", DebianEtcd) { Trigger = static run => run.Nodes > 1 },
         new("14370", OldEtcd, "revision has gone back|role .* is lost|^linearizable", DebianEtcd)
         {
             // Two bugs of compactions have these symptoms as well.
-            Trigger = static run => run.Nodes == 1 && (!run.Uses("compact") || run.Logs("role .* is lost")),
+            Trigger = static run => run.Nodes == 1 && (!run.Uses("compact") || run.CommitsWhileDiskStalls()),
         },
         new("10737", OldRedis, "^set-elements", DebianRedis) { Trigger = static run => run.Uses("snapshots") },
         new("10764", OldRedis, "another key than it named.*bzmpop", DebianRedis),
@@ -71,7 +73,7 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         {
             Trigger = static run => run.Has("crash") && (run.Uses("repeat") || run.Uses("expect")),
         },
-        new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")) { IsRare = true },
+        new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")),
         new("prepared-index", new("postgres", "12.3"), "finds other rows", new("postgres", "14.5"))
         {
             Trigger = static run => run.Uses("prepare"),
@@ -99,6 +101,16 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
 
         /// <summary>Gets whether an option has a value, alone or in a list.</summary>
         public bool Uses(string value) => _file.Settings.Options.Values.Any(list => list.Split(',').Contains(value));
+
+        /// <summary>Gets whether a write has begun and succeeded while a disk did nothing.</summary>
+        public bool CommitsWhileDiskStalls()
+        {
+            using var lines = File.OpenText(Path.Combine(folder, "history.jsonl"));
+            var commits = HistoryFile.Read(lines, null, null).History.Entries
+                .Where(static entry => entry.Result is KvCommit).ToList();
+            return _file.Plan.Faults.Where(static fault => fault is SlowDiskFault { Stalls: true }).Any(stall =>
+                commits.Exists(commit => commit.Invoked.Time > stall.Start && commit.Completed.Time < stall.End));
+        }
 
         /// <summary>Gets whether the log of a host matches a regular expression.</summary>
         public bool Logs(string pattern) =>

@@ -1,8 +1,8 @@
-summary: After a restart etcd 3.4.16 forgets leases with negative ids, and their keys stay for ever (etcd issue 12535)
+summary: After a restart etcd 3.4.3 forgets leases with negative ids, and their keys stay for ever (etcd issue 12535)
 system: etcd
 nodes: 1
 options:
-  program: /opt/faultline-bugs/etcd-3.4.16/bin/etcd
+  program: /opt/faultline-bugs/etcd-3.4.3/bin/etcd
   client: leases
   script: 2s c1 lease, 2s c1 lease, 2s c2 lease, 2s c2 lease
   snapshot-count: 5

@@ -1,8 +1,8 @@
-summary: A single etcd 3.4.16 confirms a put before its log is synced, and a power loss takes it (etcd issue 14370)
+summary: A single etcd 3.4.3 confirms a put before its log is synced, and a power loss takes it (etcd issue 14370)
 system: etcd
 nodes: 1
 options:
-  program: /opt/faultline-bugs/etcd-3.4.16/bin/etcd
+  program: /opt/faultline-bugs/etcd-3.4.3/bin/etcd
   client: key-space
   script: 3s c1 put, 5s c1 get, 5s c1 get
 faults:
