@@ -63,11 +63,11 @@ if (args is [BugsBenchmark.Name, .. var more])
     return new BugsBenchmark(more.FirstOrDefault("artifacts/bugs"), limit).Run([.. more.Skip(2)]) ? Met : Missed;
 }
 
-if (args is [BranchesBenchmark.Name, .. var parts])
+if (args is [BranchesBenchmark.Name, .. var chosen])
 {
     Console.WriteLine($"{BranchesBenchmark.Name}: {Machine.Description}, {Machine.Load}");
-    var seconds = parts is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 300;
-    return new BranchesBenchmark(seconds).Run([.. parts.Skip(1)]) ? Met : Missed;
+    var seconds = chosen is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 300;
+    return new BranchesBenchmark(seconds).Run([.. chosen.Skip(1)]) ? Met : Missed;
 }
 
 if (args is [SpeedBenchmark.Name, var builds, .. var rest] && rest is [] or ["--only-build"])

@@ -49,7 +49,9 @@ public sealed class SnapshotTests
     [InlineData("bash redis.sh", "/usr/bin/redis-server", 5)]
     [InlineData("bash etcd.sh 3 2", "/usr/bin/etcdctl", 0.5)]
     public void With_the_threads_and_files_of(string command, string program, double step) =>
-        AssertCopies(program, Second(step), Shell($"cp -r '{AppContext.BaseDirectory}kinds' /tmp && cd /tmp/kinds && exec {command}"));
+        AssertCopies(
+            program, Second(step),
+            Shell($"cp -r '{AppContext.BaseDirectory}kinds' /tmp && cd /tmp/kinds && exec {command}"));
 
     [Fact]
     public void One_snapshot_has_many_futures_which_are_those_of_runs_from_nothing()
@@ -63,7 +65,8 @@ public sealed class SnapshotTests
 
         var hashes = plans.AsParallel().AsOrdered().Select(plan => Finish(snapshot, new Future(plan))).ToList();
 
-        Assert.Equal(plans.Select(plan => ProgramRunner.Run(Connections with { Plan = plan }, Cancellation).TraceHash), hashes);
+        Assert.Equal(
+            plans.Select(plan => ProgramRunner.Run(Connections with { Plan = plan }, Cancellation).TraceHash), hashes);
         Assert.NotEqual(hashes[0], hashes[1]);
         Assert.NotEqual(hashes[0], Finish(snapshot, new Future(plans[0]) { Reseed = 1 }));
     }

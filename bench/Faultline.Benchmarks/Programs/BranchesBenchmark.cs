@@ -17,7 +17,7 @@ internal sealed class BranchesBenchmark(int seconds)
 {
     public const string Name = "branches";
 
-    private const int Copies = 9;
+    private const int Copies = 9, Futures = 64;
 
     private static readonly string[] Systems = ["etcd", "zookeeper", "rabbitmq"];
 
@@ -30,7 +30,7 @@ internal sealed class BranchesBenchmark(int seconds)
         Console.WriteLine($"""
             time:     processor time with that of all programs, on one thread
             copy:     the median of {Copies} snapshots of three etcds and their three clients, after the election
-            search:   {seconds} s from nothing, and as long with branches; each try has faults that no other had
+            search:   {seconds} s from nothing, and as long with --futures {Futures}; each try has faults that no other had
             shrink:   the first seed in which stale reads of etcd show under the usual faults
 
             """);
@@ -80,18 +80,17 @@ internal sealed class BranchesBenchmark(int seconds)
 
     private void Search(string system)
     {
-        var (plain, branching) = (TriesPerHour(system, new SearchOptions { Futures = 0 }), TriesPerHour(system, new()
-        { Futures = int.Parse(Environment.GetEnvironmentVariable("FUTURES") ?? "8"), UsesCoverage = Environment.GetEnvironmentVariable("COVER") != null })); // DBG
+        var (plain, branching) = (TriesPerHour(system, 0), TriesPerHour(system, Futures));
         _requirements.AtLeast($"tries of {system}, against runs from nothing", 10, branching / plain, "0.0");
     }
 
-    private double TriesPerHour(string system, SearchOptions options)
+    private double TriesPerHour(string system, int futures)
     {
-        if (options.Futures == 0 && Environment.GetEnvironmentVariable("NOPLAIN") != null) return 1; // DBG
         var (start, tried) = (_clock.Seconds, default(SearchProgress));
         using var end = new CancellationTokenSource();
-        var report = BugSearch.Run(SystemRegistry.Find(system), RunSetup.DefaultsOf(system), options with
+        var report = BugSearch.Run(SystemRegistry.Find(system), RunSetup.DefaultsOf(system), new SearchOptions
         {
+            Futures = futures,
             Threads = 1,
             KeepGoing = true,
             TimeLimit = TimeSpan.MaxValue,
@@ -103,7 +102,7 @@ internal sealed class BranchesBenchmark(int seconds)
             },
         });
         var time = _clock.Seconds - start;
-        Say($"{system}: {tried.Runs} runs and {tried.Futures} futures in {time:0} s, {tried.Findings} findings {report.Obstacle}");
+        Say($"{system}: {tried.Runs} runs and {tried.Futures} futures in {time:0} s {report.Obstacle}");
         return (tried.Runs + tried.Futures) * 3600 / time;
     }
 
@@ -113,8 +112,9 @@ internal sealed class BranchesBenchmark(int seconds)
         var run = Enumerable.Range(1, 20)
             .Select(seed => Runner.Run(RunSetup.Create(settings with { Seed = (ulong)seed }), new RunOptions()))
             .First(static run => run.Report.Verdict == Verdict.Broken);
-        double Time(bool usesSnapshots) => TimeOf(() => Say($"shrunk in {Shrinker.Shrink(
-            run, new ShrinkOptions { Threads = 1, TimeLimit = TimeSpan.MaxValue, UsesSnapshots = usesSnapshots }).Tries} tries"));
+        var options = new ShrinkOptions { Threads = 1, TimeLimit = TimeSpan.MaxValue };
+        double Time(bool uses) =>
+            TimeOf(() => Say($"shrunk in {Shrinker.Shrink(run, options with { UsesSnapshots = uses }).Tries} tries"));
         var (plain, quick) = (Time(false), Time(true));
         Say($"shrink: {plain:0} s from nothing, {quick:0} s with snapshots");
         _requirements.AtLeast("shrink, times as fast", 3, plain / quick, "0.0");

@@ -12,7 +12,7 @@ using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Tests.Programs;
 
-/// <summary>Nobody can copy programs, but users can step through their runs, watch them and compare them.</summary>
+/// <summary>Users can step through the recorded runs of programs, watch them and compare them.</summary>
 [Slow]
 public sealed class RecordedProgramTests : IDisposable
 {

@@ -9,7 +9,7 @@ internal sealed class Breakpoints
     private readonly SortedSet<ulong> _set = [];
 
     /// <summary>What each has replaced, also after its removal: a child may have been created in between.</summary>
-    private readonly Dictionary<ulong, uint> _replaced = [];
+    private readonly Dictionary<ulong, byte[]> _replaced = [];
 
     /// <summary>Gets whether an instruction is a trap.</summary>
     public static bool IsAt(Tracee process, ulong address)
@@ -30,7 +30,7 @@ internal sealed class Breakpoints
         if (process.Read(address, code) < code.Length) return false;
         if (code.AsSpan().SequenceEqual(DebugRegisters.Own.Trap)) return true;
         process.WriteCode(address, DebugRegisters.Own.Trap);
-        _replaced[address] = WordOf(code);
+        _replaced[address] = code;
         return true;
     }
 
@@ -46,7 +46,7 @@ internal sealed class Breakpoints
         foreach (var address in addresses)
         {
             var instruction = code.AsSpan((int)(address - first), trap.Length);
-            if (!instruction.SequenceEqual(trap)) _replaced[address] = WordOf(instruction);
+            if (!instruction.SequenceEqual(trap)) _replaced[address] = instruction.ToArray();
             trap.CopyTo(instruction);
         }
 
@@ -74,17 +74,13 @@ internal sealed class Breakpoints
         var tracee = thread.Tracee;
         tracee.ReadRegisters();
         var address = tracee.Registers.Next - DebugRegisters.Own.AfterTrap;
-        if (!_replaced.ContainsKey(address) || !IsAt(tracee, address)) return false;
-        if (!isWatched) tracee.WriteCode(address, ReplacedAt(address));
+        if (!_replaced.TryGetValue(address, out var replaced) || !IsAt(tracee, address)) return false;
+        if (!isWatched) tracee.WriteCode(address, replaced);
         tracee.Registers.Next = address;
         tracee.WriteRegisters();
         return true;
     }
 
     /// <summary>Where somebody else had a trap already, it stays.</summary>
-    private static uint WordOf(ReadOnlySpan<byte> code) => code.Length == 1 ? code[0] : BitConverter.ToUInt32(code);
-
-    private byte[] ReplacedAt(ulong address) => _replaced.TryGetValue(address, out var word)
-        ? BitConverter.GetBytes(word)[..DebugRegisters.Own.Trap.Length]
-        : DebugRegisters.Own.Trap;
+    private byte[] ReplacedAt(ulong address) => _replaced.GetValueOrDefault(address) ?? DebugRegisters.Own.Trap;
 }

@@ -47,13 +47,10 @@ internal sealed class CoveredProgram
     public IEnumerable<long> Unreached => _places.Where((_, block) => _reaches[block] == CodeReach.Never);
 
     /// <summary>A thread has come to a place. Runs at the same time write the same value.</summary>
-    /// <returns>Whether it begins a block that was never reached.</returns>
-    public bool Reach(long place, CodeReach how)
+    public void Reach(long place, CodeReach how)
     {
-        var block = Array.BinarySearch(_places, place);
-        if (block < 0 || _reaches[block] != CodeReach.Never) return false;
-        _reaches[block] = how;
-        return true;
+        if (Array.BinarySearch(_places, place) is >= 0 and var block && _reaches[block] == CodeReach.Never)
+            _reaches[block] = how;
     }
 
     public ProgramCoverage Describe() => new(_name, Path,

@@ -60,7 +60,7 @@ internal sealed class FunctionEntries(Machine machine, PointSurvey survey)
         var address = tracee.Registers.Next - DebugRegisters.Own.AfterTrap;
         var code = Array.Find(image.Code, one => one.Region.Contains(address));
         if (code?.Breakpoints.TryTake(thread, isWatched: false) != true) return TrapOutcome.Foreign;
-        if (code.Covered is { } covered) survey.Reach(covered, code.PlaceOf(address), machine.Now);
+        code.Covered?.Reach(code.PlaceOf(address), survey.Coverage!.Reach);
         var names = code.Functions.NamesAt(code.PlaceOf(address));
         var awaited = Awaited(thread, names);
         var strikes = awaited is not null && PointStop.Reach(thread, awaited);

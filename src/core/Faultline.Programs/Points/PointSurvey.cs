@@ -24,7 +24,6 @@ public sealed partial class PointSurvey
     /// <summary>The tables in which each name was looked for in vain; null once it has been found.</summary>
     private readonly Dictionary<string, List<FunctionTable>?> _sought = [];
 
-    private readonly List<TimeSpan> _news = [];
     private long _firstEntry;
 
     /// <summary>Gets the time from which calls are counted. Default: never.</summary>
@@ -35,9 +34,6 @@ public sealed partial class PointSurvey
 
     /// <summary>Gets what takes the code that the nodes reach; null for nothing.</summary>
     public CodeCoverage? Coverage { get; init; }
-
-    /// <summary>Gets when the run has come to each block of code that its <see cref="Coverage"/> had not.</summary>
-    public IReadOnlyList<TimeSpan> NewBlocks => _news;
 
     /// <summary>Gets the moments for which faults could have waited, in a fixed order, with their counts.</summary>
     /// <param name="end">The end of the run.</param>
@@ -68,11 +64,6 @@ public sealed partial class PointSurvey
 
     internal bool Counts(ProgramThread thread) =>
         thread.Machine.Now / Machine.Tick >= From.Ticks && !thread.Process.Host.Host.Id.IsClient;
-
-    internal void Reach(CoveredProgram program, long place, long now)
-    {
-        if (program.Reach(place, Coverage!.Reach)) _news.Add(TimeSpan.FromTicks(now / Machine.Tick));
-    }
 
     internal void Call(ProgramPoint point)
     {

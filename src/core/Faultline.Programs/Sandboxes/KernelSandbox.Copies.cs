@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Faultline.Programs.Sandboxes;
 
@@ -28,7 +29,7 @@ internal sealed partial class KernelSandbox
         get
         {
             var mounts = File.ReadLines(_first.Process.ProcessFile("mountinfo"))
-                .Select(line => Outside(Root + line.Split(' ')[4].TrimEnd('/'))).ToHashSet();
+                .Select(line => Outside(Root + Regex.Unescape(line.Split(' ')[4]).TrimEnd('/'))).ToHashSet();
             foreach (var (i, (place, _)) in _places.Index().Where(static one => one.Item.HasLayer))
                 yield return new(Outside(LayerOf(i) + "/changes"), Outside(Root + place.TrimEnd('/')), mounts);
             if (_places is not [{ Place: "/" }, ..]) yield return new(Outside(Root), Outside(Root), mounts);
@@ -42,10 +43,10 @@ internal sealed partial class KernelSandbox
     {
         get
         {
-            var last = _first.Call(SystemCall.shmctl, 0, SHM_INFO, _first.Put(default(SegmentState)));
-            for (var index = 0; index <= last; index++)
-                if (_first.Call(SystemCall.shmctl, index, SHM_STAT, _first.Put(default(SegmentState))) is >= 0 and var id)
-                    yield return id;
+            long Ask(int index, int what) =>
+                _first.Call(SystemCall.shmctl, index, what, _first.Put(default(SegmentState)));
+            return Enumerable.Range(0, (int)Math.Max(0, Ask(0, SHM_INFO) + 1))
+                .Select(index => Ask(index, SHM_STAT)).Where(static id => id >= 0);
         }
     }
 

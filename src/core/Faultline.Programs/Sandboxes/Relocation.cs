@@ -19,9 +19,10 @@ internal sealed class Relocation
     }
 
     /// <summary>Gets where a path of this machine is now.</summary>
-    public string Apply(string path) => _folders.Find(one => SandboxFiles.IsIn(path, one.Former)) is ({ } former, var own)
-        ? own + path[former.Length..]
-        : path;
+    public string Apply(string path) =>
+        _folders.Find(one => SandboxFiles.IsIn(path, one.Former)) is ({ } former, var own)
+            ? own + path[former.Length..]
+            : path;
 }
 
 /// <summary>A part of a run that knows files by the kernel's numbers.</summary>

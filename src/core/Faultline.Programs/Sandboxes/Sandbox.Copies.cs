@@ -28,7 +28,7 @@ internal abstract partial class Sandbox
     /// <param name="files">The number of each of its files, by the former one.</param>
     public abstract void Renumber(Sandbox former, Dictionary<FileNumber, FileNumber> files);
 
-    /// <summary>Creates a thread or a process that has the number of one in the sandbox that this one replaces.</summary>
+    /// <summary>Creates a thread or a process with the number of one in the sandbox that this one replaces.</summary>
     /// <param name="number">The number as programs see it.</param>
     /// <param name="creator">Who creates it.</param>
     /// <param name="flags">The flags of <c>clone</c>.</param>

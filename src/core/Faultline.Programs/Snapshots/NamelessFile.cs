@@ -51,8 +51,8 @@ internal sealed class NamelessFile
     public long Create(Sandbox sandbox, Dictionary<FileNumber, string> made, Dictionary<FileNumber, FileNumber> numbers)
     {
         var held = _removed is null ? CreateInMemory(sandbox.Keeper) : CreateRemoved(sandbox, _removed, made);
-        if (_number is { } former)
-            numbers[former] = SandboxFiles.StateOf(sandbox.Keeper.Process.DescriptorLink(held), follows: true)!.Value.Id;
+        var link = sandbox.Keeper.Process.DescriptorLink(held);
+        if (_number is { } former) numbers[former] = SandboxFiles.StateOf(link, follows: true)!.Value.Id;
         return held;
     }
 
@@ -77,7 +77,7 @@ internal sealed class NamelessFile
         SavedEntry.WithoutEntry(folder, name, () =>
         {
             var (keeper, path) = (sandbox.Keeper, $"{folder}/{name}");
-            removed.Create(path, made.TryGetValue(removed.Number, out var other) ? new() { [removed.Number] = other } : []);
+            removed.Create(path, made.Where(one => one.Key == removed.Number).ToDictionary());
             removed.Finish(path);
             var own = keeper.Text($"{sandbox.KeeperPath(SandboxFiles.PathOf(place))}/{name}");
             held = keeper.Must(SystemCall.openat, AT_FDCWD, own, O_PATH | O_NOFOLLOW);

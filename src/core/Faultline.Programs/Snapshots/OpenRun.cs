@@ -44,7 +44,7 @@ public sealed class OpenRun : IDisposable
     /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
     public bool RunUntil(TimeSpan time) => _run.RunUntil(time);
 
-    /// <summary>Saves the run now, or within the <see cref="Patience"/> if a program is in the middle of something.</summary>
+    /// <summary>Saves the run now, or within the <see cref="Patience"/> if a program is just too busy.</summary>
     /// <param name="copy">Copies the simulator's state.</param>
     /// <param name="own">What the caller wants back with each copy, such as what takes the output; may be null.</param>
     /// <returns>The snapshot.</returns>
@@ -63,7 +63,7 @@ public sealed class OpenRun : IDisposable
             {
                 if (_run.PlanTime + Step > end || !_run.RunUntil(_run.PlanTime + Step)) throw;
             }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            catch (Exception error) when (SnapshotException.IsCause(error))
             {
                 throw new SnapshotException(error.Message, error);
             }

@@ -38,7 +38,8 @@ public sealed class RunSnapshot
     internal RunSnapshot(ClusterRun run, object? own, StateCopier copy)
     {
         var machine = run.Hosts.Machine;
-        if (RuntimeInformation.ProcessArchitecture != Architecture.X64) throw new SnapshotException("snapshots need x64");
+        if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
+            throw new SnapshotException("snapshots need x64");
         if (machine.Place is not null) throw new SnapshotException("the run comes from a bundle");
         var threads = machine.Threads.ToDictionary(static thread => thread, static thread => new SavedThread(thread));
         (_copy, Time) = (copy, run.PlanTime);
@@ -69,7 +70,8 @@ public sealed class RunSnapshot
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
     /// <param name="future">The run, which must differ in nothing but <see cref="Future"/> has.</param>
     /// <returns>True if it can go on from here.</returns>
-    public bool Precedes(Future future) => _state.Run.Precedes(future ?? throw new ArgumentNullException(nameof(future)));
+    public bool Precedes(Future future) =>
+        _state.Run.Precedes(future ?? throw new ArgumentNullException(nameof(future)));
 
     /// <summary>Goes on from this moment.</summary>
     /// <param name="future">How; the snapshot must precede it.</param>
@@ -100,7 +102,7 @@ public sealed class RunSnapshot
         catch (Exception error)
         {
             run.Dispose();
-            if (error is not (IOException or UnauthorizedAccessException or ProgramException { IsInternal: false })) throw;
+            if (!SnapshotException.IsCause(error)) throw;
             throw new SnapshotException($"its programs cannot be made again: {error.Message}", error);
         }
 

@@ -74,7 +74,7 @@ internal sealed unsafe class SavedEntry
         if (present is { IsFolder: true } && !stays) Directory.Delete(path, recursive: true);
         else if (present is not null && !stays) File.Delete(path);
         if (IsRemoved) return;
-        if (!_isCovered && !made.TryAdd(Number, path)) Call(SystemCall.link, made[Number], path);
+        if (!_isCovered && !made.TryAdd(Number, path) && !_state.IsFolder) Call(SystemCall.link, made[Number], path);
         else if (!_isCovered && (present is null || !stays)) CreateNew(path);
         foreach (var (name, entry) in Enumerable.Reverse(_entries)) entry.Create($"{path}/{name}", made);
     }

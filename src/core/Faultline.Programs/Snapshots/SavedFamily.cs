@@ -5,7 +5,7 @@ using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Snapshots;
 
-/// <summary>The parent, group and session of each process of a host, and the ends that no parent has asked for.</summary>
+/// <summary>The parent, group and session of each process of a host, and of each zombie.</summary>
 /// <remarks>
 /// A process has its session from its creator. So one whose parent has another is created by a sibling, or by a
 /// stand-in for the leader that has ended.
@@ -25,14 +25,15 @@ internal sealed class SavedFamily
     {
         foreach (var process in processes)
         {
-            _members.Add(MemberOf(process.Host.Sandbox, process.Leader!.Tracee) with { Parent = process.Parent?.OwnId ?? Keeper });
+            _members.Add(MemberOf(process.Host.Sandbox, process.Leader!.Tracee, process.Parent?.OwnId ?? Keeper));
             var children = process.Threads.SelectMany(static thread => KernelText.Numbers(
                 KernelText.Of(thread.Tracee, FormattableString.Invariant($"task/{thread.Tracee.Id}/children"))));
-            foreach (var ended in children.Except(processes.Select(static one => one.Id)).Select(static id => new Tracee(id)))
+            foreach (var id in children.Except(processes.Select(static one => one.Id)))
             {
+                var ended = new Tracee(id);
                 var status = new WaitStatus(int.Parse(KernelText.FieldsOf(ended)[52], CultureInfo.InvariantCulture));
                 if (status.FatalSignal != 0) throw SnapshotException.Of(process, "has a dead child", isPassing: true);
-                _members.Add(MemberOf(process.Host.Sandbox, ended) with { Parent = process.OwnId, ExitCode = status.ExitCode });
+                _members.Add(MemberOf(process.Host.Sandbox, ended, process.OwnId) with { ExitCode = status.ExitCode });
             }
         }
 
@@ -60,7 +61,8 @@ internal sealed class SavedFamily
             if (number == session) Lead(made[number]);
         }
 
-        foreach (var member in _members.Where(static one => one.Group != one.Session).OrderBy(static one => one.Group != one.Number))
+        var leadersFirst = _members.OrderBy(static one => one.Group != one.Number);
+        foreach (var member in leadersFirst.Where(static one => one.Group != one.Session))
             made[member.Number].Must(SystemCall.setpgid, 0, made[member.Group].Call(SystemCall.getpid));
         made.Remove(Keeper);
         foreach (var number in made.Keys.Order().ToList())
@@ -75,11 +77,11 @@ internal sealed class SavedFamily
         process.SetAction(SIGCHLD, SIG_DFL);
     }
 
-    private static Member MemberOf(Sandbox sandbox, Tracee process)
+    private static Member MemberOf(Sandbox sandbox, Tracee process, int parent)
     {
         var status = KernelText.StatusOf(process);
         int Own(string line) => sandbox.NumberFor(KernelText.Numbers(status[line])[^1]);
-        return new Member(Own("NSpid"), Keeper, Own("NSpgid"), Own("NSsid"));
+        return new Member(Own("NSpid"), parent, Own("NSpgid"), Own("NSsid"));
     }
 
     private Member? Find(int number) => _members.Find(member => member.Number == number);

@@ -68,7 +68,8 @@ internal sealed class SavedFiles
         var trees = _trees.Zip(sandbox.Trees.Select(static tree => tree.View)).ToList();
         foreach (var (tree, view) in trees) tree.Create(view, made, isTop: true);
         foreach (var (number, path) in made) numbers[number] = SandboxFiles.StateOf(path)!.Value.Id;
-        foreach (var file in _nameless.Values) restored.Nameless[file] = restored.Keep(file.Create(sandbox, made, numbers));
+        foreach (var file in _nameless.Values)
+            restored.Nameless[file] = restored.Keep(file.Create(sandbox, made, numbers));
         foreach (var (tree, view) in trees) tree.Finish(view);
         foreach (var (number, file) in numbers) moves.Files[number] = file;
         sandbox.Renumber(former, sandbox.Container is null ? numbers : moves.Files);

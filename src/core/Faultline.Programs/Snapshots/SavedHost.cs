@@ -29,7 +29,7 @@ internal sealed class SavedHost
         var (sandbox, processes) = (host.Sandbox, ProcessFamily.Of(host));
         if (host.RealFiles.Watcher.IsWatching) throw new SnapshotException($"a program on {host.Name} uses inotify");
         if (Directory.GetFileSystemEntries(sandbox.Keeper.Process.ProcessFile("fdinfo")).Length > 3)
-            throw SnapshotException.Of(processes[0], "passes a descriptor on", isPassing: true);
+            throw new SnapshotException($"a program on {host.Name} passes a descriptor on") { IsPassing = true };
         if (processes.Find(one => processes.Exists(
             other => other != one && (other.Files == one.Files || other.Memory == one.Memory))) is { } sharer)
             throw SnapshotException.Of(sharer, "shares its memory or its descriptors", isPassing: true);

@@ -13,7 +13,7 @@ internal sealed class SavedMemory
     private const string Segment = "/SYSV";
     private const ulong Page = SparseBytes.Page;
 
-    /// <summary>Of larger shared memory only the pages are read that exist: to read the others would make them.</summary>
+    /// <summary>Of larger shared memory only the pages are read that exist: reading creates the others.</summary>
     private const ulong SmallShared = 1 << 18;
 
     /// <summary>The flags of <c>smaps</c> that <c>madvise</c> sets.</summary>
@@ -121,7 +121,8 @@ internal sealed class SavedMemory
         var flags = MAP_FIXED_NOREPLACE | (place.IsShared ? MAP_SHARED : MAP_PRIVATE)
             | (descriptor < 0 ? MAP_ANONYMOUS : 0) | (region.Has("gd") ? MAP_GROWSDOWN : 0)
             | (region.Has("nr") ? MAP_NORESERVE : 0);
-        process.Must(SystemCall.mmap, address, length, rights, flags, descriptor, descriptor < 0 ? 0 : (long)place.Offset);
+        var offset = descriptor < 0 ? 0 : (long)place.Offset;
+        process.Must(SystemCall.mmap, address, length, rights, flags, descriptor, offset);
         foreach (var (flag, advice) in Advices)
             if (region.Has(flag))
                 process.Call(SystemCall.madvise, address, length, advice);
@@ -212,11 +213,12 @@ internal sealed class SavedMemory
         }
     }
 
-    /// <summary>Gets the kind of <c>flock</c> on a file; 0 for none. A map holds one after its descriptor's end.</summary>
+    /// <summary>Gets the kind of <c>flock</c> on a file; 0 for none. A map keeps one without a descriptor.</summary>
     private static int LockOf(string path)
     {
         using var file = SandboxFiles.OpenLink(path, O_RDONLY | O_NONBLOCK);
-        bool IsFree(int kind) => file is null || Libc.Call(SystemCall.flock, file.DangerousGetHandle(), kind | LOCK_NB) == 0;
+        bool IsFree(int kind) =>
+            file is null || Libc.Call(SystemCall.flock, file.DangerousGetHandle(), kind | LOCK_NB) == 0;
         return IsFree(LOCK_EX) ? 0 : IsFree(LOCK_SH) ? LOCK_SH : LOCK_EX;
     }
 

@@ -77,7 +77,8 @@ internal sealed record DescriptorState(int Number, string Path, string[][] Lines
     public ulong Signals => Convert.ToUInt64(Array.Find(Lines, static line => line[0] == "sigmask:")![1], 16);
 
     /// <summary>Gets its locks as in <c>/proc/locks</c>, from their kind on.</summary>
-    public IEnumerable<string[]> Locks => Lines.Where(static line => line[0] == "lock:").Select(static line => line[2..]);
+    public IEnumerable<string[]> Locks =>
+        Lines.Where(static line => line[0] == "lock:").Select(static line => line[2..]);
 
     public static DescriptorState Of(Tracee process, int number) => new(
         number, SandboxFiles.PathOf(process, number) ?? "",

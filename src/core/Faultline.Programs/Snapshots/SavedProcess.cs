@@ -43,8 +43,9 @@ internal sealed class SavedProcess
             (files.Hold(sandbox, tracee.ProcessFile("exe")), files.Hold(sandbox, tracee.ProcessFile("cwd")));
         _pending = SavedThread.PendingOf(process.Leader, isOfProcess: true);
         var set = Convert.ToUInt64(_status["SigCgt"], 16) | Convert.ToUInt64(_status["SigIgn"], 16);
-        foreach (var signal in Enumerable.Range(1, SIGRTMAX).Where(one => one == SIGCHLD || (set & Signals.Bit(one)) != 0))
+        for (var signal = 1; signal <= SIGRTMAX; signal++)
         {
+            if (signal != SIGCHLD && (set & Signals.Bit(signal)) == 0) continue;
             _actions.Add((signal, SavedThread.Ask<TrapHandler>(
                 tracee, place => tracee.Inject(SystemCall.rt_sigaction, signal, 0, place, sizeof(ulong)))));
         }
@@ -104,7 +105,8 @@ internal sealed class SavedProcess
         static long Number(string line, int at) =>
             long.TryParse(line.AsSpan(at, width), CultureInfo.InvariantCulture, out var limit) ? limit : -1;
         return Array.ConvertAll(
-            KernelText.Of(process, "limits").Split('\n')[1..^1], static line => (Number(line, softAt), Number(line, hardAt)));
+            KernelText.Of(process, "limits").Split('\n')[1..^1],
+            static line => (Number(line, softAt), Number(line, hardAt)));
     }
 
     private void SetLimit(Launcher process, int kind) =>

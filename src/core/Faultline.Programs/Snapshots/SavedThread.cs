@@ -60,14 +60,15 @@ internal sealed unsafe class SavedThread
         var pending = new List<SignalInformation>();
         for (SignalInformation signal; ; pending.Add(signal))
         {
-            var wish = stackalloc long[] { pending.Count, (1L << 32) | (isOfProcess ? 1L : 0) };
-            if (Libc.Trace(PTRACE_PEEKSIGINFO, thread.Tracee.Id, wish, &signal) <= 0) return pending;
+            // The first one that is wanted, then the flags and the count.
+            var wish = new Block((ulong)pending.Count, (1UL << 32) | (isOfProcess ? 1UL : 0));
+            if (Libc.Trace(PTRACE_PEEKSIGINFO, thread.Tracee.Id, &wish, &signal) <= 0) return pending;
             if (signal.Signal is SIGKILL or SIGSTOP)
                 throw SnapshotException.Of(thread.Process, "is about to stop or end", isPassing: true);
         }
     }
 
-    /// <summary>Lets a thread that is in no call make one that writes a value, for which it borrows its stack.</summary>
+    /// <summary>Lets a thread outside its call make one that writes a value, which borrows its stack.</summary>
     public static T Ask<T>(Tracee thread, Func<long, long> call)
         where T : unmanaged
     {

@@ -23,7 +23,7 @@ internal sealed record MemoryRegion(Block Memory, string Rights, ulong Offset, s
     /// <summary>Gets the regions of a process, from the lowest address on.</summary>
     public static IEnumerable<MemoryRegion> Of(Tracee thread) => System.IO.File.ReadLines(thread.ProcessFile("maps")).Select(Parse);
 
-    /// <summary>Gets whether it is the same part of a file, to which a snapshot may have given another number.</summary>
+    /// <summary>Gets whether it is the same part of a file, which may have a new number in a snapshot.</summary>
     public bool IsSameAs(MemoryRegion other) => (Memory, Offset) == (other.Memory, other.Offset)
         && System.IO.Path.GetFileName(Path) == System.IO.Path.GetFileName(other.Path);
 
@@ -39,5 +39,6 @@ internal sealed record MemoryRegion(Block Memory, string Rights, ulong Offset, s
             fields[5].TrimStart());
     }
 
-    private static ulong Hex(string digits) => ulong.Parse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
+    private static ulong Hex(string digits) =>
+        ulong.Parse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 }

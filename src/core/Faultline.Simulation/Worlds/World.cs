@@ -33,7 +33,7 @@ public sealed class World
     /// <summary>The actions that heal the present faults of the plan.</summary>
     private readonly List<WorldAction> _ends = [];
 
-    /// <summary>The turns in which faults begin, and by how much they are postponed; null while they are held.</summary>
+    /// <summary>The turns in which faults begin, and their delay; null while they are held back.</summary>
     private (Turns Turns, TimeSpan Delay)? _released;
 
     private TimeSpan _faultsStoppedUntil;

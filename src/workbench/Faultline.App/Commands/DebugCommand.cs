@@ -36,13 +36,15 @@ internal static class DebugCommand
             var request = new Request(
                 parsed.GetValue(words) ?? [], parsed.GetValue(files), parsed.GetValue(gdb), parsed.GetValue(process));
             var times = Array.ConvertAll(
-                parsed.GetValue(at) ?? [], text => OptionValues.Time(text, at.Name, static time => time >= TimeSpan.Zero));
+                parsed.GetValue(at) ?? [],
+                text => OptionValues.Time(text, at.Name, static time => time >= TimeSpan.Zero));
             return Task.FromResult(Debug(parsed.GetValue(path)!, request, times, parsed.GetValue(host), cancellation));
         });
         return command;
     }
 
-    private static int Debug(string path, Request request, TimeSpan[] times, string? host, CancellationToken cancellation)
+    private static int Debug(
+        string path, Request request, TimeSpan[] times, string? host, CancellationToken cancellation)
     {
         request.Check(times.Length);
         using var run = OpenedRun.Open(path);
@@ -54,11 +56,14 @@ internal static class DebugCommand
         // A crash ends the run by itself, in the very moment that is wanted.
         var isAnswer = result.Promises.FirstOrDefault(
             static one => one.Verdict == "broken") is { Name: not "invariants" };
-        if (times is [])
-            times = [isAnswer && result.FailedAtSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue];
+        var failure = isAnswer ? result.FailedAtSeconds : null;
+        if (times is []) times = [failure is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue];
         var visited = host is null ? (NodeId?)null : HostOption.Find(run.Setup, host);
         if (run.File.Build != Workbench.Files.BuildIdentity.Of(run.Setup.System))
-            Words.Note("the programs, their file or Faultline have changed since this run was recorded, so it may take another course");
+        {
+            Words.Note("the programs, their file or Faultline have changed since this run was recorded, so it may take "
+                + "another course");
+        }
 
         // A visit changes its run. So each has one of its own, which goes on from a snapshot of an earlier one.
         var options = new RunOptions
@@ -67,8 +72,9 @@ internal static class DebugCommand
             Snapshots = times.Length > 1 ? new SnapshotStore { Interval = TimeSpan.FromSeconds(1) } : null,
             Cancellation = cancellation,
         };
-        return Array.ConvertAll(times, time => Visit(run, request, visited, time, options))
-            .FirstOrDefault(static code => code != ExitCode.Held);
+        var codes = Array.ConvertAll(times, time => Visit(run, request, visited, time, options));
+        if (options.Snapshots?.Obstacle is { } obstacle) Words.Note($"each visit began from nothing: {obstacle}");
+        return codes.FirstOrDefault(static code => code != ExitCode.Held);
     }
 
     private static int Visit(OpenedRun run, Request request, NodeId? host, TimeSpan at, RunOptions options)
@@ -83,7 +89,8 @@ internal static class DebugCommand
             code = Arrive(visited, request, gdb);
         })
         { ArrivesBeforeCrash = request.Gdb && run.File.Result.Stack is not null };
-        Runner.Visit(run.Setup, visit, options with { Progress = progress => { if (!hasArrived) line.Show(progress); } });
+        options = options with { Progress = progress => { if (!hasArrived) line.Show(progress); } };
+        Runner.Visit(run.Setup, visit, options);
         return gdb?.AwaitEnd() ?? code;
     }
 

@@ -38,7 +38,7 @@ internal static class ReplayCommand
         var result = Replay(opened, cancellation);
         if (futures is { } count)
         {
-            var decided = ProgressLine.DuringRun(options => DecisionSearch.Run(result.Run, count, options), cancellation);
+            var decided = ProgressLine.DuringRun(shown => DecisionSearch.Run(result.Run, count, shown), cancellation);
             result = result with { Run = decided };
         }
 

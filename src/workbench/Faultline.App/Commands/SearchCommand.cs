@@ -27,6 +27,8 @@ internal static class SearchCommand
         var keepGoing = CommandOption.Switch("--keep-going", "Continue after a finding, and look for other failures");
         var decides = CommandOption.Create<string?>("--leader-decides-within", "TIME",
             "Also find leaders that decide nothing for so long and are replaced, although nothing fails");
+        var futures = CommandOption.Create<int?>("--futures", "N",
+            "For programs: after each run, try N short futures of earlier moments, with other faults (default: none)");
         var corpus = CommandOption.Create<string>("--corpus", "DIR",
             "Folder that keeps what searches learn, for the next one (default: faultline-out/corpus)",
             Path.Combine("faultline-out", "corpus"));
@@ -36,7 +38,7 @@ internal static class SearchCommand
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
-        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, corpus, slo, junit])
+        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, futures, corpus, slo, junit])
             command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
@@ -50,10 +52,13 @@ internal static class SearchCommand
                 Seed = request.Settings.Seed,
                 KeepGoing = parsed.GetValue(keepGoing),
                 LeaderDecidesWithin = OptionValues.TimeLimit(parsed, decides),
+                Futures = OptionValues.Positive(parsed, futures) ?? 0,
                 Objectives = ObjectiveOptions.Read(parsed, slo),
                 Cancellation = cancellation,
             };
             var on = farm.Read(parsed);
+            if (options.Futures > 0 && (on is not null || !request.Settings.HasPrograms))
+                throw new BadInputException("--futures is for Linux programs on this machine: leave it out");
             return farm.IsNightly(parsed)
                 ? Nightly.RunAsync(parsed, seeds: null, cancellation)
                 : SearchAsync(request, options, parsed.GetValue(corpus)!, on);

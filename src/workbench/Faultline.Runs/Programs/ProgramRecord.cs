@@ -109,7 +109,8 @@ internal sealed class ProgramRecord
         catch (HistoryFormatException error)
         {
             var line = error.Line > 0 ? text.Split('\n')[error.Line - 1] : "";
-            throw new BadInputException($"the clients of {system.Name} print what is no history: {error.Message}: {line}", error);
+            throw new BadInputException(
+                $"the clients of {system.Name} print what is no history: {error.Message}: {line}", error);
         }
     }
 }

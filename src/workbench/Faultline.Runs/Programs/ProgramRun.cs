@@ -43,14 +43,15 @@ internal sealed class ProgramRun : IDisposable
     /// <summary>Goes on from a snapshot with other random numbers, and with any faults after it.</summary>
     /// <exception cref="SnapshotException">Its programs cannot be made again.</exception>
     public ProgramRun(RunSetup setup, RunOptions options, RunSnapshot snapshot, ulong seed)
-        : this(setup, options, future => (snapshot, snapshot.Resume(future with { Reseed = seed }, options.Cancellation)))
+        : this(
+            setup, options, future => (snapshot, snapshot.Resume(future with { Reseed = seed }, options.Cancellation)))
     {
     }
 
     private ProgramRun(RunSetup setup, RunOptions options, Func<Future, (RunSnapshot, (OpenRun, object?))?> resume)
     {
         (_system, _setup, _options) = (((ProgramSystem)setup.System).With(setup.Settings), setup, options);
-        _store = options is { Calls: null, Output: null, Packets: null } ? options.Snapshots : null;
+        _store = options is { Calls: null, Output: null, Packets: null, Coverage: null } ? options.Snapshots : null;
         var future = new Future(setup.Plan)
         {
             ReadyBy = ReadyBy(_system, setup),
@@ -107,7 +108,7 @@ internal sealed class ProgramRun : IDisposable
         return snapshot;
     }
 
-    /// <summary>Runs up to the last moment at which a later run may differ, and saves those that are worth it.</summary>
+    /// <summary>Runs through the moments at which a later run may differ, and saves some of them.</summary>
     /// <remarks>Real time decides only which snapshots there are, and none of them changes a run.</remarks>
     /// <param name="end">The time before which it stops.</param>
     public void SaveOnTheWay(TimeSpan end)

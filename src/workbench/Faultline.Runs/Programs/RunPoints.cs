@@ -11,12 +11,9 @@ internal static class RunPoints
 {
     /// <summary>Gets the survey of a run. Only a search, which looks at its features, needs counts.</summary>
     public static PointSurvey SurveyFor(ProgramSystem system, RunOptions options) =>
-        new()
-        {
-            From = options.Observer is RunFeatures ? system.Times.Calm : TimeSpan.MaxValue,
-            CountsFunctions = options.Observer is RunFeatures { WantsFunctions: true },
-            Coverage = options.Coverage,
-        };
+        options.Observer is RunFeatures features
+            ? new PointSurvey { From = system.Times.Calm, CountsFunctions = features.WantsFunctions }
+            : new PointSurvey { Coverage = options.Coverage };
 
     /// <summary>Refuses a listed fault that has waited for a function which its programs lack.</summary>
     /// <remarks>Only the run can tell which programs a script starts, and which libraries they load.</remarks>

@@ -48,7 +48,7 @@ public sealed record RunOptions
     public Faultline.Programs.Points.CodeCoverage? Coverage { get; init; }
 
     /// <summary>Keeps moments of runs of Linux programs, from which later runs go on; null for none.</summary>
-    /// <remarks>A run with <see cref="Calls"/>, <see cref="Output"/> or <see cref="Packets"/> uses none.</remarks>
+    /// <remarks>A run whose calls, output, packets or coverage are wanted uses none.</remarks>
     public Snapshots.SnapshotStore? Snapshots { get; init; }
 
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>

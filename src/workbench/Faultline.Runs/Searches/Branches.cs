@@ -10,9 +10,9 @@ namespace Faultline.Workbench.Searches;
 /// <param name="Until">The time at which the future is dropped, unless it is promising.</param>
 internal sealed record Branch(Trial Trial, TimeSpan From, TimeSpan Until);
 
-/// <summary>Keeps the moments of runs of programs in which something new happened, and chooses futures of them.</summary>
+/// <summary>Keeps the moments of runs of programs in which something new happened, and chooses futures.</summary>
 /// <remarks>
-/// New is a block of code, a kind of log line, the result of an assertion, or one election more than any run had.
+/// New is a kind of log line, the result of an assertion, or one election more than any run had.
 /// Only one thread at a time may call it.
 /// </remarks>
 /// <param name="source">Makes the futures.</param>
@@ -21,9 +21,9 @@ internal sealed record Branch(Trial Trial, TimeSpan From, TimeSpan Until);
 internal sealed class Branches(TrialSource source, int count, Prng random)
 {
     /// <summary>The snapshots of older ones have left the store, and to make one again takes a run.</summary>
-    private const int MaxStates = 16;
+    private const int MaxStates = 8;
 
-    private const int StatesOfARun = 3;
+    private const int StatesOfARun = 3, FuturesOfAMoment = 8;
 
     /// <summary>The time after something new in which the programs finish with it.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromMilliseconds(20);
@@ -36,14 +36,15 @@ internal sealed class Branches(TrialSource source, int count, Prng random)
     /// <summary>Chooses the next future; null if a run from nothing is next.</summary>
     public Branch? Next()
     {
-        if (_left > 0 && _present is { } state && _states.Contains(state))
+        while (_left > 0 && _states.Count > 0)
         {
+            // Several futures of one moment pay for its snapshot.
+            if (_present is null || !_states.Contains(_present) || _left % FuturesOfAMoment == 0) _present = Pick();
             _left--;
-            if (source.Branch(state.Trial, state.Time) is { } branch) return branch;
-            _states.Remove(state);
+            if (source.Branch(_present.Trial, _present.Time) is { } branch) return branch;
+            _states.Remove(_present);
         }
 
-        // The choice falls after the run from nothing, whose moments are the freshest.
         (_present, _left) = (null, count);
         return null;
     }
@@ -51,7 +52,7 @@ internal sealed class Branches(TrialSource source, int count, Prng random)
     /// <summary>Gets when something has happened in a run, from a time on, that is new to the search.</summary>
     public List<TimeSpan> Notice(ProgramRun run, TimeSpan from, TimeSpan now)
     {
-        var (news, elections) = (run.Record.Survey.NewBlocks.Where(time => time > from).ToList(), 0UL);
+        var (news, elections) = (new List<TimeSpan>(), 0UL);
         foreach (var step in run.Record.Steps.Entries)
         {
             if (step is not { Kind: TraceKind.Said, What: NodeEvent said }) continue;
@@ -80,7 +81,6 @@ internal sealed class Branches(TrialSource source, int count, Prng random)
             .OrderByDescending(static second => second.Count()).Take(StatesOfARun)
             .Select(second => new State(trial, second.Min() + Aftermath, 1 + int.Log2(second.Count()))));
         _states.RemoveRange(0, Math.Max(0, _states.Count - MaxStates));
-        if (isRoot) _present ??= Pick();
     }
 
     /// <summary>Forgets the moment of which a future has failed: it may be doomed.</summary>

@@ -1,5 +1,4 @@
 using Faultline.Checking.Verdicts;
-using Faultline.Programs.Points;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -21,7 +20,6 @@ internal sealed class BranchingRuns(
     ProgramSystem system, TrialSource source, SearchOptions search, Prng random, Lock gate)
 {
     private readonly Branches _branches = new(source, search.Futures, random);
-    private readonly CodeCoverage? _coverage = search.UsesCoverage ? new() : null;
     private readonly SnapshotStore _store = new();
 
     /// <summary>The kinds of failures that a run from nothing has repeated.</summary>
@@ -41,7 +39,7 @@ internal sealed class BranchingRuns(
     public CompletedRun? Run(Trial trial, Branch? branch, RunOptions options)
     {
         var setup = RunSetup.Create(system, trial.Settings, trial.Plan);
-        options = options with { Snapshots = _store, Coverage = _coverage };
+        options = options with { Snapshots = _store };
         TimeSpan from;
         lock (gate) from = branch?.From ?? source.BranchTimes(trial).Start;
         using var run = new ProgramRun(setup, options, latest: from + ProgramRun.Lead);
@@ -66,7 +64,9 @@ internal sealed class BranchingRuns(
             if (completed.Report.Verdict != Verdict.Broken) _branches.Keep(trial, news, isRoot: branch is null);
             else if (branch is not null) _branches.Drop(branch);
             var failures = SearchFinding.AllOf(trial, completed, [], search, 0, default);
-            if (!run.IsResumed || failures.Count(failure => _confirmed.Add(failure.Failure)) == 0) return completed;
+            var known = _confirmed.Count;
+            _confirmed.UnionWith(failures.Select(static one => one.Failure));
+            if (!run.IsResumed || _confirmed.Count == known) return completed;
         }
 
         (options.Observer as RunFeatures)?.Clear();

@@ -34,12 +34,10 @@ public sealed record SearchOptions
     public TimeSpan? LeaderDecidesWithin { get; init; }
 
     /// <summary>
-    /// For Linux programs, the number of short futures of an earlier moment that follow each run from nothing.
+    /// For Linux programs, the number of short futures of earlier moments that follow each run from nothing. They try
+    /// more faults in the same time, and fewer options. Default: none.
     /// </summary>
     public int Futures { get; init; }
-
-    /// <summary>Whether a block of code that no run has reached makes such a future promising.</summary>
-    public bool UsesCoverage { get; init; }
 
     /// <summary>Runs to begin with, such as the corpus of an earlier search. Default: none.</summary>
     public IReadOnlyList<Trial> Corpus { get; init; } = [];

@@ -38,8 +38,14 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     /// <summary>The usual duration of a run after the last fault: users are served again by then.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(2);
 
+    /// <summary>A short time with more faults leaves programs none to get anywhere.</summary>
+    private const int FaultsOfAFuture = 3;
+
     /// <summary>The least time for the faults of a <see cref="Searches.Branch"/>.</summary>
-    private static readonly TimeSpan ShortestFuture = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan ShortestFuture = TimeSpan.FromMilliseconds(750);
+
+    /// <summary>The time that a future goes on after its faults.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(1);
 
     private static readonly string Progress = Promise.Progress(default).Name;
 
@@ -156,20 +162,21 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     public (TimeSpan Start, TimeSpan End) BranchTimes(Trial trial)
     {
         var frame = FrameOf(trial.Settings, TimeSpan.Zero);
-        return (frame.Start - (2 * ProgramRun.Lead), frame.End - (ShortestFuture * 2));
+        return (frame.Start - (2 * ProgramRun.Lead), frame.End - ShortestFuture);
     }
 
-    /// <summary>Gives a run of programs other faults for a short time after a moment; null if none is possible.</summary>
+    /// <summary>Gives a run of programs other faults for a short time after a moment; null if it cannot.</summary>
     public Branch? Branch(Trial kept, TimeSpan from)
     {
         const int maxDraws = 50;
         var (settings, start) = (kept.Settings, from + (2 * ProgramRun.Lead));
-        var (whole, scale) = (FrameOf(settings, TimeSpan.Zero), _engine.Times!.QuietIn(settings));
+        var whole = FrameOf(settings, TimeSpan.Zero);
         for (var draws = 0; draws < maxDraws; draws++)
         {
-            var end = FaultVariation.Shorter(start + ShortestFuture + (scale * random.Pick([1, 1, 2, 4]) / 4), whole.End);
-            var until = end + (scale / 2);
-            var added = FaultsOf(settings).Draw(random.NextUInt64(), whole with { Start = start, End = end }).Faults;
+            var end = FaultVariation.Shorter(start + (ShortestFuture * random.Pick([1, 1, 2, 3])), whole.End);
+            var until = end + Aftermath;
+            var added = FaultsOf(settings).Draw(random.NextUInt64(), whole with { Start = start, End = end }).Faults
+                .Take(FaultsOfAFuture);
             var others = kept.Plan.Faults.Where(fault => fault.Start < start || fault.Start > until);
             var plan = FaultVariation.Possible(others.Concat(added), whole, settings.Duration);
             if (plan.Faults.Any(fault => fault.Start >= start && fault.Start < end)

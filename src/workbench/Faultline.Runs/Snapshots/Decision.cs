@@ -7,7 +7,7 @@ namespace Faultline.Workbench.Snapshots;
 /// <param name="Moments">The moments, in order.</param>
 public sealed record Decision(IReadOnlyList<DecisionMoment> Moments)
 {
-    /// <summary>Gets the two neighbouring moments between which the share rises most; null if it hardly rises.</summary>
+    /// <summary>Gets the two neighbours between which the share rises most; null if it hardly rises.</summary>
     public (DecisionMoment Before, DecisionMoment After)? FindStep()
     {
         const double leastRise = 0.25;
@@ -29,8 +29,8 @@ public sealed record Decision(IReadOnlyList<DecisionMoment> Moments)
 
         var begun = faults.Where(fault => !fault.IsInert && fault.Start > before.Time && fault.Start <= after.Time)
             .Select(static fault => $"{fault.Kind} ({fault.Where})").ToList();
-        return $"It was decided between {TimeWords.Of(before.Time)} and {TimeWords.Of(after.Time)}: {before} futures fail "
-            + $"before, and {after} after."
+        return $"It was decided between {TimeWords.Of(before.Time)} and {TimeWords.Of(after.Time)}: "
+            + $"{before} futures fail before, and {after} after."
             + (begun.Count > 0 ? $" In that time began: {string.Join(", ", begun)}." : "");
     }
 }

@@ -53,7 +53,8 @@ public static class DecisionSearch
             options.Progress?.Invoke(new RunProgress("trying other futures", time, end, 0));
             RunSnapshot? snapshot;
             using (var past = new ProgramRun(setup, quietly, latest: time)) snapshot = past.SaveAt(time);
-            if (quietly.Snapshots.Obstacle is { } obstacle) throw new BadInputException($"{obstacle}: leave --futures out");
+            if (quietly.Snapshots.Obstacle is { } obstacle)
+                throw new BadInputException($"{obstacle}: leave --futures out");
             if (snapshot is null) return;
             var fails = new bool[futures];
             Threads.ForEach(futures, Environment.ProcessorCount, number =>
@@ -70,17 +71,19 @@ public static class DecisionSearch
     {
         ArgumentNullException.ThrowIfNull(setup);
         if (setup.System is not ProgramSystem)
-            throw new BadInputException($"--futures is for Linux programs, and {setup.Settings.System} has none: leave it out");
+            throw new BadInputException($"--futures is for programs, and {setup.System.Name} has none: leave it out");
     }
 
-    private static bool Fails(RunSetup setup, RunSnapshot snapshot, ulong seed, PromiseReport broken, RunOptions options)
+    private static bool Fails(
+        RunSetup setup, RunSnapshot snapshot, ulong seed, PromiseReport broken, RunOptions options)
     {
         // Each moment draws the same for a fault, so that its neighbours differ only by what lies between them.
         var random = Prng.Stream(seed, "futures");
-        var plan = new FaultPlan([.. setup.Plan.Faults.Where(fault => random.Below(2) == 0 || fault.Start <= snapshot.Time)]);
+        var faults = setup.Plan.Faults.Where(fault => random.Below(2) == 0 || fault.Start <= snapshot.Time);
+        var other = RunSetup.Create(setup.System, setup.Settings, new FaultPlan([.. faults]));
         try
         {
-            using var future = new ProgramRun(RunSetup.Create(setup.System, setup.Settings, plan), options, snapshot, seed);
+            using var future = new ProgramRun(other, options, snapshot, seed);
             return future.Finish().Report.Promises.Any(one =>
                 one.Name == broken.Name && setup.Engine.Shrinking.IsSameFailure(broken, one.Result));
         }

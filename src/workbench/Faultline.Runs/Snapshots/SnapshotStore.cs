@@ -100,7 +100,8 @@ public sealed class SnapshotStore
 
     /// <summary>Goes on from the latest snapshot that precedes a run.</summary>
     /// <returns>The snapshot, with the run and its record; null if there is none.</returns>
-    internal (RunSnapshot, (OpenRun, object?))? Resume(RunSetup setup, RunOptions options, Future future, TimeSpan? latest)
+    internal (RunSnapshot, (OpenRun, object?))? Resume(
+        RunSetup setup, RunOptions options, Future future, TimeSpan? latest)
     {
         var name = NameOf(setup, options);
         RunSnapshot? found;
@@ -128,7 +129,7 @@ public sealed class SnapshotStore
 
     /// <summary>Gets all of a run but its faults.</summary>
     private static string NameOf(RunSetup setup, RunOptions options) =>
-        $"{setup.Engine.Build} {options.Results} {options.Observer is null} {options.Coverage is null} "
+        $"{setup.Engine.Build} {options.Results} {options.Observer is null} "
         + JsonSerializer.Serialize(setup.Settings, RunJson.Default.RunSettings);
 
     private static (object, IReadOnlyCollection<object>) Copy(object state, Func<object, object?> substitute) =>

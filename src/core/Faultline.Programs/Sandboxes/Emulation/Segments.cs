@@ -33,8 +33,8 @@ internal sealed class Segments : IDisposable
     public void Renew()
     {
         for (var number = 0; number < _segments.Count; number++)
-            if (_segments[number] is { } former)
-                _segments[number] = Create(former.Key, former.Size) is { } own ? own with { Former = former.Real } : null;
+            if (_segments[number] is var (key, real, size, _, _))
+                _segments[number] = Create(key, size) is { } own ? own with { Former = real } : null;
     }
 
     /// <summary>Gets the kernel's number of the segment that has replaced another; -1 for none.</summary>
