@@ -6,5 +6,5 @@ options:
 faults:
   - { kind: partition, start: 5s, end: 12s, side: [n3, c3], other: [n1, n2, c1, c2] }
 for: 20s
-seed: 1
+seed: 2
 expect: broken

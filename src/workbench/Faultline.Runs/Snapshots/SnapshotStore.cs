@@ -15,9 +15,6 @@ namespace Faultline.Workbench.Snapshots;
 /// </remarks>
 public sealed class SnapshotStore
 {
-    /// <summary>A moment is saved if it took so many times as long to get there as it takes to save it.</summary>
-    private const int Gain = 6;
-
     private readonly Lock _gate = new();
 
     /// <summary>The one that was used last comes last.</summary>
@@ -45,6 +42,9 @@ public sealed class SnapshotStore
             lock (_gate) return _kept.Sum(static one => one.Snapshot.Size);
         }
     }
+
+    /// <summary>Gets how many times as long as its snapshot the way to a moment must take, to be worth one.</summary>
+    internal int Gain { get; init; } = 6;
 
     /// <summary>Repeats a run from nothing, so that no accusation rests on a snapshot alone.</summary>
     /// <param name="run">A run that may have gone on from a snapshot.</param>
