@@ -30,7 +30,7 @@ internal sealed class BranchesBenchmark(int seconds)
         Console.WriteLine($"""
             time:     processor time with that of all programs, on one thread
             copy:     the median of {Copies} snapshots of three etcds and their three clients, after the election
-            search:   {seconds} s from nothing, and as long with --futures {Futures}; each try has faults that no other had
+            search:   {seconds} s from nothing, and as long with --futures {Futures}; each try has its own faults
             shrink:   the first seed in which stale reads of etcd show under the usual faults
 
             """);
