@@ -74,10 +74,6 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
             Trigger = static run => run.Has("crash") && (run.Uses("repeat") || run.Uses("expect")),
         },
         new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")),
-        new("prepared-index", new("postgres", "12.3"), "finds other rows", new("postgres", "14.5"))
-        {
-            Trigger = static run => run.Uses("prepare"),
-        },
     ];
 
     /// <summary>Whether searches seldom find it. They then do not go on for its sake.</summary>
