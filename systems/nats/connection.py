@@ -5,9 +5,17 @@ import socket
 
 from operations import Answers
 
+AT_ONCE = 20
+
+
+def parse(answer):
+    if not answer:
+        raise ConnectionError("no server has the stream")
+    return json.loads(answer)
+
 
 class Connection:
-    """A connection to a NATS server, which answers one request after another."""
+    """A connection to a NATS server."""
 
     def __init__(self, server):
         self.socket = socket.create_connection((server, 4222), timeout=2)
@@ -43,9 +51,16 @@ class Connection:
     def request(self, subject, content="", headers=None):
         """Returns the JSON object with which a stream answers."""
         inbox = self.publish(subject, content, headers)
-        if not (answer := next(content for to, _, content in self.messages() if to == inbox)):
-            raise ConnectionError("no server has the stream")
-        return json.loads(answer)
+        return parse(next(content for to, _, content in self.messages() if to == inbox))
+
+    def requests(self, subject, contents):
+        """Yields the answers to many requests. One after another, they would take a minute on slow links."""
+        for start in range(0, len(contents), AT_ONCE):
+            answers = {self.publish(subject, content, None): None for content in contents[start:start + AT_ONCE]}
+            while None in answers.values():
+                if (message := next(self.messages()))[0] in answers:
+                    answers[message[0]] = message[2]
+            yield from map(parse, answers.values())
 
     def pull(self, stream, consumer):
         """Yields the place and the content of a consumer's next messages, and then acknowledges each or leaves it."""

@@ -26,7 +26,7 @@ class Stream:
 
     def __init__(self):
         self.confirmed, self.delivered, self.found = {}, {}, {}  # Places by elements, and `found` the other way.
-        self.deleted, self.misses = set(), collections.Counter()
+        self.times, self.with_id, self.deleted, self.misses = {}, set(), set(), collections.Counter()
         self.has_consumer, self.empty_pulls = False, 0
 
     def add(self, connection, element, headers=None):
@@ -37,6 +37,7 @@ class Stream:
 
     def repeat(self, connection, element):
         """The stream keeps only the first message with an id."""
+        self.with_id.add(element)
         place = self.add(connection, element, {"Nats-Msg-Id": element})
         if succeed(connection.request("set", f"{element}{PADDING}", {"Nats-Msg-Id": element}))["seq"] > place:
             accuse("the stream has stored a message twice, although it has an id")
@@ -88,22 +89,25 @@ class Stream:
 
         # A server that knows no leader names its own end of the stream, which can be an old one.
         places = range(first, self.add(connection, MARK) + 1)
-        if not all([self.fetch(connection, place) for place in places]):
+        if not self.fetch(connection, places):
             return None
         self.compare(places[-1])  # First, because a consumer misses messages in a stream that is wrong.
         if not self.is_consumed(connection):
             return None
         return [self.found[place] for place in places if self.found.get(place, MARK) != MARK]
 
-    def fetch(self, connection, place):
-        """Returns whether it is known what the stream has at a place."""
-        if place not in self.found:
-            answer = connection.request("$JS.API.STREAM.MSG.GET.set", json.dumps({"seq": place}))
+    def fetch(self, connection, places):
+        """Returns whether it is known what the stream has at these places."""
+        wanted = [place for place in places if place not in self.found]
+        answers = connection.requests("$JS.API.STREAM.MSG.GET.set", [json.dumps({"seq": place}) for place in wanted])
+        for place, answer in zip(wanted, answers):
             if answer.get("error", {}).get("err_code") == NO_MESSAGE:
                 self.misses[place] += 1
-                return self.misses[place] >= MAX_MISSES
-            self.found[place] = int(base64.b64decode(succeed(answer)["message"]["data"]).decode().removesuffix(PADDING))
-        return True
+            else:
+                message = succeed(answer)["message"]
+                self.found[place] = int(base64.b64decode(message["data"]).decode().removesuffix(PADDING))
+                self.times[place] = message["time"]
+        return all(place in self.found or self.misses[place] >= MAX_MISSES for place in wanted)
 
     def is_consumed(self, connection):
         """A consumer gets each message at least once."""
@@ -122,9 +126,15 @@ class Stream:
         for place, element in self.found.items():
             places[element].append(place)
         for element, place in self.confirmed.items():
-            if others := set(places[element]) - {place}:
+            if others := [one for one in places[element] if one != place and not self.is_copy(one, place)]:
                 accuse(f"the stream has message {element} at {min(others)}, but has confirmed it at {place}")
         if any(place not in places[element] for element, place in self.delivered.items() if place <= end):
             accuse("a consumer got a message that the stream does not have at that place")
         if self.deleted & set(self.found):
             accuse("a deleted message has returned")
+
+    def is_copy(self, other, place):
+        """Without an id, a message can arrive twice: it also goes to a former leader, which may lead again by then."""
+        element = self.found[other]
+        is_twice = self.found.get(place) == element and self.times[other] != self.times[place]
+        return is_twice and element not in self.with_id
