@@ -10,10 +10,12 @@ internal static class Blame
     /// <param name="condition">
     /// An additional condition on the order, such as <c>if each process keeps its order</c>; null for real time.
     /// </param>
-    public static string Sentence(IReadOnlyList<HistoryEntry> evidence, string? condition = null)
+    /// <param name="witness">The operation that no order gets past, if others may end after it.</param>
+    public static string Sentence(
+        IReadOnlyList<HistoryEntry> evidence, string? condition = null, HistoryEntry? witness = null)
     {
         var last = evidence.Where(static entry => entry.Outcome == OperationOutcome.Ok)
-            .MaxBy(static entry => (!IsSilent(entry), entry.Completed.Index)) ?? evidence[^1];
+            .MaxBy(entry => (!IsSilent(entry), entry == witness, entry.Completed.Index)) ?? evidence[^1];
         return Seen(last) + evidence.Count switch
         {
             1 => ", which is impossible in any state",

@@ -52,7 +52,7 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
     /// </summary>
     internal static string WitnessOf(CheckResult result) => result.Evidence
         .Where(static entry => entry.Outcome == OperationOutcome.Ok)
-        .MaxBy(static entry => entry.Completed)?.Operation is { } last
+        .MaxBy(entry => (entry == result.Witness, entry.Completed))?.Operation is { } last
         ? $" in {(last is KeyedOperation keyed ? keyed.Operation : last).GetType().Name}"
         : "";
 

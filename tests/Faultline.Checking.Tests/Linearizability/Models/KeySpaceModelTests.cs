@@ -185,6 +185,22 @@ public sealed class KeySpaceModelTests
         }
     }
 
+    [Fact]
+    public void A_watch_that_skips_an_event_is_blamed_and_not_a_write_that_ends_after_it()
+    {
+        KvTxn Put(string value) => new([], [new KvAction(KvActionKind.Put, "a", Value: value)], []);
+        Do(0, Put("1"), new KvCommit(2, true, [KvOutcome.None]));
+        Do(1, Put("2"), new KvCommit(3, true, [KvOutcome.None]));
+        Do(2, Put("3"), new KvCommit(4, true, [KvOutcome.None]), until: 4);
+        Do(3, new KvWatch("a", null, 2), new KvChanges(4, [Changes[1]]));
+
+        var result = LinearizabilityChecker.Check(
+            new History(_entries), new KeySpaceModel(isWatched: true), null, TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("changes of a since 2", result.Result.Detail, StringComparison.Ordinal);
+        Assert.Same(_entries[3], result.Result.Witness);
+    }
+
     /// <summary>Sets a key with a lease of two seconds.</summary>
     private void Register()
     {

@@ -23,8 +23,8 @@ internal sealed class ModelEvidence<TState>(
     public CheckResult Find(in SearchOutcome outcome)
     {
         _budget.Found(outcome.Steps);
-        var end = part.Entries[outcome.Furthest].Completed;
-        var kept = part.Entries.Where(entry => entry.Invoked < end).ToList();
+        var stuck = part.Entries[outcome.Furthest];
+        var kept = part.Entries.Where(entry => entry.Invoked < stuck.Completed).ToList();
         if (TextEvidence.From(kept)?.Find() is var (evidence, words)) return Broken(evidence, words);
         if (model.Explain(new History(kept)) is { Verdict: Verdict.Broken } found)
             return found with { LongestOrder = engines.LongestOrder(found.Evidence, model) };
@@ -36,7 +36,8 @@ internal sealed class ModelEvidence<TState>(
             kept = ShrinkByUnits(kept, [.. kept.Where(CanBeLeftOut).Select(static entry => new[] { entry })]);
         }
         while (kept.Count < before && model.Collection != CollectionKind.None && kept.Exists(CanBeLeftOut));
-        return Broken(kept, Blame.Sentence(kept));
+        var witness = kept.Contains(stuck) ? stuck : null;
+        return Broken(kept, Blame.Sentence(kept, witness: witness)) with { Witness = witness };
     }
 
     private CheckResult Broken(List<HistoryEntry> evidence, string words) =>
