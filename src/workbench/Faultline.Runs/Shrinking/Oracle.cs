@@ -3,6 +3,7 @@ using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Snapshots;
+using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -18,6 +19,9 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
 
     /// <summary>The moments that candidates of programs share; null if each starts from nothing.</summary>
     public SnapshotStore? Snapshots { get; } = options.UsesSnapshots ? new() : null;
+
+    /// <summary>The time at which the original run has shown its failure; null if that is unknown.</summary>
+    public TimeSpan? NoticedAt => DecisiveMoments.NoticedAt(guarantee.Result);
 
     /// <summary>The number of candidates tried.</summary>
     public int Tries { get; private set; }

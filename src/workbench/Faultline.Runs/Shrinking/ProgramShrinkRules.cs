@@ -25,9 +25,13 @@ internal sealed class ProgramShrinkRules(ProgramSystem system) : ShrinkRules
         return whole.WithScript(ClientScript.Empty) with { Operations = steps };
     }
 
-    /// <summary>Faults and operations go before any time is spent on making the rest look simple.</summary>
+    /// <summary>
+    /// All after the failure goes first. Faults and operations go before any time is spent on making the rest simple.
+    /// </summary>
     public override void Shrink(Search search, Oracle oracle)
     {
+        if (oracle.NoticedAt is { } time)
+            Run(search, [new("shorter run", one => one.Take(TimePasses.EndsSoonAfter(one.Current, time)))], 0);
         Run(search, ProgramPasses.Removals, otherSeeds: 0);
         Run(search, [ProgramPasses.SimplerOptions(system), .. ProgramPasses.Removals], OtherSeeds[0]);
         RunUntilNothingGoes(search, oracle, 0, ProgramPasses.Removals);

@@ -10,6 +10,8 @@ internal static class TimePasses
     /// <summary>The shortest run.</summary>
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan[] Margins = [TimeSpan.FromSeconds(2.5), TimeSpan.FromSeconds(6)];
+
     /// <summary>Takes the end of the run away, up to the moment at which the guarantee is broken.</summary>
     public static void EndEarlier(Search search)
     {
@@ -23,6 +25,11 @@ internal static class TimePasses
             if (place >= 0) enough = ends[place];
         }
     }
+
+    /// <summary>The run with an end soon after a time, if that saves much. Clients may stop a while before it.</summary>
+    public static IEnumerable<Candidate> EndsSoonAfter(Candidate run, TimeSpan time) => Margins
+        .Select(margin => RoundTime.Up(time + margin)).Where(end => end < run.Settings.Duration * 0.9)
+        .Select(end => EndingAt(run, end));
 
     /// <summary>The run without its beginning.</summary>
     public static IEnumerable<Candidate> StartsLater(Candidate run)
