@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json;
 using Faultline.Programs;
 
@@ -47,6 +48,25 @@ public sealed class SearchTests : IDisposable
         var again = _faultline.Run([.. search]);
         Assert.Equal(1, again.ExitCode);
         foreach (var words in (string[])["FOUND", "behaviours", "corpus", "SHRUNK"]) Assert.Contains(words, again.Output, StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
+    public async Task A_finding_of_programs_is_written_at_once_and_named_when_the_search_is_stopped()
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
+        var cancellation = TestContext.Current.CancellationToken;
+        var file = _faultline.Write("fails.yaml", "clients: {command: 'false'}\ncheck: none\nfor: 2s");
+        using var command = Process.Start(
+            _faultline.Start("search", file, "--keep-going", "--time-limit", "2m", "--out", "found"))!;
+        var output = command.StandardOutput.ReadToEndAsync(cancellation);
+
+        while (!File.Exists(_faultline.PathOf("found", "run.json")) && !command.HasExited)
+            await Task.Delay(50, cancellation);
+        await Process.Start("kill", ["-TERM", $"{command.Id}"]).WaitForExitAsync(cancellation);
+        await command.WaitForExitAsync(cancellation);
+
+        Assert.Contains("is in found, without a report", await output, StringComparison.Ordinal);
+        Assert.Contains("the same run: ", _faultline.RunAlone("replay", "found").Errors, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,14 +1,11 @@
 using System.CommandLine;
 using Faultline.App.Screens;
-using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
-using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
-using Faultline.Workbench.Shrinking;
 
 namespace Faultline.App.Commands;
 
@@ -71,20 +68,23 @@ internal static class SearchCommand
         var system = SystemRegistry.Find(request.Settings.System);
         var file = CorpusFile.NameOf(system.Name);
         var (settings, first) = StartOf(request);
-        var all = options with { Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))] };
+        var findings = new FindingFiles(request, options);
+        var all = options with
+        {
+            Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))],
+            Found = settings.HasPrograms ? findings.Keep : null,
+        };
         var report = ProgressLine.During(line => farm is null
             ? BugSearch.Run(system, settings, all with { Progress = line.Show })
             : FarmSearch.Run(farm, system, settings, all with { Progress = line.Show }));
 
         var kept = CorpusFile.Write(corpus, file, report.Corpus);
         report = report with { WallTime = Waited.AtLeast(report.WallTime) };
-        var files = new List<string>();
         var tally = CampaignTally.Of(report, system.Name);
         await CampaignOutput.WriteAsync(request, tally).ConfigureAwait(false);
         if (!request.Json)
             SearchScreen.Show(system.Name, report, tally, kept, CampaignOutput.PageOf(request), request.Verbose);
-        foreach (var finding in report.Findings)
-            files.Add(await WriteAsync(request, finding, options, files, farm is not null).ConfigureAwait(false));
+        var files = await findings.FinishAsync(report.Findings, isRemote: farm is not null).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));
         if (report.Findings.Count > 0) return ExitCode.Broken;
         return options.Cancellation.IsCancellationRequested ? ExitCode.Stopped
@@ -99,35 +99,5 @@ internal static class SearchCommand
         string[] kinds = [.. plan.Faults.Select(static fault => fault.Kind).Distinct()];
         var settings = request.Settings with { Faults = kinds.Length == 0 ? "none" : string.Join(',', kinds), Profile = null };
         return (settings, [new Trial(settings, plan)]);
-    }
-
-    /// <summary>Repeats a finding, writes it as any run, and makes it small.</summary>
-    private static async Task<string> WriteAsync(
-        RunRequest request, SearchFinding finding, SearchOptions options, List<string> earlier, bool isRemote)
-    {
-        var setup = RunSetup.Create(finding.Trial.Settings, finding.Trial.Plan);
-        var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true }).With(options.Objectives);
-        if (isRemote && run.Report.Verdict != Verdict.Broken && run.Report.Promises.Any(guarantee => guarantee.Name == finding.Guarantee))
-            FarmOptions.NoteDifference(setup.Settings.Seed);
-        var number = earlier.Count + 1;
-        var folder = request.Out is { } named && number > 1 ? new RunFolder($"{named}-{number}") : request.Folder(run);
-
-        // One run can break several assertions.
-        if (earlier.Contains(Path.Combine(folder.Path, RunFolder.RunName)))
-            folder = new RunFolder($"{folder.Path}-{number}");
-        await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
-        if (run.Report.Verdict == Verdict.Broken && !options.Cancellation.IsCancellationRequested)
-        {
-            var place = ShrinkCommand.FolderIn(folder.Path);
-            var shrinking = new ShrinkOptions { Promise = finding.Guarantee, Cancellation = options.Cancellation };
-            var shrunk = await ShrinkCommand.ShrinkAsync(run, place, shrinking).ConfigureAwait(false);
-            if (!request.Json) ShrinkScreen.Show(shrunk, place, request.Verbose);
-        }
-        else if (!request.Json)
-        {
-            new RunScreen(run, folder, request.Verbose).ShowAll(folder.Path);
-        }
-
-        return Path.Combine(folder.Path, RunFolder.RunName);
     }
 }

@@ -46,7 +46,7 @@ public sealed record SearchOptions
     public Action<SearchProgress>? Progress { get; init; }
 
     /// <summary>Called with each new finding and its run, one call at a time; null for none.</summary>
-    internal Action<SearchFinding, CompletedRun>? Found { get; init; }
+    public Action<SearchFinding, CompletedRun>? Found { get; init; }
 
     /// <summary>Cancels the search. What it has found until then is reported.</summary>
     public CancellationToken Cancellation { get; init; }

@@ -1,0 +1,78 @@
+using Faultline.App.Screens;
+using Faultline.Checking.Verdicts;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Searches;
+using Faultline.Workbench.Shrinking;
+
+namespace Faultline.App.Commands;
+
+/// <summary>Writes the findings of a search as ordinary runs, each in a folder of its own.</summary>
+internal sealed class FindingFiles(RunRequest request, SearchOptions options)
+{
+    private readonly List<RunFolder> _folders = [];
+
+    /// <summary>Writes a finding at once: after Ctrl+C there is no time to repeat a run of programs.</summary>
+    public void Keep(SearchFinding _, CompletedRun run) => NewFolder(run).Write(run);
+
+    /// <summary>Repeats each finding, writes it with its report, and makes it small.</summary>
+    /// <returns>The <c>run.json</c> of each.</returns>
+    public async Task<List<string>> FinishAsync(IReadOnlyList<SearchFinding> findings, bool isRemote)
+    {
+        var unfinished = new PlainTable();
+        foreach (var (place, finding) in findings.Index())
+        {
+            var kept = _folders.ElementAtOrDefault(place);
+            if (kept is null || !options.Cancellation.IsCancellationRequested)
+                await WriteAsync(finding, kept, isRemote).ConfigureAwait(false);
+            else
+                unfinished.Add($"run {finding.Run}", $"is in {kept.Path}, without a report");
+        }
+
+        if (!request.Json) unfinished.Write();
+        return _folders.ConvertAll(static folder => Path.Combine(folder.Path, RunFolder.RunName));
+    }
+
+    private RunFolder NewFolder(CompletedRun run)
+    {
+        var number = _folders.Count + 1;
+        var folder = request.Out is { } named && number > 1 ? new RunFolder($"{named}-{number}") : request.Folder(run);
+
+        // One run can break several assertions.
+        if (_folders.Exists(one => one.Path == folder.Path)) folder = new RunFolder($"{folder.Path}-{number}");
+        _folders.Add(folder);
+        return folder;
+    }
+
+    private async Task WriteAsync(SearchFinding finding, RunFolder? kept, bool isRemote)
+    {
+        var setup = RunSetup.Create(finding.Trial.Settings, finding.Trial.Plan);
+        var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true }).With(options.Objectives);
+        var isBroken = run.Report.Verdict == Verdict.Broken;
+        if (isRemote && !isBroken && run.Report.Promises.Any(guarantee => guarantee.Name == finding.Guarantee))
+            FarmOptions.NoteDifference(setup.Settings.Seed);
+        var folder = kept ?? NewFolder(run);
+        await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
+        var place = ShrinkCommand.FolderIn(folder.Path);
+        var shrunk = isBroken ? await TryShrinkAsync(run, finding, place).ConfigureAwait(false) : null;
+        if (request.Json) return;
+        if (shrunk is not null) ShrinkScreen.Show(shrunk, place, request.Verbose);
+        else new RunScreen(run, folder, request.Verbose).ShowAll(folder.Path);
+    }
+
+    /// <summary>Ctrl+C ends only the shrinking, so that the other findings are still named.</summary>
+    private async Task<ShrunkRun?> TryShrinkAsync(CompletedRun run, SearchFinding finding, RunFolder place)
+    {
+        try
+        {
+            options.Cancellation.ThrowIfCancellationRequested();
+            var shrinking = new ShrinkOptions { Promise = finding.Guarantee, Cancellation = options.Cancellation };
+            return await ShrinkCommand.ShrinkAsync(run, place, shrinking).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            return null;
+        }
+    }
+}
