@@ -254,7 +254,7 @@ internal sealed partial class KernelSandbox : Sandbox
     /// <returns>Which places have one.</returns>
     private HashSet<int> AddMasks(string[] hidden, List<string> places)
     {
-        var masked = new HashSet<int>();
+        var (masked, made) = (new HashSet<int>(), new HashSet<string>());
         _first.MakeFolder(Masks);
         _first.Mount(Masks, "tmpfs", "tmpfs", 0, null);
         foreach (var path in hidden)
@@ -265,8 +265,8 @@ internal sealed partial class KernelSandbox : Sandbox
             if (masked.Add(i)) _first.MakeFolder(layer);
             foreach (var way in WayTo(Path.GetDirectoryName(path)!).Where(way => way.Length > Math.Max(start, 1)))
             {
-                if (SandboxFiles.StateOf(way) is not { } state) continue;
                 var copy = layer + way[start..];
+                if (!made.Add(copy) || SandboxFiles.StateOf(way) is not { } state) continue;
                 _first.MakeFolder(copy);
                 _first.Call(SystemCall.fchownat, AT_FDCWD, _first.Text(copy), state.Owner.User, state.Owner.Group, 0);
                 _first.Call(SystemCall.fchmodat, AT_FDCWD, _first.Text(copy), state.Mode & ~S_IFMT);
