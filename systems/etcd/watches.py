@@ -28,7 +28,7 @@ class Watch:
         self.keys = random.choice([ALL, any_range()])
         self.filter = random.choice([None] * 8 + ["NOPUT", "NODELETE"])
         self.is_recorded = is_recorded and not self.filter
-        self.since, self.changes, self.is_broken = start, [], False
+        self.since, self.changes, self.is_broken, self.is_from_now = start, [], False, not start
 
     def request(self):
         options = {"prev_kv": self.is_recorded or random.random() < 0.5, "progress_notify": ASKS_FOR_PROGRESS}
@@ -43,6 +43,8 @@ class Watch:
         last = None
         for event in events:
             revision = int(event["kv"]["mod_revision"])
+            if self.is_from_now and revision < self.start == self.due:
+                continue  # Newer servers begin a watch first, and then read the revision for their answer.
             if self.filter == "NO" + event.get("type", "PUT"):
                 self.complain("a watch has got an event that its filter excludes", revision)
             elif revision != last:
