@@ -17,20 +17,34 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
     private static readonly SystemVersion DebianRedis = new("redis", "7.0.15", "/usr/bin/redis-server");
     private static readonly SystemVersion OldEtcd = new("etcd", "3.4.3"), OldRedis = new("redis", "7.0.0");
     private static readonly SystemVersion NewRedis = new("redis", "8.8.0");
+    private static readonly SystemVersion NewEtcd = new("etcd", "3.5.16", "/usr/bin/etcd", "trixie");
+    private static readonly SystemVersion NewNats = new("nats", "2.10.27", "/usr/sbin/nats-server", "trixie");
 
     /// <summary>All bugs. A finding counts for the first of its version that it shows.</summary>
     public static IReadOnlyList<PublishedBug> All { get; } =
     [
-        new("11456", DebianEtcd, "a lock was granted"),
-        new("15220", DebianEtcd, "after a notice of progress"),
-        new("15247", DebianEtcd, "before its time is over|revoked lease was renewed")
+        new("11456", DebianEtcd, "a lock was granted", NewEtcd),
+        new("15220", DebianEtcd, "after a notice of progress", NewEtcd),
+        new("15247", DebianEtcd, "before its time is over|revoked lease was renewed", NewEtcd)
         {
             Trigger = static run => run.Has("slow-disk"),
         },
-        new("15271", DebianEtcd, "a watch has gone back") { Trigger = static run => run.Logs("restored snapshot") },
-        new("17529", DebianEtcd, "missed several revisions") { Trigger = static run => run.Uses("compact") },
-        new("17642", DebianEtcd, "far more time left") { Trigger = static run => run.Logs("lost leader") },
-        new("18089", DebianEtcd, "missed one revision") { Trigger = static run => run.Uses("compact") },
+        new("15271", DebianEtcd, "a watch has gone back", NewEtcd)
+        {
+            Trigger = static run => run.Logs("restored snapshot"),
+        },
+        new("17529", DebianEtcd, "missed several revisions", NewEtcd)
+        {
+            Trigger = static run => run.Uses("compact"),
+        },
+        new("17642", DebianEtcd, "far more time left", NewEtcd)
+        {
+            Trigger = static run => run.Logs("lost leader"),
+        },
+        new("18089", DebianEtcd, "missed one revision", NewEtcd)
+        {
+            Trigger = static run => run.Uses("compact"),
+        },
         new("18810", DebianEtcd, "nil pointer") { Trigger = static run => run.Uses("defragment") },
         new("20221", DebianEtcd, "from before its start") { Trigger = static run => run.Logs("restored snapshot") },
         new("12578", DebianEtcd, "still waits")
@@ -38,7 +52,7 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
             Trigger = static run => run.Logs(@"(?s)lastindex: 0,(?!.*voters=\(\d)"),
             IsRare = true,
         },
-        new("17780", DebianEtcd, "revision has gone back|different revisions")
+        new("17780", DebianEtcd, "revision has gone back|different revisions", NewEtcd)
         {
             Trigger = static run => run.Uses("compact"),
             IsRare = true,
@@ -69,7 +83,7 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
             Trigger = static run => run.Uses("everysec"),
         },
         new("13004", new("redis", "7.2.0"), "after its timeout.*xreadgroup", NewRedis),
-        new("4777", new("nats", "2.9.10", "/usr/sbin/nats-server"), "but has confirmed it at")
+        new("4777", new("nats", "2.9.10", "/usr/sbin/nats-server"), "but has confirmed it at", NewNats)
         {
             Trigger = static run => run.Has("crash") && (run.Uses("repeat") || run.Uses("expect")),
         },

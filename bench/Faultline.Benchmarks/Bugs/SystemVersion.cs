@@ -6,8 +6,9 @@ namespace Faultline.Benchmarks.Bugs;
 /// <summary>One version of an installed system.</summary>
 /// <param name="System">The name of the system.</param>
 /// <param name="Number">The version.</param>
-/// <param name="Debian">Its program if it is Debian 12's version; null if it comes from conda-forge.</param>
-internal sealed record SystemVersion(string System, string Number, string? Debian = null)
+/// <param name="Debian">Its program if it is a version of Debian; null if it comes from conda-forge.</param>
+/// <param name="Release">The release of Debian that has it; null for Debian 12.</param>
+internal sealed record SystemVersion(string System, string Number, string? Debian = null, string? Release = null)
 {
     /// <summary>The scenarios of the bugs name their programs in this folder.</summary>
     private const string Folder = "/opt/faultline-bugs";
@@ -26,13 +27,16 @@ internal sealed record SystemVersion(string System, string Number, string? Debia
             _ => (System, System),
         };
         var folder = $"{Folder}/{package}-{Number}";
-        var program = Debian ?? $"{folder}/bin/{name}";
+        var program = Debian is null ? $"{folder}/bin/{name}" : Release is null ? Debian : folder + Debian;
+        var ofDebian = System == "etcd" ? "etcd-server" : package;
         try
         {
             if (!File.Exists(program) && Debian is null)
                 Build.Run("/", "micromamba", "create", "-y", "-p", folder, "-c", "conda-forge", $"{package}={Number}");
+            else if (!File.Exists(program) && Release is null)
+                Build.Run("/", "apt-get", "install", "-y", ofDebian);
             else if (!File.Exists(program))
-                Build.Run("/", "apt-get", "install", "-y", System == "etcd" ? "etcd-server" : package);
+                Build.Run("/", Script(), Release!, folder, ofDebian);
             return Build.Run("/", program, "--version").Contains(Number, StringComparison.Ordinal)
                 ? program
                 : throw new InvalidOperationException($"{program} is not version {Number}");
@@ -42,4 +46,7 @@ internal sealed record SystemVersion(string System, string Number, string? Debia
             throw new InvalidOperationException(error.Message, error);
         }
     }
+
+    private static string Script() =>
+        Build.Run(".", "git", "rev-parse", "--show-toplevel").Trim() + "/bench/debian-packages";
 }
