@@ -82,6 +82,23 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
     }
 
     [Fact(Timeout = Chromium.Limit)]
+    public async Task A_fault_by_hand_replaces_a_later_one_of_its_kind()
+    {
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await OpenAsync(web, "/run#" + Convert.ToBase64String("""
+            {"scenario":{"system":"kv-paxos","for":"60s","faults":[
+              {"kind":"crash","start":"50s","end":"51s","nodes":["n2"]}]},"at":1}
+            """u8));
+        await Expect(Verdict(page)).ToHaveTextAsync("HELD");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "n2", Exact = true }).ClickAsync();
+        await page.Locator("#menu").GetByRole(AriaRole.Button, new() { Name = "Crash" }).ClickAsync();
+
+        await Expect(page.Locator("#faults")).ToContainTextAsync("crash: n2, 1");
+        await Expect(page.Locator("#faults")).Not.ToContainTextAsync("50 s");
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
     public async Task A_crash_that_is_left_on_has_held_so_far_and_no_kind_of_message_changes_its_colour()
     {
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);

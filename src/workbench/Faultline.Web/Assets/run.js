@@ -130,19 +130,26 @@ async function change(edit) {
 }
 
 const microseconds = time => `${Math.round(time * 1e6)}us`;
+
+// A fault that has not begun cannot end: it goes.
+function endNow(faults, place) {
+  if (run.faults[place].start > player.time) faults.splice(place, 1);
+  else Object.assign(faults[place], { end: microseconds(player.time), forever: undefined });
+}
 const heal = place => {
   did(...about(run), "end", run.faults[place].kind);
-  return change(faults => { faults[place].end = microseconds(player.time); delete faults[place].forever; });
+  return change(faults => endNow(faults, place));
 };
 async function inject(fault) {
   const target = fault.nodes?.[0];
   const leads = player.scene().hosts.get(target)?.leads ? "leader" : "";
   const now = microseconds(player.time);
   await change(faults => {
-    // The same fault cannot strike a node twice at once: the earlier one ends.
-    faults.forEach((one, place) => {
-      if (one.kind === fault.kind && `${one.nodes}` === `${fault.nodes}` && target && run.faults[place].end > player.time) Object.assign(one, { end: now, forever: undefined });
-    });
+    // The same fault cannot strike a node twice at once: the other one ends.
+    for (const [place, one] of [...faults.entries()].reverse()) {
+      const isSame = target && one.kind === fault.kind && `${one.nodes}` === `${fault.nodes}`;
+      if (isSame && run.faults[place].end > player.time) endNow(faults, place);
+    }
     faults.push({ start: now, end: microseconds(run.seconds), ...fault });
   });
   const struck = new Set(run.scenario.faults.flatMap((one, place) => one.kind === fault.kind && run.faults[place].end > player.time ? one.nodes ?? [] : []));
