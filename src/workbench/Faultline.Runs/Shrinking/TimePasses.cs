@@ -26,7 +26,7 @@ internal static class TimePasses
         }
     }
 
-    /// <summary>The run with an end soon after a time, if that saves much. Clients may stop a while before it.</summary>
+    /// <summary>The run with an end soon after a time, if that saves much. Clients may stop earlier.</summary>
     public static IEnumerable<Candidate> EndsSoonAfter(Candidate run, TimeSpan time) => Margins
         .Select(margin => RoundTime.Up(time + margin)).Where(end => end < run.Settings.Duration * 0.9)
         .Select(end => EndingAt(run, end));
