@@ -34,7 +34,7 @@ public sealed class SnapshotStoreTests : IDisposable
         var settings = Settings(Recovers);
         var store = new SnapshotStore { Interval = TimeSpan.FromSeconds(3), Gain = 0 };
         var crashed = RunSetup.Create(settings, new FaultPlan([CrashAt(8)]));
-        Runner.Run(RunSetup.Create(settings, FaultPlan.Empty), With(store));
+        Runner.Run(RunSetup.Create(settings with { Faults = "none" }), With(store));
 
         var run = Runner.Run(crashed, With(store));
 

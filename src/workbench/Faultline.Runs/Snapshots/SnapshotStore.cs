@@ -127,10 +127,10 @@ public sealed class SnapshotStore
         }
     }
 
-    /// <summary>Gets all of a run but its faults.</summary>
+    /// <summary>Gets all of a run but its faults, and the name of those that were drawn.</summary>
     private static string NameOf(RunSetup setup, RunOptions options) =>
         $"{setup.Engine.Build} {options.Results} {options.Observer is null} "
-        + JsonSerializer.Serialize(setup.Settings, RunJson.Default.RunSettings);
+        + JsonSerializer.Serialize(setup.Settings with { Faults = "" }, RunJson.Default.RunSettings);
 
     private static (object, IReadOnlyCollection<object>) Copy(object state, Func<object, object?> substitute) =>
         GraphCopy.Of(state, part => part is ProgramSystem or RunSetup or RunOptions ? part : substitute(part));
