@@ -28,13 +28,17 @@ public sealed class SnapshotStoreTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public void A_fault_by_hand_goes_on_from_a_moment_of_the_run_without_it()
+    /// <summary>The first fault by hand turns a drawn plan into a list.</summary>
+    [Theory]
+    [InlineData("none")]
+    [InlineData("pause")]
+    public void A_fault_by_hand_goes_on_from_a_moment_of_the_run_without_it(string drawn)
     {
         var settings = Settings(Recovers);
         var store = new SnapshotStore { Interval = TimeSpan.FromSeconds(3), Gain = 0 };
-        var crashed = RunSetup.Create(settings, new FaultPlan([CrashAt(8)]));
-        Runner.Run(RunSetup.Create(settings with { Faults = "none" }), With(store));
+        var first = Runner.Run(RunSetup.Create(settings with { Faults = drawn }), With(store));
+        var crashed = RunSetup.Create(
+            settings, new FaultPlan([.. first.Plan.Faults.Append(CrashAt(8)).OrderBy(static fault => fault.Start)]));
 
         var run = Runner.Run(crashed, With(store));
 

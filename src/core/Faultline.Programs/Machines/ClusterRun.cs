@@ -98,7 +98,8 @@ internal sealed class ClusterRun : IDisposable
     public void Expect(HostVisit visit) => _visitor = new Visitor(visit, _hosts, () => IsDone());
 
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
-    public bool Precedes(Future future) => (future.ReadyBy is null) == (_cluster.ReadyBy is null)
+    /// <remarks>A plan that has waited for the set-up without a delay has the past of one that does not wait.</remarks>
+    public bool Precedes(Future future) => (future.ReadyBy is null || _cluster.ReadyBy is not null)
         && DelayFor(future.ReadyBy) == _delay && SharedPast.Is(_world.Plan, future.Plan, _hosts.Programs.Keys, PlanTime)
         && _hosts.Machine.Hosts.TrueForAll(host => host.Disk?.AgreesWith(future.Plan) != false);
 

@@ -84,7 +84,8 @@ public sealed class SnapshotStore
             if (snapshot.Size > MaxBytes) GiveUp($"a snapshot would take {Figures.Bytes(snapshot.Size)} of memory");
             lock (_gate)
             {
-                _cost = watch.Elapsed;
+                // The first one takes many times as long as the others, because its code is compiled.
+                if (_kept.Count > 0) _cost = watch.Elapsed;
                 _kept.Add((NameOf(setup, options), snapshot));
                 while (Bytes > MaxBytes) _kept.RemoveAt(0);
             }
