@@ -3,7 +3,7 @@ system: etcd
 nodes: 1
 options:
   program: /opt/faultline-bugs/etcd-3.5.16/usr/bin/etcd
-  script: 4s c1 put
+  script: 0s c1 put
 faults:
   - { kind: io-error, start: 0s, end: 3s, nodes: [n1], oneCall: true, when: { sync: data/member } }
 for: 6s

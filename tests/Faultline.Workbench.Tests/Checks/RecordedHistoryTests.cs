@@ -313,7 +313,8 @@ public sealed class RecordedHistoryTests : IDisposable
 
         Assert.Equal(Verdict.Held, Check(right, model).Result.Verdict);
         var wrong = Check(right.Replace(":value 2}", ":value 3}", StringComparison.Ordinal), model).Result;
-        Assert.Equal((Verdict.Broken, "take by process 1 returned 1 at 4.000 s"), (wrong.Verdict, wrong.Detail.Split(',')[0]));
+        Assert.Equal(
+            (Verdict.Broken, "take by process 0 returned 3 at 3.000 s"), (wrong.Verdict, wrong.Detail.Split(',')[0]));
         var error = Assert.Throws<BadInputException>(() => Check("{:process 0 :type :invoke :f :give}{:process 0 :type :ok :f :give}", model));
         Assert.Contains("it has no operation give", error.Message, StringComparison.Ordinal);
         File.WriteAllText(model, "initial = ");

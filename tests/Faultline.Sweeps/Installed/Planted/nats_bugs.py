@@ -17,8 +17,11 @@ class Server:
         if "MSG.GET" in subject:
             message = self.messages[int(content.strip('{"seq: }')) - 1]
             missing = {"error": {"err_code": NO_MESSAGE}}
-            return {"message": {"data": base64.b64encode(message.encode())}} if message else missing
+            return {"message": {"data": base64.b64encode(message.encode()), "time": 0}} if message else missing
         return self.info if "INFO" in subject else {"success": True}
+
+    def requests(self, subject, contents):
+        return [self.request(subject, content) for content in contents]
 
     def pull(self, *_):
         while self.deliveries:
