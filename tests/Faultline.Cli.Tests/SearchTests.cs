@@ -55,7 +55,13 @@ public sealed class SearchTests : IDisposable
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
         var cancellation = TestContext.Current.CancellationToken;
-        var file = _faultline.Write("fails.yaml", "clients: {command: 'false'}\ncheck: none\nfor: 2s");
+        var file = _faultline.Write("fails.yaml", """
+            nodes: { command: sh -c "echo up; sleep 100", ready: output up }
+            clients: { command: sh -c "exit 1" }
+            check: none
+            faults: none
+            for: 2s
+            """);
         using var command = Process.Start(
             _faultline.Start("search", file, "--keep-going", "--time-limit", "2m", "--out", "found"))!;
         var output = command.StandardOutput.ReadToEndAsync(cancellation);
