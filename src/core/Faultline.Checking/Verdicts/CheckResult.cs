@@ -49,7 +49,7 @@ public sealed record CheckResult(Verdict Verdict, string Detail, params IReadOnl
     /// <summary>If broken: when the violation became visible; null if only the evidence shows it.</summary>
     public TimeSpan? ShownAt { get; init; }
 
-    /// <summary>If broken: the operation that no order gets past; null if that is the last of the evidence.</summary>
+    /// <summary>If broken: the operation that no order gets past; null if the check does not name one.</summary>
     public HistoryEntry? Witness { get; init; }
 
     /// <summary>If broken: the longest legal order of some of the evidence; empty if there is none.</summary>

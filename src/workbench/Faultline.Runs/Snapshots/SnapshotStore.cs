@@ -128,7 +128,7 @@ public sealed class SnapshotStore
         }
     }
 
-    /// <summary>Gets all of a run but its faults, and the name of those that were drawn.</summary>
+    /// <summary>Identifies a run, apart from its plan and the kinds of faults that were asked for.</summary>
     private static string NameOf(RunSetup setup, RunOptions options) =>
         $"{setup.Engine.Build} {options.Results} {options.Observer is null} "
         + JsonSerializer.Serialize(setup.Settings with { Faults = "" }, RunJson.Default.RunSettings);
