@@ -2,6 +2,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Model.Randomness;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
+using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;
@@ -160,6 +161,38 @@ public sealed class SearchedWorkloadTests : IDisposable
 
         Assert.Equal(Verdict.Broken, run.Report.Verdict);
         Assert.Equal(["linearizable", "linearizable"], report.Findings.Select(static found => found.Guarantee));
+    }
+
+    [Fact, Slow]
+    public void A_run_counts_only_for_what_it_has_checked()
+    {
+        _file.Write("client.sh", """
+            echo '{"type": "invoke", "f": "read"}'
+            echo '{"type": "ok", "f": "read", "value": []}'
+            """);
+        var setup = _file.Run($$"""
+            options: { check: { default: linearizable, values: [linearizable, set-elements], summary: The check } }
+            nodes: { {{ClusterFile.Idle}} }
+            clients: { command: sh client.sh }
+            check: "{check}"
+            faults: none
+            search: { options: { check: [linearizable, set-elements] } }
+            """).Setup;
+        var search = BugSearch.Run(setup.System, setup.Settings, new SearchOptions { Runs = 8, Threads = 1 });
+        var seeds = Campaign.Run(
+            setup.Settings, new CampaignSeeds(1, 8) { Vary = true },
+            cancellation: TestContext.Current.CancellationToken);
+
+        Assert.All([CampaignTally.Of(search, ""), CampaignTally.Of(seeds)], static tally =>
+        {
+            var sets = Assert.Single(tally.Findings);
+            Assert.Equal("the clients have only read, so there is nothing to check", sets.Detail);
+            Assert.Equal(sets.Count, tally.UndecidedRuns);
+            Assert.Equal(
+                [("invariants", 8, 0), ("linearizable", 8 - sets.Count, 0), ("set-elements", 0, sets.Count)],
+                tally.Guarantees.OrderBy(static one => one.Name, StringComparer.Ordinal)
+                    .Select(static one => (one.Name, one.Held, one.Undecided)));
+        });
     }
 
     public void Dispose() => _file.Dispose();

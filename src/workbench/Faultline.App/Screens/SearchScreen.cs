@@ -16,8 +16,8 @@ internal static class SearchScreen
         if (report.Findings is [var first, ..])
             Screen.Headline(Verdict.Broken, "FOUND", $"a guarantee failed in run {Figures.Count(first.Run)}");
         else if (AssertionWords.Missed(tally.Assertions) is { } missed)
-            Screen.Headline(Verdict.Undecided, "NOTHING FOUND", $"every guarantee held in {runs}, but {missed}");
-        else Screen.Headline(Verdict.Held, "NOTHING FOUND", $"every guarantee held in {runs}");
+            Screen.Headline(Verdict.Undecided, "NOTHING FOUND", $"no guarantee was broken in {runs}, but {missed}");
+        else Screen.Headline(Verdict.Held, "NOTHING FOUND", $"no guarantee was broken in {runs}");
         Terminal.Line();
         if (report.Findings.Count > 0)
         {
@@ -30,6 +30,8 @@ internal static class SearchScreen
         AssertionScreen.Show(tally.Assertions, isVerbose);
         var facts = new PlainTable();
         facts.Add("searched", $"{runs} of {system} in {report.WallTime.TotalSeconds:N1} s");
+        if (tally.UndecidedRuns > 0)
+            facts.Add("undecided", $"{Figures.Count(tally.UndecidedRuns, "run")}; the campaign's report says why");
         if (progress.Futures > 0)
             facts.Add("futures", $"{Figures.Count(progress.Futures)} more, which showed nothing new and ended early");
         if (report.Obstacle is { } obstacle) facts.Add("no snapshots", obstacle);

@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
@@ -21,6 +22,9 @@ public sealed class CampaignTally(string title)
 
     /// <summary>Gets the number of runs.</summary>
     public int Runs { get; private set; }
+
+    /// <summary>Gets the number of runs that were undecided, or had more faults than the system tolerates.</summary>
+    public int UndecidedRuns { get; private set; }
 
     /// <summary>Gets or sets the wall time.</summary>
     public TimeSpan WallTime { get; set; }
@@ -66,10 +70,18 @@ public sealed class CampaignTally(string title)
         tally._growth.AddRange(report.Growth);
         tally.Coverage = report.Coverage;
         tally.IsCutShort = report.Runs.Count < report.Seeds.Count;
-        var setup = RunSetup.Create(report.Settings, Simulation.Faults.FaultPlan.Empty);
-        foreach (var guarantee in setup.Promises) tally.Know(guarantee.Name, guarantee.Statement);
-        tally.Know(GuaranteeChecks.Invariants, setup.Engine.Invariants);
-        foreach (var run in report.Runs) tally.Add($"seed {run.Seed}", run.NotHeld, run.FaultKinds);
+        var common = RunSetup.Create(report.Settings, FaultPlan.Empty);
+        foreach (var run in report.Runs)
+        {
+            // The varied options of programs can choose what is checked.
+            var setup = report.Seeds.Vary && report.Settings.HasPrograms
+                ? RunSetup.Create(report.Seeds.SettingsOf(common.System, report.Settings, run.Seed), FaultPlan.Empty)
+                : common;
+            var all = setup.Promises.Select(static one => (one.Name, one.Statement))
+                .Append((GuaranteeChecks.Invariants, setup.Engine.Invariants));
+            tally.Add($"seed {run.Seed}", all, run.NotHeld, run.FaultKinds);
+        }
+
         return tally;
     }
 
@@ -104,31 +116,31 @@ public sealed class CampaignTally(string title)
     public void Add(string name, RunReport report, int behaviors = 0)
     {
         ArgumentNullException.ThrowIfNull(report);
-        foreach (var guarantee in report.Promises) Know(guarantee.Name, guarantee.Statement);
         foreach (var kind in report.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
-        Add(name, [.. report.Promises.Where(static one => one.Result.Verdict != Verdict.Held)], report.FaultKinds);
+        Add(
+            name, report.Promises.Select(static one => (one.Name, one.Statement)),
+            [.. report.Promises.Where(static one => one.Result.Verdict != Verdict.Held)], report.FaultKinds);
         Assertions = AssertionCount.Sum(Assertions.Concat(report.Assertions));
         if (behaviors > _growth.LastOrDefault().Behaviors) _growth.Add((Runs, behaviors));
     }
 
-    private void Know(string name, string statement)
-    {
-        if (!RunAssertions.IsOne(name)) _guarantees.TryAdd(name, new(name, statement, 0, 0, 0));
-    }
-
-    private void Add(string run, IReadOnlyList<PromiseReport> notHeld, IReadOnlyList<FaultKindReport> faults)
+    /// <summary>Counts a run only for the guarantees that it has checked.</summary>
+    private void Add(
+        string run, IEnumerable<(string Name, string Statement)> guarantees, IReadOnlyList<PromiseReport> notHeld,
+        IReadOnlyList<FaultKindReport> faults)
     {
         Runs++;
-        foreach (var guarantee in notHeld) Know(guarantee.Name, guarantee.Statement);
-        for (var i = 0; i < _guarantees.Count; i++)
+        if (notHeld.Count > 0 && notHeld.All(static one => one.Result.Verdict != Verdict.Broken)) UndecidedRuns++;
+        foreach (var (name, statement) in guarantees.Concat(notHeld.Select(static one => (one.Name, one.Statement)))
+            .DistinctBy(static one => one.Name).Where(static one => !RunAssertions.IsOne(one.Name)))
         {
-            var count = _guarantees.GetAt(i).Value;
-            _guarantees.SetAt(i, notHeld.FirstOrDefault(one => one.Name == count.Name)?.Result.Verdict switch
+            var count = _guarantees.GetValueOrDefault(name) ?? new(name, statement, 0, 0, 0);
+            _guarantees[name] = notHeld.FirstOrDefault(one => one.Name == name)?.Result.Verdict switch
             {
                 null => count with { Held = count.Held + 1 },
                 Verdict.Broken => count with { Broken = count.Broken + 1 },
                 _ => count with { Undecided = count.Undecided + 1 },
-            });
+            };
         }
 
         string[] struck = [.. faults.Where(static kind => kind.Inert < kind.Count).Select(static kind => kind.Kind)];

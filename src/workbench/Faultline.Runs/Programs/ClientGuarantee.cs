@@ -34,6 +34,11 @@ internal static class ClientGuarantee
         {
             consistency = Consistency.Create(name, model, history);
         }
+        catch (BadInputException) when (history.Entries.All(static entry => entry.Operation is RegisterRead))
+        {
+            // Without a change, the read of a set or a counter looks like that of a register.
+            return new CheckResult(Verdict.Undecided, "the clients have only read, so there is nothing to check");
+        }
         catch (BadInputException error)
         {
             return new CheckResult(Verdict.Undecided, error.Message.Replace("--consistency", "check", StringComparison.Ordinal));
