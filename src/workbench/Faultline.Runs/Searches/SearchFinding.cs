@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using Faultline.Checking.Verdicts;
+using Faultline.Model.Operations;
+using Faultline.Simulation.Searches;
+using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Objectives;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Searches;
+/// <summary>A run in which a guarantee failed, or an objective was missed.</summary>
+/// <param name="Trial">The run, which can be repeated.</param>
+/// <param name="Guarantee">The guarantee or objective.</param>
+/// <param name="Detail">A description of the failure.</param>
+/// <param name="Run">The number of the run in the search, from 1.</param>
+/// <param name="VirtualTime">The virtual time of all runs until then.</param>
+public sealed partial record SearchFinding(Trial Trial, string Guarantee, string Detail, int Run, TimeSpan VirtualTime)
+{
+    /// <summary>The number of runs in this search that failed in the same way.</summary>
+    public int Count { get; internal set; } = 1;
+
+    /// <summary>The wall time of the search until then; null on a farm.</summary>
+    public TimeSpan? WallTime { get; init; }
+
+    /// <summary>
+    /// What findings of one kind have in common: the guarantee, for an exception or a failed assertion its message and place
+    /// without numbers, and for programs the <see cref="WitnessOf">witness</see>.
+    /// </summary>
+    internal string Failure => FailureOf(Guarantee, Detail) + Witness;
+
+    private string Witness { get; init; } = "";
+
+    /// <summary>
+    /// Gets the kind of the operation that has shown a violation. An installed system can have several bugs that break
+    /// one guarantee, and the frequent one must not hide the others.
+    /// </summary>
+    internal static string WitnessOf(CheckResult result) => result.Evidence
+        .Where(static entry => entry.Outcome == OperationOutcome.Ok)
+        .MaxBy(entry => (entry == result.Witness, entry.Completed))?.Operation is { } last
+        ? $" in {(last is KeyedOperation keyed ? keyed.Operation : last).GetType().Name}"
+        : "";
+
+    /// <inheritdoc cref="Failure"/>
+    internal static string FailureOf(string guarantee, string detail) =>
+        guarantee == "invariants" ? $"{guarantee}: {Number().Replace(detail, "#")}" : guarantee;
+
+    /// <summary>Returns the assertions inside programs that have failed in a run, and its other failure.</summary>
+    internal static List<SearchFinding> AllOf(
+        Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run,
+        TimeSpan virtualTime)
+    {
+        var guarantees = completed.Report.Promises.ToLookup(static one => RunAssertions.IsOne(one.Name));
+        var rest = completed with { Report = completed.Report with { Promises = [.. guarantees[false]] } };
+        return
+        [
+            .. guarantees[true].Where(static one => one.Result.Verdict == Verdict.Broken)
+                .Select(one => new SearchFinding(trial, one.Name, one.Result.Detail, run, virtualTime))
+                .Append(Of(trial, rest, elections, options, run, virtualTime)).OfType<SearchFinding>(),
+        ];
+    }
+
+    /// <summary>Returns the first failure of a run; null if there is none.</summary>
+    internal static SearchFinding? Of(
+        Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run, TimeSpan virtualTime)
+    {
+        var (setup, report, objectives) = (completed.Setup, completed.Report, options.Objectives);
+        if (report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
+        {
+            return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime)
+            {
+                Witness = setup.System is ProgramSystem ? WitnessOf(broken.Result) : "",
+            };
+        }
+
+        if (options.LeaderDecidesWithin is { } bound && IdleLeaders.Find(setup, report, elections, bound) is { } idle)
+            return new SearchFinding(trial, IdleLeaders.Guarantee, idle, run, virtualTime);
+        if (objectives.Objectives.Count == 0 || !Disturbance.IsTolerated(setup)) return null;
+        var missed = report.With(objectives).Objectives.FirstOrDefault(static objective => objective.Report.IsMet == false);
+        return missed is null ? null : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
+    }
+
+    /// <summary>Numbers, times, addresses and ids differ from run to run.</summary>
+    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?")]
+    private static partial Regex Number();
+}
