@@ -8,6 +8,7 @@ using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
+
 /// <summary>A run in which a guarantee failed, or an objective was missed.</summary>
 /// <param name="Trial">The run, which can be repeated.</param>
 /// <param name="Guarantee">The guarantee or objective.</param>
