@@ -69,7 +69,7 @@ internal sealed class Match
             for (var place = 0; place < _games.Length; place++)
             {
                 var game = _games[place];
-                game.Others.Advance();
+                game.Others.Advance(_now * TickClock.Length);
                 if (game.Others.Newest is not null && !game.Own.IsFull)
                     game.Own.Act((decide?.Invoke(place, game) ?? default) with { Number = game.Own.Number + 1 });
                 Send(place, isToServer: true, new ArenaPacket(game.Write(_now * TickClock.Length)));

@@ -23,7 +23,7 @@ public sealed class PlayerTests
         var (view, baseline) = (new OthersView(Settings(), 0, 2), default(View));
         for (var tick = Every; tick <= 120; tick++)
         {
-            view.Advance();
+            view.Advance(tick * TickClock.Length);
             if (tick % Every == 0 && tick != lost) baseline = Read(view, tick, baseline);
             if (tick > 60) Assert.InRange(view.At(1, view.Time).X - PlaceAt(view.Time), -1, 1);
         }
@@ -56,7 +56,7 @@ public sealed class PlayerTests
         var (view, baseline, random, runs, isOut) = (new OthersView(Settings(), 0, 2), default(View), new Prng(11), 0, false);
         for (var tick = 1; tick <= snapshots * Every; tick++)
         {
-            view.Advance();
+            view.Advance(tick * TickClock.Length);
             if (tick % Every == 0 && (tick == Every || random.Below(10) > 0)) baseline = Read(view, tick, baseline);
             var wasOut = isOut;
             isOut = view.Time > view.Newest?.Tick << 4;
@@ -65,6 +65,28 @@ public sealed class PlayerTests
 
         // The probability that a sequence of two or more losses starts: 0.1 * 0.1 * 0.9.
         Assert.InRange(runs, snapshots * 7 / 1_000, snapshots * 11 / 1_000);
+    }
+
+    /// <summary>
+    /// Snapshots come at most 94 ms apart. The one of tick 60 is 47 ms late, the next two are lost, and meanwhile the
+    /// other player turns round.
+    /// </summary>
+    [Fact]
+    public void A_short_gap_after_a_late_snapshot_makes_nobody_jump()
+    {
+        var (view, baseline, shown) = (new OthersView(Settings(), 0, 2), default(View), new List<int>());
+        for (var tick = Every; tick <= 120; tick++)
+        {
+            view.Advance(tick * TickClock.Length);
+            shown.Add(view.At(1, view.Time).Spot.X);
+            if (tick % Every != 0 || tick is 60 or 66) continue;
+            var sent = tick == 63 ? 60 : tick;
+            baseline = Read(view, sent, baseline, late: tick - sent, x: PlaceAt((60 - Math.Abs(60 - sent)) << 4));
+        }
+
+        Assert.All(shown.Zip(shown.Skip(1)).Skip(30), static pair =>
+            Assert.InRange(Math.Abs(pair.Second - pair.First), 0, ArenaRules.Step * 5 / 4));
+        Assert.InRange(view.Time, 112 << 4, 114 << 4);
     }
 
     [Fact]
@@ -169,14 +191,14 @@ public sealed class PlayerTests
 
     private static View ViewOf(Spot spot, int executed) => new(2) { Tick = 1, Executed = executed, Self = new Self(spot, ArenaRules.FullHealth, 0) };
 
-    private static View Read(OthersView view, int tick, View? baseline)
+    private static View Read(OthersView view, int tick, View? baseline, int late = 0, int? x = null)
     {
         var next = new View(2) { Tick = tick, Self = new Self(default, 1, 0) };
-        next.Bodies[1] = new Body(PlaceAt(tick << 4), 5_000, 0, true, tick);
+        next.Bodies[1] = new Body(x ?? PlaceAt(tick << 4), 5_000, 0, true, tick);
         var output = new BitWriter(new byte[Packets.MaxBytes]);
         SnapshotWire.Write(ref output, next, baseline, place: 0);
         var input = new BitReader(output.ToArray());
-        Assert.Equal(SnapshotResult.Read, view.Read(ref input, out _));
+        Assert.Equal(SnapshotResult.Read, view.Read(ref input, (tick + late) * TickClock.Length, out _));
         return next;
     }
 }

@@ -23,6 +23,20 @@ public sealed class RunTests
     public void A_state_of_the_server_without_the_steps_since_is_found() =>
         Sweep.Breaks(Sweep.Of("arena", ("mistake", "skipped-replay")) with { Faults = "none" }, 1, "no-jumps");
 
+    [Fact]
+    public void A_jump_is_found_with_its_time_and_both_players()
+    {
+        var settings = Sweep.Of("arena", ("mistake", "stale-players")) with
+        {
+            Faults = "none",
+            Duration = TimeSpan.FromSeconds(10),
+        };
+
+        var broken = Sweep.Run(settings, 1).FirstBroken!.NotHeld.Single(static check => check.Name == "no-jumps");
+
+        Assert.Matches(@"^at [\d.]+s, (c\d+) saw (?!\1 )c\d+ jump by [\d.]+ units", broken.Result.Detail);
+    }
+
     [Theory, Slow]
     [InlineData("speed")]
     [InlineData("fire-rate")]

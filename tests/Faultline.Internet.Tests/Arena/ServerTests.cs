@@ -14,27 +14,18 @@ public sealed class ServerTests
 {
     private const int Players = 64;
 
-    /// <summary>
-    /// Each snapshot contains all players who could soon be in sight. The others are included in turn, and none is omitted for long.
-    /// </summary>
+    /// <summary>Player 0 is dead, and goes on watching from where it fell.</summary>
     [Fact]
-    public void Everybody_is_told_of_in_turn()
+    public void Each_snapshot_has_news_of_every_other_player()
     {
-        const int near = 10;
-        var (briefing, states, bodies) = (new Briefing(0, Players), new PlayerState[Players], new Body[Players]);
-        var (isNear, told, baseline) = (new bool[Players], new int[Players], default(View));
-        Array.Fill(isNear, true, 1, near);
-        for (var tick = 3; tick <= 300; tick += 3)
+        var briefing = new Briefing(new ArenaSettings(new SystemOptions(ArenaSettings.Options)), 0, Players);
+        var (states, bodies, baseline) = (new PlayerState[Players], new Body[Players], default(View));
+        for (var tick = 3; tick <= 30; tick += 3)
         {
-            for (var place = 0; place < Players; place++) bodies[place] = new Body(tick, place, 0, true, tick);
-            baseline = briefing.Next(tick, baseline, states, bodies, isNear);
-            var count = baseline.Bodies.Count(body => body.Told == tick);
-            Assert.Equal(tick == 3 ? Players - 1 : near + 32, count);
-            for (var place = 1; place < Players; place++) told[place] += baseline.Bodies[place].Told == tick ? 1 : 0;
+            for (var place = 1; place < Players; place++) bodies[place] = new Body(tick, place, 0, true, tick);
+            baseline = briefing.Next(tick, baseline, states, bodies);
+            Assert.Equal(bodies, baseline.Bodies);
         }
-
-        Assert.All(told[1..(near + 1)], static count => Assert.Equal(100, count));
-        Assert.All(told[(near + 1)..], static count => Assert.InRange(count, 50, 100));
     }
 
     /// <summary>The rate is halved, and restored when the link is good again: after a longer wait each time if that was too early.</summary>

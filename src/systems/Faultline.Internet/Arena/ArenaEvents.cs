@@ -16,7 +16,8 @@ public static class ArenaEvents
     public const string Jumped = "jump";
 
     /// <summary>
-    /// The same, but only for other players and only while snapshots arrived regularly, so that players would notice it as a fault.
+    /// The jump of another player in sight while snapshots arrive regularly, in the same unit, if it is the largest so
+    /// far in that second. <see cref="NodeEvent.Digest"/> is that player's place.
     /// </summary>
     public const string Stuttered = "jump without a gap";
 

@@ -8,6 +8,7 @@ internal sealed class ArenaSettings(SystemOptions options)
 {
     public const string LostBaseline = "lost-baseline";
     public const string SkippedReplay = "skipped-replay";
+    public const string StalePlayers = "stale-players";
 
     public const string Speed = "speed";
     public const string FireRate = "fire-rate";
@@ -25,7 +26,8 @@ internal sealed class ArenaSettings(SystemOptions options)
         new("snapshot-ticks", "3", "number of ticks, of which a second has 64, between two snapshots"),
         new("cheat", "none", "how the last player cheats", "none", Speed, FireRate, ViewTime),
         new("cheat-checks", "on", "whether the server bounds speed, fire rate and claimed view times", "on", "off"),
-        new("mistake", "none", "plant a bug, to see the checks find it", "none", LostBaseline, SkippedReplay),
+        new("mistake", "none", "plant a bug, to see the checks find it",
+            "none", LostBaseline, SkippedReplay, StalePlayers),
     ];
 
     public bool Predicts { get; } = options.IsOn("prediction");

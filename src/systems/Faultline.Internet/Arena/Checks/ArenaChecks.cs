@@ -75,13 +75,12 @@ internal sealed class NoJumps : RunCheck
                 _jump = Math.Max(_jump, nodeEvent.Index);
                 break;
             case ArenaEvents.Stuttered:
-                var jump = nodeEvent.Index;
+                var (jump, other) = (nodeEvent.Index, NodeId.Client((int)nodeEvent.Digest + 1));
                 _stutter = Math.Max(_stutter, jump);
-                if (jump > Max) Violations.Add(time, () => $"{node} saw another player jump by {Units(jump)} units");
+                if (jump > Max) Add(time, $"{node} saw {other} jump by {Units(jump)} units");
                 break;
             case ArenaEvents.Corrected:
-                var distance = nodeEvent.Index;
-                Violations.Add(time, () => $"{node} was moved by {Units(distance)} units");
+                Add(time, $"{node} was moved by {Units(nodeEvent.Index)} units");
                 break;
         }
     }
@@ -89,6 +88,8 @@ internal sealed class NoJumps : RunCheck
     public override CheckResult Conclude(History history) =>
         Violations.Conclude(
             _looked, $"snapshots; the largest jump was {Units(_stutter)} units, and {Units(_jump)} after a gap of more than 100 ms");
+
+    private void Add(TimeSpan time, string what) => Violations.Add(time, () => $"at {Duration.Format(time)}, {what}");
 
     private static string Units(long distance) => (distance / (double)ArenaRules.Unit).ToString("0.#", CultureInfo.InvariantCulture);
 }

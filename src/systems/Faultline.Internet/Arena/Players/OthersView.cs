@@ -25,6 +25,9 @@ internal sealed class OthersView
     /// <summary>The error at which the view time is reset, in 16ths of a tick: a quarter of a second.</summary>
     private const int MaxWrong = 16 * ArenaRules.Rate / 4;
 
+    /// <summary>How long after a snapshot the view time waits for the next one, before others are guessed.</summary>
+    private static readonly long Patience = TimeSpan.FromMilliseconds(100).Ticks;
+
     private readonly ArenaSettings _settings;
     private readonly int _place;
     private readonly View[] _views;
@@ -37,6 +40,7 @@ internal sealed class OthersView
     private bool _hasDiverged;
     private int _time;
     private int _change;
+    private long _newestAt;
 
     public OthersView(ArenaSettings settings, int place, int players)
     {
@@ -61,17 +65,25 @@ internal sealed class OthersView
     public bool HasRestarted { get; private set; }
 
     /// <summary>Advances the view time by one tick of the player's clock.</summary>
-    public void Advance()
+    /// <param name="now">The time, in ticks of 100 ns.</param>
+    public void Advance(long now)
     {
         var change = Math.Clamp(_change, -Slower, Faster);
         _change -= change;
-        _time += 16 + change;
+        var step = 16 + change;
+
+        // A late snapshot has used up a part of the delay, so even a short gap after it would be extrapolated. A wrong
+        // guess ends in a jump; a pause of a few ticks does not.
+        if (_settings.Interpolates && Newest is not null && now - _newestAt <= Patience)
+            step = Math.Clamp((Newest.Tick << 4) - Time, 0, step);
+        _time += step;
     }
 
     /// <summary>Reads a snapshot, and keeps it if it is newer than the newest one.</summary>
     /// <param name="input">The reader to read from.</param>
+    /// <param name="now">The time, in ticks of 100 ns.</param>
     /// <param name="isNew">Whether the snapshot is kept.</param>
-    public SnapshotResult Read(ref BitReader input, out bool isNew)
+    public SnapshotResult Read(ref BitReader input, long now, out bool isNew)
     {
         var result = SnapshotWire.Read(ref input, _next, Newest, _find, _place);
         _hasDiverged |= result == SnapshotResult.Diverged;
@@ -79,7 +91,7 @@ internal sealed class OthersView
         if (!isNew) return result;
         _hasDiverged = false;
         var isFirst = Newest is null;
-        Newest = _next;
+        (Newest, _newestAt) = (_next, now);
         (_views[Newest.Tick % _views.Length], _next) = (Newest, _views[Newest.Tick % _views.Length]);
         for (var place = 0; place < _tracks.Length; place++)
         {

@@ -17,26 +17,11 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
     private static readonly TimerKind Greet = new("greet");
     private static readonly TimeSpan GreetEvery = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// The longest gap between two snapshots, and the longest delay of one, that must not be visible. After a longer one, all positions are
-    /// soon correct again.
-    /// </summary>
-    private static readonly long HiddenGap = TimeSpan.FromMilliseconds(100).Ticks;
-    private static readonly long Recovery = TimeSpan.FromSeconds(1).Ticks;
-
     private readonly List<Notice> _notices = [];
     private Bot _bot = new(cheat, attacks: false);
     private uint _salt;
     private (long Request, int Command)? _shot;
-    private int _ticks;
-    private int _snapshots;
-    private long _jump;
-    private long _stutter;
-    private long _newsAt;
-    private int _newsTick;
-    private long _late;
-    private long _steadyFrom;
-    private (bool IsAlive, Spot Own, Body Other, int Deaths) _drawn;
+    private Smoothness? _smoothness;
 
     /// <summary>The player's side of the session; null while it is not in the game.</summary>
     public Playing? Game { get; private set; }
@@ -54,7 +39,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         {
             case PacketKind.Welcome when Game is null && Packets.ReadWelcome(ref input) is { } welcome && welcome.Salt == _salt:
                 Game = new Playing(settings, welcome, now);
-                (_drawn, _newsAt, _newsTick, _late, _steadyFrom) = (default, now, 0, 0, now + Recovery);
+                _smoothness = new Smoothness(settings, Game, now);
 
                 // The numbers of commands start again, and the bot plans by these numbers.
                 _bot = new Bot(cheat, attacks: settings.Cheat != "none");
@@ -91,9 +76,9 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
 
         for (var due = game.Take(now); due > 0; due--)
         {
-            game.Others.Advance();
+            game.Others.Advance(now);
             for (var step = cheat == ArenaSettings.Speed ? CheatedSteps : 1; step > 0; step--) Act(context, game);
-            MeasureSmoothness(context, game, now);
+            _smoothness!.OnTick(context, now);
         }
 
         context.Send(server, new ArenaPacket(game.Write(now)));
@@ -114,14 +99,7 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         _notices.Clear();
         var result = game.Read(ref input, now, _notices, out var correction);
         if (result == SnapshotResult.Diverged) ArenaEvents.Count(context, ArenaEvents.Diverged, 1);
-        if (correction is not null)
-        {
-            _snapshots++;
-            NoteDelay(now, game.Others.Newest!.Tick);
-            if (now - _newsAt > HiddenGap || _late > HiddenGap || game.Others.HasRestarted) _steadyFrom = now + Recovery;
-            (_newsAt, _newsTick) = (now, game.Others.Newest.Tick);
-        }
-
+        if (correction is not null) _smoothness!.OnSnapshot(now);
         if (correction > 0) ArenaEvents.Count(context, ArenaEvents.Corrected, correction.Value);
         foreach (var notice in _notices)
             if (notice is ShotNotice answer && _shot?.Command == answer.Command)
@@ -130,16 +108,6 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         // The server omits results when it has too many of them.
         if (_shot is { Command: > 0 } shot && game.Others.Newest?.Executed > shot.Command + (4 * ArenaRules.Rate))
             End(context, new ShotResult(false));
-    }
-
-    /// <summary>
-    /// Measures how much later a snapshot arrives than the fastest ones before it. If packets queue up, they arrive regularly but with a
-    /// growing delay. A constant delay is ignored after some seconds.
-    /// </summary>
-    private void NoteDelay(long now, int tick)
-    {
-        const int memory = 64;
-        _late = _newsTick == 0 ? 0 : Math.Max(0, _late - (_late / memory) + (now - _newsAt) - ((tick - _newsTick) * TickClock.Length));
     }
 
     private void End(NodeContext context, ShotResult result)
@@ -154,35 +122,5 @@ internal sealed class PlayerNode(ArenaSettings settings, NodeId server, string c
         var command = _bot.Next(context.Random, game, mustShoot: _shot is { Command: 0 });
         if (command.Fires && _shot is { Command: 0 } shot) _shot = (shot.Request, command.Number);
         game.Own.Act(command);
-    }
-
-    /// <summary>Measures how smoothly players move on the screen: this player, and the next one as an example of the others.</summary>
-    private void MeasureSmoothness(NodeContext context, Playing game, long now)
-    {
-        var next = (game.Place + 1) % game.Players;
-        var (self, other, scores) = (game.Own.Self, game.Others.At(next, game.Others.Time), game.Others.Newest?.Scores);
-        var deaths = scores is null ? 0 : scores[game.Place].Deaths + scores[next].Deaths;
-        var before = _drawn;
-        _drawn = (self.IsAlive, game.Own.Drawn, other, deaths);
-
-        // Players who have died meanwhile respawn elsewhere.
-        if (deaths == before.Deaths)
-        {
-            if (self.IsAlive && before.IsAlive) _jump = Math.Max(_jump, Jump(_drawn.Own, before.Own));
-            if (other.IsAlive && before.Other.IsAlive && ArenaRules.IsInSight(_drawn.Own, other.Spot))
-            {
-                var jump = Jump(other.Spot, before.Other.Spot);
-                _jump = Math.Max(_jump, jump);
-                if (settings.Interpolates && now >= _steadyFrom && now - _newsAt <= HiddenGap) _stutter = Math.Max(_stutter, jump);
-            }
-        }
-
-        if (++_ticks % ArenaRules.Rate != 0) return;
-        ArenaEvents.Count(context, ArenaEvents.Snapshots, _snapshots);
-        ArenaEvents.Count(context, ArenaEvents.Jumped, _jump);
-        ArenaEvents.Count(context, ArenaEvents.Stuttered, _stutter);
-        (_snapshots, _jump, _stutter) = (0, 0, 0);
-
-        static int Jump(Spot now, Spot before) => Math.Max(Math.Abs(now.X - before.X), Math.Abs(now.Y - before.Y)) - ArenaRules.Step;
     }
 }

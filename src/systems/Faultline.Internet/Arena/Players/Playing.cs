@@ -50,7 +50,7 @@ internal sealed class Playing(ArenaSettings settings, in Welcome welcome, long n
         foreach (var bytes in _messages)
             if (Notices.Read(bytes, Own.Number, Others.Newest?.Tick ?? 0) is { } notice)
                 notices.Add(notice);
-        var result = Others.Read(ref input, out var isNew);
+        var result = Others.Read(ref input, time, out var isNew);
         if (!isNew) return result;
         _inputs.Report(Others.Newest!.Reserve);
         correction = Own.Confirm(Others.Newest, Place);

@@ -21,10 +21,10 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
     private static readonly byte[] Map = Notices.Write(new MapNotice(ArenaRules.Walls));
 
     private readonly Seat[] _seats = [.. players.Select(static player => new Seat(player))];
-    private readonly Briefing[] _briefings = [.. players.Select((_, place) => new Briefing(place, players.Count))];
+    private readonly Briefing[] _briefings =
+        [.. players.Select((_, place) => new Briefing(settings, place, players.Count))];
     private readonly PlayerState[][] _history = [.. Enumerable.Range(0, 2 * Rewind.Max).Select(_ => new PlayerState[players.Count])];
     private readonly Body[] _bodies = new Body[players.Count];
-    private readonly bool[] _sight = new bool[players.Count * players.Count];
     private readonly List<byte[]> _messages = [];
     private readonly byte[] _buffer = new byte[Packets.MaxBytes];
     private TickClock _clock = new(0);
@@ -244,11 +244,6 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         {
             var self = states[place].Self;
             _bodies[place] = self.IsAlive ? Body.Of(self.Spot, states[place].Heading, _now) : new Body(0, 0, 0, false, _now);
-            for (var other = 0; other < place; other++)
-            {
-                _sight[(place * _seats.Length) + other] = _sight[(other * _seats.Length) + place] =
-                    self.IsAlive && states[other].Self.IsAlive && Sight.IsNear(self.Spot, states[other].Self.Spot);
-            }
         }
 
         for (var place = 0; place < _seats.Length; place++)
@@ -271,7 +266,7 @@ internal sealed class ServerNode(ArenaSettings settings, IReadOnlyList<NodeId> p
         var briefing = _briefings[place];
         var known = settings.Mistake == ArenaSettings.LostBaseline && seat.Seen is not null ? briefing.Last : seat.Seen;
         var baseline = briefing.Find(known, _now);
-        var view = briefing.Next(_now, baseline, States, _bodies, _sight.AsSpan(place * _seats.Length, _seats.Length));
+        var view = briefing.Next(_now, baseline, States, _bodies);
         (view.Executed, view.Reserve) = (seat.Executed, Math.Min(seat.Reserve, SnapshotWire.MaxReserve));
         seat.Reserve = SnapshotWire.MaxReserve;
         SnapshotWire.Write(ref output, view, baseline, place);

@@ -7,7 +7,7 @@ namespace Faultline.Internet.Arena.Wire;
 /// <param name="Y">The place, in eighths of a unit.</param>
 /// <param name="Heading">The view direction, in 256 steps.</param>
 /// <param name="IsAlive">Whether the player is alive. The other fields of a dead one are zero.</param>
-/// <param name="Told">The tick of this state; it may be in the past, because a snapshot does not include every player.</param>
+/// <param name="Told">The tick of this state; in the past if a snapshot has left the player out.</param>
 internal readonly record struct Body(int X, int Y, int Heading, bool IsAlive, int Told)
 {
     /// <summary>The bits of precision dropped: four steps of the rules are one step of a body.</summary>
