@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Reflection;
-using Faultline.Simulation.Worlds;
-using Faultline.Systems;
 using Faultline.Workbench.Engines;
 
 namespace Faultline.Workbench.Files;
@@ -9,8 +7,8 @@ namespace Faultline.Workbench.Files;
 /// <summary>Identifies the build. Only the same build repeats a run exactly, so every run records it.</summary>
 public static class BuildIdentity
 {
-    private static readonly Assembly[] Deciding =
-        [typeof(Node).Assembly, typeof(World).Assembly, typeof(SystemCatalog).Assembly, typeof(BuildIdentity).Assembly];
+    /// <summary>This assembly and all of Faultline's that it uses, directly or not, ordered by name.</summary>
+    internal static readonly Assembly[] Deciding = WithReferences(typeof(BuildIdentity).Assembly);
 
     /// <summary>
     /// The version, with a digest of the code that determines runs of built-in systems. Builds of the same source with the same settings
@@ -29,6 +27,19 @@ public static class BuildIdentity
 
     /// <summary>Gets the identity for runs of a system in an assembly.</summary>
     internal static string With(Assembly own) => Deciding.Contains(own) ? Current : Describe([.. Deciding, own]);
+
+    private static Assembly[] WithReferences(Assembly root)
+    {
+        List<Assembly> found = [root];
+        for (var next = 0; next < found.Count; next++)
+        {
+            found.AddRange([.. found[next].GetReferencedAssemblies()
+                .Where(static name => name.FullName.StartsWith("Faultline.", StringComparison.Ordinal))
+                .Select(Assembly.Load).Except(found)]);
+        }
+
+        return [.. found.OrderBy(static assembly => assembly.FullName, StringComparer.Ordinal)];
+    }
 
     private static string Describe(Assembly[] deciding)
     {
