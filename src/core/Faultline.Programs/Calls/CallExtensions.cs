@@ -60,17 +60,6 @@ internal static class CallExtensions
         var time = thread.Tracee.Read<TimeValue>(address);
         return (time.Seconds * Machine.Second) + time.Fraction;
     }
-
-    /// <summary>Reads a duration in seconds and microseconds.</summary>
-    public static long ReadMicroseconds(this ProgramThread thread, ulong address)
-    {
-        var time = thread.Tracee.Read<TimeValue>(address);
-        return (time.Seconds * Machine.Second) + (time.Fraction * Machine.Microsecond);
-    }
-
-    /// <summary>Writes a time in seconds and nanoseconds.</summary>
-    public static void WriteTime(this ProgramThread thread, ulong address, long time) =>
-        thread.Tracee.Write(address, TimeValue.Nanoseconds(time));
 }
 
 /// <summary>The kernel's <c>timespec</c> or <c>timeval</c>.</summary>
