@@ -87,13 +87,14 @@ public sealed class ImageSourceTests : IDisposable
         await Task.WhenAny(asked.Task, first.WaitForExitAsync(Cancellation));
         Assert.True(asked.Task.IsCompleted);
         var second = _runs.Start("run", "test.yaml", "--out", "second");
-        while (await second.StandardError.ReadLineAsync(Cancellation) is { } line
-            && !line.Contains("waiting for another", StringComparison.Ordinal))
-            continue;
+        string? line;
+        do line = await second.StandardError.ReadLineAsync(Cancellation);
+        while (line?.Contains("waiting for another", StringComparison.Ordinal) == false);
 
         first.Kill();
         killed.SetResult();
 
+        Assert.Contains("waiting for another", line, StringComparison.Ordinal);
         Assert.Equal((0, 4), (ImageRuns.Finish(second).ExitCode, layers));
         Assert.Empty(Directory.GetDirectories(_runs.Cache + "/faultline/images", "*.unfinished"));
     }
