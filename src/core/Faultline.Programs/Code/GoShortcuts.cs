@@ -25,7 +25,7 @@ internal static class GoShortcuts
     private const long NoDescriptor = long.MinValue;
     private const byte NoOperation = 0x90;
 
-    private static readonly byte[] Code = Convert.FromBase64String(
+    public static readonly byte[] Code = Convert.FromBase64String(
         "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAA+FfwAAAIP6AXV6SYN7IAB1c0mJeyAxwOtjzMzM"
         + "zMyLfCQQSIt0JBiLVCQgRItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABJgXsI6AMAAH0mSIXAdCRIPRkBAAB1"
         + "GUWF0nUUSTt7KHUOMcBJ/0MISYED6AMAAMMPBcNJO3swdfdIhdJ08kjHwPX////r3czMzEiNfCQIMfa4IwAAAA8Fww==");

@@ -26,7 +26,7 @@ internal sealed unsafe class Arm64Processor() : Processor(static row => row.Arm6
     public override ReadOnlySpan<byte> CallInstruction => [0x01, 0x00, 0x00, 0xd4];
 
     /// <inheritdoc/>
-    /// <remarks>From <c>gcc -Os -fno-stack-protector -mbranch-protection=none -c</c> and <c>objcopy -O binary -j .text</c>.</remarks>
+    /// <remarks>Compiled from <c>ClockFunctions.c</c>; <c>EmbeddedCodeTests</c> has the commands.</remarks>
     public override byte[] ClockFunctions { get; } = Convert.FromBase64String(
         "AQDC0iAAQPkiBED5QwQAkV88APECd4HSIwQA+QN9gNJCwIOaAAACiyAAAPnAA1/W5AMAKgAIAFEfBABx5QMBqoKIR3qoAABUBgDC0sAEQPkfnA/xzQAAVOADBCrh"
         + "AwWqKA6A0gEAANTAA1/W/Xu/qf0DAJHj//+XnwAAcYQYRXqBAQBUwQhA+QAAAYsCQJnSQnOn8v17wagBCMKaoQAA+SGAApsAAIDSoQQA+cADX9bBDED59f//Fx8g"

@@ -24,10 +24,7 @@ internal sealed unsafe class X64Processor() : Processor(static row => row.X64)
     public override ReadOnlySpan<byte> CallInstruction => [0x0f, 0x05];
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// From <c>gcc -Os -fno-stack-protector -fcf-protection=none -fno-asynchronous-unwind-tables -mno-red-zone -c</c> and
-    /// <c>objcopy -O binary -j .text</c>.
-    /// </remarks>
+    /// <remarks>Compiled from <c>ClockFunctions.c</c>; <c>EmbeddedCodeTests</c> has the commands.</remarks>
     public override byte[] ClockFunctions { get; } = Convert.FromBase64String(
         "SLgIAAAAABAAALkBAAAASMHhLEiLEUiLMEiNRgFIg/4PvugDAABIowgAAAAAEAAAuLgLAABID07GSAHQSIkBw41H/kmJ8IP4AXYXg/8HdxJIoQgA"
         + "AAAAEAAASD3nAwAAfg2J/7jkAAAATInGDwXD6Iz///9IicKF/3QFg/8FdQxIoRAAAAAAEAAA6wpIoRgAAAAAEAAASAHQuQDKmjsx0kj38UmJADHA"
