@@ -15,15 +15,6 @@ internal static class Checkout
 
     public static string Page(string name) => File.ReadAllText(Path.Combine(Root, "docs", name));
 
-    /// <summary>A folder beside the repository, or beside one of its parent folders; null if there is none.</summary>
-    public static string? FindBeside(string folder)
-    {
-        for (var parent = Path.GetDirectoryName(Root); parent is not null; parent = Path.GetDirectoryName(parent))
-            if (Directory.Exists(Path.Combine(parent, folder)))
-                return Path.Combine(parent, folder);
-        return null;
-    }
-
     private static string Find()
     {
         for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)

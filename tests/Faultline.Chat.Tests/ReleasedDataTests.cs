@@ -9,51 +9,82 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Faultline.Chat.Tests;
 
-/// <summary>The data of version 0.1.0 is complete, and the chat continues with it.</summary>
+/// <summary>The data of the releases is complete, and the chat continues with it.</summary>
 public sealed class ReleasedDataTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("faultline-chat-");
 
+    public static TheoryData<string> Directories => [.. Releases.Find("data/chat-*")];
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private static IPEndPoint AnyPort => new(IPAddress.Loopback, 0);
 
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
     public async Task A_released_database_opens_with_every_message()
     {
-        var database = PathOf("chat.db");
-        File.Copy(Released("chat.db"), database);
+        File.Copy(Released("chat.db"), PathOf("chat.db"));
 
-        await using var server = await ChatServer.StartHostedAsync(database, new ChatLimits(), new IPEndPoint(IPAddress.Loopback, 0));
-
-        await GoesOnAsync([server.Address]);
+        await HostedGoesOnAsync();
     }
 
     [Fact]
     public async Task Released_journals_of_a_replicated_chat_open_with_every_message()
     {
-        var system = new ChatReplicated();
-        var ports = LocalPorts.Free(3);
-        var nodes = ports.Index().ToDictionary(
-            static one => NodeId.Node(one.Index + 1), static one => (EndPoint)new IPEndPoint(IPAddress.Loopback, one.Item));
+        var nodes = ThreeNodes();
+        foreach (var config in nodes)
+        {
+            NodeServer.Format(config, new ChatReplicated());
+            var journal = Path.Combine(config.Data, "files", "journal");
+            File.Copy(Released($"{config.Node}.journal"), journal, overwrite: true);
+        }
+
+        await ReplicatedGoesOnAsync(nodes);
+    }
+
+    /// <summary>The same with whole directories and their keys, where the releases are at hand.</summary>
+    [Theory(SkipTestWithoutData = true), MemberData(nameof(Directories))]
+    public async Task A_released_data_directory_opens_with_every_message(string path)
+    {
+        Releases.Copy(path, _folder.FullName);
+        var keys = PathOf("keys");
+
+        await (File.Exists(PathOf("chat.db"))
+            ? HostedGoesOnAsync()
+            : ReplicatedGoesOnAsync(
+                ThreeNodes().Select(node => node with { Keys = keys, Clock = Releases.ClockOf(keys) })));
+    }
+
+    private NodeConfig[] ThreeNodes()
+    {
+        var nodes = LocalPorts.Free(3).Index().ToDictionary(
+            static one => NodeId.Node(one.Index + 1),
+            static EndPoint (one) => new IPEndPoint(IPAddress.Loopback, one.Item));
+        var options = new ChatReplicated().RealOptions(new Dictionary<string, string>());
+        return
+        [
+            .. nodes.Keys.Select(node => new NodeConfig
+            {
+                Node = node, Nodes = nodes, Data = PathOf($"{node}"), Keys = null, Options = options,
+            }),
+        ];
+    }
+
+    private async Task HostedGoesOnAsync()
+    {
+        await using var server = await ChatServer.StartHostedAsync(PathOf("chat.db"), new ChatLimits(), AnyPort);
+        await GoesOnAsync([server.Address]);
+    }
+
+    private static async Task ReplicatedGoesOnAsync(IEnumerable<NodeConfig> nodes)
+    {
         var servers = new List<ChatServer>();
         try
         {
-            foreach (var node in nodes.Keys)
-            {
-                var config = new NodeConfig
-                {
-                    Node = node,
-                    Nodes = nodes,
-                    Data = PathOf($"{node}"),
-                    Keys = null,
-                    Options = system.RealOptions(new Dictionary<string, string>()),
-                };
-                NodeServer.Format(config, system);
-                File.Copy(Released($"{node}.journal"), Path.Combine(config.Data, "files", "journal"), overwrite: true);
-                servers.Add(await ChatServer.StartReplicatedAsync(config, new IPEndPoint(IPAddress.Loopback, 0), NullLoggerFactory.Instance));
-            }
-
+            foreach (var node in nodes)
+                servers.Add(await ChatServer.StartReplicatedAsync(node, AnyPort, NullLoggerFactory.Instance));
             await GoesOnAsync([.. servers.Select(static server => server.Address)]);
         }
         finally

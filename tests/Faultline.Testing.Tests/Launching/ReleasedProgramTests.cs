@@ -21,19 +21,23 @@ public sealed class ReleasedProgramTests(Packages packages)
 
     private static string Today => typeof(Simulation).Assembly.GetName().Version!.ToString(3);
 
-    [Theory]
-    [InlineData("19d495c", "Faultline.Testing", "Program.cs")]
-    [InlineData("d1922c2", "Faultline.Workbench", "Workbench.cs")]
-    [InlineData("c64885d", "Faultline.Workbench", "Workbench.cs")]
-    public async Task It_does_the_same_with_the_packages_of_today_compiled_again_or_not(string release, string package, string program)
+    /// <summary>Gets the package of each release that its program uses.</summary>
+    public static TheoryData<string> Released =>
+        [.. Releases.Find("packages/Faultline.Workbench.?.*"),
+            .. Releases.Find("packages/Faultline.Testing.?.*").Where(IsOfTheFirst)];
+
+    [Theory(SkipTestWithoutData = true), MemberData(nameof(Released))]
+    public async Task It_does_the_same_with_the_packages_of_today_compiled_again_or_not(string path)
     {
-        var released = Checkout.FindBeside($"shared/released/{release}/packages");
-        Assert.SkipWhen(released is null, $"the packages of {release} are not beside this checkout");
+        var (release, released) = (path.Split('/')[0], Path.GetDirectoryName(Releases.PathOf(path))!);
+        var name = Path.GetFileNameWithoutExtension(path).Split('.', 3);
+        var (package, version) = ($"{name[0]}.{name[1]}", name[2]);
+        var program = IsOfTheFirst(path) ? "Program.cs" : "Workbench.cs";
         var folder = await packages.PackAsync([Packages.Pack]);
         var (then, now) = (Path.Combine(folder, release, "then"), Path.Combine(folder, release, "now"));
 
         // The first three releases have the same version, so each needs a cache of its own.
-        await BuildAsync(then, package, "0.1.0", program, released, ("NUGET_PACKAGES", Path.Combine(then, "nuget")));
+        await BuildAsync(then, package, version, program, released, ("NUGET_PACKAGES", Path.Combine(then, "nuget")));
         await BuildAsync(now, package, Today, program, Path.Combine(folder, "packages"));
         var expected = await RunAsync(then);
 
@@ -42,6 +46,9 @@ public sealed class ReleasedProgramTests(Packages packages)
         File.Copy(Path.Combine(then, "out", "Released.dll"), Path.Combine(now, "out", "Released.dll"), overwrite: true);
         Assert.Equal(expected, await RunAsync(now));
     }
+
+    /// <summary>The first release had no package of the workbench.</summary>
+    private static bool IsOfTheFirst(string path) => path.StartsWith("19d495c/", StringComparison.Ordinal);
 
     private async Task BuildAsync(
         string project, string package, string version, string program, string source,

@@ -1,0 +1,55 @@
+using System.Security.Cryptography.X509Certificates;
+
+namespace Faultline.Tests;
+
+/// <summary>What each release has packed and stored, in <c>shared/released</c> beside the checkout.</summary>
+/// <remarks>Paths begin with the commit of the release, such as <c>7cac0c3/data/kv-paxos</c>.</remarks>
+internal static class Releases
+{
+    private static readonly string? Root = FindRoot();
+
+    /// <summary>Finds files and directories in all releases; none if the releases are not at hand.</summary>
+    /// <param name="pattern">A path within a release. Each of its parts can have wildcards.</param>
+    public static IEnumerable<string> Find(string pattern) => $"*/{pattern}".Split('/')
+        .Aggregate(
+            Root is null ? Enumerable.Empty<string>() : [Root],
+            static (found, part) => found.Where(Directory.Exists)
+                .SelectMany(directory => Directory.EnumerateFileSystemEntries(directory, part)))
+        .Select(static path => Path.GetRelativePath(Root!, path).Replace('\\', '/')).Order(StringComparer.Ordinal);
+
+    /// <summary>Gets the full path of an original, which tests must not change.</summary>
+    public static string PathOf(string path) => Path.Combine(Root!, path);
+
+    /// <summary>Copies a directory. Only the owner can read the copies, as keys require.</summary>
+    public static void Copy(string path, string target)
+    {
+        foreach (var file in Directory.EnumerateFiles(PathOf(path), "*", SearchOption.AllDirectories))
+        {
+            var copy = Path.Combine(target, Path.GetRelativePath(PathOf(path), file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.WriteAllBytes(copy, File.ReadAllBytes(file));
+            if (!OperatingSystem.IsWindows())
+                File.SetUnixFileMode(copy, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
+    }
+
+    /// <summary>Gets a clock at which the certificates in a directory of keys have not expired yet.</summary>
+    public static TimeProvider ClockOf(string keys)
+    {
+        using var authority = X509Certificate2.CreateFromPem(File.ReadAllText(Path.Combine(keys, "ca.crt")));
+        return new StoppedClock(authority.NotBefore.AddDays(7));
+    }
+
+    private static string? FindRoot()
+    {
+        for (var parent = Directory.GetParent(Checkout.Root); parent is not null; parent = parent.Parent)
+            if (Path.Combine(parent.FullName, "shared", "released") is var root && Directory.Exists(root))
+                return root;
+        return null;
+    }
+
+    private sealed class StoppedClock(DateTimeOffset now) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => now.ToUniversalTime();
+    }
+}
