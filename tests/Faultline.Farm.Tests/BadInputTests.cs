@@ -61,11 +61,26 @@ public sealed class BadInputTests : IDisposable
         var coordinator = _lab.Coordinator("--store", store);
         _lab.Worker();
 
-        var command = _lab.Start([.. Lab.Tool, .. Seeds]).Says("the coordinator cannot use its store: OOM");
-        coordinator.Says("the coordinator cannot use its store: OOM");
+        var sentence = $"the coordinator cannot use its store: Redis at {new Uri(store).Authority} says: OOM";
+        var command = _lab.Start([.. Lab.Tool, .. Seeds]).Says(sentence);
+        coordinator.Says(sentence);
         _lab.Start(Lab.Need("redis-cli"), "-u", store, "config", "set", "maxmemory", "0").Succeeds();
 
         command.Succeeds();
+    }
+
+    [Fact]
+    public void A_store_that_is_down_is_named_in_one_sentence()
+    {
+        var store = _lab.Redis();
+        var coordinator = _lab.Coordinator("--store", store);
+        _lab.Start(Lab.Need("redis-cli"), "-u", store, "shutdown", "nosave").End();
+
+        var command = _lab.Start([.. Lab.Tool, .. Seeds]).Says("trying again");
+
+        var sentence = $"the coordinator cannot use its store: Redis at {new Uri(store).Authority} does not answer";
+        Assert.Equal($"note: {sentence}; trying again\n", command.Errors);
+        Assert.Equal([sentence], coordinator.Says("its store").Output.TrimEnd().Split('\n')[1..]);
     }
 
     [Fact(Explicit = true)]

@@ -148,7 +148,7 @@ public sealed class CommandTests : IDisposable
     [Fact]
     public async Task PostgreSQL_refuses_a_write_of_what_another_coordinator_has_changed_or_deleted()
     {
-        var useStore = await Stores.OpenAsync(Postgres());
+        var useStore = (await Stores.OpenAsync(Postgres())).Use;
         using var host = new HostBuilder().UseOrleans(silo =>
         {
             useStore(silo);

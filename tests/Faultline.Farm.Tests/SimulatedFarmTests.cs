@@ -26,7 +26,8 @@ public sealed class SimulatedFarmTests
             simulation.UseFaults("crash,power-loss,pause,partition,loss", until: TimeSpan.FromMinutes(2));
             var store = new Dictionary<string, (byte[] State, int Version)>();
             simulation.AddHost("coordinator", host => Coordinator
-                .Create(new IPEndPoint(IPAddress.Any, Wire.DefaultPort), keys: null, silo => UseStore(silo, store, host), Ignore).RunAsync());
+                .Create(new IPEndPoint(IPAddress.Any, Wire.DefaultPort), keys: null,
+                    new("the model", silo => UseStore(silo, store, host)), Ignore).RunAsync());
             for (var i = 1; i <= 3; i++)
             {
                 simulation.AddHost($"worker{i}", static host => new Worker(
@@ -101,7 +102,7 @@ public sealed class SimulatedFarmTests
             var text = drawn.ToString(CultureInfo.InvariantCulture);
             return new RunResult(run, drawn)
             {
-                Report = job.IsSearch ? null : BitConverter.GetBytes(run),
+                Report = job.IsSearch && run >= Runs / 2 ? null : BitConverter.GetBytes(run),
                 Failure = drawn % 20 == 0 ? new Failure($"cause {drawn % 3}", (ulong)run, text) : null,
                 Lesson = job.IsSearch ? new Lesson(run, [Coverage.Mark((drawn, 1))], text) : null,
             };

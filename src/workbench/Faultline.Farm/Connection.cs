@@ -20,6 +20,7 @@ internal sealed class Connection(DnsEndPoint address, Credentials? keys, Action<
 
     private readonly SemaphoreSlim _turn = new(1);
     private IHost? _client;
+    private IGrainFactory? _grains;
     private string? _objection;
     private bool _wasConnected;
 
@@ -42,8 +43,7 @@ internal sealed class Connection(DnsEndPoint address, Credentials? keys, Action<
             {
                 try
                 {
-                    var grains = _client?.Services.GetRequiredService<IGrainFactory>() ?? await ConnectAsync(cancellation);
-                    var result = await call(grains).WaitAsync(cancellation);
+                    var result = await call(_grains ?? await ConnectAsync(cancellation)).WaitAsync(cancellation);
                     if (tries > 0) say($"the coordinator at {this} answers");
                     return result;
                 }
@@ -90,14 +90,20 @@ internal sealed class Connection(DnsEndPoint address, Credentials? keys, Action<
         _turn.Dispose();
     }
 
+    private static bool IsOfStore(Exception error) =>
+        error.Message.StartsWith(Coordinator.StoreFailure, StringComparison.Ordinal);
+
     /// <summary>Returns the trouble in words, or throws if waiting does not help.</summary>
     private async Task<string> FailAsync(Exception error)
     {
         // The coordinator has answered, but its store has failed.
-        if (error.Message.StartsWith(Coordinator.StoreFailure, StringComparison.Ordinal)) return error.Message;
+        if (IsOfStore(error)) return error.Message;
+        var check = _grains?.GetGrain<IStoreGrain>(FarmGrain.Key).CheckAsync().WaitAsync(2 * StoreGrain.Patience);
+        if (check is not null) await check.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         // After a partition, TCP would wait for minutes before it tries the old connection again.
         await DisconnectAsync();
+        if (check?.Exception?.InnerException is { } cause && IsOfStore(cause)) return cause.Message;
         if (_objection is not null)
         {
             throw new FarmException(
@@ -129,7 +135,7 @@ internal sealed class Connection(DnsEndPoint address, Credentials? keys, Action<
         _client = builder.Build();
         await _client.StartAsync(cancellation).WaitAsync(CallTimeout, cancellation);
         _wasConnected = true;
-        var grains = _client.Services.GetRequiredService<IGrainFactory>();
+        var grains = _grains = _client.Services.GetRequiredService<IGrainFactory>();
         var format = await FarmGrain.In(grains).FormatAsync().WaitAsync(cancellation);
         return format == Format
             ? grains
@@ -140,7 +146,7 @@ internal sealed class Connection(DnsEndPoint address, Credentials? keys, Action<
     private async Task DisconnectAsync()
     {
         if (_client is not { } client) return;
-        _client = null;
+        (_client, _grains) = (null, null);
         await client.StopAsync(Backoff).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         client.Dispose();
     }

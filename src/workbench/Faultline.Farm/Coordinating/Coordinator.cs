@@ -18,9 +18,9 @@ internal static class Coordinator
     /// <summary>Creates the host of the silo.</summary>
     /// <param name="address">The address on which clients reach it.</param>
     /// <param name="keys">Its keys; null for no TLS.</param>
-    /// <param name="useStore">Adds the providers for membership and persistence.</param>
+    /// <param name="store">Its store.</param>
     /// <param name="say">Prints a sentence.</param>
-    public static IHost Create(IPEndPoint address, Credentials? keys, Action<ISiloBuilder> useStore, Action<string> say)
+    public static IHost Create(IPEndPoint address, Credentials? keys, Store store, Action<string> say)
     {
         var builder = Wire.CreateHost();
         builder.Services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>();
@@ -49,15 +49,15 @@ internal static class Coordinator
                 streams.ConfigurePullingAgent(static agent =>
                     agent.Configure(static options => options.GetQueueMsgsTimerPeriod = TimeSpan.FromSeconds(1)));
             });
-            silo.AddIncomingGrainCallFilter(new StoreGuard(say).InvokeAsync);
+            silo.AddIncomingGrainCallFilter(new StoreGuard(store, say).InvokeAsync);
             if (keys is not null) silo.UseTls(tls => Wire.Secure(tls, keys, static peer => peer == Identity.Operator, static _ => { }));
-            useStore(silo);
+            store.Use(silo);
         });
         return builder.Build();
     }
 
     /// <summary>After a failed write the memory of a grain is ahead of the store, so the grain starts again from what is stored.</summary>
-    private sealed class StoreGuard(Action<string> say)
+    private sealed class StoreGuard(Store store, Action<string> say)
     {
         private string? _said;
 
@@ -67,14 +67,15 @@ internal static class Coordinator
             {
                 await call.Invoke();
             }
-            catch (Exception error) when (call.Grain is FarmGrain or CampaignGrain or CorpusGrain or PageGrain)
+            catch (Exception error)
+                when (call.Grain is FarmGrain or CampaignGrain or CorpusGrain or PageGrain or StoreGrain)
             {
                 call.TargetContext.Deactivate(new DeactivationReason(DeactivationReasonCode.ApplicationError, error.Message));
                 if (error.Message.StartsWith(StoreFailure, StringComparison.Ordinal)) throw;
                 var sentence = error is InvariantViolationException
                     ? $"the coordinator breaks a rule of its own: {error.Message}. "
                         + "This is a bug in Faultline: please report it"
-                    : $"{StoreFailure}: {Wire.Reason(error)}";
+                    : $"{StoreFailure}: {store.Explain(error)}";
                 if (Interlocked.Exchange(ref _said, sentence) != sentence) say(sentence);
                 throw new IOException(sentence);
             }

@@ -13,13 +13,16 @@ internal static class Stores
 
     /// <summary>Chooses the providers for the value of <c>--store</c>.</summary>
     /// <exception cref="FarmException">The value is invalid, or the server cannot be reached.</exception>
-    public static async Task<Action<ISiloBuilder>> OpenAsync(string store)
+    public static async Task<Store> OpenAsync(string store)
     {
-        if (store == Memory) return static silo => silo.UseDevelopmentClustering(Wire.Silo).AddMemoryGrainStorageAsDefault();
+        if (store == Memory)
+            return new(Memory, silo => silo.UseDevelopmentClustering(Wire.Silo).AddMemoryGrainStorageAsDefault());
         return (Uri.TryCreate(store, UriKind.Absolute, out var url) ? url : null) switch
         {
-            { Scheme: "redis" or "rediss", Host.Length: > 0 } => await OpenRedisAsync(url!),
-            { Scheme: "postgres" or "postgresql", Host.Length: > 0 } => await OpenPostgresAsync(url!),
+            { Scheme: "redis" or "rediss", Host.Length: > 0 } =>
+                new($"Redis at {url!.Authority}", await OpenRedisAsync(url)),
+            { Scheme: "postgres" or "postgresql", Host.Length: > 0 } =>
+                new($"PostgreSQL at {url!.Authority}", await OpenPostgresAsync(url)),
             _ => throw new FarmException("--store is not a known store: write memory, redis://HOST:PORT or postgres://USER@HOST/DATABASE"),
         };
     }
