@@ -75,6 +75,26 @@ public sealed class SearchTests : IDisposable
         Assert.Contains("the same run: ", _faultline.RunAlone("replay", "found").Errors, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("run")]
+    [InlineData("search")]
+    public void No_earlier_JUnit_file_stays_after_bad_input(string verb)
+    {
+        _faultline.Write("junit.xml", "<testsuites />");
+
+        _faultline.Run(verb, "missing.yaml", "--junit", "junit.xml").IsBadInput("missing.yaml");
+
+        Assert.False(File.Exists(_faultline.PathOf("junit.xml")));
+    }
+
+    [Fact]
+    public void A_scenario_whose_faults_are_not_possible_is_refused()
+    {
+        _faultline.Write("plan.yaml", "system: kv-paxos\nfaults: [{ kind: crash, start: 1s, end: 2s, nodes: [n99] }]");
+
+        _faultline.Run("search", "plan.yaml", "--runs", "1").IsBadInput("n99");
+    }
+
     [Fact]
     public void Bad_input_is_refused()
     {

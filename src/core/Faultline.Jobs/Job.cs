@@ -43,7 +43,7 @@ public sealed record Job
     /// <summary>Whether to continue after a run that fails.</summary>
     public bool KeepGoing { get; init; }
 
-    /// <summary>Whether runs learn from earlier ones. If not, each run has a <see cref="RunResult.Report"/>.</summary>
+    /// <summary>Whether runs learn from earlier ones.</summary>
     public bool IsSearch { get; init; }
 
     /// <summary>The Git commit of the sender's folder; null if it has none.</summary>

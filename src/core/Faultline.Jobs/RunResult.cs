@@ -5,7 +5,7 @@ namespace Faultline.Jobs;
 /// <param name="VirtualSeconds">Its virtual time in seconds.</param>
 public sealed record RunResult(int Run, double VirtualSeconds)
 {
-    /// <summary>The data that the sender gets of each run, in the program's own form; null in a search.</summary>
+    /// <summary>The data for the sender, in the program's own form. If a run has none, no later one has.</summary>
     public byte[]? Report { get; init; }
 
     /// <summary>The failure; null if the run passed.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 
 namespace Faultline.App;
@@ -9,6 +10,11 @@ internal static class StoppableCommand
 {
     private const int Interrupted = 130;
     private const int Terminated = 143;
+
+    private static readonly TimeSpan SavingTime = TimeSpan.FromSeconds(30);
+
+    /// <summary>Gets or sets whether the command needs more time after a signal, to write its results.</summary>
+    public static bool SavesResults { get; set; }
 
     /// <summary>
     /// Gets or sets whether Ctrl+C is meant for a program to which the command has lent the terminal.
@@ -61,9 +67,17 @@ internal static class StoppableCommand
         if (!stopped.IsCompleted) await failed.ConfigureAwait(false);
     }
 
+    /// <summary>Asks a process to end. .NET itself can only kill it.</summary>
+    public static void Terminate(Process process)
+    {
+        if (OperatingSystem.IsWindows()) process.Kill(entireProcessTree: true);
+        else Process.Start("kill", ["-TERM", $"{process.Id}"]).Dispose();
+    }
+
     private static async Task WaitAsync(Task command, TimeSpan patience, CancellationToken stop)
     {
         await Task.WhenAny(command, Task.Delay(Timeout.Infinite, stop)).ConfigureAwait(false);
+        if (SavesResults) patience = SavingTime;
         await Task.WhenAny(command, Task.Delay(patience, CancellationToken.None)).ConfigureAwait(false);
     }
 }

@@ -42,10 +42,11 @@ public sealed class SignalTests : IDisposable
         await command.StandardError.ReadLineAsync(TestContext.Current.CancellationToken);
 
         Process.Start("/bin/sh", ["-c", $"kill {command.Id}; sleep 0.001; kill {command.Id}"]).WaitForExit();
-        var said = await command.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
+        var said = await command.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await command.WaitForExitAsync(TestContext.Current.CancellationToken);
 
-        Assert.Matches(@"(?m)^stopped: [0-9,]+ of 1,000,000 seeds done, [0-9,]+ not held: [0-9]+.*\n\z", said);
+        Assert.Matches("(?s)^BROKEN: .*[0-9] +linearizable +broken .*1..1000000: stopped after [0-9,]+ seed", said);
+        Assert.Equal(1, command.ExitCode);
     }
 
     /// <summary>systemd names the device and inode of the stream that goes to its journal.</summary>

@@ -75,6 +75,24 @@ public sealed class CampaignTests
     }
 
     [Fact]
+    public void A_stopped_campaign_keeps_the_seeds_that_have_ended()
+    {
+        using var stop = new CancellationTokenSource();
+        var ended = new List<ulong>();
+        var source = new SeedSource(
+            SystemRegistry.Find(Sound.System), Sound, new CampaignSeeds(1, 10_000) { Threads = 2 }, seed =>
+            {
+                ended.Add(seed.Seed);
+                stop.Cancel();
+            });
+
+        source.Run(farm: null, stop.Token);
+
+        Assert.Equal(ended.Order(), source.Report.Runs.Select(static run => run.Seed));
+        Assert.Equal((true, Verdict.Undecided), (source.Tally.IsStopped, source.Report.Verdict));
+    }
+
+    [Fact]
     public void Impossible_settings_are_refused_before_anything_runs() =>
         Assert.Throws<BadInputException>(() => Run(Sound with { Nodes = 0 }, new CampaignSeeds(1, 2)));
 

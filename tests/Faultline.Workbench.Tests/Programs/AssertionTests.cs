@@ -93,7 +93,8 @@ public sealed class AssertionTests : IDisposable
             XDocument.Parse(CampaignFiles.JUnit(tally)).Descendants(outcome)
                 .Select(static one => one.Parent!.Attribute("name")!.Value));
         var seed = SeedReport.From(run.Report, ObjectiveChoice.None);
-        Assert.Equal(seed.Assertions, new SeedCodec().Decode(SeedCodec.Encode(seed)).Assertions);
+        var codec = new SeedCodec(run.Setup);
+        Assert.Equal(seed.Assertions, codec.Decode(codec.Encode(seed)).Assertions);
     }
 
     [Fact, Slow]

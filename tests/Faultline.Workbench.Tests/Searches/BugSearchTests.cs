@@ -67,6 +67,18 @@ public sealed class BugSearchTests
         Assert.All(next.Corpus, static trial => Assert.DoesNotContain("mistake", trial.Settings.Options.Keys));
     }
 
+    [Fact]
+    public void A_run_of_an_earlier_search_that_is_no_longer_possible_is_replaced()
+    {
+        var gone = new CrashFault { Start = default, End = TimeSpan.FromSeconds(1), Nodes = [NodeId.Node(99)] };
+        var settings = Settings() with { Duration = TimeSpan.FromSeconds(2) };
+
+        var report = BugSearch.Run(
+            Paxos, settings, Repeatable with { Runs = 1, Corpus = [new Trial(settings, new FaultPlan([gone]))] });
+
+        Assert.Equal(1, report.Progress.Runs);
+    }
+
     [Fact, Slow]
     public void Looking_for_new_behaviour_changes_nothing_in_a_run()
     {

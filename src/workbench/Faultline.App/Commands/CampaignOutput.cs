@@ -1,13 +1,15 @@
 using System.CommandLine;
 using System.Text;
+using Faultline.App.Screens;
 using Faultline.Reports;
+using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 
 namespace Faultline.App.Commands;
 
 /// <summary>
-/// Writes the report of a campaign or a search: a page, a summary in Markdown, and JUnit's XML on request.
+/// Runs a campaign, and writes its report however it ends: a page, a summary in Markdown, and JUnit's XML.
 /// </summary>
 internal static class CampaignOutput
 {
@@ -19,13 +21,38 @@ internal static class CampaignOutput
     public static string PageOf(RunRequest request) =>
         Path.Combine(ResultFolder.PathOf(request.Out, request.FolderName("campaign")), "campaign.html");
 
-    public static async Task WriteAsync(RunRequest request, CampaignTally tally)
+    /// <summary>Deletes an earlier JUnit file, which CI would take for the result if there is no new one.</summary>
+    public static void DeleteJUnit(string? path)
     {
-        using var html = new StringWriter();
-        await HtmlReport.RenderAsync(tally, html, CancellationToken.None).ConfigureAwait(false);
-        Write(PageOf(request), html.ToString());
-        Write(Path.ChangeExtension(PageOf(request), ".md"), CampaignFiles.Summary(tally));
-        WriteJUnit(request, tally);
+        try
+        {
+            if (File.Exists(path)) File.Delete(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw new BadInputException($"{path} cannot be replaced: give --junit another file", error);
+        }
+    }
+
+    public static async Task RunAsync(
+        RunRequest request, CampaignSource source, FarmChoice? farm, ProgressLine line, CancellationToken cancellation)
+    {
+        StoppableCommand.SavesResults = true;
+        var tally = source.Tally;
+        try
+        {
+            using (line) source.Run(farm, cancellation);
+        }
+        finally
+        {
+            // The quickest files come first: whoever has stopped the command may soon kill it.
+            tally.WallTime = Waited.AtLeast(tally.WallTime);
+            WriteJUnit(request, tally);
+            Write(Path.ChangeExtension(PageOf(request), ".md"), CampaignFiles.Summary(tally));
+            using var html = new StringWriter();
+            await HtmlReport.RenderAsync(tally, html, CancellationToken.None).ConfigureAwait(false);
+            Write(PageOf(request), html.ToString());
+        }
     }
 
     public static void WriteJUnit(RunRequest request, CampaignTally tally)

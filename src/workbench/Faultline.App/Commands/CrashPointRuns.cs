@@ -1,7 +1,6 @@
 using Faultline.App.Screens;
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -21,8 +20,6 @@ internal static class CrashPointRuns
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(RunRequest request, CancellationToken cancellation)
     {
-        if (request.Seeds is not null || request.Shrink)
-            throw new BadInputException("--crash-points makes small runs of one seed: leave out --seeds and --shrink");
         CrashPointReport report;
         using (var line = new ProgressLine())
             report = CrashPoints.Run(

@@ -102,7 +102,7 @@ internal static class KvLockCommand
         await Task.WhenAny(end, loss.WaitAsync(cancellation)).ConfigureAwait(false);
         if (!end.IsCompleted)
         {
-            Terminate(process);
+            StoppableCommand.Terminate(process);
 
             // The lock is still held if the user stops the command, so it may take its time.
             await Task.WhenAny(end, loss).ConfigureAwait(false);
@@ -124,12 +124,5 @@ internal static class KvLockCommand
         {
             throw new BadInputException($"cannot run {start.FileName}: {new Win32Exception(error.NativeErrorCode).Message}", error);
         }
-    }
-
-    /// <summary>Asks a process to end. .NET itself can only kill it.</summary>
-    private static void Terminate(Process process)
-    {
-        if (OperatingSystem.IsWindows()) process.Kill(entireProcessTree: true);
-        else Process.Start("kill", ["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]).Dispose();
     }
 }

@@ -9,7 +9,6 @@ namespace Faultline.App.Commands;
 internal static class Nightly
 {
     private static readonly TimeSpan Start = TimeSpan.FromHours(1);
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1.5);
 
     /// <param name="parsed">The command.</param>
     /// <param name="seeds">The seeds of the first night; each later one takes as many new ones. Null for a search.</param>
@@ -17,6 +16,7 @@ internal static class Nightly
     public static async Task<int> RunAsync(ParseResult parsed, CampaignSeeds? seeds, CancellationToken cancellation)
     {
         string[] command = [.. Self.Command, .. FarmOptions.WordsWithout(parsed, "--nightly", "--seeds")];
+        StoppableCommand.SavesResults = true;
         for (var isFirst = true; ; isFirst = false)
         {
             using var process = Process.Start(command[0], [.. command[1..], .. seeds is null ? [] : (string[])["--seeds", $"{seeds}"]]);
@@ -26,8 +26,9 @@ internal static class Nightly
             }
             finally
             {
-                // Ctrl-C has reached it too, and it needs a moment to stop its campaign.
-                if (!process.WaitForExit(Grace)) process.Kill();
+                // Ctrl+C reaches it too, but SIGTERM may not. It needs a moment to write its results.
+                if (!process.HasExited && !OperatingSystem.IsWindows()) StoppableCommand.Terminate(process);
+                await process.WaitForExitAsync(CancellationToken.None).ConfigureAwait(false);
             }
 
             if (process.ExitCode == ExitCode.BadInput && isFirst) return ExitCode.BadInput;

@@ -17,9 +17,6 @@ internal static class RealRun
 
     public static async Task<int> RunAsync(RunRequest request, CancellationToken cancellation)
     {
-        if (request.Seeds is not null)
-            throw new BadInputException("--real and --seeds cannot be combined: real processes run once, in real time");
-        if (request.Shrink) throw new BadInputException("--real and --shrink cannot be combined: a real run cannot be repeated exactly");
         request.Settings.RequireNodes();
         var setup = RunSetup.Create(RunSetup.WithFixedMembers(request.Settings), request.Plan);
         if (setup.Cluster.Members.Count < setup.Cluster.Nodes.Count)

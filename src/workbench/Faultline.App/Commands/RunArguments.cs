@@ -191,6 +191,10 @@ internal sealed record RunRequest(
         return RequiresSlo ? ExitCode.With(code, isMet) : code;
     }
 
+    /// <summary>Gets the exit code of a campaign. A broken guarantee comes before a stop.</summary>
+    public int ExitCodeOf(CampaignTally tally, bool? isMet = null) =>
+        tally is { IsStopped: true, Verdict: not Verdict.Broken } ? ExitCode.Stopped : ExitCodeOf(tally.Verdict, isMet);
+
     /// <summary>Gets the folder for the result of a run.</summary>
     public RunFolder Folder(CompletedRun run) =>
         ResultFolder.Of(Out, FolderName(run.Report.Settings.Seed), run.Report.IsReal ? null : run.Report.TraceHash);

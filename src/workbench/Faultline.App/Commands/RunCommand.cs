@@ -39,6 +39,8 @@ internal static class RunCommand
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
+            CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
+            var mode = RunMode.Of(parsed);
             var request = options.Read(parsed) with
             {
                 RequiresExpected = parsed.GetValue(expected),
@@ -46,46 +48,16 @@ internal static class RunCommand
                 Calls = calls.Read(parsed),
                 JUnit = parsed.GetValue(junit),
             };
-            if (request.JUnit is not null
-                && (parsed.GetValue(real) || parsed.GetValue(crashPoints) || farm.IsNightly(parsed)))
-                throw new BadInputException("--junit cannot be combined with --real, --crash-points or --nightly");
-            if (request.Calls != default && !request.Settings.HasPrograms)
-                throw new BadInputException(
-                    "--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
-            if (request.Calls != default
-                && (request.Seeds is not null || parsed.GetValue(real) || parsed.GetValue(crashPoints)))
-                throw new BadInputException(
-                    "--calls and --twice are for one run: leave out --seeds, --real and --crash-points");
             var objectives = parsed.GetValue(slo)!.Length > 0 ? ObjectiveOptions.Read(parsed, slo) : request.Scenario?.Objectives;
             if (objectives is not null) request = request with { Objectives = objectives };
-            if (request is { RequiresSlo: true, Objectives.Objectives.Count: 0 })
-                throw new BadInputException("--require-slo needs an objective: add --slo 99.9%, or `slo: 99.9%` to the scenario");
-            if (request is { RequiresExpected: true, Scenario: null })
-                throw new BadInputException("--require-expected needs a scenario file, whose entry `expect` names the expected verdict");
+            Validate(request);
             var on = farm.Read(parsed);
-            if (parsed.GetValue(coverage))
-            {
-                request = request.Seeds is { } seeds && on is null && !parsed.GetValue(real)
-                    && !parsed.GetValue(crashPoints)
-                    ? request with { Seeds = seeds with { MeasuresCoverage = true } }
-                    : throw new BadInputException(
-                        "--coverage is for many runs here: add --seeds 1..20, without --on, --real and --crash-points");
-            }
-
-            if (parsed.GetValue(crashPoints))
-            {
-                return on is null && !farm.IsNightly(parsed) && !parsed.GetValue(real)
-                    && parsed.GetResult("--faults") is null
-                    ? CrashPointRuns.RunAsync(request, cancellation)
-                    : throw new BadInputException(
-                        "--crash-points has faults of its own: leave out --faults, --real, --on and --nightly");
-            }
-
-            if ((on is not null || farm.IsNightly(parsed)) && (request.Seeds is null || parsed.GetValue(real)))
-                throw new BadInputException("--on and --nightly are for many simulated runs: add --seeds 1..1000, without --real");
-            if (farm.IsNightly(parsed)) return Nightly.RunAsync(parsed, request.Seeds, cancellation);
-            if (on is not null) return RunSeeds(request, request.Seeds!, on, cancellation);
-            return parsed.GetValue(real) ? RealRun.RunAsync(request, cancellation) : RunAsync(request, cancellation);
+            if (mode == RunMode.Real) return RealRun.RunAsync(request, cancellation);
+            if (mode == RunMode.CrashPoints) return CrashPointRuns.RunAsync(request, cancellation);
+            if (request.Seeds is not { } seeds) return RunAsync(request, cancellation);
+            return farm.IsNightly(parsed)
+                ? Nightly.RunAsync(parsed, seeds, cancellation)
+                : RunSeeds(request, seeds with { MeasuresCoverage = parsed.GetValue(coverage) }, on, cancellation);
         });
         return command;
     }
@@ -95,6 +67,19 @@ internal static class RunCommand
     public static Task<int> RunAsync(RunRequest request, CancellationToken cancellation) => request.Seeds is { } seeds
         ? RunSeeds(request, seeds, farm: null, cancellation)
         : RunOnce(request, RunSetup.Create(request.Settings, request.Plan), cancellation);
+
+    private static void Validate(RunRequest request)
+    {
+        if (request.Calls != default && !request.Settings.HasPrograms)
+            throw new BadInputException(
+                "--calls and --twice are for Linux programs: use `trace` or `replay` for this system");
+        if (request is { RequiresSlo: true, Objectives.Objectives.Count: 0 })
+            throw new BadInputException(
+                "--require-slo needs an objective: add --slo 99.9%, or `slo: 99.9%` to the scenario");
+        if (request is { RequiresExpected: true, Scenario: null })
+            throw new BadInputException(
+                "--require-expected needs a scenario file, whose entry `expect` names the expected verdict");
+    }
 
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
@@ -196,50 +181,39 @@ internal static class RunCommand
                 "--seeds draws new faults for each seed and cannot use a list: use --faults with kinds or a profile, or --seed");
         }
 
-        CampaignReport report;
-        int finished;
-        using (var line = new ProgressLine())
-        {
-            seeds = seeds with { Objectives = request.Objectives, Notice = line.Note };
-            void Show(SeedReport seed) => line.Show(seed, seeds.Count);
-            try
-            {
-                report = farm is null
-                    ? Campaign.Run(request.Settings, seeds, Show, cancellation)
-                    : FarmSeeds.Run(farm, request.Settings, seeds, Show, cancellation);
-                finished = line.Seeds;
-            }
-            catch (OperationCanceledException error)
-            {
-                throw new StoppedException(line.SeedsSoFar(seeds.Count), error);
-            }
-        }
-
-        await CampaignOutput.WriteAsync(request, CampaignTally.Of(report)).ConfigureAwait(false);
+        using var line = new ProgressLine();
+        seeds = seeds with { Objectives = request.Objectives, Notice = line.Note };
+        var system = SystemRegistry.Find(request.Settings.System);
+        var source = new SeedSource(system, request.Settings, seeds, seed => line.Show(seed, seeds.Count));
+        await CampaignOutput.RunAsync(request, source, farm, line, cancellation).ConfigureAwait(false);
+        var report = source.Report;
         ShrinkSummary? shrunk = null;
-        var campaign = new CampaignScreen(
-            report with { WallTime = Waited.AtLeast(report.WallTime) }, request, finished);
-        if ((report.FirstBroken ?? report.FirstExceeded) is { } found)
+        var campaign = new CampaignScreen(report, request, line.Seeds);
+        try
         {
-            // The finding is worth a report of its own: run that seed once more, and keep everything.
-            var settings = seeds.SettingsOf(SystemRegistry.Find(request.Settings.System), request.Settings, found.Seed);
-            using var draft = new HistoryDraft();
-            var run = Simulate(request, RunSetup.Create(settings), draft, cancellation);
-            if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
-            var folder = request.Folder(run);
-            run = await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false);
-            var screen = ScreenOf(request, run, folder);
-            if (!request.Json) campaign.Show(found, screen);
-            shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
+            if (!source.Tally.IsStopped && (report.FirstBroken ?? report.FirstExceeded) is { } found)
+            {
+                // The finding is worth a report of its own: run that seed once more, and keep everything.
+                using var draft = new HistoryDraft();
+                var setup = RunSetup.Create(seeds.SettingsOf(system, request.Settings, found.Seed));
+                var run = Simulate(request, setup, draft, cancellation);
+                if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
+                var folder = request.Folder(run);
+                run = await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false);
+                var screen = ScreenOf(request, run, folder);
+                if (!request.Json) campaign.Show(found, screen);
+                shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
+            }
         }
-        else if (!request.Json)
+        catch (OperationCanceledException)
         {
-            campaign.Show();
+            Words.Note("stopped after the campaign, while its first failure was examined");
         }
 
         report = report with { WallTime = Waited.AtLeast(report.WallTime) };
         var expected = request.Scenario?.Expect;
         if (request.Json) JsonOutput.Write(CampaignSummary.From(report) with { Shrunk = shrunk, Expected = expected });
-        return request.ExitCodeOf(report.Verdict, ObjectiveVerdict.Combine(report.Objectives.Select(static objective => objective.Met)));
+        else if (!campaign.IsShown) campaign.Show();
+        return request.ExitCodeOf(source.Tally, ObjectiveVerdict.Combine(report.Objectives.Select(one => one.Met)));
     }
 }

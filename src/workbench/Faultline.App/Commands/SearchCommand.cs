@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Workbench;
-using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -40,6 +39,7 @@ internal static class SearchCommand
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
+            CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
             var request = what.Read(parsed) with { JUnit = parsed.GetValue(junit) };
             var options = new SearchOptions
             {
@@ -69,33 +69,29 @@ internal static class SearchCommand
         var file = CorpusFile.NameOf(system.Name);
         var (settings, first) = StartOf(request);
         var findings = new FindingFiles(request, options);
-        var all = options with
+        using var line = new ProgressLine();
+        var search = new SearchSource(system, settings, options with
         {
             Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))],
             Found = settings.HasPrograms ? findings.Keep : null,
-        };
-        var report = ProgressLine.During(line => farm is null
-            ? BugSearch.Run(system, settings, all with { Progress = line.Show })
-            : FarmSearch.Run(farm, system, settings, all with { Progress = line.Show }));
-
+            Progress = line.Show,
+        });
+        await CampaignOutput.RunAsync(request, search, farm, line, options.Cancellation).ConfigureAwait(false);
+        var report = search.Report;
         var kept = CorpusFile.Write(corpus, file, report.Corpus);
-        report = report with { WallTime = Waited.AtLeast(report.WallTime) };
-        var tally = CampaignTally.Of(report, system.Name);
-        await CampaignOutput.WriteAsync(request, tally).ConfigureAwait(false);
-        if (!request.Json)
-            SearchScreen.Show(system.Name, report, tally, kept, CampaignOutput.PageOf(request), request.Verbose);
+        if (!request.Json) SearchScreen.Show(system.Name, report, search.Tally, kept, request);
         var files = await findings.FinishAsync(report.Findings, isRemote: farm is not null).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));
-        if (report.Findings.Count > 0) return ExitCode.Broken;
-        return options.Cancellation.IsCancellationRequested ? ExitCode.Stopped
-            : AssertionWords.Missed(tally.Assertions) is null ? ExitCode.Held
-            : ExitCode.Undecided;
+        return request.ExitCodeOf(search.Tally);
     }
 
     /// <summary>Uses the user's faults for the first run, and draws only faults of the same kinds.</summary>
     private static (RunSettings Settings, IReadOnlyList<Trial> First) StartOf(RunRequest request)
     {
         if (request.Plan is not { } plan) return (request.Settings, []);
+
+        // A search would replace a run that is not possible.
+        RunSetup.Create(request.Settings, plan);
         string[] kinds = [.. plan.Faults.Select(static fault => fault.Kind).Distinct()];
         var settings = request.Settings with { Faults = kinds.Length == 0 ? "none" : string.Join(',', kinds), Profile = null };
         return (settings, [new Trial(settings, plan)]);

@@ -16,9 +16,14 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
 
     private readonly SeedReport[] _notHeld = [.. report.Runs.Where(static run => run.NotHeld.Count > 0)];
 
+    private readonly CampaignTally _tally = CampaignTally.Of(report);
+
+    /// <summary>Gets whether the result has been printed.</summary>
+    public bool IsShown { get; private set; }
+
     private bool HasStopped => report.Runs.Count < report.Seeds.Count;
 
-    /// <summary>Prints a campaign in which no guarantee failed.</summary>
+    /// <summary>Prints a campaign without the report of a seed.</summary>
     public void Show()
     {
         ShowHeadline();
@@ -32,7 +37,7 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
             RunFacts.AddClients(facts, report.Operations, report.Verdict);
             RunFacts.AddFaults(facts, report.FaultKinds, request.Verbose);
         });
-        if (report.FaultKinds.Count == 0 && report.Settings.Faults != "none")
+        if (report.FaultKinds.Count == 0 && !HasStopped && report.Settings.Faults != "none")
             Words.Note("no fault came with any seed: try longer runs");
         var next = report.Seeds.Last + 1;
         Screen.Next(_notHeld is [var first, ..]
@@ -68,14 +73,17 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
 
     private void ShowHeadline()
     {
-        var count = report.Runs.Count(run => run.Verdict == report.Verdict);
+        IsShown = true;
+        var count = _tally.RunsWith(report.Verdict);
         var seeds = $"{Figures.Count(count)} of {Figures.Count(report.Runs.Count, "seed")}";
         Screen.Headline(report.Verdict, report.Verdict switch
         {
             Verdict.Held =>
                 $"every guarantee held with {(count == 1 ? "1 seed" : $"all {Figures.Count(count)} seeds")}",
-            Verdict.Broken => $"a guarantee failed with {(HasStopped ? $"seed {report.FirstBroken!.Seed}" : seeds)}",
+            Verdict.Broken when HasStopped && count == 1 => $"a guarantee failed with seed {report.FirstBroken!.Seed}",
+            Verdict.Broken => $"a guarantee failed with {seeds}",
             Verdict.Exceeded => $"a guarantee failed with {seeds}, under more faults than the system tolerates",
+            _ when _tally.Unfinished is { } reason => reason,
             _ when count == 0 => $"{AssertionWords.Missed(report.Assertions)} in "
                 + Figures.Count(report.Runs.Count, "seed"),
             _ => $"some checks were inconclusive with {seeds}",
@@ -106,6 +114,7 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
     private string SeedWords()
     {
         if (!HasStopped) return $"{report.Seeds} of {report.Settings.System}, in {report.WallTime.TotalSeconds:N1} s";
+        if (_tally.IsStopped) return $"{report.Seeds}: stopped after {Figures.Count(report.Runs.Count, "seed")}";
 
         // Higher seeds run beside the one that fails. They are left out, so that the threads do not decide the result.
         var later = finished - report.Runs.Count;

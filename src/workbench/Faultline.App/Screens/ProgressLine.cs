@@ -10,16 +10,13 @@ namespace Faultline.App.Screens;
 /// <summary>A progress line on standard error, if a person is watching.</summary>
 public sealed class ProgressLine : IDisposable
 {
-    private const int MaxNamedSeeds = 20;
-
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PlainPause = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly bool _live = !Console.IsErrorRedirected;
-    private readonly List<ulong> _notHeld = [];
     private TimeSpan _shownAt = TimeSpan.MinValue;
-    private int _width;
+    private int _width, _notHeld;
     private bool _hasNote;
 
     /// <summary>The number of seeds of a campaign that have ended.</summary>
@@ -72,20 +69,11 @@ public sealed class ProgressLine : IDisposable
     public void Show(SeedReport seed, int count)
     {
         Seeds++;
-        if (seed.NotHeld.Count > 0) _notHeld.Add(seed.Seed);
+        if (seed.NotHeld.Count > 0) _notHeld++;
         Show(string.Create(
             CultureInfo.InvariantCulture,
-            $"seed {seed.Seed}: {Seeds:N0} of {count:N0} done, {_notHeld.Count:N0} not held, "
+            $"seed {seed.Seed}: {Seeds:N0} of {count:N0} done, {_notHeld:N0} not held, "
             + $"{_watch.Elapsed.TotalSeconds:N0} s"));
-    }
-
-    /// <summary>Says what a campaign has found before it was stopped.</summary>
-    internal string SeedsSoFar(int count)
-    {
-        var done =
-            $"{Figures.Count(Seeds)} of {Figures.Count(count, "seed")} done, {Figures.Count(_notHeld.Count)} not held";
-        var named = string.Join(", ", _notHeld.Order().Take(MaxNamedSeeds)) + (_notHeld.Count > MaxNamedSeeds ? " and more" : "");
-        return _notHeld.Count == 0 ? done : $"{done}: {named}";
     }
 
     /// <summary>Shows the progress of a program that runs with many seeds.</summary>
@@ -127,6 +115,7 @@ public sealed class ProgressLine : IDisposable
     public void Dispose()
     {
         if (_live && _width > 0) Terminal.Status("", _width);
+        _width = 0;
     }
 
     private void Show(string text)

@@ -121,11 +121,9 @@ internal sealed class CampaignGrain(
         _schedule.Expire(now - Patience - Pace.Of(_schedule.Workers));
         var results = _schedule.Take().FindAll(result => result.Run < End);
         var tally = Count(results, now - _savedAt);
-        if (!Job.IsSearch)
-        {
-            await Pages.OfReports(GrainFactory, Id).WriteAsync(Tally.Runs, [.. results.Select(static result => result.Report!)]);
-        }
-        else if (results.Select(static result => result.Lesson).OfType<Lesson>().ToArray() is { Length: > 0 } lessons)
+        var reports = results.Select(static result => result.Report).OfType<byte[]>();
+        await Pages.OfReports(GrainFactory, Id).WriteAsync(Tally.Runs, [.. reports]);
+        if (results.Select(static result => result.Lesson).OfType<Lesson>().ToArray() is { Length: > 0 } lessons)
         {
             var corpus = await GrainFactory.GetGrain<ICorpusGrain>(Id).OfferAsync(lessons);
             tally = tally with { Lessons = corpus.Lessons, Behaviors = corpus.Behaviors, LastNew = corpus.LastNew };

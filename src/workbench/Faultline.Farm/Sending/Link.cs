@@ -17,8 +17,9 @@ internal static class Link
     /// <param name="keys">The folder of the keys, which is never sent.</param>
     public static async Task ServeAsync(Func<Action<string>, Connection> connect, string keys)
     {
-        // Ctrl-C reaches the program too, which then asks for the stop.
+        // Ctrl-C, and SIGTERM for the process group, reach the program too, which then asks for the stop.
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, static signal => signal.Cancel = true);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, static term => term.Cancel = true);
         try
         {
             await using var coordinator = connect(static sentence => Tell(new JobLine { Note = sentence }));

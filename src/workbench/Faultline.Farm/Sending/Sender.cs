@@ -24,7 +24,7 @@ internal sealed class Sender(Connection coordinator, Action<JobLine> tell)
     /// <exception cref="FarmException">No worker can run it, or somebody has closed it.</exception>
     public async Task RunAsync(Job job, CancellationToken stop, CancellationToken cancellation)
     {
-        while (!await FollowAsync(await StartAsync(job, cancellation), job, stop, cancellation))
+        while (!await FollowAsync(await StartAsync(job, cancellation), stop, cancellation))
             tell(new JobLine { Note = "the coordinator has restarted without a store, so the campaign begins again" });
     }
 
@@ -46,14 +46,14 @@ internal sealed class Sender(Connection coordinator, Action<JobLine> tell)
     }
 
     /// <summary>Follows a campaign to its end. Returns false if the coordinator has forgotten it.</summary>
-    private async Task<bool> FollowAsync(string id, Job job, CancellationToken stop, CancellationToken cancellation)
+    private async Task<bool> FollowAsync(string id, CancellationToken stop, CancellationToken cancellation)
     {
         var attended = DateTimeOffset.UtcNow;
         while (true)
         {
             var tally = await coordinator.CallAsync(
                 grains => grains.GetGrain<ICampaignGrain>(id).TallyAsync(stop.IsCancellationRequested), cancellation);
-            if (tally is not null && !job.IsSearch) await ReportAsync(id, tally.Runs, cancellation);
+            if (tally is not null) await ReportAsync(id, tally.Runs, cancellation);
             var lessons = tally is { IsOver: true }
                 ? await coordinator.ReadLessonsAsync(id, Math.Max(0, tally.Lessons - Lesson.Kept), tally.Lessons, cancellation)
                 : null;

@@ -1,8 +1,4 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Globalization;
-using Faultline.Checking.Verdicts;
-using Faultline.Programs.Points;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
@@ -37,57 +33,8 @@ public static class Campaign
     /// <exception cref="BadInputException">The settings are invalid.</exception>
     public static CampaignReport Run(
         SystemDefinition system, RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress = null,
-        CancellationToken cancellation = default)
-    {
-        var watch = Stopwatch.StartNew();
-        var count = seeds.Count;
-        var first = RunSetup.Create(system, seeds.SettingsOf(system, settings, seeds.First));
-        var options = new RunOptions { Notice = seeds.Notice, Cancellation = cancellation };
-        if (seeds.MeasuresCoverage) options = WithCoverage(first, options);
-        var reports = new ConcurrentDictionary<int, SeedReport>();
-        var growth = new LogGrowth();
-        var next = -1;
-        var stopAt = count;
-        var gate = new Lock();
-
-        void Work()
-        {
-            while (Interlocked.Increment(ref next) is var index && index < Volatile.Read(ref stopAt))
-            {
-                var seed = seeds.First + (ulong)index;
-                var setup = RunSetup.Create(system, seeds.SettingsOf(system, settings, seed));
-                var run = Runner.Run(setup, options);
-                var report = SeedReport.From(run.Report, seeds.Objectives);
-                reports[index] = report;
-                growth.Add(index + 1, run);
-                lock (gate)
-                {
-                    // Lower seeds that are under way still finish, so the first finding does not depend on the threads.
-                    if (report.Verdict == Verdict.Broken && !seeds.KeepGoing) stopAt = Math.Min(stopAt, index + 1);
-                    progress?.Invoke(report);
-                }
-            }
-        }
-
-        Threads.Run(Work, Math.Clamp(seeds.Threads, 1, count));
-        SeedReport[] inOrder = [.. Enumerable.Range(0, Math.Min(count, stopAt)).Select(index => reports[index])];
-        return new CampaignReport(settings, seeds, inOrder, watch.Elapsed)
-        {
-            Growth = growth.Of(inOrder.Length),
-            Coverage = options.Coverage?.Programs,
-        };
-    }
-
-    /// <summary>Begins to measure coverage, with a run that shows which code needs no fault.</summary>
-    private static RunOptions WithCoverage(RunSetup first, RunOptions options)
-    {
-        if (first.System is not Programs.ProgramSystem)
-            throw new BadInputException($"--coverage is for Linux programs: leave it out for {first.System.Name}");
-        options = options with { Coverage = new CodeCoverage() };
-        Runner.Run(RunSetup.Create(first.System, first.Settings, FaultPlan.Empty), options);
-        options.Coverage.BeginFaults();
-        return options;
-    }
+        CancellationToken cancellation = default) =>
+        new SeedSource(system, settings, seeds, progress).RunAll(farm: null, cancellation);
 }
 
 /// <summary>The seeds of a campaign, and how to run them.</summary>
@@ -125,6 +72,10 @@ public sealed record CampaignSeeds(ulong First, ulong Last)
             ? Variation.Draw(system, new WorkloadVariation(system, settings).Draw(seed))
             : settings with { Seed = seed };
     }
+
+    /// <summary>Sets up the run with a number, counted from 0.</summary>
+    internal RunSetup SetupOf(RunSetup campaign, int number, FaultPlan? plan = null) =>
+        RunSetup.Create(campaign.System, SettingsOf(campaign.System, campaign.Settings, First + (ulong)number), plan);
 
     /// <summary>The number of seeds.</summary>
     public int Count => checked((int)(Last - First + 1));

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
-using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -23,6 +22,7 @@ public static class CampaignFiles
         [
             $"## {VerdictWords.Word(tally.Verdict)}: {Markdown.Code(tally.Title)}\n",
             $"{Figures.Count(tally.Runs, "run")} in {Figures.Duration(tally.WallTime)}.\n",
+            .. Remarks(tally).Select(static remark => $"{Markdown.Code(remark)}\n"),
             Markdown.Table(["guarantee", "held", "broken", "undecided"], tally.Guarantees.Select(static one =>
                 (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken),
                     Figures.Count(one.Undecided)])),
@@ -68,7 +68,8 @@ public static class CampaignFiles
 
     /// <summary>Gets JUnit's XML: a test for each guarantee and each assertion.</summary>
     /// <remarks>
-    /// A guarantee that no run has decided is skipped. A missed assertion is a failure, unless the runs ended early.
+    /// Those that give the campaign its verdict fail, unless it has held. Others that never held are skipped. An
+    /// unfinished campaign has an error in the test <c>campaign</c>.
     /// </remarks>
     /// <param name="tally">The campaign.</param>
     /// <returns>The text.</returns>
@@ -80,11 +81,16 @@ public static class CampaignFiles
             .. tally.Guarantees.Select(one => (one.Name, Outcome(tally, one))),
             .. tally.Assertions.Select(one => ($"{one.Kind}: {one.Message}", Outcome(tally, one))),
         ];
+        if (string.Join('\n', Remarks(tally).Select(Text)) is [_, ..] remarks)
+        {
+            var kind = tally.Unfinished is null ? "skipped" : "error";
+            all.Add(("campaign", new XElement(kind, new XAttribute("message", remarks.Split('\n')[0]), remarks)));
+        }
+
+        XAttribute Count(string name, string kind) => new(name, all.Count(one => one.Outcome?.Name == kind));
         var suite = new XElement(
             "testsuite", new XAttribute("name", Text(tally.Title)), new XAttribute("tests", all.Count),
-            new XAttribute("failures", all.Count(static one => one.Outcome?.Name == "failure")),
-            new XAttribute("errors", 0),
-            new XAttribute("skipped", all.Count(static one => one.Outcome?.Name == "skipped")),
+            Count("failures", "failure"), Count("errors", "error"), Count("skipped", "skipped"),
             new XAttribute("time", tally.WallTime.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture)),
             all.Select(one => new XElement(
                 "testcase", new XAttribute("classname", Text(tally.Title)), new XAttribute("name", Text(one.Name)),
@@ -92,13 +98,20 @@ public static class CampaignFiles
         return $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{new XElement("testsuites", suite)}\n";
     }
 
+    /// <summary>Says why a campaign is unfinished, and which of its trials were refused.</summary>
+    /// <param name="tally">The campaign.</param>
+    /// <returns>One line for each remark.</returns>
+    public static IEnumerable<string> Remarks(CampaignTally tally) =>
+        tally.Refusals.Take(tally.Error is null ? MaxFindings : 0).Select(static same => $"{same}")
+            .Prepend(tally.Unfinished?.ReplaceLineEndings(" ")).OfType<string>();
+
     private static XElement? Outcome(CampaignTally tally, AssertionCount assertion)
     {
         if (assertion.HasFailed)
             return Outcome(tally, new GuaranteeTally(RunAssertions.NameOf(assertion.Message), "", 0, 1, 0));
         var words = $"{assertion.Result} in {Figures.Count(tally.Runs, "run")}";
         return !assertion.IsMissed ? null : new XElement(
-            assertion.MayBeMissed || tally.IsCutShort ? "skipped" : "failure", new XAttribute("message", words));
+            assertion.MayBeMissed || !tally.NeedsAssertions ? "skipped" : "failure", new XAttribute("message", words));
     }
 
     private static XElement? Outcome(CampaignTally tally, GuaranteeTally guarantee)
@@ -107,10 +120,11 @@ public static class CampaignFiles
         if (groups is not [var first, ..]) return null;
         var text = string.Join('\n', groups.Select(static group => Text(
             $"{RunSummary.NameOf(group.Verdict)} in {Figures.Count(group.Count, "run")}, first in {group.First}: {Cut(group.Detail)}")));
-        return first.Verdict != Verdict.Broken && guarantee.Held > 0
+        var failure = groups.Find(group => tally.IsDecidedBy(group.Verdict));
+        var message = new XAttribute("message", Text(Cut((failure ?? first).Detail)));
+        return failure is null && guarantee.Held > 0
             ? new XElement("system-out", text)
-            : new XElement(first.Verdict == Verdict.Broken ? "failure" : "skipped",
-                new XAttribute("message", Text(Cut(first.Detail))), text);
+            : new XElement(failure is null ? "skipped" : "failure", message, text);
     }
 
     private static string Cut(string detail) => detail.Length > MaxDetail ? detail[..MaxDetail] + "…" : detail;

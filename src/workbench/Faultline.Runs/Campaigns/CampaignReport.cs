@@ -35,6 +35,20 @@ public sealed record SeedReport(
     /// <summary>The assertions inside programs. Default: none.</summary>
     public IReadOnlyList<AssertionCount> Assertions { get; init; } = [];
 
+    /// <summary>The guarantees that the run has checked. The options of programs can choose them.</summary>
+    internal IReadOnlyList<(string Name, string Statement)> Checked { get; init; } = [];
+
+    /// <summary>Why this trial of a search has no result; null if it has one.</summary>
+    internal string? Refusal { get; init; }
+
+    /// <summary>Creates the report of a trial that is refused, with the options that the search has given it.</summary>
+    internal static SeedReport Refused(RunSettings trial, BadInputException error) =>
+        new(trial.Seed, Verdict.Undecided, "", [], 0, 0, 0, 0, default, [])
+        {
+            Refusal = error.Message + (trial.Options.Count == 0 ? "" : "\nThe options were: ")
+                + string.Join(", ", trial.Options.Select(static option => $"{option.Key}={option.Value}")),
+        };
+
     internal static SeedReport From(RunReport report, ObjectiveChoice objectives) => new(
         report.Settings.Seed, report.Verdict, report.TraceHash,
         [.. report.Promises.Where(static guarantee => guarantee.Result.Verdict != Verdict.Held)],
@@ -42,6 +56,7 @@ public sealed record SeedReport(
         report.VirtualTime, report.FaultKinds)
     {
         NotCovered = report.NotCovered,
+        Checked = [.. report.Promises.Select(static guarantee => (guarantee.Name, guarantee.Statement))],
         Swarm = report.Swarm,
         Assertions = report.Assertions,
         Objectives = SeedObjective.Measure(report, objectives),
@@ -60,15 +75,10 @@ public sealed record CampaignReport(
     /// The worst verdict of all seeds: broken, then exceeded, then undecided, then held. It is at best undecided if
     /// they have all missed an assertion.
     /// </summary>
-    public Verdict Verdict => Verdicts.Worst(Runs.Select(static run => run.Verdict)
-        .Append(AssertionWords.Missed(Assertions) is null ? Verdict.Held : Verdict.Undecided));
+    public Verdict Verdict => Tally.Verdict;
 
     /// <summary>The assertions inside programs, over all seeds.</summary>
-    public IReadOnlyList<AssertionCount> Assertions =>
-        AssertionCount.Sum(Runs.SelectMany(static run => run.Assertions));
-
-    /// <inheritdoc cref="CampaignTally.Growth"/>
-    internal IReadOnlyList<(int Run, int Behaviors)> Growth { get; init; } = [];
+    public IReadOnlyList<AssertionCount> Assertions => Tally.Assertions;
 
     /// <summary>The code that was reached; null if that was not measured.</summary>
     /// <remarks>It includes later seeds that ran beside the first broken one.</remarks>
@@ -100,16 +110,12 @@ public sealed record CampaignReport(
         [.. Seeds.Objectives.Objectives.Select((objective, number) => CampaignObjective.Create(objective, number, Runs))];
 
     /// <summary>The effects of the faults in all runs by kind, in the order of <see cref="Simulation.Faults.FaultKinds.All"/>.</summary>
-    public IReadOnlyList<FaultKindReport> FaultKinds => [.. (FaultSums ?? SumOfRuns()).Reports()];
+    public IReadOnlyList<FaultKindReport> FaultKinds => Tally.Faults;
 
-    /// <summary>The effects of the faults, if they were added up as the runs came in. The runs then have none of their own.</summary>
-    internal FaultSums? FaultSums { get; init; }
-
-    private FaultSums SumOfRuns()
+    /// <summary>The tally of its campaign, or a new one if somebody has given it other runs.</summary>
+    internal CampaignTally Tally
     {
-        var sums = new FaultSums();
-        foreach (var report in Runs.SelectMany(static run => run.FaultKinds))
-            sums.Add(report.Kind, report.Count, report.Inert, report.Amounts);
-        return sums;
+        get => field?.Runs == Runs.Count ? field : field = CampaignTally.For(Settings, Seeds, Runs);
+        init;
     }
 }

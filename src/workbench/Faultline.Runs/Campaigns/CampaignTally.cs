@@ -1,21 +1,25 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
-using Faultline.Simulation.Faults;
 using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Campaigns;
 
-/// <summary>Counts what the runs of a campaign or a search have shown, for its report.</summary>
+/// <summary>Counts what the runs of a campaign have shown. Its verdict is that of every output.</summary>
 /// <param name="title">What ran, such as <c>etcd, seeds 1..100</c>.</param>
 public sealed class CampaignTally(string title)
 {
+    /// <summary>If so many trials are refused before one has run, the mistake is not in what they vary.</summary>
+    private const int MaxRefusals = 20;
+
     private readonly OrderedDictionary<string, GuaranteeTally> _guarantees = [];
     private readonly OrderedDictionary<string, FindingGroup> _findings = [];
+    private readonly OrderedDictionary<string, RefusedTrials> _refusals = [];
+    private readonly Dictionary<Verdict, int> _verdicts = [];
     private readonly FaultSums _sums = new();
     private readonly List<(int Run, int Behaviors)> _growth = [];
-    private IReadOnlyList<FaultKindReport>? _faults;
 
     /// <summary>Gets what ran.</summary>
     public string Title => title;
@@ -24,17 +28,27 @@ public sealed class CampaignTally(string title)
     public int Runs { get; private set; }
 
     /// <summary>Gets the number of runs that were undecided, or had more faults than the system tolerates.</summary>
-    public int UndecidedRuns { get; private set; }
+    public int UndecidedRuns => RunsWith(Verdict.Undecided) + RunsWith(Verdict.Exceeded);
 
     /// <summary>Gets or sets the wall time.</summary>
     public TimeSpan WallTime { get; set; }
 
-    /// <summary>Gets whether it has ended too early to say that an assertion is never reached.</summary>
-    internal bool IsCutShort { get => field || Runs < 2; private set; }
+    /// <summary>Gets whether the user has stopped the campaign.</summary>
+    public bool IsStopped { get; internal set; }
 
-    /// <summary>Gets the worst verdict.</summary>
-    public Verdict Verdict => Verdicts.Worst(Findings.Select(static group => group.Verdict)
-        .Append(AssertionWords.Missed(Assertions) is null ? Verdict.Held : Verdict.Undecided));
+    /// <summary>Gets why the campaign has not come to its end; null if it has.</summary>
+    public string? Unfinished => Error
+        ?? (IsStopped ? "the campaign was stopped before its end" : Runs == 0 ? "no run has ended" : null);
+
+    /// <summary>Gets the trials of a search that had no result, grouped by reason. They are no runs.</summary>
+    public IReadOnlyList<RefusedTrials> Refusals => [.. _refusals.Values];
+
+    /// <summary>
+    /// Gets the worst verdict. A search can hold in spite of undecided and exceeded runs, if another run has held. A
+    /// campaign that is unfinished, or has missed an assertion, is at best undecided.
+    /// </summary>
+    public Verdict Verdict => Verdicts.Worst(_findings.Values.Select(static group => group.Verdict).Where(Counts)
+        .Append((Unfinished ?? AssertionWords.Missed(Assertions)) is null ? Verdict.Held : Verdict.Undecided));
 
     /// <summary>Gets the assertions inside programs. They are not among the <see cref="Guarantees"/>.</summary>
     public IReadOnlyList<AssertionCount> Assertions { get; private set; } = [];
@@ -49,7 +63,7 @@ public sealed class CampaignTally(string title)
         [.. _findings.Values.OrderBy(static group => group.Verdict != Verdict.Broken)];
 
     /// <summary>Gets the faults by kind, with how many had no effect.</summary>
-    public IReadOnlyList<FaultKindReport> Faults => _faults ?? [.. _sums.Reports()];
+    public IReadOnlyList<FaultKindReport> Faults => [.. _sums.Reports()];
 
     /// <summary>
     /// Gets the number of behaviours after each run that met a new one. Plain seeds count only logs.
@@ -57,7 +71,22 @@ public sealed class CampaignTally(string title)
     public IReadOnlyList<(int Run, int Behaviors)> Growth => _growth;
 
     /// <inheritdoc cref="CampaignReport.Coverage"/>
-    public IReadOnlyList<ProgramCoverage>? Coverage { get; private set; }
+    public IReadOnlyList<ProgramCoverage>? Coverage { get; internal set; }
+
+    /// <summary>Gets or sets the message of the exception that has ended the campaign; null for none.</summary>
+    internal string? Error { get; set; }
+
+    internal int Refused => _refusals.Values.Sum(static same => same.Count);
+
+    /// <summary>Gets whether further trials would be refused as well.</summary>
+    internal bool IsHopeless => Runs == 0 && Refused >= MaxRefusals;
+
+    /// <summary>Gets whether missed assertions decide the verdict. A single run may miss them.</summary>
+    internal bool NeedsAssertions => (IsCampaign || Runs > 1) && Unfinished is null && Verdict == Verdict.Undecided;
+
+    private bool IsCampaign { get; init; }
+
+    private bool IsSearch { get; init; }
 
     /// <summary>Counts the seeds of a campaign.</summary>
     /// <param name="report">The campaign.</param>
@@ -65,93 +94,121 @@ public sealed class CampaignTally(string title)
     public static CampaignTally Of(CampaignReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        var tally = new CampaignTally($"{report.Settings.System}, seeds {report.Seeds}");
-        (tally.WallTime, tally._faults, tally.Assertions) = (report.WallTime, report.FaultKinds, report.Assertions);
-        tally._growth.AddRange(report.Growth);
-        tally.Coverage = report.Coverage;
-        tally.IsCutShort = report.Runs.Count < report.Seeds.Count;
-        var common = RunSetup.Create(report.Settings, FaultPlan.Empty);
-        foreach (var run in report.Runs)
-        {
-            // The varied options of programs can choose what is checked.
-            var setup = report.Seeds.Vary && report.Settings.HasPrograms
-                ? RunSetup.Create(report.Seeds.SettingsOf(common.System, report.Settings, run.Seed), FaultPlan.Empty)
-                : common;
-            var all = setup.Promises.Select(static one => (one.Name, one.Statement))
-                .Append((GuaranteeChecks.Invariants, setup.Engine.Invariants));
-            tally.Add($"seed {run.Seed}", all, run.NotHeld, run.FaultKinds);
-        }
-
-        return tally;
+        (report.Tally.WallTime, report.Tally.Coverage) = (report.WallTime, report.Coverage);
+        return report.Tally;
     }
 
-    /// <summary>Counts a search. One on a farm tells only its findings.</summary>
+    /// <summary>Counts a search.</summary>
     /// <param name="report">The search.</param>
     /// <param name="system">The name of its system.</param>
     /// <returns>The counts.</returns>
     public static CampaignTally Of(SearchReport report, string system)
     {
         ArgumentNullException.ThrowIfNull(report);
-        var tally = report.Tally ?? new CampaignTally($"{system}, search");
-        var others = report.Findings.Where(found => report.Tally is null || !RunAssertions.IsOne(found.Guarantee));
-        foreach (var found in others.Where(
-            found => tally.Guarantees.All(one => one.Name != found.Guarantee || one.Broken == 0)))
-        {
-            // An objective or an idle leader is no guarantee of a run.
-            tally._findings[found.Failure] =
-                new(found.Guarantee, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
-            tally._guarantees[found.Guarantee] =
-                new(found.Guarantee, "", report.Progress.Runs - found.Count, found.Count, 0);
-        }
-
-        (tally.Runs, tally.WallTime) = (report.Progress.Runs, report.WallTime);
-        tally.IsCutShort = report.Findings.Count > 0;
+        var tally = report.Tally ?? ForSearch(system);
+        tally.Include(report.Findings, report.Progress.Runs);
+        tally.WallTime = report.WallTime;
         return tally;
     }
+
+    /// <summary>Gets the number of runs with a verdict.</summary>
+    /// <param name="verdict">The verdict.</param>
+    /// <returns>The number.</returns>
+    public int RunsWith(Verdict verdict) => _verdicts.GetValueOrDefault(verdict);
 
     /// <summary>Counts a run.</summary>
     /// <param name="name">What finds it again, such as <c>seed 7</c>.</param>
     /// <param name="report">Its report.</param>
     /// <param name="behaviors">The number of behaviours that all runs have met; 0 if unknown.</param>
-    public void Add(string name, RunReport report, int behaviors = 0)
+    public void Add(string name, RunReport report, int behaviors = 0) =>
+        Add(SeedReport.From(report, ObjectiveChoice.None), name, behaviors);
+
+    internal static CampaignTally For(RunSettings settings, CampaignSeeds seeds, params IEnumerable<SeedReport> runs)
     {
-        ArgumentNullException.ThrowIfNull(report);
-        foreach (var kind in report.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
-        Add(
-            name, report.Promises.Select(static one => (one.Name, one.Statement)),
-            [.. report.Promises.Where(static one => one.Result.Verdict != Verdict.Held)], report.FaultKinds);
-        Assertions = AssertionCount.Sum(Assertions.Concat(report.Assertions));
-        if (behaviors > _growth.LastOrDefault().Behaviors) _growth.Add((Runs, behaviors));
+        var tally = new CampaignTally($"{settings.System}, seeds {seeds}") { IsCampaign = true };
+        foreach (var run in runs) tally.Add(run);
+        return tally;
     }
 
-    /// <summary>Counts a run only for the guarantees that it has checked.</summary>
-    private void Add(
-        string run, IEnumerable<(string Name, string Statement)> guarantees, IReadOnlyList<PromiseReport> notHeld,
-        IReadOnlyList<FaultKindReport> faults)
+    internal static CampaignTally ForSearch(string system) =>
+        new($"{system}, search") { IsCampaign = true, IsSearch = true };
+
+    /// <summary>Gets whether runs with a verdict give the campaign its own.</summary>
+    internal bool IsDecidedBy(Verdict verdict) => verdict == Verdict && Counts(verdict);
+
+    /// <summary>Adds the findings of a search that no counted run has, such as a missed objective.</summary>
+    internal void Include(IEnumerable<SearchFinding> findings, int runs)
     {
+        Runs = Math.Max(Runs, runs);
+        foreach (var found in findings)
+        {
+            var name = found.Guarantee;
+            if (_findings.Values.Any(group => group.Guarantee == name && group.Verdict == Verdict.Broken)) continue;
+            _findings[name] = new(name, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
+            _guarantees[name] = new(name, "", Runs - found.Count, found.Count, 0);
+        }
+    }
+
+    /// <summary>Counts a trial, by default under the name of its seed.</summary>
+    internal void Add(SeedReport run, string? name = null, int behaviors = 0)
+    {
+        if (run.Refusal is { } reason)
+        {
+            // Times, hosts and logs differ from trial to trial.
+            var key = string.Concat(reason.TakeWhile(static c => c != '\n').Where(static c => !char.IsDigit(c)));
+            var same = _refusals.GetValueOrDefault(key) ?? new(reason, 0);
+            _refusals[key] = same with { Count = same.Count + 1 };
+            return;
+        }
+
         Runs++;
-        if (notHeld.Count > 0 && notHeld.All(static one => one.Result.Verdict != Verdict.Broken)) UndecidedRuns++;
-        foreach (var (name, statement) in guarantees.Concat(notHeld.Select(static one => (one.Name, one.Statement)))
-            .DistinctBy(static one => one.Name).Where(static one => !RunAssertions.IsOne(one.Name)))
+        _verdicts[run.Verdict] = RunsWith(run.Verdict) + 1;
+        foreach (var kind in run.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
+        Assertions = AssertionCount.Sum(Assertions.Concat(run.Assertions));
+        if (behaviors > _growth.LastOrDefault().Behaviors) _growth.Add((Runs, behaviors));
+        AddGuarantees(run);
+        AddFindings(run, name ?? $"seed {run.Seed}");
+    }
+
+    /// <summary>A search ends runs early and gives up hard checks on purpose, so some always decide nothing.</summary>
+    private bool Counts(Verdict verdict) => verdict == Verdict.Broken || !IsSearch || RunsWith(Verdict.Held) == 0;
+
+    private void AddGuarantees(SeedReport run)
+    {
+        foreach (var (name, statement) in run.Checked.Where(static one => !RunAssertions.IsOne(one.Name)))
         {
             var count = _guarantees.GetValueOrDefault(name) ?? new(name, statement, 0, 0, 0);
-            _guarantees[name] = notHeld.FirstOrDefault(one => one.Name == name)?.Result.Verdict switch
+            _guarantees[name] = run.NotHeld.FirstOrDefault(one => one.Name == name)?.Result.Verdict switch
             {
                 null => count with { Held = count.Held + 1 },
                 Verdict.Broken => count with { Broken = count.Broken + 1 },
                 _ => count with { Undecided = count.Undecided + 1 },
             };
         }
+    }
 
-        string[] struck = [.. faults.Where(static kind => kind.Inert < kind.Count).Select(static kind => kind.Kind)];
-        foreach (var (name, _, result) in notHeld)
+    private void AddFindings(SeedReport run, string first)
+    {
+        var struck = run.FaultKinds.Where(static kind => kind.Inert < kind.Count).Select(static kind => kind.Kind);
+        foreach (var (name, _, result) in run.NotHeld)
         {
             var key = $"{result.Verdict} {SearchFinding.FailureOf(name, result.Detail)}";
             _findings[key] = _findings.TryGetValue(key, out var group)
                 ? group with { Count = group.Count + 1, Faults = [.. group.Faults.Intersect(struck)] }
-                : new FindingGroup(name, result.Verdict, result.Detail, run, 1, struck);
+                : new FindingGroup(name, result.Verdict, result.Detail, first, 1, [.. struck]);
         }
     }
+}
+
+/// <summary>The trials of a search that were refused for one reason, as <c>run</c> refuses bad input.</summary>
+/// <param name="Reason">The error of the first one, with its options.</param>
+/// <param name="Count">The number of trials.</param>
+public sealed record RefusedTrials(string Reason, int Count)
+{
+    /// <summary>Gets the count and the reason as one line.</summary>
+    /// <returns>The line.</returns>
+    public override string ToString() =>
+        $"{Figures.Count(Count, "trial was", "trials were")} refused: {Reason.ReplaceLineEndings(" ")}";
 }
 
 /// <summary>A guarantee, and in how many runs it had each verdict.</summary>

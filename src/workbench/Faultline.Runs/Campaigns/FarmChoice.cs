@@ -33,9 +33,10 @@ public sealed record FarmChoice(string Host, string Title)
             foreach (var (name, value) in order.Variables) Environment.SetEnvironmentVariable(name, value);
         }
 
-        var system = SystemRegistry.Find(order.Settings.System);
-        RunSetup.Create(system, order.Settings);
-        return order.IsSearch ? new FarmSearch.Runner(system, order) : new FarmSeeds.Runner(system, order);
+        var setup = RunSetup.Create(order.Settings);
+        return order.IsSearch
+            ? new FarmSearch.Runner(setup.System, order, new SeedCodec(setup))
+            : new FarmSeeds.Runner(setup, order, new SeedCodec(setup));
     });
 
     /// <summary>The build of a system on this machine, with the installed programs that it starts.</summary>
@@ -43,20 +44,27 @@ public sealed record FarmChoice(string Host, string Title)
         BuildIdentity.Of(system) + string.Concat(RunEngine.Of(system).InstalledFiles(settings).Distinct()
             .Select(static file => $", {file} {FileHash.Of(file):x16}"));
 
-    /// <summary>Sends this program with an order, and follows the campaign to its end.</summary>
+    /// <summary>Sends this program to the workers, and passes the results of a campaign on to its source.</summary>
     /// <exception cref="FarmException">The farm cannot be used.</exception>
-    internal (Tally Tally, IReadOnlyList<Lesson> Lessons) Run(
-        SystemDefinition system, FarmOrder order, (int Runs, TimeSpan? Time, bool KeepGoing) limits, Action<JobLine> progress,
-        CancellationToken cancellation)
+    internal void Run(CampaignSource source, CancellationToken cancellation)
     {
-        var job = Pack(system, order) with { Runs = limits.Runs, TimeLimit = limits.Time, KeepGoing = limits.KeepGoing };
+        var (runs, time, keepGoing, _) = source.Limits;
+        var job = Pack(source.Setup.System, source.Order) with { Runs = runs, TimeLimit = time, KeepGoing = keepGoing };
+        var (codec, received) = (new SeedCodec(source.Setup), 0);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var link = new FarmLink(Host, Keys);
-        return link.Run(job, Tell, cancellation);
+        if (LacksReports(link.Run(job, Tell, stop.Token).Tally))
+            throw new FarmException("faultline-farm is older than this command: update it here and on the coordinator");
+
+        bool LacksReports(Tally? sums) => sums?.Runs > 0 && received == 0;
 
         void Tell(JobLine line)
         {
             if (line.Note is { } note) Note?.Invoke(note);
-            else progress(line);
+            foreach (var report in (line.Reports ?? []).TakeWhile(_ => !source.Tally.IsHopeless))
+                source.Receive(received++, codec.Decode(report));
+            if (source.Tally.IsHopeless || LacksReports(line.Tally)) stop.Cancel();
+            else if (line.Tally is { } sums) source.Follow(sums, line.Lessons ?? []);
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Jobs;
 using Faultline.Workbench.Objectives;
@@ -19,42 +18,25 @@ public static class FarmSeeds
     /// <exception cref="BadInputException">The settings are invalid.</exception>
     /// <exception cref="FarmException">The farm cannot be used.</exception>
     public static CampaignReport Run(
-        FarmChoice farm, RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress, CancellationToken cancellation)
-    {
-        var watch = Stopwatch.StartNew();
-        var system = SystemRegistry.Find(settings.System);
-        RunSetup.Create(system, seeds.SettingsOf(system, settings, seeds.First));
-        var order = new FarmOrder(settings, seeds.First, seeds.Objectives.Words) { Vary = seeds.Vary };
-        var (runs, decoder) = (new List<SeedReport>(), new SeedCodec());
-        farm.Run(system, order, (seeds.Count, null, seeds.KeepGoing), Receive, cancellation);
-        cancellation.ThrowIfCancellationRequested();
-        return new CampaignReport(settings, seeds, runs, watch.Elapsed) { FaultSums = decoder.FaultSums };
+        FarmChoice farm, RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress,
+        CancellationToken cancellation) =>
+        new SeedSource(SystemRegistry.Find(settings.System), settings, seeds, progress).RunAll(farm, cancellation);
 
-        void Receive(JobLine line)
-        {
-            foreach (var bytes in line.Reports ?? [])
-            {
-                runs.Add(decoder.Decode(bytes));
-                progress?.Invoke(runs[^1]);
-            }
-        }
-    }
-
-    internal sealed class Runner(SystemDefinition system, FarmOrder order) : IJobRunner
+    internal sealed class Runner(RunSetup setup, FarmOrder order, SeedCodec codec) : IJobRunner
     {
         private readonly CampaignSeeds _seeds = new(order.Seed, order.Seed) { Vary = order.Vary };
         private readonly ObjectiveChoice _objectives = ObjectiveChoice.Read(order.Objectives);
 
-        public string Build => FarmChoice.BuildOf(system, order.Settings);
+        public string Build => FarmChoice.BuildOf(setup.System, order.Settings);
 
         public RunResult Perform(int run, IReadOnlyList<Lesson> lessons)
         {
-            var setup = RunSetup.Create(system, _seeds.SettingsOf(system, order.Settings, order.Seed + (ulong)run));
-            var report = SeedReport.From(Runs.Runner.Run(setup, new RunOptions()).Report, _objectives);
+            var completed = Runs.Runner.Run(_seeds.SetupOf(setup, run), new RunOptions());
+            var report = SeedReport.From(completed.Report, _objectives);
             var broken = report.NotHeld.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
             return new RunResult(run, report.VirtualTime.TotalSeconds)
             {
-                Report = SeedCodec.Encode(report),
+                Report = codec.Encode(report),
                 Failure = report.Verdict == Verdict.Broken ? new Failure(broken!.Name, report.Seed, broken.Result.Detail) : null,
             };
         }

@@ -7,17 +7,20 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Campaigns;
 
-/// <summary>The report of a seed in a few hundred bytes. Only the same build reads them.</summary>
-/// <remarks>The decoder adds up the effects of faults: kept for each seed, those of a million seeds would take gigabytes.</remarks>
-internal sealed class SeedCodec
+/// <summary>The report of a run in a few hundred bytes. Only the same build reads them.</summary>
+/// <param name="campaign">The settings of the campaign. Most runs check its guarantees, so these are not sent.</param>
+internal sealed class SeedCodec(RunSetup campaign)
 {
     private static readonly EffectUnit[] Units = Enum.GetValues<EffectUnit>();
     private static readonly string[] Kinds = [.. FaultKinds.All.Select(static kind => kind.Name)];
 
-    /// <summary>The effects of the faults in all decoded reports.</summary>
-    public FaultSums FaultSums { get; } = new();
+    private readonly (string Name, string Statement)[] _usual =
+    [
+        .. campaign.Promises.Select(static one => (one.Name, one.Statement)),
+        (GuaranteeChecks.Invariants, campaign.Engine.Invariants),
+    ];
 
-    public static byte[] Encode(SeedReport report)
+    public byte[] Encode(SeedReport report)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
@@ -44,6 +47,12 @@ internal sealed class SeedCodec
         });
         Numbers(report.Ok, report.Failed, report.Unknown, report.Messages, report.VirtualTime.Ticks);
         writer.Write(report.NotCovered ?? "");
+        writer.Write(report.Refusal ?? "");
+        Each(NamesOf(report.Checked).SequenceEqual(NamesOf(_usual)) ? null : report.Checked, one =>
+        {
+            writer.Write(one.Name);
+            writer.Write(one.Statement);
+        });
         Each(report.Swarm, writer.Write);
         Each(report.Objectives, objective =>
         {
@@ -62,7 +71,7 @@ internal sealed class SeedCodec
             writer.Write(one.IsDeclared);
             writer.Write(one.MayBeMissed);
         });
-        Each([.. report.FaultKinds.Where(static kind => Kinds.Contains(kind.Kind))], kind =>
+        Each(report.FaultKinds, kind =>
         {
             Numbers(Array.IndexOf(Kinds, kind.Kind), kind.Count, kind.Inert);
             Each(Array.FindAll(Units, unit => kind.Amounts[unit] != 0), unit => Numbers((int)unit, kind.Amounts[unit]));
@@ -91,17 +100,23 @@ internal sealed class SeedCodec
             Long(), Long(), Long(), Long(), new TimeSpan(Long()), [])
         {
             NotCovered = reader.ReadString() is { Length: > 0 } faults ? faults : null,
+            Refusal = reader.ReadString() is { Length: > 0 } reason ? reason : null,
+            Checked = Each(() => (reader.ReadString(), reader.ReadString())) ?? _usual,
             Swarm = Each(reader.ReadString),
             Objectives = Each(Objective)!,
             Assertions = Each(Assertion)!,
         };
+        var sums = new FaultSums();
         for (var kinds = Int() - 1; kinds > 0; kinds--)
         {
             var (kind, count, inert, effect) = (Kinds[Int()], Int(), Int(), new FaultEffect());
             for (var units = Int() - 1; units > 0; units--) effect.Add((EffectUnit)Int(), Long());
-            FaultSums.Add(kind, count, inert, effect);
+            sums.Add(kind, count, inert, effect);
         }
 
-        return report;
+        return report with { FaultKinds = [.. sums.Reports()] };
     }
+
+    private static IEnumerable<string> NamesOf(IEnumerable<(string Name, string Statement)> guarantees) =>
+        guarantees.Select(static one => one.Name);
 }

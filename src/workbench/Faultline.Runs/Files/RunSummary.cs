@@ -196,6 +196,9 @@ public sealed record CampaignSummary
     /// <summary>The expected verdict of the scenario file; absent for other runs.</summary>
     public string? Expected { get; init; }
 
+    /// <summary>True if Ctrl+C or SIGTERM has ended the campaign; absent otherwise.</summary>
+    public bool? Stopped { get; init; }
+
     /// <summary>The seeds for which a guarantee did not hold.</summary>
     public required IReadOnlyList<SeedSummary> NotHeld { get; init; }
 
@@ -235,6 +238,7 @@ public sealed record CampaignSummary
         Seeds = report.Seeds.ToString(),
         Runs = report.Runs.Count,
         Verdict = RunSummary.NameOf(report.Verdict),
+        Stopped = report.Tally.IsStopped ? true : null,
         NotHeld =
         [
             .. report.Runs.Where(static run => run.NotHeld.Count > 0).Select(static run => new SeedSummary(

@@ -1,4 +1,5 @@
 using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Files;
@@ -11,6 +12,15 @@ public sealed record SearchSummary
 
     /// <summary>The number of runs.</summary>
     public required int Runs { get; init; }
+
+    /// <inheritdoc cref="CampaignSummary.Verdict"/>
+    public string? Verdict { get; init; }
+
+    /// <inheritdoc cref="CampaignSummary.Stopped"/>
+    public bool? Stopped { get; init; }
+
+    /// <summary>The trials that had no result, by reason; absent if there are none.</summary>
+    public IReadOnlyList<RefusedTrials>? Refused { get; init; }
 
     /// <summary>The virtual time of all runs in seconds.</summary>
     public required double VirtualSeconds { get; init; }
@@ -27,7 +37,7 @@ public sealed record SearchSummary
     /// <summary>The findings, one for each kind of failure.</summary>
     public required IReadOnlyList<FindingSummary> Findings { get; init; }
 
-    /// <summary>The assertions inside programs over all runs; absent if there are none, and on a farm.</summary>
+    /// <summary>The assertions inside programs over all runs; absent if there are none.</summary>
     public IReadOnlyList<AssertionCount>? Assertions { get; init; }
 
     /// <summary>Creates the summary of a search.</summary>
@@ -38,15 +48,19 @@ public sealed record SearchSummary
     public static SearchSummary Create(string system, SearchReport report, IReadOnlyList<string> files)
     {
         ArgumentNullException.ThrowIfNull(report);
+        var tally = CampaignTally.Of(report, system);
         return new SearchSummary
         {
             System = system,
             Runs = report.Progress.Runs,
+            Verdict = RunSummary.NameOf(tally.Verdict),
+            Stopped = tally.IsStopped ? true : null,
+            Refused = tally.Refusals is [_, ..] refusals ? refusals : null,
             VirtualSeconds = report.Progress.VirtualTime.TotalSeconds,
             WallSeconds = Math.Round(report.WallTime.TotalSeconds, 3),
             Behaviors = report.Progress.Behaviors,
             LastNew = report.Progress.LastNew,
-            Assertions = report.Tally?.Assertions is [_, ..] assertions ? assertions : null,
+            Assertions = tally.Assertions is [_, ..] assertions ? assertions : null,
             Findings =
             [
                 .. report.Findings.Zip(files, static (found, file) =>

@@ -25,9 +25,6 @@ internal sealed class BranchingRuns(
     /// <summary>The kinds of failures that a run from nothing has repeated.</summary>
     private readonly HashSet<string> _confirmed = [];
 
-    /// <summary>Gets the number of futures that were dropped.</summary>
-    public int Dropped { get; private set; }
-
     /// <summary>Gets why the search no longer branches; null if it does.</summary>
     public string? Obstacle => _store.Obstacle;
 
@@ -48,12 +45,7 @@ internal sealed class BranchingRuns(
         if (branch is not null && run.RunUntil(branch.Until))
         {
             var looksBroken = run.LooksBroken();
-            lock (gate)
-            {
-                news = _branches.Notice(run, from, branch.Until);
-                Dropped += news.Count == 0 && !looksBroken ? 1 : 0;
-            }
-
+            lock (gate) news = _branches.Notice(run, from, branch.Until);
             if (news.Count == 0 && !looksBroken) return null;
         }
 

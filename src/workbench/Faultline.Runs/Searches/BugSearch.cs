@@ -1,8 +1,5 @@
-using System.Diagnostics;
 using Faultline.Checking.Linearizability;
 using Faultline.Simulation.Searches;
-using Faultline.Workbench.Assertions;
-using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
@@ -27,105 +24,9 @@ public static class BugSearch
     /// </param>
     /// <param name="options">The options.</param>
     /// <returns>The report.</returns>
-    /// <exception cref="BadInputException">The settings are invalid.</exception>
-    public static SearchReport Run(SystemDefinition system, RunSettings settings, SearchOptions options)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        var watch = Stopwatch.StartNew();
-        var seed = SeedOf(options);
-        var source = new TrialSource(system, settings, Prng.Stream(seed, "trials"));
-        var course = new SearchCourse<Trial>(source, options.Corpus.Select(source.Adopt), Prng.Stream(seed, "search"));
-        var gate = new Lock();
-        var findings = new List<SearchFinding>();
-        var tally = new Campaigns.CampaignTally($"{system.Name}, search");
-        var branching = system is ProgramSystem programs && options.Futures > 0
-            ? new BranchingRuns(programs, source, options, Prng.Stream(seed, "branches"), gate)
-            : null;
-        var (begun, roots) = (0, 0);
-        var virtualTime = TimeSpan.Zero;
-        Threads.Run(Work, Math.Min(options.Threads, options.Runs));
-        return new SearchReport(Progress(), findings, course.Kept, watch.Elapsed)
-        {
-            Tally = tally,
-            Obstacle = branching?.Obstacle,
-        };
-
-        int Dropped() => branching?.Dropped ?? 0;
-
-        SearchProgress Progress() =>
-            new(course.Runs, virtualTime, course.Behaviors, course.LastNew, course.KeptCount, findings.Count)
-            {
-                Futures = Dropped(),
-            };
-
-        void Work()
-        {
-            var features = new RunFeatures(ReflectedShape.Of);
-            while (Next() is var (trial, number, branch))
-            {
-                features.Clear();
-                try
-                {
-                    var run = branching is null
-                        ? Observe(system, trial, number, features, options.Cancellation)
-                        : branching.Run(trial, branch, OptionsFor(number, features, options.Cancellation));
-                    if (run is not null && branching is not null) Hear(run, features);
-                    if (run is not null) Learn(trial, features, run);
-                    else lock (gate) options.Progress?.Invoke(Progress());
-                }
-                catch (BadInputException)
-                {
-                    // A run of an earlier corpus may no longer be possible.
-                }
-                catch (OperationCanceledException)
-                {
-                    return;
-                }
-            }
-        }
-
-        (Trial, int, Branch?)? Next()
-        {
-            lock (gate)
-            {
-                var isOver = begun - Dropped() >= options.Runs || watch.Elapsed >= options.TimeLimit
-                    || (findings.Count > 0 && !options.KeepGoing);
-                if (isOver || options.Cancellation.IsCancellationRequested) return null;
-                begun++;
-                return branching?.Next() is { } branch ? (branch.Trial, -1, branch) : (course.Next(), roots++, null);
-            }
-        }
-
-        void Learn(Trial trial, RunFeatures features, CompletedRun run)
-        {
-            lock (gate)
-            {
-                virtualTime += run.Report.VirtualTime;
-                var found = SearchFinding.AllOf(
-                    trial, run, features.Elections, options, course.Runs + 1, virtualTime);
-
-                // A run goes on after an assertion has failed, and may lead to others.
-                var hasFailed = found.Exists(static one => !RunAssertions.IsOne(one.Guarantee));
-                if (!hasFailed && source.Longer(trial, run.Report) is { } longer) course.Try(longer);
-                course.Learn(trial, features.Met, features.Moments(), hasFailed);
-                tally.Add($"run {course.Runs}", run.Report, course.Behaviors);
-                foreach (var finding in found)
-                {
-                    if (!RunAssertions.IsOne(finding.Guarantee)) source.Avoid(finding);
-                    if (findings.Find(known => known.Failure == finding.Failure) is { } same)
-                    {
-                        same.Count++;
-                        continue;
-                    }
-
-                    findings.Add(finding with { WallTime = watch.Elapsed });
-                    options.Found?.Invoke(finding, run);
-                }
-
-                options.Progress?.Invoke(Progress());
-            }
-        }
-    }
+    /// <exception cref="BadInputException">The settings are invalid, or every trial is refused.</exception>
+    public static SearchReport Run(SystemDefinition system, RunSettings settings, SearchOptions options) =>
+        new SearchSource(system, settings, options).RunAll(farm: null);
 
     /// <summary>Performs the run with a number, counted from 0, and records its behavior.</summary>
     internal static CompletedRun Observe(
@@ -146,11 +47,7 @@ public static class BugSearch
         run.Report.Asserted.Guide(features);
     }
 
-    /// <summary>A search that continues another one does not start with the same runs again.</summary>
-    internal static ulong SeedOf(SearchOptions options) =>
-        options.Corpus.Aggregate(options.Seed, static (hash, trial) => StableHash.Mix(hash, trial.Settings.Seed));
-
-    private static RunOptions OptionsFor(int number, RunFeatures features, CancellationToken cancellation)
+    internal static RunOptions OptionsFor(int number, RunFeatures features, CancellationToken cancellation)
     {
         features.WantsFunctions = number % SurveyedShare == 0;
         return new RunOptions { Observer = features, CheckLimits = Limits, Cancellation = cancellation };

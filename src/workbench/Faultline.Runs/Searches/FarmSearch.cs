@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Faultline.Jobs;
 using Faultline.Simulation.Searches;
@@ -19,47 +18,17 @@ public static class FarmSearch
     /// <param name="settings">The settings, as for <see cref="BugSearch.Run"/>.</param>
     /// <param name="options">The options. The workers decide the number of threads.</param>
     /// <returns>The report.</returns>
-    /// <exception cref="BadInputException">The settings are invalid.</exception>
+    /// <exception cref="BadInputException">The settings are invalid, or every trial is refused.</exception>
     /// <exception cref="FarmException">The farm cannot be used.</exception>
-    public static SearchReport Run(FarmChoice farm, SystemDefinition system, RunSettings settings, SearchOptions options)
+    public static SearchReport Run(
+        FarmChoice farm, SystemDefinition system, RunSettings settings, SearchOptions options) =>
+        new SearchSource(system, settings, options).RunAll(farm);
+
+    internal sealed class Runner(SystemDefinition system, FarmOrder order, SeedCodec codec) : IJobRunner
     {
-        var watch = Stopwatch.StartNew();
-        RunSetup.Create(system, settings);
-        var order = new FarmOrder(settings, BugSearch.SeedOf(options), options.Objectives.Words)
-        {
-            IsSearch = true,
-            LeaderDecidesWithin = options.LeaderDecidesWithin,
-            First = options.Corpus,
-        };
-        var (tally, lessons) = farm.Run(
-            system, order, (options.Runs, options.TimeLimit, options.KeepGoing), line => options.Progress?.Invoke(ProgressOf(line.Tally!)),
-            options.Cancellation);
+        /// <summary>The store keeps each report until the end, so of later runs only the findings count.</summary>
+        private const int MaxReports = 1_000_000;
 
-        // Workers know the file of a system by its full path.
-        Trial Own(Trial trial) => trial with { Settings = trial.Settings with { System = settings.System } };
-        SearchFinding FindingOf(Finding found)
-        {
-            var (guarantee, trial) = FailedTrial.Parse(found.First.Trial!);
-            return new SearchFinding(Own(trial), guarantee, found.First.Detail, found.Run + 1, TimeOf(found.VirtualSeconds))
-            {
-                Count = found.Count,
-            };
-        }
-
-        return new SearchReport(
-            ProgressOf(tally), [.. tally.Findings.Select(FindingOf)],
-            [.. lessons.Select(lesson => Own(KeptTrial.Parse(lesson.Trial).Trial))], watch.Elapsed);
-    }
-
-    private static SearchProgress ProgressOf(Tally tally) => new(
-        tally.Runs, TimeOf(tally.VirtualSeconds), tally.Behaviors, tally.LastNew, Math.Min(tally.Lessons, Lesson.Kept),
-        tally.Findings.Count);
-
-    /// <summary>A large farm can simulate more time than the type holds.</summary>
-    private static TimeSpan TimeOf(double seconds) => TimeSpan.FromSeconds(Math.Min(seconds, TimeSpan.MaxValue.TotalSeconds - 1));
-
-    internal sealed class Runner(SystemDefinition system, FarmOrder order) : IJobRunner
-    {
         private readonly SearchOptions _options = new()
         {
             Objectives = ObjectiveChoice.Read(order.Objectives),
@@ -88,12 +57,14 @@ public static class FarmSearch
                 var again = Try(run, longer).Result;
                 return again with { VirtualSeconds = result.VirtualSeconds + again.VirtualSeconds };
             }
-            catch (BadInputException)
+            catch (BadInputException error)
             {
-                // A run of an earlier corpus may no longer be possible.
-                return new RunResult(run, VirtualSeconds: 0);
+                var refused = SeedReport.Refused(trial.Settings, error);
+                return new RunResult(run, VirtualSeconds: 0) { Report = Encode(run, refused) };
             }
         }
+
+        private byte[]? Encode(int run, SeedReport report) => run < MaxReports ? codec.Encode(report) : null;
 
         private KeptTrial Read(Lesson lesson) => _read.GetValue(lesson, static one => KeptTrial.Parse(one.Trial));
 
@@ -101,7 +72,10 @@ public static class FarmSearch
         {
             var features = new RunFeatures(ReflectedShape.Of);
             var completed = BugSearch.Observe(system, trial, run, features, CancellationToken.None);
-            var result = new RunResult(run, completed.Report.VirtualTime.TotalSeconds);
+            var result = new RunResult(run, completed.Report.VirtualTime.TotalSeconds)
+            {
+                Report = Encode(run, SeedReport.From(completed.Report, ObjectiveChoice.None)),
+            };
             if (SearchFinding.Of(trial, completed, features.Elections, _options, run + 1, default) is { } found)
             {
                 var failed = new FailedTrial(found.Guarantee, trial);

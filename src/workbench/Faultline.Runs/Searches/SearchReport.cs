@@ -11,6 +11,6 @@ public sealed record SearchReport(
     /// <summary>Why all runs of programs had to start from nothing; null if there was no such reason.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>What its runs have shown; null for a search on a farm.</summary>
+    /// <summary>What its runs have shown; null if no search has made this report.</summary>
     internal Campaigns.CampaignTally? Tally { get; init; }
 }

@@ -77,7 +77,8 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         FaultsOf(trial.Settings).Learn(moments);
 
     /// <summary>A run of an earlier search with the user's current settings; a new one if they do not go together.</summary>
-    public Trial Adopt(Trial earlier) => _workloads.Adopt(earlier) ?? Fresh();
+    public Trial Adopt(Trial earlier) =>
+        _workloads.Adopt(earlier) is { } trial && Variation.IsValid(system, trial) ? trial : Fresh();
 
     /// <summary>Learns of a failure, so that new runs seldom repeat a frequent one.</summary>
     public void Avoid(SearchFinding finding) => _workloads.Avoid(finding.Failure, finding.Trial.Settings);

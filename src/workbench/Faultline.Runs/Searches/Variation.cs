@@ -106,6 +106,20 @@ public static class Variation
         };
     }
 
+    /// <summary>Gets whether a system accepts the settings and the faults of a trial, before it runs.</summary>
+    internal static bool IsValid(SystemDefinition system, Trial trial)
+    {
+        try
+        {
+            RunSetup.Create(system, trial.Settings, trial.Plan);
+            return true;
+        }
+        catch (BadInputException)
+        {
+            return false;
+        }
+    }
+
     private static RunSettings ChangeLoad(SystemDefinition system, RunSettings asked, RunSettings settings, Prng random, int thing)
     {
         var usual = RunSetup.DefaultsOf(system);
@@ -133,17 +147,9 @@ public static class Variation
         settings.WithOption(option.Name, value == option.Default ? null : value);
 
     /// <summary>The changed settings if the system runs with them; else the others.</summary>
-    private static RunSettings Possible(SystemDefinition system, RunSettings settings, RunSettings changed)
-    {
-        if (!Engines.RunEngine.Of(system).CanVary(settings, changed)) return settings;
-        try
-        {
-            if (changed != settings) RunSetup.Create(system, changed, Simulation.Faults.FaultPlan.Empty);
-            return changed;
-        }
-        catch (BadInputException)
-        {
-            return settings;
-        }
-    }
+    private static RunSettings Possible(SystemDefinition system, RunSettings settings, RunSettings changed) =>
+        changed != settings && Engines.RunEngine.Of(system).CanVary(settings, changed)
+            && IsValid(system, new Trial(changed, Simulation.Faults.FaultPlan.Empty))
+            ? changed
+            : settings;
 }

@@ -1,0 +1,175 @@
+using System.Collections.Concurrent;
+using Faultline.Jobs;
+using Faultline.Simulation.Searches;
+using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Searches;
+
+/// <summary>A <see cref="BugSearch"/> as the source of a campaign's trials.</summary>
+public sealed class SearchSource : CampaignSource
+{
+    private readonly SearchOptions _options;
+    private readonly ulong _seed;
+    private readonly TrialSource _trials;
+    private readonly SearchCourse<Trial> _course;
+    private readonly BranchingRuns? _branching;
+
+    /// <summary>Recorders are reused, because each has learnt the types of the system's messages.</summary>
+    private readonly ConcurrentBag<RunFeatures> _recorders = [];
+
+    private List<SearchFinding> _findings = [];
+    private IReadOnlyList<Trial>? _farmCorpus;
+    private SearchProgress _progress;
+    private int _roots;
+
+    /// <summary>Prepares a search.</summary>
+    /// <param name="system">The system.</param>
+    /// <param name="settings">The settings, as for <see cref="BugSearch.Run"/>.</param>
+    /// <param name="options">The options.</param>
+    /// <exception cref="BadInputException">The settings are invalid.</exception>
+    public SearchSource(SystemDefinition system, RunSettings settings, SearchOptions options)
+        : base(RunSetup.Create(system, settings), CampaignTally.ForSearch(system.Name))
+    {
+        // A search that continues another one does not start with the same runs again.
+        _seed = options.Corpus.Aggregate(options.Seed, static (all, one) => StableHash.Mix(all, one.Settings.Seed));
+        _options = options;
+        _trials = new TrialSource(system, settings, Prng.Stream(_seed, "trials"));
+        _course = new SearchCourse<Trial>(_trials, options.Corpus.Select(_trials.Adopt), Prng.Stream(_seed, "search"));
+        if (system is ProgramSystem programs && options.Futures > 0)
+            _branching = new BranchingRuns(programs, _trials, options, Prng.Stream(_seed, "branches"), Gate);
+    }
+
+    /// <summary>Gets the result, after <see cref="CampaignSource.Run"/>.</summary>
+    public SearchReport Report => new(_progress, _findings, _farmCorpus ?? _course.Kept, Tally.WallTime)
+    {
+        Tally = Tally,
+        Obstacle = _branching?.Obstacle,
+    };
+
+    internal override (int, TimeSpan?, bool, int) Limits =>
+        (_options.Runs, _options.TimeLimit, _options.KeepGoing, _options.Threads);
+
+    internal override FarmOrder Order => new(Setup.Settings, _seed, _options.Objectives.Words)
+    {
+        IsSearch = true,
+        LeaderDecidesWithin = _options.LeaderDecidesWithin,
+        First = _options.Corpus,
+    };
+
+    internal SearchReport RunAll(FarmChoice? farm)
+    {
+        Run(farm, _options.Cancellation);
+        return Report;
+    }
+
+    internal override void Receive(int number, SeedReport run) => Tally.Add(run, $"run {number + 1}");
+
+    internal override void Follow(Tally sums, IReadOnlyList<Lesson> lessons)
+    {
+        Tell(new SearchProgress(
+            sums.Runs - Tally.Refused, TimeOf(sums.VirtualSeconds), sums.Behaviors, sums.LastNew,
+            Math.Min(sums.Lessons, Lesson.Kept), sums.Findings.Count));
+        if (!sums.IsOver) return;
+        _findings = [.. sums.Findings.Select(FindingOf)];
+        _farmCorpus = [.. lessons.Select(lesson => Own(KeptTrial.Parse(lesson.Trial).Trial))];
+    }
+
+    private protected override void Finish() => Tally.Include(_findings, _progress.Runs);
+
+    private protected override Action Choose(int number, CancellationToken cancellation)
+    {
+        var branch = _branching?.Next();
+        var (trial, root) = branch is null ? (_course.Next(), _roots++) : (branch.Trial, -1);
+        return () => Try(trial, root, branch, cancellation);
+    }
+
+    /// <summary>A large farm can simulate more time than the type holds.</summary>
+    private static TimeSpan TimeOf(double seconds) =>
+        TimeSpan.FromSeconds(Math.Min(seconds, TimeSpan.MaxValue.TotalSeconds - 1));
+
+    private void Try(Trial trial, int root, Branch? branch, CancellationToken cancellation)
+    {
+        if (!_recorders.TryTake(out var features)) features = new RunFeatures(ReflectedShape.Of);
+        CompletedRun? run;
+        try
+        {
+            run = _branching is null
+                ? BugSearch.Observe(Setup.System, trial, root, features, cancellation)
+                : _branching.Run(trial, branch, BugSearch.OptionsFor(root, features, cancellation));
+            if (run is not null && _branching is not null) BugSearch.Hear(run, features);
+        }
+        catch (BadInputException error)
+        {
+            lock (Gate) Tally.Add(SeedReport.Refused(trial.Settings, error));
+            return;
+        }
+
+        lock (Gate)
+        {
+            if (run is not null) Learn(trial, features, run);
+            else DropFuture();
+        }
+
+        features.Clear();
+        _recorders.Add(features);
+    }
+
+    private void Learn(Trial trial, RunFeatures features, CompletedRun run)
+    {
+        var time = _progress.VirtualTime + run.Report.VirtualTime;
+        var found = SearchFinding.AllOf(trial, run, features.Elections, _options, _course.Runs + 1, time);
+
+        // A run goes on after an assertion has failed, and may lead to others.
+        var hasFailed = found.Exists(static one => !RunAssertions.IsOne(one.Guarantee));
+        if (!hasFailed && _trials.Longer(trial, run.Report) is { } longer) _course.Try(longer);
+        _course.Learn(trial, features.Met, features.Moments(), hasFailed);
+        Tally.Add($"run {_course.Runs}", run.Report, _course.Behaviors);
+        foreach (var finding in found) Keep(finding, run);
+        Tell(new(_course.Runs, time, _course.Behaviors, _course.LastNew, _course.KeptCount, _findings.Count)
+        {
+            Futures = _progress.Futures,
+        });
+    }
+
+    private void Keep(SearchFinding finding, CompletedRun run)
+    {
+        IsOver |= !_options.KeepGoing;
+        if (!RunAssertions.IsOne(finding.Guarantee)) _trials.Avoid(finding);
+        if (_findings.Find(known => known.Failure == finding.Failure) is { } same)
+        {
+            same.Count++;
+            return;
+        }
+
+        _findings.Add(finding with { WallTime = Elapsed });
+        _options.Found?.Invoke(finding, run);
+    }
+
+    /// <summary>A future that has shown nothing new is no run.</summary>
+    private void DropFuture()
+    {
+        Begun--;
+        Tell(_progress with { Futures = _progress.Futures + 1 });
+    }
+
+    private void Tell(SearchProgress progress)
+    {
+        _progress = progress;
+        _options.Progress?.Invoke(progress);
+    }
+
+    private SearchFinding FindingOf(Finding found)
+    {
+        var (guarantee, trial) = FailedTrial.Parse(found.First.Trial!);
+        return new(Own(trial), guarantee, found.First.Detail, found.Run + 1, TimeOf(found.VirtualSeconds))
+        {
+            Count = found.Count,
+        };
+    }
+
+    /// <summary>Workers know the file of a system by its full path.</summary>
+    private Trial Own(Trial trial) => trial with { Settings = trial.Settings with { System = Setup.Settings.System } };
+}
