@@ -60,6 +60,11 @@ public sealed class RabbitmqTests() : InstalledSystem("rabbitmq")
 public sealed class RedisTests() : InstalledSystem("redis")
 {
     public static TheoryData<string> Scenarios => ScenariosOf("redis");
+
+    /// <summary>The gate may not skip this one. Other scenarios need old versions, which few machines have.</summary>
+    [Fact]
+    public void The_installed_version_loses_writes() =>
+        A_scenario_comes_to_the_verdict_that_it_expects("systems/redis/scenarios/lost-writes.yaml");
 }
 
 public sealed class RedisClusterTests() : InstalledSystem("redis-cluster")
