@@ -2,14 +2,14 @@ using System.Net;
 
 namespace Faultline.Programs;
 
-/// <summary>Makes a node a container, as a service of a compose file is one.</summary>
-/// <remarks>
-/// All processes of a container end with its program. That may end with the exit code 0, 137 or 143, and then stays
-/// down, unless it has a rule for restarts.
-/// </remarks>
-/// <param name="Name">The name of the service.</param>
+/// <summary>Says how a node is started, probed and stopped. The defaults are those of a container.</summary>
+/// <param name="Name">The name of the service; empty for a host that others know by its number.</param>
 public sealed record ContainerOptions(string Name)
 {
+    /// <summary>Gets the options of a host that is no container. Each host without options has them.</summary>
+    public static ContainerOptions Plain { get; } =
+        new("") { Needed = ContainerState.Ready, EndsWithProgram = false, AcceptedExitCodes = [] };
+
     /// <summary>
     /// Gets the variable that names a program by which a container stops all faults for some seconds.
     /// </summary>
@@ -39,6 +39,19 @@ public sealed record ContainerOptions(string Name)
 
     /// <summary>Gets how often its rule for restarts applies. Default: without end.</summary>
     public int MaxRestarts { get; init; } = int.MaxValue;
+
+    /// <summary>
+    /// Gets whether all its processes end with its program, after which only a restart policy starts it again.
+    /// Otherwise the program may fork a daemon, and starts after each fault. Default: true.
+    /// </summary>
+    public bool EndsWithProgram { get; init; } = true;
+
+    /// <summary>Gets the exit codes that are no failure. Default: 0, 137 and 143.</summary>
+    /// <remarks>Without 0, only a program that has never served may exit with it, as a job does.</remarks>
+    public IReadOnlyList<int> AcceptedExitCodes { get; init; } = [0, 128 + SIGKILL, 128 + SIGTERM];
+
+    /// <summary>Gets the options that go with <see cref="ProgramOptions.Upgrade"/>; null for the same.</summary>
+    public ContainerOptions? Upgrade { get; init; }
 }
 
 /// <summary>A state of a container for which others can wait.</summary>

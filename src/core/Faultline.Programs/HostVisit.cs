@@ -3,6 +3,7 @@ using Faultline.Programs.Debugging;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Supervision;
 
 namespace Faultline.Programs;
 

@@ -29,7 +29,7 @@ public sealed record ProgramCluster
     /// </summary>
     public ProgramOptions? Finally { get; init; }
 
-    /// <summary>Gets the nodes that are containers.</summary>
+    /// <summary>Gets how each node is supervised. Default: <see cref="ContainerOptions.Plain"/>.</summary>
     public IReadOnlyDictionary<NodeId, ContainerOptions> Containers { get; init; } =
         new Dictionary<NodeId, ContainerOptions>();
 
@@ -45,7 +45,7 @@ public sealed record ProgramCluster
     /// <summary>Gets the time for the start and the set-up, if that is more than the <see cref="Limit"/>.</summary>
     public TimeSpan StartLimit { get; init; }
 
-    /// <summary>Gets whether health checks must pass at the end, within the <see cref="Overtime"/>.</summary>
+    /// <summary>Gets whether nodes must be healthy and stop restarting within the <see cref="Overtime"/>.</summary>
     public bool ChecksHealth { get; init; }
 
     /// <summary>Gets whether the clients get <c>SIGTERM</c> at the limit, and then time to end.</summary>

@@ -10,6 +10,9 @@ public sealed record ProgramCrash(NodeId Host, string Program, CrashKinds Kind, 
 {
     /// <summary>Gets the calls of the thread that got the signal, the innermost first; none without a signal.</summary>
     public IReadOnlyList<string> Stack { get; init; } = [];
+
+    /// <summary>Gets the exit code of the process, or 128 and the number of its signal.</summary>
+    public int ExitCode { get; init; }
 }
 
 /// <summary>Ways in which a process can end without being asked to.</summary>

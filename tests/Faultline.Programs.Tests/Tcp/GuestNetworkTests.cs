@@ -1,4 +1,3 @@
-#pragma warning disable CS0618 // Released programs use these types.
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
@@ -6,7 +5,9 @@ using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
 using Faultline.Programs.Guests;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Supervision;
 using Faultline.Simulation.Worlds;
+#pragma warning disable CS0618 // Released programs use these types.
 
 namespace Faultline.Programs.Tests.Tcp;
 

@@ -1,3 +1,5 @@
+using System.Globalization;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using static Faultline.Programs.Assertions.ElfWriter;
 
@@ -30,6 +32,19 @@ internal static class StopFaultsProgram
         using (var stream = new FileStream(file, FileMode.CreateNew)) stream.Write(Build(IsOnArm64));
         File.SetUnixFileMode(file, (UnixFileMode)0b101_101_101);
         files.Count(file);
+    }
+
+    /// <summary>Stops the faults if a process that has ended was this program.</summary>
+    public static void Obey(ProgramProcess process)
+    {
+        const double longest = 1e9;
+        if (process is not { ExitCode: 0, Program.Words: [Path, ..] words, Machine: var machine }) return;
+        if (words is not [_, var text] || !double.TryParse(text, CultureInfo.InvariantCulture, out var seconds)
+            || seconds is not (>= 0 and <= longest))
+            throw new ProgramException(
+                $"{process.Host.Name} runs ${Variable} without a time: give it seconds, such as 10");
+        machine.Assertions.Say(process.Host.Host.Id, $"faults stop for {text} s");
+        machine.World.StopFaults(machine.World.Now + TimeSpan.FromSeconds(seconds));
     }
 
     /// <summary>Gets the file for x64 or Arm64.</summary>

@@ -1,5 +1,6 @@
 using System.Net;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Supervision;
 using Faultline.Simulation.Clocks;
 using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
@@ -36,7 +37,7 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
         if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
         _runLater = runLater;
         _hosts = new ProgramHosts(world, output, calls: null, CancellationToken.None, SimulatedClock.Epoch);
-        _hosts.Machine.Turns = _turns = new WorldTurns(_hosts, TellEnds);
+        _hosts.Machine.Turns = _turns = new WorldTurns(_hosts.Machine, _hosts.Runner, _hosts.Do, TellEnds);
         world.Observe(this);
     }
 

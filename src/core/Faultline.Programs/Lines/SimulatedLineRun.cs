@@ -1,6 +1,7 @@
 using System.Text;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Supervision;
 using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Lines;
@@ -68,7 +69,7 @@ internal sealed class SimulatedLineRun : LineRun
             content =>
             {
                 errors.Add(content.Span);
-                program.Write(content, isError: true);
+                program.Commands.Write(content, isError: true);
             });
         process.Ended = () =>
             Tell(context => node.OnEnd(context, new LineProgramEnd(process.ExitCode, output.Rest, errors.Last)));

@@ -51,7 +51,11 @@ internal sealed class Crashes
         // A program may give up after an error of its disk, but none uses a bad pointer on purpose.
         if (process.Host.DiskError is not null && process.FatalSignal != SIGSEGV && what != NilPointer)
             kind |= CrashKinds.AfterDiskError;
-        return new ProgramCrash(process.Host.Host.Id, process.Name, kind, what, time) { Stack = process.LastStack };
+        return new ProgramCrash(process.Host.Host.Id, process.Name, kind, what, time)
+        {
+            Stack = process.LastStack,
+            ExitCode = process.ExitCode,
+        };
     }
 
     /// <summary>Gets whether a signal comes from a mistake of the process that gets it.</summary>

@@ -1,4 +1,4 @@
-using Faultline.Programs.Machines;
+using Faultline.Programs.Supervision;
 
 namespace Faultline.Programs.Snapshots;
 

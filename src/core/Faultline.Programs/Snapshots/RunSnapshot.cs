@@ -6,6 +6,7 @@ using Faultline.Programs.Machines;
 using Faultline.Programs.Points;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Supervision;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Snapshots;

@@ -1,26 +1,26 @@
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>The clients of a cluster, and the commands that run on the first of them.</summary>
-internal sealed class ClusterClients(HostProgram[] all)
+internal sealed class ClusterClients(Supervisor[] all)
 {
     /// <summary>Gets the end of a command that has failed, or of a client that has failed when it was to end.</summary>
     public ProgramExit? FailedCommand { get; private set; }
 
-    public IReadOnlyList<HostProgram> All => all;
+    public IReadOnlyList<Supervisor> All => all;
 
     /// <summary>Gets whether there are some, and all have ended.</summary>
     public bool HaveEnded => all.Length > 0 && Array.TrueForAll(all, static client => client.Exit is not null);
 
     /// <summary>Gets whether one has failed by itself.</summary>
-    public bool HasFailed => Array.Exists(all, static one => one is { HasFailed: true, IsToEnd: false });
+    public bool HasFailed => Array.Exists(all, static one => one.HasFailed);
 
     /// <summary>Gets the number of those that were asked to end, and have not.</summary>
     public int Ending { get; private set; }
 
-    private IEnumerable<HostProgram> Up => all.Where(static client => client.Host.Host.IsUp);
+    private IEnumerable<Supervisor> Up => all.Where(static client => client.Host.Host.IsUp);
 
     /// <summary>Gets those that have not ended.</summary>
-    public NodeId[] Running() => [.. Up.Where(static one => one.Exit is null).Select(static one => one.Host.Host.Id)];
+    public NodeId[] Running() => [.. Up.Where(static one => one.Exit is null).Select(static one => one.Id)];
 
     public void Start()
     {
@@ -42,6 +42,6 @@ internal sealed class ClusterClients(HostProgram[] all)
     public void Run(ProgramOptions command, Action succeeded) => all[0].Run(command, exitCode =>
     {
         if (exitCode == 0) succeeded();
-        else FailedCommand = new ProgramExit(all[0].Host.Host.Id, exitCode, all[0].Host.Machine.World.Now);
+        else FailedCommand = new ProgramExit(all[0].Id, exitCode, all[0].Host.Machine.World.Now);
     });
 }

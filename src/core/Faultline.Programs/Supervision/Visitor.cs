@@ -1,4 +1,6 @@
-namespace Faultline.Programs.Machines;
+using Faultline.Programs.Machines;
+
+namespace Faultline.Programs.Supervision;
 
 /// <summary>Takes a <see cref="HostVisit"/> into a run. Up to its moment, the run is the one without it.</summary>
 internal sealed class Visitor

@@ -1,7 +1,7 @@
 using System.Text;
 using Faultline.Programs.Machines;
 
-namespace Faultline.Programs.Containers;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>Runs the commands of a test in the containers of a simulation, and marks them in their logs.</summary>
 internal sealed class TestHosts : ITestHosts
@@ -25,13 +25,12 @@ internal sealed class TestHosts : ITestHosts
 
     public Action? Start(TestCommand command, Action<int?, string> ended)
     {
-        var programs = _hosts.Programs[command.Host];
-        if (programs is not { Container: { IsRunning: true } container, IsToEnd: false }) return null;
+        if (_hosts.Programs[command.Host] is not { IsUp: true, IsToEnd: false } host) return null;
         var assertions = _hosts.Machine.Assertions;
         assertions.Say(command.Host, $"{command.Name} starts");
         assertions.Evaluate(Property(command), AssertionKind.Sometimes, condition: false, command.Host);
         var output = new List<byte>();
-        return container.Run(command.Program, hear: Keep, ended: exitCode =>
+        return host.Watch(host.Commands.Start(command.Program, Keep), exitCode =>
         {
             if (exitCode is null or 0)
                 assertions.Say(command.Host, $"{command.Name} {(exitCode is null ? "was killed" : "has completed")}");
@@ -39,7 +38,7 @@ internal sealed class TestHosts : ITestHosts
             ended(exitCode, exitCode is null or 0 ? "" : Encoding.UTF8.GetString([.. output]));
         });
 
-        void Keep(ReadOnlyMemory<byte> content)
+        void Keep(ReadOnlyMemory<byte> content, bool isError)
         {
             output.AddRange(content.Span);
             if (output.Count > 2 * Kept) output.RemoveRange(0, output.Count - Kept);

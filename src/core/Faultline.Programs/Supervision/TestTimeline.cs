@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Containers;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>What a <see cref="TestTimeline"/> needs of a run.</summary>
 internal interface ITestHosts

@@ -1,18 +1,16 @@
 using System.Text;
+using Faultline.Programs.Machines;
 
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>One start of one program of a host, with all the processes that descend from it.</summary>
 /// <param name="options">The program.</param>
-/// <param name="number">Counts the starts on its host.</param>
-internal sealed class Service(ProgramOptions options, int number)
+internal sealed class Service(ProgramOptions options)
 {
     private readonly byte[] _readyText = Encoding.UTF8.GetBytes(options.ReadyText ?? "");
     private long _readyAt;
 
     public ProgramOptions Options { get; } = options;
-
-    public int Number { get; } = number;
 
     /// <summary>
     /// Gets or sets its first process; null until that has started, and while it waits to start again.

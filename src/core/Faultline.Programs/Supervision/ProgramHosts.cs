@@ -1,10 +1,11 @@
 using Faultline.Programs.Disks;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Worlds;
 
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>Owns the programs on the hosts of a world, and lets the world's faults strike them.</summary>
 /// <remarks>
@@ -16,7 +17,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>The first date of programs that are by themselves. Hashes and scripts of clients rely on it.</summary>
     private static readonly DateTimeOffset OwnEpoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly SortedDictionary<NodeId, HostProgram> _programs = [];
+    private readonly SortedDictionary<NodeId, Supervisor> _programs = [];
     private readonly Action<ProgramOutput> _output;
     private TracerThread _tracer = new();
 
@@ -49,8 +50,8 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
 
     public ThreadRunner Runner { get; }
 
-    /// <summary>Gets the program of each host that has one.</summary>
-    public IReadOnlyDictionary<NodeId, HostProgram> Programs => _programs;
+    /// <summary>Gets the supervisor of each host that has a program.</summary>
+    public IReadOnlyDictionary<NodeId, Supervisor> Programs => _programs;
 
     /// <summary>Gives a host its sandbox and its program, which does not start yet.</summary>
     /// <param name="id">The host.</param>
@@ -58,13 +59,13 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="names">The names of hosts, as lines of <c>/etc/hosts</c>.</param>
     /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public HostProgram Add(NodeId id, ProgramOptions program, string names, int fileSpace = 4096) => Do(() =>
+    public Supervisor Add(NodeId id, ProgramOptions program, string names, int fileSpace = 4096) => Do(() =>
     {
         var host = new ProgramHost(Machine, id, program, names, HasDiskFaults(id), fileSpace);
         if (host.Disk is { } disk) host.Host.Disk.RealFiles = new TracedDisk(this, disk);
         host.Stack.DnsChanged = () => Do(() => host.WriteNames());
         if (host.Stack.DnsOutages.Count > 0) host.WriteNames();
-        _programs.Add(id, new HostProgram(Machine, Runner, host, _output));
+        _programs.Add(id, new Supervisor(Runner, host, _output));
         return _programs[id];
     });
 

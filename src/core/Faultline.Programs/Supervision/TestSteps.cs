@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Containers;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>Draws the steps of a test from a seed.</summary>
 /// <remarks>

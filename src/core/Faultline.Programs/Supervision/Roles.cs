@@ -1,8 +1,9 @@
+using Faultline.Programs.Machines;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
 
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>
 /// Tells the world what faults wait for or aim at: which node leads, and that a host has printed a text.
@@ -34,13 +35,13 @@ internal sealed class Roles(World world, IReadOnlyList<ProgramOptions> nodes)
     }
 
     /// <summary>Asks a node that has started, once a second, whether it leads.</summary>
-    public void Watch(HostProgram node)
+    public void Watch(Supervisor node)
     {
         if (node.Version.LeaderCommand is not { } command) return;
         var hasLed = false;
         node.Poll(command, Machine.Second, leads =>
         {
-            if (leads && !hasLed) Tell(node.Host.Host.Id, new NodeEvent(NodeEventKind.BecameLeader));
+            if (leads && !hasLed) Tell(node.Id, new NodeEvent(NodeEventKind.BecameLeader));
             hasLed = leads;
             return true;
         });

@@ -1,14 +1,15 @@
-using Faultline.Programs.Containers;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>One run of a cluster: its clients start when its nodes are ready, and it ends with them.</summary>
 /// <remarks>
-/// Between two calls all its state is in objects, which a <see cref="RunSnapshot"/> copies.
+/// It goes through each <see cref="RunPhase"/> in order, and only <see cref="Step"/> and <see cref="Conclude"/> lead to
+/// the next. Between two calls all its state is in objects, which a snapshot copies.
 /// </remarks>
 internal sealed class ClusterRun : IDisposable
 {
@@ -26,8 +27,7 @@ internal sealed class ClusterRun : IDisposable
 
     private ProgramCluster _cluster;
     private Visitor? _visitor;
-    private HostProgram[] _nodes = [];
-    private Container[] _containers = [];
+    private Supervisor[] _nodes = [];
     private StartOrder _order = new([], static _ => { });
     private ClusterClients _clients = new([]);
     private RunPhase _phase;
@@ -74,7 +74,6 @@ internal sealed class ClusterRun : IDisposable
     {
         (_nodes, var clients) = ClusterHosts.Add(_hosts, _cluster);
         (_order, _clients) = (new StartOrder(_nodes, Boot), new ClusterClients(clients));
-        _containers = [.. _nodes.Select(static node => node.Container).OfType<Container>()];
         if (_cluster.EndsAt == CrashKinds.None) return;
         foreach (var programs in _nodes.Concat(clients)) programs.Crashed = OnCrash;
     }
@@ -90,12 +89,12 @@ internal sealed class ClusterRun : IDisposable
             return PlanTime >= time;
         }
 
-        return time < _cluster.Limit && (_cluster.ReadyBy is null || Start() == ProgramEnd.Exited)
-            && _hosts.Run(Limit, () => IsDone() || HasCome()) == ProgramEnd.Exited && !IsDone();
+        if (time >= _cluster.Limit || (_cluster.ReadyBy is not null && Start() != ProgramEnd.Exited)) return false;
+        return Run(Limit, () => IsOver || HasCome()) == ProgramEnd.Exited && !IsOver;
     }
 
     /// <summary>Lets the run end with a visit, which is not before the present time.</summary>
-    public void Expect(HostVisit visit) => _visitor = new Visitor(visit, _hosts, () => IsDone());
+    public void Expect(HostVisit visit) => _visitor = new Visitor(visit, _hosts, Step);
 
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
     /// <remarks>A plan that has waited for the set-up without a delay has the past of one that does not wait.</remarks>
@@ -119,30 +118,30 @@ internal sealed class ClusterRun : IDisposable
     public ProgramResult Finish()
     {
         var end = Start();
-        if (_phase >= RunPhase.Serving) end = _hosts.Run(Limit, IsDone);
+        if (_phase >= RunPhase.Serving) end = Run(Limit, () => IsOver);
 
-        // Containers without clients may all come to rest.
-        if (end == ProgramEnd.Deadlock && _containers.Length > 0 && _clients.All.Count == 0) end = ProgramEnd.Exited;
+        // Without clients, nodes that may exit may all come to rest.
+        if (end == ProgramEnd.Deadlock && _clients.All.Count == 0
+            && Array.Exists(_nodes, static node => node.Policy.AcceptedExitCodes.Contains(0)))
+            end = ProgramEnd.Exited;
         if (_phase == RunPhase.Serving && !HasFailed) end = Settle(end);
         if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock)
             end = Conclude();
         if (_phase >= RunPhase.Serving && _test is not null)
-            RunFor(_cluster.Overtime + EndingLimit, () => _test.IsOver);
+            Run(Now + _cluster.Overtime + EndingLimit, () => HasFailed || _test.IsOver);
         var unwell = _phase >= RunPhase.Serving && _cluster.ChecksHealth ? AwaitHealth() : [];
-        HostProgram[] late = _phase == RunPhase.Starting ? [.. _order.Late] : unwell;
-        _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Host.Host.Id);
+        Supervisor[] late = _phase == RunPhase.Starting ? [.. _order.Late] : unwell;
+        _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Id);
         _world.Outages.CountPresent();
         return new ProgramResult(end, _hosts.Machine.Hash, Now)
         {
             Exits =
             [
-                .. _nodes.Concat(_clients.All)
-                    .Where(static one => !one.IsToEnd && (one.Container is null || one.HasFailed))
-                    .Select(static one => one.Exit).Concat(_containers.Select(static one => one.FailedHook))
+                .. _nodes.Concat(_clients.All).SelectMany(static one => new[] { one.OwnExit, one.FailedHook })
                     .Append(_clients.FailedCommand).OfType<ProgramExit>().OrderBy(static exit => exit.Time),
             ],
-            NotReady = [.. late.Select(static node => node.Host.Host.Id)],
-            LastProbe = late.FirstOrDefault()?.LastProbe ?? "",
+            NotReady = [.. late.Select(static node => node.Id)],
+            LastProbe = late.FirstOrDefault()?.Commands.LastProbe ?? "",
             Phase = _phase,
             Delay = _delay,
             Running = _clients.Running(),
@@ -167,15 +166,34 @@ internal sealed class ClusterRun : IDisposable
 
     private TimeSpan Limit => _cluster.Limit + _delay;
 
-    private bool HasFailed => _crash is not null || _clients.FailedCommand is not null || _visitor?.HasLeft == true
-        || (!_cluster.OutlastsNodes && Array.Exists(_nodes, static node => node is { HasFailed: true, IsToEnd: false }))
-        || (_cluster.StopsClients && _clients.HasFailed) || _test?.HasFailed == true
-        || (_phase == RunPhase.Starting && _order.Unhealthy is not null)
-        || Array.Exists(_containers, static container => container.FailedHook is not null);
+    private bool HasFailed => _crash is not null || _visitor?.HasLeft == true || HaveNodesFailed || HasWorkloadFailed;
 
-    private ProgramEnd Start() => _hosts.Run(
+    private bool HaveNodesFailed => (_phase == RunPhase.Starting && _order.Unhealthy is not null)
+        || Array.Exists(_nodes, static node => node.FailedHook is not null)
+        || (!_cluster.OutlastsNodes && Array.Exists(_nodes, static node => node.HasFailed));
+
+    private bool HasWorkloadFailed =>
+        _clients.FailedCommand is not null || (_cluster.StopsClients && _clients.HasFailed) || _test?.HasFailed == true;
+
+    /// <summary>Gets whether the present phase has nothing left to wait for.</summary>
+    private bool IsOver => HasFailed || _phase switch
+    {
+        RunPhase.Serving when _test is not null => _test.IsOver && _clients.All.Count == 0,
+
+        // The last command needs a cluster that has healed.
+        RunPhase.Serving => _clients.HaveEnded && (_cluster.Finally is null || _cluster.Plan.Faults.Count == 0),
+        _ => _phase == RunPhase.Finished,
+    };
+
+    private ProgramEnd Start() => Run(
         _cluster.StartLimit > _cluster.Limit ? _cluster.StartLimit : _cluster.Limit,
-        () => IsDone() || _phase >= RunPhase.Serving);
+        () => IsOver || _phase >= RunPhase.Serving);
+
+    private ProgramEnd Run(TimeSpan limit, Func<bool> until) => _hosts.Run(limit, () =>
+    {
+        Step();
+        return until();
+    });
 
     private TimeSpan DelayFor(TimeSpan? readyBy) =>
         TimeSpan.FromSeconds(Math.Max(0, Math.Ceiling((_served - (readyBy ?? _served)).TotalSeconds)));
@@ -188,7 +206,6 @@ internal sealed class ClusterRun : IDisposable
         // A fault can strike in the moment between: the program would then run on a host that is down, and twice after it.
         var (host, programs) = (_world.Hosts[id], _hosts.Programs[id]);
         if (!host.IsUp || (id.IsClient && _phase != RunPhase.Serving) || _order.Holds(programs)) return;
-        if (programs.Container is { HasFinished: true }) return;
         var reason = host.LeftFor;
         host.LeftFor = null;
         programs.Boot(reason, () => _roles.Watch(programs));
@@ -209,7 +226,8 @@ internal sealed class ClusterRun : IDisposable
         if (!mayFail && _cluster.EndsAt.HasFlag(crash.Kind)) _crash ??= crash;
     }
 
-    private bool IsDone()
+    /// <summary>Does what is due between two turns of programs.</summary>
+    private void Step()
     {
         _hosts.Runner.Watchdog.ThrowIfCancelled();
         if (_world.Now >= _nextProgress)
@@ -220,29 +238,21 @@ internal sealed class ClusterRun : IDisposable
 
         _visitor?.BetweenTurns();
         if (!HasFailed || _visitor is not null) GoOnStarting();
-        if (HasFailed) return true;
-        if (_phase != RunPhase.Serving) return _phase == RunPhase.Finished;
-        if (_test is not null) return _test.IsOver && _clients.All.Count == 0;
-
-        // The last command needs a cluster that has healed.
-        return _clients.HaveEnded && (_cluster.Finally is null || _cluster.Plan.Faults.Count == 0);
     }
 
-    /// <summary>Goes on after the end of the clients, until something fails or a condition holds.</summary>
-    private void RunFor(TimeSpan time, Func<bool> isOver) =>
-        _hosts.Run(Now + time, () => (IsDone() && HasFailed) || isOver());
-
-    /// <summary>Gets the containers that do not recover, although the faults have ended.</summary>
-    private HostProgram[] AwaitHealth()
+    /// <summary>Gets the nodes that do not recover, although the faults have ended.</summary>
+    private Supervisor[] AwaitHealth()
     {
-        if (HasFailed || _cluster.Plan.Faults.Any(static fault => fault.Forever)) return [];
+        if (HasFailed || _cluster.Plan.Faults.Any(static fault => fault.Forever)
+            || Array.TrueForAll(_nodes, static node => node is { Policy.HealthCheck: null, IsWell: true }))
+            return [];
         _hosts.Do(() =>
         {
             _world.StopFaults(TimeSpan.MaxValue);
-            foreach (var container in _containers) container.CheckAgain();
+            foreach (var node in _nodes) node.Health.CheckAgain();
         });
-        RunFor(_cluster.Overtime, () => Array.TrueForAll(_containers, static container => container.IsWell));
-        return HasFailed ? [] : Array.FindAll(_nodes, static node => node.Container is { IsWell: false });
+        Run(Now + _cluster.Overtime, () => HasFailed || Array.TrueForAll(_nodes, static node => node.IsWell));
+        return HasFailed ? [] : Array.FindAll(_nodes, static node => !node.IsWell);
     }
 
     /// <summary>Goes on while it is open whether the cluster and its clients have recovered.</summary>
@@ -251,7 +261,7 @@ internal sealed class ClusterRun : IDisposable
         var plan = _cluster.Plan.Postponed(_delay);
         while (_cluster.IsUnsettled(new ClusterState(Now, Limit, plan, _clients.Running()))
             && end == ProgramEnd.TimeLimit && Now - Limit < 2 * _cluster.Overtime)
-            end = _hosts.Run(Now + OvertimeStep, IsDone);
+            end = Run(Now + OvertimeStep, () => IsOver);
         return end;
     }
 
@@ -260,13 +270,13 @@ internal sealed class ClusterRun : IDisposable
     {
         _phase = RunPhase.Stopping;
         _hosts.Do(_clients.Stop);
-        var end = _hosts.Run(Now + _cluster.Overtime, () => IsDone() || _clients.Ending == 0);
+        var end = Run(Now + _cluster.Overtime, () => IsOver || _clients.Ending == 0);
         _clients.CheckEnds();
         if (_clients.Ending > 0 || HasFailed) return end;
         _phase = _cluster.Finally is null ? RunPhase.Finished : RunPhase.Finishing;
         if (_cluster.Finally is not { } last) return end;
         _hosts.Do(() => _clients.Run(last, () => _phase = RunPhase.Finished));
-        return _hosts.Run(Now + _cluster.Overtime, IsDone);
+        return Run(Now + _cluster.Overtime, () => IsOver);
     }
 
     private void GoOnStarting()

@@ -1,6 +1,6 @@
 using Faultline.Simulation.Worlds;
 
-namespace Faultline.Programs.Machines;
+namespace Faultline.Programs.Supervision;
 
 /// <summary>The programs of a host as the simulated world sees them: it says when they start and when to end.</summary>
 internal sealed class ProgramNode(Action start, Action? stop = null) : Node

@@ -1,0 +1,390 @@
+using Faultline.Programs.Assertions;
+using Faultline.Programs.Calls;
+using Faultline.Programs.Files;
+using Faultline.Programs.Machines;
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Programs.Supervision;
+
+/// <summary>Starts, probes, restarts and stops the programs of a host, as systemd or a container engine does.</summary>
+/// <remarks>
+/// <see cref="HostState"/> has its transitions, and its <see cref="Policy"/> all that differs between hosts. To exit is
+/// a correct response to an error of the disk, as etcd and PostgreSQL do, so the programs of such a host restart under
+/// any policy. If they fail without a new error, that counts.
+/// </remarks>
+internal sealed class Supervisor
+{
+    /// <summary>The time between two looks at whether a program is ready.</summary>
+    private const long Glance = Machine.Second / 4;
+
+    /// <summary>A program that has failed, and then runs for so long, has left its loop of restarts.</summary>
+    private static readonly TimeSpan Steady = TimeSpan.FromSeconds(5);
+
+    private readonly Machine _machine;
+    private readonly ThreadRunner _runner;
+    private readonly Crashes _crashes = new();
+    private readonly List<Service> _services = [];
+
+    /// <summary>The places of the programs that have served before a fault ended them.</summary>
+    private readonly HashSet<int> _servers = [];
+
+    /// <summary>What is planned until a fault takes the host down.</summary>
+    private Timers _life;
+
+    private HostState _state;
+    private Action? _stopped;
+    private long _startedAt;
+    private int _restarts;
+    private bool _hadFailure;
+
+    /// <summary>The exit code with which it has finished; null if it has not. A fault does not change it.</summary>
+    private int? _result;
+
+    /// <summary>Whether all its programs take their commands for later starts, even if they never ran.</summary>
+    private bool _isLate;
+
+    /// <summary>The number of its programs that have had their first start.</summary>
+    private int _everStarted;
+
+    /// <summary>Takes over a host, on which nothing runs yet.</summary>
+    public Supervisor(ThreadRunner runner, ProgramHost host, Action<ProgramOutput> log)
+    {
+        (_machine, _runner, Host, Version) = (host.Machine, runner, host, host.Program);
+        (Commands, Health, _life, Turn) = (new(host, log), new(this), new(_machine), new(_machine));
+        host.ProcessEnded = OnProcessEnded;
+    }
+
+    public ProgramHost Host { get; }
+
+    public NodeId Id => Host.Host.Id;
+
+    public HostCommands Commands { get; }
+
+    public HealthMonitor Health { get; }
+
+    /// <summary>Gets what is planned until the next start or end of a program.</summary>
+    public Timers Turn { get; private set; }
+
+    /// <summary>Gets the programs of its next start.</summary>
+    public ProgramOptions Version { get; private set; }
+
+    public ContainerOptions Policy { get; set; } = ContainerOptions.Plain;
+
+    /// <summary>Gets or sets what is told of each crash.</summary>
+    public Action<ProgramCrash>? Crashed { get; set; }
+
+    public bool IsUp => _state is HostState.Running or HostState.Stopping;
+
+    /// <summary>Gets whether its programs have been asked to end.</summary>
+    public bool IsToEnd => _state is HostState.Stopping or HostState.Stopped;
+
+    /// <summary>Gets the time since the last start of a program.</summary>
+    public TimeSpan Uptime => new((_machine.Now - _startedAt) / Machine.Tick);
+
+    /// <summary>
+    /// Gets the end of the program that has failed, or else of the last; null while they run, and after a fault.
+    /// </summary>
+    public ProgramExit? Exit =>
+        _services.Find(static service => service.Process is { HasEnded: true, ExitCode: not 0 })?.Exit
+        ?? (HasAll && _services.TrueForAll(static service => service.Process is { HasEnded: true })
+            ? _services[^1].Exit
+            : null);
+
+    /// <summary>Gets that end, unless it was asked for or its policy accepts it.</summary>
+    public ProgramExit? OwnExit =>
+        !IsToEnd && Exit is { } exit && !Policy.AcceptedExitCodes.Contains(exit.ExitCode) ? exit : null;
+
+    /// <summary>Gets whether a program has failed by itself, and does not start again.</summary>
+    public bool HasFailed => OwnExit is { ExitCode: not 0 };
+
+    /// <summary>Gets the end of a command after its start that has failed; null for none.</summary>
+    public ProgramExit? FailedHook { get; private set; }
+
+    /// <summary>Gets whether it has finished, or is healthy and does not fail again and again.</summary>
+    public bool IsWell => _result is not null
+        || ((Health.IsHealthy || Policy.HealthCheck is null) && (!_hadFailure || (IsUp && Uptime >= Steady)));
+
+    private bool HasAll => _services.Count > Version.Beside.Count;
+
+    private bool HasProcesses => _services.Exists(static service => service.Processes.Any());
+
+    /// <summary>Gets whether it has reached a state for which others wait.</summary>
+    public bool Is(ContainerState state) => state switch
+    {
+        ContainerState.Started => _everStarted > 0,
+        ContainerState.Ready => HasAll && _services.TrueForAll(static service => service.IsReady),
+        ContainerState.Healthy => Health.IsHealthy,
+        _ => _result == 0,
+    };
+
+    /// <summary>
+    /// Starts its programs: the next version after a deploy, and after an absence when it has joined.
+    /// </summary>
+    /// <param name="reason">The fault for which they have ended; null for none.</param>
+    /// <param name="started">Is called when the first one has started.</param>
+    public void Boot(Fault? reason, Action started)
+    {
+        if (Policy.EndsWithProgram && _result is not null) return;
+        if (reason is DeployFault && Version.Upgrade is { } upgrade)
+        {
+            (Version, Policy) = (upgrade, Policy.Upgrade ?? Policy);
+            Commands.Say($"the host now runs {CommandWords.Join([upgrade.Name, .. upgrade.Arguments])}");
+        }
+
+        Host.BeginContainer(Version, isNew: reason is DeployFault);
+        if (reason is DeployFault && Host.Container is not null)
+            Commands.Say("the host has a new container, and keeps only its volumes");
+        _isLate |= reason is AbsentFault;
+        if (reason is AbsentFault && Version.Join is { } join)
+        {
+            Enter(HostState.Joining);
+            Run(join, exitCode =>
+            {
+                if (exitCode == 0) Boot(null, started);
+                else _life.After(Machine.Second, () => Boot(reason, started));
+            });
+            return;
+        }
+
+        Start();
+        started();
+    }
+
+    /// <summary>Starts its programs with the log as their output, each when the one before it is ready.</summary>
+    public void Start()
+    {
+        Reset();
+        StartNext();
+    }
+
+    /// <summary>Starts its first program with other standard files. It does not start again by itself.</summary>
+    public ProgramProcess Start(OpenFile input, Action<ReadOnlyMemory<byte>> output, Action<ReadOnlyMemory<byte>> error)
+    {
+        Reset();
+        _services.Add(new Service(Version));
+        return _services[0].Process = Commands.Start(Version, input, output, error);
+    }
+
+    /// <summary>Runs a command once, with the log as its output.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="ended">Takes its exit code, unless a fault has ended it.</param>
+    public void Run(ProgramOptions command, Action<int> ended) => Await(Commands.Start(command), ended);
+
+    /// <summary>Runs a command again and again, without its output, while the host is up.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="pause">The time between two runs.</param>
+    /// <param name="goOn">Takes whether it has succeeded, and says whether to run it again.</param>
+    public void Poll(ProgramOptions command, long pause, Func<bool, bool> goOn)
+    {
+        if (IsToEnd) return;
+        Await(Commands.StartProbe(command), exitCode =>
+        {
+            if (goOn(exitCode == 0)) _life.After(pause, () => Poll(command, pause, goOn));
+        });
+    }
+
+    /// <summary>Watches a command that counts only as long as the programs beside it keep running.</summary>
+    /// <param name="process">The command.</param>
+    /// <param name="ended">Takes its exit code, or null if it was killed or has outlived them.</param>
+    /// <returns>An action that kills it.</returns>
+    public Action Watch(ProgramProcess process, Action<int?> ended)
+    {
+        var (turn, isKilled) = (Turn, false);
+        process.Ended = () =>
+        {
+            int? exitCode = isKilled || turn.AreCancelled ? null : process.ExitCode;
+            _machine.After(0, () => ended(exitCode));
+        };
+        return () =>
+        {
+            isKilled = true;
+            if (!process.HasEnded) Commands.Kill(process);
+        };
+    }
+
+    /// <summary>Asks its programs to end.</summary>
+    /// <param name="stopped">Is called when none of their processes is left.</param>
+    /// <param name="first">A command that runs before they are asked; null for none.</param>
+    public void Stop(Action? stopped = null, ProgramOptions? first = null)
+    {
+        Enter(IsUp ? HostState.Stopping : HostState.Stopped);
+        _stopped = stopped;
+        if (first is not null)
+        {
+            Run(first, _ => Stop(stopped));
+            return;
+        }
+
+        foreach (var service in _services)
+        {
+            // A shell does not pass the signal on, and a daemon has left its first process.
+            var isDirect = service is { Options.IsShellLine: false, Process.HasEnded: false };
+            foreach (var process in isDirect ? [service.Process!] : service.Processes.ToList())
+                SignalCalls.Send(process, Policy.StopSignal);
+        }
+
+        NoticeStop();
+    }
+
+    /// <summary>Ends its programs and all that they have started.</summary>
+    public void Kill()
+    {
+        (_stopped, _life) = (null, _life.Renew());
+        Enter(HostState.Down);
+        foreach (var (place, service) in _services.Index())
+            if (service is { HasServed: true, Exit: null })
+                _servers.Add(place);
+        _services.Clear();
+        _runner.Kill(Host);
+    }
+
+    private void Enter(HostState next)
+    {
+        var wasUp = IsUp;
+        _state = next;
+        if (next == HostState.Running || (wasUp && !IsUp)) Turn = Turn.Renew();
+        if (wasUp && !IsUp && Policy.EndsWithProgram) Turn.After(0, () => Commands.Kill(root: null));
+    }
+
+    private void Reset()
+    {
+        Enter(HostState.Running);
+        (Host.DiskError, _result) = (null, null);
+        _services.Clear();
+    }
+
+    private void StartNext()
+    {
+        if (HasAll || IsToEnd) return;
+        if (_services is [] || _services[^1].IsReady)
+        {
+            var options = _services.Count == 0 ? Version : Version.Beside[_services.Count - 1];
+            _services.Add(StartService(options, _isLate || _services.Count < _everStarted));
+            _everStarted = Math.Max(_everStarted, _services.Count);
+        }
+
+        if (!HasAll) _life.After(Glance, StartNext);
+    }
+
+    private Service StartService(ProgramOptions options, bool isLate)
+    {
+        var service = new Service(options);
+        var process = service.Process = Commands.Start(isLate ? options.Later ?? options : options, Hear);
+        process.Ended = () =>
+        {
+            if (Policy.EndsWithProgram || process.ExitCode != 0) OnProgramEnded(service, process);
+        };
+        Enter(HostState.Running);
+        _startedAt = _machine.Now;
+        RunHooks(0);
+        Health.OnStarted();
+        if (options.ReadyCommand is { } ready)
+            Poll(ready, Glance, isReady => !(service.WasReady = isReady) && service.Processes.Any());
+        return service;
+
+        void Hear(ReadOnlyMemory<byte> content, bool isError)
+        {
+            service.Hear(content.Span);
+            if (isError && Crashed is not null && Host.Running is { } writer)
+                _crashes.Hear(writer.Process, content.Span);
+        }
+    }
+
+    private void RunHooks(int next)
+    {
+        if (next == Policy.PostStart.Count || !IsUp) return;
+        Watch(Commands.Start(Policy.PostStart[next]), exitCode =>
+        {
+            if (exitCode == 0) RunHooks(next + 1);
+            else if (exitCode is { } code) FailedHook = new(Id, code, _machine.World.Now);
+        });
+    }
+
+    private void Await(ProgramProcess process, Action<int> ended)
+    {
+        var life = _life;
+        process.Ended = () => life.After(0, () => ended(process.ExitCode));
+    }
+
+    private void OnProcessEnded(ProgramProcess process)
+    {
+        if (_crashes.Of(process) is { } crash) Crashed?.Invoke(crash);
+        StopFaultsProgram.Obey(process);
+        NoticeStop();
+
+        // A program that has forked a daemon ends with its last process.
+        if (!Policy.EndsWithProgram && _services.Find(one => one.Process == process.Root) is { Exit.ExitCode: 0 } own
+            && !own.Processes.Any())
+            OnProgramEnded(own, process);
+    }
+
+    /// <summary>Applies the restart policy.</summary>
+    private void OnProgramEnded(Service service, ProgramProcess last)
+    {
+        if (_services.IndexOf(service) is not (>= 0 and var place)) return;
+        var (exitCode, rule) = (service.Process!.ExitCode, service.Options.Restart);
+        if (IsToEnd)
+        {
+            Enter(HostState.Stopped);
+        }
+        else if (exitCode != 0 && Host.DiskError is { } error)
+        {
+            RestartAll(error);
+        }
+        else if ((rule == RestartRule.Always || (rule == RestartRule.OnFailure && exitCode != 0))
+            && _restarts++ < Policy.MaxRestarts)
+        {
+            Restart(service);
+        }
+        else
+        {
+            if (exitCode != 0 || Policy.EndsWithProgram || (Exit is not null && !HasProcesses))
+            {
+                _result = exitCode;
+                Enter(HostState.Finished);
+            }
+
+            if (exitCode != 0 || Policy.AcceptedExitCodes.Contains(0) || Id.IsClient) return;
+            var time = TimeSpan.FromTicks(last.EndedAt / Machine.Tick);
+            if (service.HasServed || _servers.Contains(place))
+                Crashed?.Invoke(new ProgramCrash(Id, last.Name, CrashKinds.Exit, "ended by itself", time));
+        }
+    }
+
+    private void NoticeStop()
+    {
+        if (_stopped is not { } stopped || HasProcesses) return;
+        _stopped = null;
+        _life.After(0, stopped);
+    }
+
+    private void Restart(Service service)
+    {
+        Enter(HostState.Restarting);
+        var first = service.Process!;
+        Commands.Say($"{first.Name} ended with exit code {first.ExitCode}, and starts again in 1 s");
+        (service.Process, _hadFailure) = (null, first.ExitCode != 0);
+        _life.After(Machine.Second, () =>
+        {
+            if (IsToEnd || _services.IndexOf(service) is not (>= 0 and var place)) return;
+            Commands.Kill(first);
+            if (Version.Beside.Count == 0) Host.BeginContainer(Version, isNew: false);
+            _services[place] = StartService(service.Options, isLate: true);
+        });
+    }
+
+    private void RestartAll(FaultEffect diskError)
+    {
+        Enter(HostState.Restarting);
+        _services.Clear();
+        Commands.Say("the program ended after an error of its disk, and starts again in 1 s");
+        _life.After(Machine.Second, () =>
+        {
+            if (IsToEnd) return;
+            Kill();
+            diskError.Add(EffectUnit.Restarts, 1);
+            Host.BeginContainer(Version, isNew: false);
+            Start();
+        });
+    }
+}
