@@ -4,6 +4,7 @@ using Faultline.Systems;
 using Faultline.Systems.KeyValue;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench;
@@ -26,7 +27,8 @@ public static class SystemRegistry
 
     /// <summary>Systems such as etcd that users have installed, each with the command that installs it.</summary>
     public static IReadOnlyList<(SystemDefinition System, string Install)> Installed =>
-        [.. InstalledSystems.Names.Select(InstalledSystems.Find).Select(static system => ((SystemDefinition)system!, system!.Install!))];
+        [.. InstalledSystems.Names.Select(InstalledSystems.Find)
+            .Select(static system => ((SystemDefinition)system!, system!.Spec.Install!))];
 
     /// <summary>What lists show of <see cref="Installed"/>, which is much quicker to read.</summary>
     public static IReadOnlyList<InstalledSummary> InstalledSummaries => [.. InstalledSystems.Names.Select(InstalledSystems.Summarize)];
@@ -64,6 +66,15 @@ public static class SystemRegistry
     /// <summary>Whether a system is a key-value store: it has all options of the workload of one.</summary>
     /// <param name="system">The system.</param>
     public static bool IsStore(SystemDefinition system) => KvWorkload.Options.All(system.Options.Contains);
+
+    /// <summary>Gets the system of a run. Programs whose file was read for these settings are not read again.</summary>
+    /// <param name="settings">The settings.</param>
+    /// <returns>The system.</returns>
+    /// <exception cref="BadInputException">The system is unknown.</exception>
+    public static SystemDefinition Of(RunSettings settings) =>
+        settings is { HasPrograms: true, Programs: { } read } && read.Name == settings.System
+            ? read
+            : Find(settings.System);
 
     /// <summary>Finds a system by name.</summary>
     /// <param name="name">The name, such as <c>kv-paxos</c>, or a file that names programs.</param>

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Faultline.Programs;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Tests.Compose;
@@ -120,9 +122,9 @@ public sealed class ComposeConfigTests
         ]).Select(line => $"{name}: {line}");
 
     private static string Health(YamlMap map) =>
-        ComposeHealth.Read(map, image: null, static words => new ProgramOptions(Joined(words))) is { } check
-            ? $"{check.Command.Name} {check.Interval} {check.Timeout} {check.Retries} "
-                + $"{check.StartPeriod} {check.StartInterval}"
+        ImageDefaults.HealthOf(HealthReader.Read(map, isLiteral: true), new([]), new("")) is { } check
+            ? $"{Joined([check.Command.Name, .. check.Command.Arguments])} {check.Interval} {check.Timeout} "
+                + $"{check.Retries} {check.StartPeriod} {check.StartInterval}"
             : "";
 
     private static string Joined(IEnumerable<string?>? words) =>

@@ -7,6 +7,7 @@ using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Compose;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Tests.Compose;
@@ -73,15 +74,17 @@ public sealed class ComposeFileTests
     [InlineData("io-error", "n1 n2 n3")]
     public void Seeds_and_searches_spare_the_services_that_ask_for_it(string kind, string struck)
     {
-        var (spared, cluster) = (new SparedHosts(), Cluster.Create(4, 0, new SystemOptions([])));
-        foreach (var (place, service) in Read("""
+        var cluster = Cluster.Create(4, 0, new SystemOptions([]));
+        var nodes = ComposeHosts.Read(Read("""
             services:
               a: { image: x, x-faultline: { exclude: kill } }
               b: { image: x, labels: ["com.antithesis.exclude_from_faults=network,pause"] }
               c: { image: x }
               d: { image: x, x-faultline: { exclude: all } }
-            """).Services.Index())
-            spared.Read(NodeId.Node(place + 1), service);
+            """)).Nodes;
+        var spared = new SparedHosts(
+            cluster.Nodes.Zip(nodes).SelectMany(static one => one.Second.Exclude.Select(group => (one.First, group)))
+                .ToHashSet());
         FaultKind[] kinds = [spared.Apply(FaultKinds.All.Single(one => one.Name == kind))];
         var (search, minute) = (new FaultVariation(kinds, new Prng(1)), TimeSpan.FromMinutes(1));
         var frame = new FaultFrame(cluster, default, minute)
@@ -119,9 +122,9 @@ public sealed class ComposeFileTests
             entries.Order(StringComparer.Ordinal),
             kinds[kind]!["properties"]!.AsObject().Select(static one => one.Key).Order(StringComparer.Ordinal));
 
-        AssertHas(["summary", "expect", "slo", .. ProgramSystem.Settings, .. ComposeFile.Entries], "file");
-        AssertHas(ComposeCluster.OfService, "service");
-        AssertHas(ComposeCluster.OfClient, "serviceAsClient");
+        AssertHas(ComposeFile.Entries, "file");
+        AssertHas(NodeReader.Keys, "service");
+        AssertHas(ComposeHosts.OfClient, "serviceAsClient");
     }
 
     [Fact]
@@ -141,11 +144,8 @@ public sealed class ComposeFileTests
             EnvFile.Read("env", Damaged(variables), new Dictionary<string, string>(), new Dictionary<string, string>());
         }) is null or BadInputException && Record.Exception(() =>
         {
-            var file = Read(Damaged(compose), Path.Combine(folder, "compose.yaml"));
-            Assert.NotNull(file.Notes.Concat(file.Services.SelectMany(static one => one.Aliases)).ToList());
-            ComposeAddresses.Of(file, file.Services);
-            foreach (var service in file.Services) ComposeHealth.Read(service.Map.Part("healthcheck"), null, static _ =>
-                new(""));
+            var path = Path.Combine(folder, "compose.yaml");
+            ClusterReader.Read(YamlMap.Parse(path, Damaged(compose), "a mapping"), new Dictionary<string, string>());
         }) is null or BadInputException);
 
         Assert.Equal(300, accepted);

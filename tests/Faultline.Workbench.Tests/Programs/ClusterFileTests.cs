@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Files;
-using Faultline.Workbench.Programs;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
 using static Faultline.Workbench.Tests.Programs.ClusterFile;
 
 namespace Faultline.Workbench.Tests.Programs;
@@ -50,7 +51,7 @@ public sealed class ClusterFileTests : IDisposable
     [InlineData("nodes:\n  command: a {node_name}", "there is no {node_name}")]
     [InlineData("nodes:\n  command: {program} x", "line 2, column 12: this text begins with a brace")]
     [InlineData("nodes:\n  command: [a, [b]]", "a command is a line or a list of words")]
-    [InlineData("nodes: { command: a, restart: often }", "never, on-failure or always")]
+    [InlineData("nodes: { command: a, restart: often }", "write no, always, unless-stopped, on-failure")]
     [InlineData("nodes: { name: a, command: a, after: a }", "name nodes that stand above")]
     [InlineData("nodes: { command: a, programs: [{ command: b }] }", "move `command` into one of them")]
     [InlineData("nodes: { command: a }\noptions: { w: 1 }", "an option is declared here")]
@@ -189,6 +190,44 @@ public sealed class ClusterFileTests : IDisposable
     }
 
     [Fact]
+    public void A_file_is_read_once_for_all_that_a_command_does()
+    {
+        ProgramStore.SkipWhereImpossible();
+        var path = _file.Write("once.yaml", $"nodes: {{ {Idle} }}\nfaults: none\n{Waits}");
+        var settings = Scenario.Read(path).Settings;
+        File.WriteAllText(path, "no: [longer valid");
+
+        var run = Run(RunSetup.Create(RunSetup.WithFixedMembers(settings with { Seed = 2 })));
+
+        Assert.Equal(Verdict.Held, run.Report.Verdict);
+        Assert.Same(SystemRegistry.Of(settings), run.Setup.System);
+        Assert.Throws<BadInputException>(() => SystemRegistry.Find(path));
+    }
+
+    [Theory]
+    [InlineData("nodes: { image: missing.tar, volumes: [./missing:/data] }\nclients: { command: a }")]
+    [InlineData("services: { a: { build: ./missing }, b: { image: missing.tar } }")]
+    public void Reading_needs_no_image(string text) => Assert.NotEmpty(
+        ClusterReader.Read(YamlMap.Parse("x.yaml", text, "a mapping"), new Dictionary<string, string>()).Spec.Nodes);
+
+    [Fact]
+    public void A_node_without_an_image_is_awaited_until_it_is_healthy()
+    {
+        var run = _file.Run("""
+            nodes:
+              - name: db
+                command: sleep 3; touch db; sleep 100
+                healthcheck: { test: 'test -f {name}', interval: 2s }
+              - { command: date +%S; sleep 100, ready: started, after: db }
+            faults: none
+
+            """ + Waits);
+
+        Assert.Equal(Verdict.Held, run.Report.Verdict);
+        Assert.Equal(["04"], Lines(run, "n2"));
+    }
+
+    [Fact]
     public void The_schema_has_the_entries_that_the_reader_knows()
     {
         var schema = JsonNode.Parse(File.ReadAllText(Path.Combine(Checkout.Root, "samples/AnyProgram/faultline.schema.json")))!;
@@ -196,11 +235,11 @@ public sealed class ClusterFileTests : IDisposable
         static void AssertHas(IEnumerable<string> entries, JsonNode? kind) => Assert.Equal(
             entries.Order(StringComparer.Ordinal), kind!["properties"]!.AsObject().Select(static one => one.Key).Order(StringComparer.Ordinal));
 
-        AssertHas(["summary", "expect", "slo", .. ProgramSystem.Settings, .. ProgramSystemReader.Entries], schema);
+        AssertHas(ClusterReader.Keys, schema);
         AssertHas(HostReader.OfNode, kinds["node"]);
         AssertHas(HostReader.OfClient, kinds["client"]);
-        AssertHas(HostReader.OfProgram, kinds["program"]);
-        AssertHas(BuiltInClient.OfRequest, kinds["request"]!["anyOf"]![1]);
+        AssertHas(NodeReader.OfProgram, kinds["program"]);
+        AssertHas(ClientReader.OfRequest, kinds["request"]!["anyOf"]![1]);
         Assert.Equal(Allowances.All, schema["properties"]!["allow"]!["anyOf"]![1]!["items"]!["enum"]!.AsArray().GetValues<string>());
     }
 

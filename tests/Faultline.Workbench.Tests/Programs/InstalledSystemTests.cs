@@ -52,9 +52,10 @@ public sealed class InstalledSystemTests : IDisposable
         var ofShell = ProgramOptions.ShellVariables.Keys.Except(["PATH", "HOME", "PYTHONPATH", "PYTHONUNBUFFERED"]).ToList();
 
         var programs = InstalledSystems.Names.Select(static name => InstalledSystems.Find(name)!)
-            .SelectMany(static system => system.Nodes.Concat(system.Clients));
+            .SelectMany(static system => system.Usual.Hosts);
 
-        Assert.Subset(ProgramSystem.Read(Write("")).Nodes[0].Environment.Keys.ToHashSet(), ofShell.ToHashSet());
+        Assert.Subset(
+            ProgramSystem.Read(Write("")).Usual.Programs.Nodes[0].Environment.Keys.ToHashSet(), ofShell.ToHashSet());
         Assert.All(programs, program =>
         {
             Assert.Empty(program.Environment.Keys.Intersect(ofShell));
@@ -96,8 +97,9 @@ public sealed class InstalledSystemTests : IDisposable
 
         var settings = system.Defaults with { Options = new Dictionary<string, string> { ["check"] = "causal", ["program"] = "./own" } };
 
-        Assert.Equal(("no-such-store", "n2"), (system.Nodes[1].Name, system.Nodes[1].Arguments[0]));
-        Assert.Equal("./own", system.With(settings).Nodes[1].Name);
+        Assert.Equal(("no-such-store", "n2"),
+            (system.Usual.Programs.Nodes[1].Name, system.Usual.Programs.Nodes[1].Arguments[0]));
+        Assert.Equal("./own", system.With(settings).Programs.Nodes[1].Name);
         Assert.Empty(system.Promises(Cluster.Create(2, 1, new SystemOptions(system.Options))));
         Assert.Equal("causal", Assert.Single(system.Promises(Cluster.Create(2, 1, new SystemOptions(system.Options, settings.Options)))).Name);
     }
@@ -149,7 +151,7 @@ public sealed class InstalledSystemTests : IDisposable
         var system = InstalledSystems.Find("nats")!;
         var settings = RunSetup.DefaultsOf("nats") with { Clients = 5, Options = new Dictionary<string, string> { ["script"] = "1m c5 add,500ms  c1 add" } };
 
-        var clients = system.With(settings).Clients;
+        var clients = system.With(settings).Programs.Clients;
 
         Assert.Equal(["n1", "n2", "n3", "n1", "n2"], clients.Select(static client => client.Arguments[^1]));
         Assert.Equal(("0.5s c1 add, 60s c5 add", "35"), (clients[4].Environment["SCRIPT"], clients[4].Environment["UNTIL"]));

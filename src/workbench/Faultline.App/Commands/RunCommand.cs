@@ -183,7 +183,7 @@ internal static class RunCommand
 
         using var line = new ProgressLine();
         seeds = seeds with { Objectives = request.Objectives, Notice = line.Note };
-        var system = SystemRegistry.Find(request.Settings.System);
+        var system = SystemRegistry.Of(request.Settings);
         var source = new SeedSource(system, request.Settings, seeds, seed => line.Show(seed, seeds.Count));
         await CampaignOutput.RunAsync(request, source, farm, line, cancellation).ConfigureAwait(false);
         var report = source.Report;

@@ -65,7 +65,7 @@ internal static class SearchCommand
 
     private static async Task<int> SearchAsync(RunRequest request, SearchOptions options, string corpus, FarmChoice? farm)
     {
-        var system = SystemRegistry.Find(request.Settings.System);
+        var system = SystemRegistry.Of(request.Settings);
         var file = CorpusFile.NameOf(system.Name);
         var (settings, first) = StartOf(request);
         var findings = new FindingFiles(request, options);

@@ -1,8 +1,9 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Simulation.Worlds;
-using Faultline.Workbench.Programs;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Assertions;
 
@@ -22,18 +23,18 @@ internal sealed record RunAssertions(
 
     /// <summary>Judges the assertions of a run.</summary>
     /// <exception cref="BadInputException">A program has sent one that cannot be read.</exception>
-    public static RunAssertions Of(ProgramSystem system, ProgramResult result)
+    public static RunAssertions Of(BoundCluster cluster, ProgramResult result)
     {
-        if (result.BadMessage is { } bad && !system.Allowed.Has(Allowances.BadLines))
+        if (result.BadMessage is { } bad && !cluster.Spec.Allowed.Has(Allowances.BadLines))
             throw new BadInputException(bad + Allowances.Hint(Allowances.BadLines));
-        var mayBeMissed = system.Allowed.Has(Allowances.Unreached);
+        var mayBeMissed = cluster.Spec.Allowed.Has(Allowances.Unreached);
         return new(
             AssertionCount.Sum(
                 result.Assertions.Select(one => AssertionCount.Of(one) with { MayBeMissed = mayBeMissed })),
             [
                 .. result.Assertions.Where(static one => one.Failure is not null)
                     .OrderBy(static one => one.Failure!.Time).DistinctBy(static one => one.Message)
-                    .Select(one => Report(system, one, one.Failure!)),
+                    .Select(one => Report(cluster, one, one.Failure!)),
             ],
             result.Guidance);
     }
@@ -66,12 +67,12 @@ internal sealed record RunAssertions(
     /// <summary>Keeps the sign, the exponent and two more bits: four steps from one power of two to the next.</summary>
     private static long Step(double value) => BitConverter.DoubleToInt64Bits(value) >> 50;
 
-    private static PromiseReport Report(ProgramSystem system, ProgramAssertion assertion, AssertionFailure failure)
+    private static PromiseReport Report(BoundCluster cluster, ProgramAssertion assertion, AssertionFailure failure)
     {
         var (statement, result) = assertion.Kind == AssertionKind.Unreachable
             ? ("no program reaches it", "reached")
             : ("its condition is always true", "false");
-        var detail = $"{result} on {system.NameOf(failure.Host)} at {TimeWords.Of(failure.Time)}"
+        var detail = $"{result} on {cluster.NameOf(failure.Host)} at {TimeWords.Of(failure.Time)}"
             + (assertion.Place.Length > 0 ? $", in {assertion.Place}" : "")
             + (failure.Details.Length > 0 ? $": {failure.Details}" : "");
 

@@ -4,7 +4,6 @@ using Faultline.Programs;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Bundles;
 
@@ -100,15 +99,16 @@ public sealed class BundleDraft : IDisposable
     /// <summary>Removes the folder.</summary>
     public void Dispose() => Directory.Delete(Folder.Path, recursive: true);
 
-    private static IEnumerable<string> Failures(RunReport report) => report.Promises
+    private static IEnumerable<FindingId> Failures(RunReport report) => report.Promises
         .Where(static one => one.Result.Verdict == Verdict.Broken).Take(1)
-        .Select(static one => SearchFinding.FailureOf(one.Name, one.Result.Detail.Split(':')[0]));
+        .Select(static one => one.Id with { Evidence = "" });
 
     private CompletedRun? Repeat(CompletedRun original, RunSettings settings, RunOptions options)
     {
         try
         {
-            var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan), options);
+            var images = original.Setup.Engine.ImagesIn(original.Setup.Settings);
+            var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan, images), options);
             return run.Report.Verdict == original.Report.Verdict
                 && Failures(run.Report).SequenceEqual(Failures(original.Report)) ? run : null;
         }

@@ -1,8 +1,10 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Bundles;
 
@@ -16,17 +18,16 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
         ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc", "/opt", "/var/lib", "/dev"];
 
     private readonly string _file = Path.GetFullPath(system.Path);
-    private readonly ProgramSystem _resolved = system.With(run.Setup.Settings);
 
     /// <summary>The folder of the file. The installed systems share some scripts in the one above.</summary>
     private string Folder => InstalledSystems.Names.Contains(system.Name)
         ? Path.GetDirectoryName(Path.GetDirectoryName(_file))!
         : Path.GetDirectoryName(_file)!;
 
-    private IEnumerable<ProgramOptions> Programs => ProgramFiles.Started(_resolved, run.Setup.Settings);
+    private IEnumerable<ProgramOptions> Programs => ProgramFiles.Started(system, run.Setup.Settings);
 
     /// <summary>Gets the settings with the full path of each file that an option names.</summary>
-    public RunSettings Settings => system.Declared.Where(static one => one.IsFile)
+    public RunSettings Settings => system.Declared.Where(static one => one.Type == OptionType.File)
         .Where(one => run.Setup.Settings.Options.ContainsKey(one.Option.Name))
         .Aggregate(run.Setup.Settings, static (all, one) => all.WithOption(one.Option.Name, one.ValueIn(all)));
 
@@ -41,8 +42,8 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
             static one => one.Words.Append(one.Name).SelectMany(static word => word.Split('=')))
             .Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))
             .Select(word => Path.GetFullPath(word, Path.GetDirectoryName(_file)!).TrimEnd('/'))
-            .Concat(ProgramFiles.OfContainers(_resolved)).Where(Path.Exists).ToList();
-        var given = system.Declared.Where(static one => one.IsFile)
+            .Concat(ProgramFiles.OfContainers(system.With(run.Setup.Settings))).Where(Path.Exists).ToList();
+        var given = system.Declared.Where(static one => one.Type == OptionType.File)
             .Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
         string[] others =
         [
@@ -76,11 +77,11 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     }
 
     /// <summary>Gets the variables of the shell that the copied files name.</summary>
-    public IEnumerable<string> NamedVariables(string target) => system.UsesShellVariables
+    public IEnumerable<string> NamedVariables(string target) => system.Spec.UsesShellVariables
         ? Directory.GetFiles(target, "*", SearchOption.AllDirectories)
             .Where(static path => new FileInfo(path).Length < 1 << 20)
             .SelectMany(static path => Word.Matches(File.ReadAllText(path))).Select(static word => word.Value)
-            .Intersect(ProgramOptions.ShellVariables.Keys).Except(ProgramSystemReader.FixedVariables.Keys)
+            .Intersect(ProgramOptions.ShellVariables.Keys).Except(ClusterBinder.FixedVariables.Keys)
             .Order(StringComparer.Ordinal)
         : [];
 
@@ -108,8 +109,8 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     private SortedDictionary<string, string> Variables()
     {
         var variables = new SortedDictionary<string,
-            string>(ProgramSystemReader.FixedVariables.ToDictionary(), StringComparer.Ordinal);
-        if (!system.UsesShellVariables) return variables;
+            string>(ClusterBinder.FixedVariables.ToDictionary(), StringComparer.Ordinal);
+        if (!system.Spec.UsesShellVariables) return variables;
         var used = run.Inputs.Paths.Select(Path.GetDirectoryName).ToHashSet();
         var folders = ProgramOptions.ShellVariables.GetValueOrDefault("PATH", "").Split(':')
             .Where(folder => used.Contains(folder.TrimEnd('/')));

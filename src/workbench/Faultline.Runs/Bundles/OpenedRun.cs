@@ -1,6 +1,9 @@
 using System.Text.Json;
 using Faultline.Programs;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
@@ -30,7 +33,9 @@ public sealed class OpenedRun : IDisposable
 
     /// <summary>Gets the run to repeat.</summary>
     /// <exception cref="BadInputException">The run is not possible here.</exception>
-    public RunSetup Setup => field ??= HasOwnFiles ? SetupWithOwnFiles() : File.Setup();
+    public RunSetup Setup => field ??= HasOwnFiles
+        ? SetupIn(System.IO.Path.GetDirectoryName(Path)!, _manifest!, File.Settings, File.Plan, File.Images)
+        : File.Setup();
 
     /// <summary>Opens a run.</summary>
     /// <param name="path">A <c>run.json</c>, a bundle, or the <c>run.json</c> of an unpacked bundle.</param>
@@ -88,17 +93,13 @@ public sealed class OpenedRun : IDisposable
 
     /// <summary>Creates a run whose programs have only the files of an unpacked bundle.</summary>
     internal static RunSetup SetupIn(
-        string folder, BundleManifest bundle, RunSettings settings, Simulation.Faults.FaultPlan plan)
+        string folder, BundleManifest bundle, RunSettings settings, FaultPlan plan,
+        IReadOnlyList<RecordedImage>? images)
     {
         var copy = System.IO.Path.GetFullPath(System.IO.Path.Combine(folder, BundleManifest.FilesFolder));
         var origin = new RunOrigin(new RecordedPlace(copy, bundle.Paths, bundle.User, bundle.Group), bundle.Variables);
-        return RunSetup.Create(ProgramSystem.Read(copy + bundle.System, settings.System, origin), settings, plan);
-    }
-
-    private RunSetup SetupWithOwnFiles()
-    {
-        Images.ImageStore.Repeat(File.Images);
-        return SetupIn(System.IO.Path.GetDirectoryName(Path)!, _manifest!, File.Settings, File.Plan);
+        return RunSetup.Create(
+            ProgramSystem.Read(copy + bundle.System, settings.System, images, origin), settings, plan);
     }
 
     private static bool IsCode(string path) => path.Contains("bin/", StringComparison.Ordinal)

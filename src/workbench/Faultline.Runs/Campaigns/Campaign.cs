@@ -21,7 +21,7 @@ public static class Campaign
     /// <exception cref="BadInputException">The settings are invalid.</exception>
     public static CampaignReport Run(
         RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress = null, CancellationToken cancellation = default) =>
-        Run(SystemRegistry.Find(settings.System), settings, seeds, progress, cancellation);
+        Run(SystemRegistry.Of(settings), settings, seeds, progress, cancellation);
 
     /// <summary>Runs the seeds with a given system.</summary>
     /// <param name="system">The system. It need not be in the <see cref="SystemRegistry"/>.</param>

@@ -15,7 +15,7 @@ public sealed class CampaignTally(string title)
     private const int MaxRefusals = 20;
 
     private readonly OrderedDictionary<string, GuaranteeTally> _guarantees = [];
-    private readonly OrderedDictionary<string, FindingGroup> _findings = [];
+    private readonly OrderedDictionary<(Verdict, FindingId), FindingGroup> _findings = [];
     private readonly OrderedDictionary<string, RefusedTrials> _refusals = [];
     private readonly Dictionary<Verdict, int> _verdicts = [];
     private readonly FaultSums _sums = new();
@@ -144,7 +144,8 @@ public sealed class CampaignTally(string title)
         {
             var name = found.Guarantee;
             if (_findings.Values.Any(group => group.Guarantee == name && group.Verdict == Verdict.Broken)) continue;
-            _findings[name] = new(name, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
+            _findings[(Verdict.Broken, found.Id)] =
+                new(name, Verdict.Broken, found.Detail, $"run {found.Run}", found.Count, []);
             _guarantees[name] = new(name, "", Runs - found.Count, found.Count, 0);
         }
     }
@@ -190,9 +191,9 @@ public sealed class CampaignTally(string title)
     private void AddFindings(SeedReport run, string first)
     {
         var struck = run.FaultKinds.Where(static kind => kind.Inert < kind.Count).Select(static kind => kind.Kind);
-        foreach (var (name, _, result) in run.NotHeld)
+        foreach (var guarantee in run.NotHeld)
         {
-            var key = $"{result.Verdict} {SearchFinding.FailureOf(name, result.Detail)}";
+            var (name, result, key) = (guarantee.Name, guarantee.Result, (guarantee.Result.Verdict, guarantee.Id));
             _findings[key] = _findings.TryGetValue(key, out var group)
                 ? group with { Count = group.Count + 1, Faults = [.. group.Faults.Intersect(struck)] }
                 : new FindingGroup(name, result.Verdict, result.Detail, first, 1, [.. struck]);

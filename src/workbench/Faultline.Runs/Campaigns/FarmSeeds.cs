@@ -20,7 +20,7 @@ public static class FarmSeeds
     public static CampaignReport Run(
         FarmChoice farm, RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress,
         CancellationToken cancellation) =>
-        new SeedSource(SystemRegistry.Find(settings.System), settings, seeds, progress).RunAll(farm, cancellation);
+        new SeedSource(SystemRegistry.Of(settings), settings, seeds, progress).RunAll(farm, cancellation);
 
     internal sealed class Runner(RunSetup setup, FarmOrder order, SeedCodec codec) : IJobRunner
     {

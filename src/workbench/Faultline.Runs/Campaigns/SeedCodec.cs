@@ -44,6 +44,10 @@ internal sealed class SeedCodec(RunSetup campaign)
             writer.Write(guarantee.Statement);
             Numbers((int)guarantee.Result.Verdict);
             writer.Write(guarantee.Result.Detail);
+            Numbers((int)guarantee.Id.Kind);
+            writer.Write(guarantee.Id.Subject);
+            Numbers(guarantee.Id.Code);
+            writer.Write(guarantee.Id.Evidence);
         });
         Numbers(report.Ok, report.Failed, report.Unknown, report.Messages, report.VirtualTime.Ticks);
         writer.Write(report.NotCovered ?? "");
@@ -85,7 +89,10 @@ internal sealed class SeedCodec(RunSetup campaign)
         long Long() => reader.Read7BitEncodedInt64();
         int Int() => reader.Read7BitEncodedInt();
         T[]? Each<T>(Func<T> read) => Int() is var count and > 0 ? [.. Enumerable.Range(1, count - 1).Select(_ => read())] : null;
-        PromiseReport Promise() => new(reader.ReadString(), reader.ReadString(), new CheckResult((Verdict)Int(), reader.ReadString()));
+        PromiseReport Promise(string name) => new(name, reader.ReadString(), new((Verdict)Int(), reader.ReadString()))
+        {
+            Id = new(name, (FindingKind)Int(), reader.ReadString(), Int(), reader.ReadString()),
+        };
         SeedObjective Objective() => new(
             reader.ReadDouble(), reader.ReadDouble(), reader.ReadDouble() is var spent and not double.NaN ? spent : null,
             Each(() => (new TimeSpan(Long()), Long())) is { } answered ? new LatencyCounts(answered, Long()) : null);
@@ -96,7 +103,7 @@ internal sealed class SeedCodec(RunSetup campaign)
         };
 
         var report = new SeedReport(
-            reader.ReadUInt64(), (Verdict)Int(), reader.ReadString(), Each(Promise)!,
+            reader.ReadUInt64(), (Verdict)Int(), reader.ReadString(), Each(() => Promise(reader.ReadString()))!,
             Long(), Long(), Long(), Long(), new TimeSpan(Long()), [])
         {
             NotCovered = reader.ReadString() is { Length: > 0 } faults ? faults : null,

@@ -9,6 +9,7 @@ using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Shrinking;
+using Faultline.Workbench.Specs;
 using Faultline.Workbench.Stepping;
 using Faultline.Workbench.Traces;
 
@@ -19,7 +20,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 {
     public override HostFeatures Features => HostFeatures.OfPrograms;
 
-    public override RunSettings Defaults => Scenario.Read(system.Path).Settings with { System = system.Name };
+    public override RunSettings Defaults => system.Scenario.Settings;
 
     public override string Build =>
         string.Create(CultureInfo.InvariantCulture, $"{BuildIdentity.Current}.{system.Digest:x16}");
@@ -37,13 +38,13 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
 
     public override string? Validate(RunSettings settings, FaultPlan? plan)
     {
-        const int most = ProgramSystemReader.MaxPrograms;
+        const int most = ClusterSpec.MaxHosts;
         if (MachineCheck.Result.Obstacle is { } obstacle) return obstacle;
         if (plan?.Faults.Select(FaultKinds.Of).FirstOrDefault(kind => !CanStrike(kind)) is { } impossible)
             return Refusal(impossible);
-        if (system.Clients.Count == 0 && settings.Clients != 0)
-            return $"{system.Name} has no clients: name some under `clients` in its x-faultline";
-        if (system.Clients.Count > 0 && settings.Clients is < 1 or > most)
+        if (system.Spec.Clients.Count == 0 && settings.Clients != 0)
+            return $"{system.Name} has no clients: name some with {system.Spec.Quote("clients: ...")}";
+        if (system.Spec.Clients.Count > 0 && settings.Clients is < 1 or > most)
             return $"{settings.Clients} clients are not possible: a run of programs has 1 to {most}";
         if (!system.NodeCounts.Contains(settings.Nodes))
         {
@@ -69,7 +70,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
         var other = RunSettingTable.All.FirstOrDefault(one => !one.Write(settings).SequenceEqual(one.Write(taken)));
         return other is not null
             ? $"{system.Name} has programs, for which --{other.Option} has no meaning: leave it out"
-            : ProgramFiles.Missing(system.With(settings), settings);
+            : ProgramFiles.Missing(system, settings);
     }
 
     public override bool HasClientHosts(Cluster cluster) => true;
@@ -91,8 +92,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
                     .Where(kind => named.Contains(kind.Name) || !(kind.DamagesDisks || kind.Name == AbsentFault.Name))
                     .Where(kind => kind.Name != DeployFault.Name || Upgrades(settings) == 0)
                     .Select(ProgramFaults.WithAllForms)
-                    .Select(kind => system.Compose?.Spared.Apply(kind) ?? kind)
-                    .Select(kind => system.KnowsLeader ? ProgramFaults.AtTheLeader(kind) : kind),
+                    .Select(new SparedHosts(system.With(settings).Excluded).Apply)
+                    .Select(kind => system.Usual.KnowsLeader ? ProgramFaults.AtTheLeader(kind) : kind),
             ];
     }
 
@@ -119,14 +120,13 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override HostNaming NamingIn(RunSettings settings) => system.With(settings).Naming;
 
     public override IEnumerable<string> InstalledFiles(RunSettings settings) => ProgramRun.Guard(() =>
-        ProgramFiles.Started(system.With(settings), settings).Where(static program => program.Image is null)
+        ProgramFiles.Started(system, settings).Where(static program => program.Image is null)
             .Select(static program => program.FindFile()).ToList());
 
     public override IReadOnlyList<RecordedImage> ImagesIn(RunSettings settings) =>
-        RecordedImage.Of(system.With(settings));
+        RecordedImage.Of(system.With(settings).Hosts);
 
-    public override IPAddress AddressOf(NodeId host) =>
-        system.Compose?.Containers.GetValueOrDefault(host)?.Address ?? base.AddressOf(host);
+    public override IPAddress AddressOf(NodeId host) => system.Usual.Programs.AddressIn(host);
 
     public override string FileAt(string path) => system.Origin?.Place?.Find(path) ?? path;
 
@@ -157,7 +157,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         ProgramCauseSearch.Find(run, options);
 
-    private int Upgrades(RunSettings settings) => system.With(settings).Nodes.Max(Upgrades);
+    private int Upgrades(RunSettings settings) => system.With(settings).Programs.Nodes.Max(Upgrades);
 
     private static int Upgrades(ProgramOptions node) => node.Upgrade is { } next ? 1 + Upgrades(next) : 0;
 
@@ -166,12 +166,12 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     /// </summary>
     private string? Idle(FaultPlan plan, RunSettings settings)
     {
-        if (system.Allowed.Has(Allowances.IdleFaults)) return null;
+        if (system.Spec.Allowed.Has(Allowances.IdleFaults)) return null;
         foreach (var (fault, (file, line, column, _)) in plan.Faults.Zip(plan.Places))
         {
             var reason = fault.When?.Event is Moment.Report or Moment.Timer or Moment.Request
                 ? $"programs have no event `{fault.When.Event}`: wait for a line with `when: {{prints: TEXT}}`"
-                : !system.KnowsLeader && (fault.When?.Event == Moment.Election || fault.Aim == FaultAim.Leader)
+                : !system.Usual.KnowsLeader && (fault.When?.Event == Moment.Election || fault.Aim == FaultAim.Leader)
                     ? "nobody knows the leader: give the nodes an entry such as `leader: output TEXT`"
                 : null;
             if (reason is not null)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Faultline.Simulation.Clients;
@@ -14,6 +15,9 @@ public sealed record RunFile
 {
     /// <summary>The format version that this build writes and reads.</summary>
     public const string CurrentFormat = "faultline-run-1";
+
+    /// <summary>The system of each file, which is read once. A field would be copied with other settings.</summary>
+    private static readonly ConditionalWeakTable<RunFile, SystemDefinition> Systems = [];
 
     /// <summary>The format version.</summary>
     public required string Format { get; init; }
@@ -117,16 +121,18 @@ public sealed record RunFile
         return file;
     }
 
-    private SystemDefinition FindSystem()
+    private SystemDefinition FindSystem() => Systems.GetValue(this, static file => file.ReadSystem());
+
+    private SystemDefinition ReadSystem()
     {
-        ImageStore.Repeat(Images);
         var name = Settings.System;
-        if (!Scenario.IsFile(name) || Path.IsPathRooted(name) || File.Exists(name)) return SystemRegistry.Find(name);
+        if (!Scenario.IsFile(name)) return SystemRegistry.Find(name);
+        if (Path.IsPathRooted(name) || File.Exists(name)) return ProgramSystem.Read(name, name, Images);
 
         // The path begins where the run was started, and its results usually lie below that folder.
         for (var folder = Folder; folder is not null; folder = Path.GetDirectoryName(folder))
             if (Path.Combine(folder, name) is var path && File.Exists(path))
-                return ProgramSystem.Read(path, name);
+                return ProgramSystem.Read(path, name, Images);
         throw new BadInputException($"there is no file {name}: repeat the run in the folder in which it was started");
     }
 

@@ -2,19 +2,36 @@ using Faultline.Checking.Linearizability;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 using Faultline.Workbench.Checks;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
 /// <summary>A guarantee that is checked on what the clients of a system of programs have printed, as <c>faultline check</c> does.</summary>
 internal static class ClientGuarantee
 {
-    /// <summary>Creates the guarantee.</summary>
-    /// <param name="name">The name of a <see cref="Consistency"/>.</param>
-    /// <param name="model">The data model; null to detect it.</param>
-    /// <param name="initial">The initial value of registers; null if it is unknown.</param>
-    public static CheckedPromise Create(string name, string? model, string? initial) =>
-        CheckedPromise.Create(name, $"the operations of all clients pass the check {name}",
-            history => Check(name, model, initial, history));
+    /// <summary>The value of <c>check</c> with which only the exit codes of programs count.</summary>
+    private const string NoCheck = "none";
+
+    /// <summary>Creates the guarantees that a file names.</summary>
+    /// <exception cref="BadInputException">A guarantee or the data model is unknown.</exception>
+    public static Promise[] Of(ClusterSpec spec, SystemOptions options)
+    {
+        var models = CheckedModel.All.Select(static model => model.Name).ToList();
+        if (spec.Model is { } own && !models.Contains(own.Text))
+            throw own.Position.Error($"model cannot be \"{own.Text}\": write one of {string.Join(", ", models)}");
+        var names = spec.Checks.SelectMany(word => options.Values
+            .Aggregate(
+                word.Text, static (text, one) => text.Replace($"{{{one.Key}}}", one.Value, StringComparison.Ordinal))
+            .Split(',', StringSplitOptions.TrimEntries)).ToList();
+        if (names is [NoCheck]) return [];
+        var known = GuaranteeRegistry.OfHistories.Select(static one => one.Name).ToList();
+        return names.Except(known).FirstOrDefault() is { } unknown
+            ? throw spec.Checks[0].Position.Error(
+                $"check cannot be \"{unknown}\": write {NoCheck}, or one of {string.Join(", ", known)}")
+            : [.. names.Select(name => CheckedPromise.Create(
+                name, $"the operations of all clients pass the check {name}",
+                history => Check(name, spec.Model?.Text, spec.Initial, history)))];
+    }
 
     private static CheckResult Check(string name, string? modelName, string? initial, History history)
     {

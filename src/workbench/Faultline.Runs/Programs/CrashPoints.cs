@@ -98,7 +98,7 @@ public static class CrashPoints
         {
             PowerLossFault At(int step) => new()
             {
-                Start = setup.Engine.Times is { } times && times.Calm != FaultFreeTimes.Usual
+                Start = setup.Engine.Times is { } times && times.Calm != Specs.ClusterSpec.UsualCalm
                     ? times.Calm
                     : TimeSpan.Zero,
                 End = settings.Duration,

@@ -7,26 +7,10 @@ namespace Faultline.Workbench.Programs;
 /// <param name="Quiet">The time to recover at the end of a run.</param>
 internal sealed record FaultFreeTimes(TimeSpan Calm, TimeSpan Quiet)
 {
-    /// <summary>Each of both, unless a file has its own.</summary>
-    public static readonly TimeSpan Usual = TimeSpan.FromSeconds(2);
-
     /// <summary>Gets the quiet time of a run. A short run keeps a third of its time after the start for faults and operations.</summary>
     public TimeSpan QuietIn(RunSettings run) =>
         run.Profile?.Quiet ?? new TimeSpan(Math.Clamp((run.Duration - Calm).Ticks * 2 / 3, 0, Quiet.Ticks));
 
     /// <summary>Gets the time at which the quiet time of a run begins.</summary>
     public TimeSpan EndIn(RunSettings run) => run.Duration - QuietIn(run);
-}
-
-/// <summary>Says whether faults wait until the nodes are ready and set up.</summary>
-internal enum FaultStart
-{
-    /// <summary>They strike at their times.</summary>
-    OnTime,
-
-    /// <summary>Those that a seed draws wait, and those of a list strike at their times.</summary>
-    DrawnAfterSetUp,
-
-    /// <summary>All wait.</summary>
-    AfterSetUp,
 }

@@ -1,5 +1,6 @@
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -49,7 +50,7 @@ internal sealed class Liveness(TimeSpan recovery, Allowances allowed)
     /// </param>
     /// <param name="nameOf">Gets the name of a host.</param>
     /// <returns>Whether more time is needed to tell, and the finding; null for none.</returns>
-    public (bool IsOpen, string? Finding) Judge(
+    public (bool IsOpen, RunFinding? Finding) Judge(
         TimeSpan now, FaultPlan plan, IReadOnlyList<NodeId> running, TimeSpan? checking, Func<NodeId, string> nameOf)
     {
         // Nothing is promised while a fault lasts.
@@ -61,8 +62,8 @@ internal sealed class Liveness(TimeSpan recovery, Allowances allowed)
             var since = Later(healed, _failing?.From ?? now);
             if (_failing is var (from, to) && to - since >= recovery && _failures >= MinFailures)
             {
-                return (false, $"no operation has succeeded from {TimeWords.Of(from)} to "
-                    + $"{TimeWords.Of(to)}{after}: `recovery` allows {Duration.Format(recovery)}");
+                return (false, new(FindingKind.NoRecovery, $"no operation has succeeded from {TimeWords.Of(from)} to "
+                    + $"{TimeWords.Of(to)}{after}: `recovery` allows {Duration.Format(recovery)}"));
             }
 
             isOpen = running.Count > 0 && _failing is not null && (served < healed || now - since >= Suspicious);
@@ -70,15 +71,16 @@ internal sealed class Liveness(TimeSpan recovery, Allowances allowed)
 
         if (allowed.Has(Allowances.EndlessClients)) return (isOpen, null);
         var waits = _open.Values.Where(open => running.Contains(open.Client))
-            .Select(open => (open.Client, Since: open.Begun, What: $"still waits for its {open.Function}"))
+            .Select(open => (open.Client, Since: open.Begun, open.Function))
             .Concat(running.Where(client => checking is not null && !_clients.Contains(client))
-                .Select(client => (Client: client, Since: checking!.Value, What: "has not come to its end")));
-        foreach (var (client, since, what) in waits)
+                .Select(client => (Client: client, Since: checking!.Value, Function: "")));
+        foreach (var (client, since, operation) in waits)
         {
             if (now - Later(since, healed) >= recovery)
             {
-                return (false, $"{nameOf(client)} {what} at {TimeWords.Of(now)}{after}"
-                    + Allowances.Hint(Allowances.EndlessClients));
+                var text = $"{nameOf(client)} {(operation is "" ? "has not come to its end" : "still waits for its ")}"
+                    + $"{operation} at {TimeWords.Of(now)}{after}{Allowances.Hint(Allowances.EndlessClients)}";
+                return (false, new(FindingKind.NotEnded, text, subject: $"{nameOf(client)} {operation}"));
             }
 
             isOpen |= now - since >= Suspicious || !_clients.Contains(client);

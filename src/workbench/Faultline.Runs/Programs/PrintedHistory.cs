@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
 using Faultline.Simulation.Clients;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 

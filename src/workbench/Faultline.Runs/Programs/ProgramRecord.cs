@@ -4,7 +4,9 @@ using Faultline.Programs.Points;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -13,20 +15,17 @@ internal sealed class ProgramRecord
 {
     private const int MaxSteps = 1_000_000;
 
-    /// <summary>
-    /// The time in which containers must start. Each health check in their order can take half a minute.
-    /// </summary>
-    private static readonly TimeSpan ContainersStart = TimeSpan.FromMinutes(5);
-
     private readonly ProgramSystem _system;
+    private readonly BoundCluster _cluster;
 
     /// <summary>Prepares a run from nothing.</summary>
-    public ProgramRecord(ProgramSystem system, RunOptions options)
+    public ProgramRecord(ProgramSystem system, BoundCluster cluster, RunOptions options)
     {
-        _system = system;
-        Printed = new PrintedHistory(system.Clients.Count, new Liveness(system.Recovery, system.Allowed))
+        (_system, _cluster) = (system, cluster);
+        Printed =
+            new PrintedHistory(cluster.Programs.Clients.Count, new Liveness(system.Spec.Recovery, system.Spec.Allowed))
         {
-            SkipsBadLines = system.Allowed.Has(Allowances.BadLines),
+            SkipsBadLines = system.Spec.Allowed.Has(Allowances.BadLines),
         };
         Log = new ClientLog(Printed, (host, time, line) => Steps.OnTrace(new TraceEntry(
             Steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
@@ -43,40 +42,27 @@ internal sealed class ProgramRecord
     public PointSurvey Survey { get; }
 
     /// <summary>Gets the finding of <see cref="Liveness"/>; null for none.</summary>
-    public string? Stall { get; private set; }
+    public RunFinding? Stall { get; private set; }
 
     /// <summary>Gets the programs of the run, which report to this record.</summary>
     public ProgramCluster ClusterOf(RunSetup setup, RunOptions options, Future future)
     {
-        var system = _system;
-        return new ProgramCluster
+        var (cluster, spared) = (_cluster, new SparedHosts(_cluster.Excluded));
+        return cluster.Programs with
         {
-            Setup = system.Setup,
-            Finally = system.Finally,
-            StopsClients = system.StopsClients,
             ReadyBy = future.ReadyBy,
-            EndsAt = system.Allowed.Forbidden,
-            OutlastsNodes = system.Allowed.Has(Allowances.Exits),
-            Overtime = system.Recovery,
             IsUnsettled = state =>
             {
-                var checking = setup.Promises.Count == 0 && !system.StopsClients ? state.Limit : (TimeSpan?)null;
+                var checking =
+                    setup.Promises.Count == 0 && !cluster.Programs.StopsClients ? state.Limit : (TimeSpan?)null;
                 (var isOpen, Stall) =
-                    Printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, system.NameOf);
+                    Printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, cluster.NameOf);
                 return isOpen;
             },
-            Nodes = system.Nodes,
-            Containers = system.Compose?.Containers ?? new Dictionary<NodeId, ContainerOptions>(),
-            TestCommands = system.Compose?.Templates.Commands ?? [],
-            TestScript = system.TestScript,
-            AwaitsSetUp = system.Compose?.AwaitsSetUp ?? false,
-            StartLimit = system.Compose is null ? TimeSpan.Zero : ContainersStart,
-            ChecksHealth = system.Compose is not null && !system.Allowed.Has(Allowances.NoRecovery),
-            Clients = system.Clients,
             Seed = setup.Settings.Seed,
             Limit = setup.Settings.Duration,
             Plan = future.Plan,
-            Spares = (fault, node) => system.Compose?.Spared.Has(node, FaultKinds.Of(fault)) ?? false,
+            Spares = (fault, node) => spared.Has(node, FaultKinds.Of(fault)),
             Latency = setup.Settings.Latency,
             DiskModel = setup.Settings.DiskModel,
             Output = options.Output + Log.Add,
@@ -88,7 +74,6 @@ internal sealed class ProgramRecord
                 Packets = options.Packets,
                 Survey = Survey,
             },
-            Place = system.Origin?.Place,
             Observer = Steps,
             Progress = future.Progress,
         };
@@ -102,9 +87,9 @@ internal sealed class ProgramRecord
         if (text.Length == 0) return History.Empty;
         try
         {
-            var entries = HistoryFile.Read(new StringReader(text), format, system.Model).History.Entries;
+            var entries = HistoryFile.Read(new StringReader(text), format, system.Spec.Model?.Text).History.Entries;
             return new History([.. entries.Select(entry =>
-                entry.Named(system.NameOf(NodeId.Client((entry.Process % system.Clients.Count) + 1))))]);
+                entry.Named(_cluster.NameOf(NodeId.Client((entry.Process % _cluster.Programs.Clients.Count) + 1))))]);
         }
         catch (HistoryFormatException error)
         {

@@ -4,9 +4,11 @@ using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Searches;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Snapshots;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -22,6 +24,7 @@ internal sealed class ProgramRun : IDisposable
 
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly ProgramSystem _system;
+    private readonly BoundCluster _cluster;
     private readonly RunSetup _setup;
     private readonly RunOptions _options;
     private readonly SnapshotStore? _store;
@@ -50,7 +53,8 @@ internal sealed class ProgramRun : IDisposable
 
     private ProgramRun(RunSetup setup, RunOptions options, Func<Future, (RunSnapshot, (OpenRun, object?))?> resume)
     {
-        (_system, _setup, _options) = (((ProgramSystem)setup.System).With(setup.Settings), setup, options);
+        (_system, _setup, _options) = ((ProgramSystem)setup.System, setup, options);
+        _cluster = _system.With(setup.Settings);
         _store = options is { Calls: null, Output: null, Packets: null, Coverage: null } ? options.Snapshots : null;
         var future = new Future(setup.Plan)
         {
@@ -69,7 +73,7 @@ internal sealed class ProgramRun : IDisposable
             return;
         }
 
-        _record = new ProgramRecord(_system, options);
+        _record = new ProgramRecord(_system, _cluster, options);
         _run = Guard(() => new OpenRun(_record.ClusterOf(setup, options, future), options.Cancellation));
     }
 
@@ -153,7 +157,7 @@ internal sealed class ProgramRun : IDisposable
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = new ProgramEnding(system, setup, result, _record.Printed, _record.Log.Logs).Judge(_record.Stall),
+            End = new ProgramEnding(_cluster, setup, result, _record.Printed, _record.Log.Logs).Judge(_record.Stall),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
@@ -163,7 +167,7 @@ internal sealed class ProgramRun : IDisposable
             Clock = watch,
         };
         var report = finished.Report(static _ => { }, new CheckTerms(options.CheckLimits, options.Cancellation));
-        var naming = system.Naming;
+        var naming = _cluster.Naming;
         report = report with
         {
             Command = command,
@@ -184,7 +188,7 @@ internal sealed class ProgramRun : IDisposable
             Inputs = result.Inputs,
             Exits = result.Exits,
             Warning = result.Warning,
-            Invocations = system.Compose?.Templates.Commands is null or [] ? _record.Printed.Invocations :
+            Invocations = _cluster.Programs.TestCommands is [] ? _record.Printed.Invocations :
             [
                 .. result.Commands.Select(run => ClientScript.Step(
                     run.Start < setup.Settings.Duration ? run.Start : setup.Settings.Duration,
@@ -201,12 +205,12 @@ internal sealed class ProgramRun : IDisposable
     /// <remarks>
     /// A run is recorded with its faults postponed. Such a list is not postponed again, so its replay is the same.
     /// </remarks>
-    private static TimeSpan? ReadyBy(ProgramSystem system, RunSetup setup) => (system.Start, setup.HasDrawnPlan) switch
+    private static TimeSpan? ReadyBy(ProgramSystem system, RunSetup run) => (system.Spec.Start, run.HasDrawnPlan) switch
     {
-        (FaultStart.DrawnAfterSetUp, true) when setup.Settings.Profile?.Calm is null => system.Times.Calm,
-        (FaultStart.AfterSetUp, true) => setup.Settings.Profile?.Calm ?? system.Times.Calm,
-        (FaultStart.AfterSetUp, false) => setup.Plan.Faults.Where(static fault => fault.NotYetThere.Count == 0)
-            .Select(static fault => fault.Start).DefaultIfEmpty(setup.Settings.Duration).Min(),
+        (FaultStart.DrawnAfterSetUp, true) when run.Settings.Profile?.Calm is null => system.Times.Calm,
+        (FaultStart.AfterSetUp, true) => run.Settings.Profile?.Calm ?? system.Times.Calm,
+        (FaultStart.AfterSetUp, false) => run.Plan.Faults.Where(static fault => fault.NotYetThere.Count == 0)
+            .Select(static fault => fault.Start).DefaultIfEmpty(run.Settings.Duration).Min(),
         _ => null,
     };
 }

@@ -1,41 +1,55 @@
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using Faultline.Programs;
-using Faultline.Workbench.Compose;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Images;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
 /// <summary>A system of unmodified programs: a file names the programs of its nodes and of its clients.</summary>
 /// <remarks>
-/// Its name is the path of its file. It has no nodes and no workload to create: the
-/// <see cref="Engines.ProgramEngine"/> runs it.
+/// It has no nodes and no workload to create: the <see cref="Engines.ProgramEngine"/> runs it. Its settings refer to
+/// it, so a command reads the file and resolves the images once.
 /// </remarks>
 internal sealed class ProgramSystem : SystemDefinition
 {
-    /// <summary>The settings in a scenario file that runs of programs have.</summary>
-    public static readonly string[] Settings = ["seed", "for", "faults", "latency", "diskModel"];
-
-    /// <summary>The option of <see cref="InstalledSystems">installed systems</see> that names the program.</summary>
-    public const string ProgramOption = "program";
-
-    private readonly YamlMap _file;
+    private readonly ClusterBinder _cluster;
     private readonly Lazy<ulong> _digest;
-    private readonly ConditionalWeakTable<RunSettings, ProgramSystem> _ofRuns = [];
+    private readonly Lazy<Scenario> _scenario;
+    private readonly ConditionalWeakTable<RunSettings, BoundCluster> _ofRuns = [];
 
-    public ProgramSystem(YamlMap file, string name) =>
-        (_file, Name, _digest) = (file, name, new Lazy<ulong>(() => ProgramFiles.DigestOf(this)));
+    /// <summary>Reads the file of a system, and resolves its images.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="name">The name of the system; null for the path of its file.</param>
+    /// <param name="recorded">The images of a recorded run, which their names then mean; null for none.</param>
+    /// <param name="origin">The bundle that has the file; null for none.</param>
+    /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
+    public ProgramSystem(
+        YamlMap file, string? name = null, IReadOnlyList<RecordedImage>? recorded = null, RunOrigin? origin = null)
+    {
+        var (spec, settings) = ClusterReader.Read(file, origin?.Variables ?? ProgramOptions.ShellVariables);
+        _ = ClientGuarantee.Of(spec, new SystemOptions([.. spec.Options.Select(static one => one.Option)]));
+        (Name, _cluster) =
+            (name ?? file.Path, new ClusterBinder(spec, new ImageStore { Recorded = recorded ?? [] }, origin));
+        Workloads = [.. spec.Workloads.Select(workload => new SearchedWorkload(workload, Declared))];
+        _digest = new(() => ProgramFiles.DigestOf(Usual));
+        _scenario = new(() =>
+            Scenario.Of(settings, ClusterReader.OfScenario, Defaults, Usual.Naming, [.. _cluster.Notes]));
+    }
 
     /// <summary>The path of its file, or the name of an <see cref="InstalledSystems">installed system</see>.</summary>
     public override string Name { get; }
 
-    public override string Summary =>
-        _file.Text("summary") ?? (Compose is null ? "programs of this machine" : "services of a compose file");
+    public override string Summary => Spec.Summary;
 
     public override string Source => "Linux programs, unmodified";
 
-    public override int DefaultNodes => Nodes.Count;
+    public override int DefaultNodes => Usual.Programs.Nodes.Count;
 
     public override int LeastNodes => NodeCounts.Min();
 
@@ -45,115 +59,64 @@ internal sealed class ProgramSystem : SystemDefinition
 
     public override MessageCodec Codec { get; } = MessageCodec.Combine();
 
-    /// <summary>The path of its file.</summary>
-    public string Path => _file.Path;
-
-    /// <summary>The command that installs its programs; null if the file names none.</summary>
-    public string? Install => _file.Text("install");
-
     public override IReadOnlyList<SystemOption> Options => [.. Declared.Select(static declared => declared.Option)];
 
-    /// <summary>The options that the file declares.</summary>
-    public required IReadOnlyList<DeclaredOption> Declared { get; init; }
+    /// <summary>What its file says.</summary>
+    public ClusterSpec Spec => _cluster.Spec;
+
+    /// <inheritdoc cref="ClusterBinder.Usual"/>
+    public BoundCluster Usual => _cluster.Usual;
+
+    /// <summary>The run that its file describes.</summary>
+    public Scenario Scenario => _scenario.Value;
+
+    /// <summary>The path of its file.</summary>
+    public string Path => Spec.Path;
+
+    /// <inheritdoc cref="ClusterBinder.Options"/>
+    public IReadOnlyList<DeclaredOption> Declared => _cluster.Options;
 
     /// <summary>What a search varies.</summary>
-    public IReadOnlyList<SearchedWorkload> Workloads { get; init; } = [];
+    public IReadOnlyList<SearchedWorkload> Workloads { get; }
 
     /// <summary>The numbers of nodes with which it runs.</summary>
     public IEnumerable<int> NodeCounts =>
-        Workloads.SelectMany(static workload => workload.Nodes).Append(Nodes.Count).Distinct().Order();
+        Spec.Workloads.SelectMany(static workload => workload.Nodes).Append(DefaultNodes).Distinct().Order();
 
     /// <summary>The bundle that has its file; null for none.</summary>
-    public RunOrigin? Origin { get; init; }
-
-    /// <summary>The services that are its nodes; null if its file is no compose file.</summary>
-    public ComposeCluster? Compose { get; init; }
-
-    /// <summary>The test commands of a run that has a script of them; else null.</summary>
-    public IReadOnlyList<TestStep>? TestScript { get; init; }
-
-    /// <summary>Whether its programs get the variables of the user's shell.</summary>
-    public bool UsesShellVariables => _file.Text("variables") is null or "shell";
+    public RunOrigin? Origin => _cluster.Origin;
 
     /// <summary>The times without faults.</summary>
-    public required FaultFreeTimes Times { get; init; }
+    public FaultFreeTimes Times => new(Spec.Calm, Spec.Quiet);
 
     /// <summary>The default settings of its runs, where its file sets none.</summary>
     public RunSettings Defaults => new()
     {
         System = Name,
-        Nodes = Nodes.Count,
-        Clients = Clients.Count,
+        Programs = this,
+        Nodes = DefaultNodes,
+        Clients = Usual.Programs.Clients.Count,
         Rate = DefaultRate,
         Duration = DefaultDuration,
-        Faults = Compose?.UsualFaults ?? "all",
+        Faults = _cluster.UsualFaults,
     };
-
-    /// <summary>The program of each node.</summary>
-    public required IReadOnlyList<ProgramOptions> Nodes { get; init; }
-
-    /// <summary>The program of each client.</summary>
-    public required IReadOnlyList<ProgramOptions> Clients { get; init; }
-
-    /// <summary>The command that runs when the nodes are ready; null for none.</summary>
-    public ProgramOptions? Setup { get; init; }
-
-    /// <summary>The command that runs after the faults and the clients; null for none.</summary>
-    public ProgramOptions? Finally { get; init; }
-
-    /// <summary>Whether the clients are asked to end when the time of the run is over.</summary>
-    public bool StopsClients { get; init; }
-
-    /// <summary>Whether faults wait for the set-up.</summary>
-    public FaultStart Start { get; init; }
-
-    /// <summary>The time after the last fault within which the clients must be served again.</summary>
-    public TimeSpan Recovery { get; init; }
-
-    /// <summary>The number of nodes that a search may take away for good.</summary>
-    public int MayLose { get; init; }
-
-    /// <summary>The troubles that the file accepts.</summary>
-    public required Allowances Allowed { get; init; }
-
-    /// <summary>The names of its hosts.</summary>
-    public HostNaming Naming => field ??= new HostNaming(
-        Nodes.Select((node, place) =>
-            (Id: NodeId.Node(place + 1), HostName: Compose?.Nodes[place].Name ?? node.HostName))
-            .Concat(Clients.Select(static (client, place) => (Id: NodeId.Client(place + 1), client.HostName)))
-            .Where(static host => host.HostName is not null)
-            .ToDictionary(static host => host.Id, static host => host.HostName!),
-        Nodes.Count);
-
-    /// <summary>Whether it says how to tell the leader.</summary>
-    public bool KnowsLeader => Nodes.Any(static node => node.LeaderText is not null || node.LeaderCommand is not null);
-
-    /// <summary>The data model of the clients' operations; null to detect it.</summary>
-    public string? Model { get; init; }
-
-    /// <summary>The initial value of registers; null if it is unknown.</summary>
-    public string? Initial { get; init; }
 
     /// <inheritdoc cref="ProgramFiles.DigestOf"/>
     public ulong Digest => _digest.Value;
 
-    /// <summary>Reads the file of a system.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="name">The name of the system; null for the path.</param>
-    /// <param name="origin">The bundle that has the file; null for none.</param>
-    /// <returns>The system.</returns>
-    /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static ProgramSystem Read(string path, string? name = null, RunOrigin? origin = null) =>
-        ProgramSystemReader.Read(
-            YamlMap.Parse(path, InputFile.ReadText(path), ProgramSystemReader.Form), name, origin: origin);
+    /// <inheritdoc cref="ProgramSystem(YamlMap, string?, IReadOnlyList{RecordedImage}?, RunOrigin?)"/>
+    public static ProgramSystem Read(
+        string path, string? name = null, IReadOnlyList<RecordedImage>? recorded = null, RunOrigin? origin = null)
+    {
+        const string form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
+        return new(YamlMap.Parse(path, InputFile.ReadText(path), form), name, recorded, origin);
+    }
 
-    /// <summary>Gets the system with the hosts of a run, and with the values of its options in the commands.</summary>
+    /// <summary>Gets the programs of a run, with the values of its options in their commands.</summary>
     /// <exception cref="BadInputException">The value of an option is invalid.</exception>
-    public ProgramSystem With(RunSettings run) =>
-        _ofRuns.GetValue(run, settings => ProgramSystemReader.Read(_file, Name, settings, Origin, Compose));
+    public BoundCluster With(RunSettings run) => _ofRuns.GetValue(run, Bind);
 
-    public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-        [.. ProgramSystemReader.Guarantees(_file, cluster.Options.Values).Select(name => ClientGuarantee.Create(name, Model, Initial))];
+    public override IReadOnlyList<Promise> Promises(Cluster cluster) => ClientGuarantee.Of(Spec, cluster.Options);
 
     public override Node CreateNode(Cluster cluster, NodeId self) => throw HasNoInside(Name);
 
@@ -165,6 +128,18 @@ internal sealed class ProgramSystem : SystemDefinition
     public static BadInputException HasNoInside(string system) =>
         new($"{system} has programs, whose inner state nobody knows: use `run`, `search`, `compare`, `replay`, `shrink` or `step`");
 
-    /// <inheritdoc cref="HostNaming.NameOf"/>
-    public string NameOf(NodeId host) => Naming.NameOf(host);
+    private BoundCluster Bind(RunSettings run)
+    {
+        // The options of a bundle name its copies of files.
+        if (Origin?.Place is { } place)
+        {
+            run = run.Options.Aggregate(run, (changed, option) =>
+                changed.WithOption(option.Key, string.Join(',', option.Value.Split(',').Select(place.Find))));
+        }
+
+        var options = Declared.ToDictionary(static option => option.Option.Name, option => option.ValueIn(run));
+        var test = Declared.FirstOrDefault(option => option.IsOfNodes && option.WrittenIn(run) != ClientScript.Random);
+        var until = Times.EndIn(run).TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
+        return _cluster.Bind(options, until, run.Nodes, run.Clients, test?.StepsIn(run));
+    }
 }

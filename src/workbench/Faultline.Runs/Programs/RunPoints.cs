@@ -3,6 +3,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -20,7 +21,7 @@ internal static class RunPoints
     /// <exception cref="BadInputException">There is such a fault.</exception>
     public static void CheckFunctions(ProgramSystem system, FaultPlan plan, PointSurvey survey)
     {
-        if (system.Allowed.Has(Allowances.IdleFaults)) return;
+        if (system.Spec.Allowed.Has(Allowances.IdleFaults)) return;
         foreach (var (fault, (file, line, column, _)) in plan.Faults.Zip(plan.Places))
         {
             if (fault.When is not { Event: Moment.Function, Type: { } name } || !survey.Lacks(name, out var similar))

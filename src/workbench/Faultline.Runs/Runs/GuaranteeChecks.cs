@@ -22,17 +22,21 @@ internal static class GuaranteeChecks
             var result = end.Obstacle is not null ? new CheckResult(Verdict.Undecided, "no client has started")
                 : isProgress && (end.Finding is not null || end.IsStopped) ? new CheckResult(Verdict.Undecided, "the run stopped early")
                 : checker?.Conclude(history) ?? Guarantees.Check(guarantee, setup, history, terms);
-            reports.Add(new PromiseReport(guarantee.Name, guarantee.Statement, excess?.Excuse(result, found: null, isProgress) ?? result));
+            result = excess?.Excuse(result, found: null, isProgress) ?? result;
+            var id = setup.HasPrograms ? FindingId.OfWitness(guarantee.Name, result) : new(guarantee.Name);
+            reports.Add(new PromiseReport(guarantee.Name, guarantee.Statement, result) { Id = id });
         }
 
         reports.AddRange(end.Assertions.Failures.Select(one =>
             one with { Result = excess?.Excuse(one.Result, one.Result.ShownAt, isProgress: false) ?? one.Result }));
-        var invariants = end.Finding is { } finding ? new CheckResult(Verdict.Broken, finding) { ShownAt = end.FoundAt }
-            : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle)
+        var invariants = end.Finding is { Text: var found } ? new(Verdict.Broken, found) { ShownAt = end.FoundAt }
+            : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle.Text)
             : new CheckResult(Verdict.Held, "none was broken");
-        reports.Add(new PromiseReport(
-            Invariants, setup.Engine.Invariants,
-            excess?.Excuse(invariants, end.FoundAt, isProgress: false) ?? invariants));
+        invariants = excess?.Excuse(invariants, end.FoundAt, isProgress: false) ?? invariants;
+        reports.Add(new PromiseReport(Invariants, setup.Engine.Invariants, invariants)
+        {
+            Id = (end.Finding ?? end.Obstacle ?? end.Doubt)?.Id ?? new(Invariants),
+        });
         return reports;
     }
 
@@ -47,15 +51,15 @@ internal static class GuaranteeChecks
 /// </param>
 /// <param name="FoundAt">The time at which that was found; null if unknown.</param>
 /// <param name="IsStopped">Whether it was stopped early.</param>
-internal sealed record RunEnd(string? Finding, TimeSpan? FoundAt, bool IsStopped)
+internal sealed record RunEnd(RunFinding? Finding, TimeSpan? FoundAt, bool IsStopped)
 {
     /// <summary>Why no client has started, if that is nobody's mistake. Such a run decides nothing.</summary>
-    public string? Obstacle { get; init; }
+    public RunFinding? Obstacle { get; init; }
 
     /// <summary>
     /// Why the run has tested too little to hold, although its clients have started; null if it has not.
     /// </summary>
-    public string? Doubt { get; init; }
+    public RunFinding? Doubt { get; init; }
 
     /// <summary>The assertions inside programs.</summary>
     public RunAssertions Assertions { get; init; } = RunAssertions.None;

@@ -48,7 +48,7 @@ public sealed record ObservedRun
         var finished = new FinishedRun
         {
             Setup = happened,
-            End = new RunEnd(Fallen, null, IsStopped: false),
+            End = new RunEnd(Fallen is null ? null : new(FindingKind.Exit, Fallen), null, IsStopped: false),
             History = History,
             Wanted = Wanted,
             Watch = watch,

@@ -146,7 +146,11 @@ public sealed record RunReport
 /// <param name="Name">The name, such as <c>linearizable</c>.</param>
 /// <param name="Statement">The guarantee in one sentence.</param>
 /// <param name="Result">The result of the check.</param>
-public sealed record PromiseReport(string Name, string Statement, CheckResult Result);
+public sealed record PromiseReport(string Name, string Statement, CheckResult Result)
+{
+    /// <summary>What it has in common with other findings of the same bug.</summary>
+    internal FindingId Id { get => field ?? new(Name); init; }
+}
 
 /// <summary>The effects of all faults of one kind.</summary>
 /// <param name="Kind">The kind, such as <c>partition</c>.</param>

@@ -13,6 +13,9 @@ public sealed record RunSettings
     /// <summary>The name of the system.</summary>
     public required string System { get; init; }
 
+    /// <summary>The programs as they were read for these settings, so that nobody reads their file again.</summary>
+    internal ProgramSystem? Programs { get; init; }
+
     /// <summary>The seed. Default: 1.</summary>
     public ulong Seed { get; init; } = 1;
 

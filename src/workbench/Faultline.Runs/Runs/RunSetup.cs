@@ -5,6 +5,7 @@ using Faultline.Simulation.Networks;
 using Faultline.Simulation.Worlds;
 using Faultline.Workbench.Engines;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Programs;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Runs;
@@ -140,7 +141,7 @@ public sealed class RunSetup
     /// <returns>The run.</returns>
     /// <exception cref="BadInputException">The settings are invalid.</exception>
     public static RunSetup Create(RunSettings settings, FaultPlan? plan = null, WorkloadScript? script = null) =>
-        Create(SystemRegistry.Find(settings.System), settings, plan, script);
+        Create(SystemRegistry.Of(settings), settings, plan, script);
 
     /// <summary>Validates a run of a given system and generates its fault plan.</summary>
     /// <param name="system">The system. It need not be in the <see cref="SystemRegistry"/>.</param>
@@ -152,6 +153,7 @@ public sealed class RunSetup
     public static RunSetup Create(SystemDefinition system, RunSettings settings, FaultPlan? plan = null, WorkloadScript? script = null)
     {
         OwnOperations.Include(system);
+        if (system is ProgramSystem read && settings.Programs != read) settings = settings with { Programs = read };
         CheckNodes(system, settings.Nodes);
         if (RunEngine.Of(system).Validate(settings, plan) is { } impossible) throw new BadInputException(impossible);
         if (RunSettingTable.All.Select(setting => setting.Validate(settings)).OfType<string>().FirstOrDefault() is { } objection)
@@ -185,7 +187,7 @@ public sealed class RunSetup
     /// <returns>The changed settings.</returns>
     /// <exception cref="BadInputException">The system is unknown.</exception>
     public static RunSettings WithFixedMembers(RunSettings settings) =>
-        WithFixedMembers(SystemRegistry.Find(settings.System), settings);
+        WithFixedMembers(SystemRegistry.Of(settings), settings);
 
     /// <inheritdoc cref="WithFixedMembers(RunSettings)"/>
     internal static RunSettings WithFixedMembers(SystemDefinition system, RunSettings settings) =>

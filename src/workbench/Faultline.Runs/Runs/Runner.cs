@@ -87,7 +87,9 @@ public static class Runner
 
     internal static RunEnd EndOf(World world) => new(
         world.Finding is { } finding
-            ? $"{finding.Node} at {Duration.Format(finding.Time)}, handling {finding.Event}: {finding.Message}"
+            ? new RunFinding(
+                FindingId.OfEnd(FindingKind.Invariant, said: finding.Message),
+                $"{finding.Node} at {Duration.Format(finding.Time)}, handling {finding.Event}: {finding.Message}")
             : null,
         world.Finding?.Time, world.IsStopped);
 }

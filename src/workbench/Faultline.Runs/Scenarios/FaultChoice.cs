@@ -27,7 +27,7 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
     public static FaultChoice Parse(string text, RunSettings run) => Parse(text, NamingOf(run));
 
     /// <summary>Gets the names of the hosts of a run.</summary>
-    internal static HostNaming NamingOf(RunSettings run) => RunEngine.Of(SystemRegistry.Find(run.System)).NamingIn(run);
+    internal static HostNaming NamingOf(RunSettings run) => RunEngine.Of(SystemRegistry.Of(run)).NamingIn(run);
 
     private static FaultChoice Parse(string text, HostNaming hosts)
     {

@@ -1,10 +1,10 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
-using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using YamlDotNet.RepresentationModel;
 
@@ -58,25 +58,24 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(path);
         var map = YamlMap.Parse(path, text, "a scenario: it must be one mapping, such as `system: kv-paxos`");
-        var hasPrograms = ProgramSystemReader.HasPrograms(map);
-        var programs = ComposeFile.IsOne(map) ? ProgramSystemReader.Read(map) : null;
-        map = programs?.Compose?.File.Settings ?? map;
-        var known = hasPrograms ? RunSettingTable.All.Where(static one => ProgramSystem.Settings.Contains(one.Entry)) : RunSettingTable.All;
-        map.AllowOnly(
-        [
-            "summary", "expect", "slo",
-            .. programs is not null ? ComposeFile.Entries : hasPrograms ? ProgramSystemReader.Entries : ["system"],
-            .. known.Select(static setting => setting.Entry).OfType<string>(),
-        ]);
-        var system = hasPrograms ? path : map.Text("system") ?? throw new BadInputException(
+        if (ClusterReader.HasPrograms(map)) return new ProgramSystem(map).Scenario;
+        string[] keys = [.. RunSettingTable.All.Select(static setting => setting.Entry).OfType<string>()];
+        map.AllowOnly(["summary", "expect", "slo", "system", .. keys]);
+        var system = map.Text("system") ?? throw new BadInputException(
             $"{path} needs an entry system, such as `system: kv-paxos`, or nodes and clients with programs of your own");
-        programs ??= hasPrograms ? ProgramSystemReader.Read(map) : null;
-        var defaults = programs?.Defaults ?? map.At("system", () => RunSetup.DefaultsOf(system));
+        var defaults = map.At("system", () => RunSetup.DefaultsOf(system));
+        return Of(map, keys, defaults with { Options = map.Texts("options") }, FaultChoice.NamingOf(defaults), []);
+    }
+
+    /// <summary>Reads the settings, the faults and the expected verdict of a file whose system is known.</summary>
+    internal static Scenario Of(
+        YamlMap map, string[] keys, RunSettings defaults, HostNaming hosts, IReadOnlyList<string> notes)
+    {
         var faults = map.Find("faults") is { } entry
-            ? FaultChoice.Read(map, entry, programs?.Naming ?? FaultChoice.NamingOf(defaults))
+            ? FaultChoice.Read(map, entry, hosts)
             : new FaultChoice(defaults.Faults, defaults.Profile);
-        var settings = defaults with { Links = ReadLinks(map), Options = hasPrograms ? defaults.Options : map.Texts("options") };
-        foreach (var setting in known.Where(static setting => setting is { Entry: not null, Form: not null }))
+        var settings = defaults with { Links = ReadLinks(map) };
+        foreach (var setting in RunSettingTable.All.Where(one => keys.Contains(one.Entry) && one.Form is not null))
         {
             if (map.Text(setting.Entry!) is not { } value) continue;
             settings = setting.Read(settings, value) ?? throw map.Refusal(setting.Entry!, setting.Form!);
@@ -88,10 +87,10 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         // An episode has the nodes that it names, unless it says that there are others to take their place.
         return new Scenario(RunSetup.WithFixedMembers(faults.In(settings)), faults.Plan, map.Text("summary") ?? "", expect)
         {
-            Path = path,
+            Path = map.Path,
             HasExpectation = map.Find("expect") is not null,
             Objectives = ReadObjectives(map),
-            Notes = [.. programs?.Compose?.Notes ?? []],
+            Notes = notes,
         };
     }
 

@@ -23,7 +23,7 @@ internal sealed class BranchingRuns(
     private readonly SnapshotStore _store = new();
 
     /// <summary>The kinds of failures that a run from nothing has repeated.</summary>
-    private readonly HashSet<string> _confirmed = [];
+    private readonly HashSet<FindingId> _confirmed = [];
 
     /// <summary>Gets why the search no longer branches; null if it does.</summary>
     public string? Obstacle => _store.Obstacle;
@@ -57,7 +57,7 @@ internal sealed class BranchingRuns(
             else if (branch is not null) _branches.Drop(branch);
             var failures = SearchFinding.AllOf(trial, completed, [], search, 0, default);
             var known = _confirmed.Count;
-            _confirmed.UnionWith(failures.Select(static one => one.Failure));
+            _confirmed.UnionWith(failures.Select(static one => one.Id));
             if (!run.IsResumed || _confirmed.Count == known) return completed;
         }
 

@@ -1,10 +1,7 @@
-using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Operations;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Objectives;
-using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Searches;
@@ -15,7 +12,7 @@ namespace Faultline.Workbench.Searches;
 /// <param name="Detail">A description of the failure.</param>
 /// <param name="Run">The number of the run in the search, from 1.</param>
 /// <param name="VirtualTime">The virtual time of all runs until then.</param>
-public sealed partial record SearchFinding(Trial Trial, string Guarantee, string Detail, int Run, TimeSpan VirtualTime)
+public sealed record SearchFinding(Trial Trial, string Guarantee, string Detail, int Run, TimeSpan VirtualTime)
 {
     /// <summary>The number of runs in this search that failed in the same way.</summary>
     public int Count { get; internal set; } = 1;
@@ -23,27 +20,8 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
     /// <summary>The wall time of the search until then; null on a farm.</summary>
     public TimeSpan? WallTime { get; init; }
 
-    /// <summary>
-    /// What findings of one kind have in common: the guarantee, for an exception or a failed assertion its message and place
-    /// without numbers, and for programs the <see cref="WitnessOf">witness</see>.
-    /// </summary>
-    internal string Failure => FailureOf(Guarantee, Detail) + Witness;
-
-    private string Witness { get; init; } = "";
-
-    /// <summary>
-    /// Gets the kind of the operation that has shown a violation. An installed system can have several bugs that break
-    /// one guarantee, and the frequent one must not hide the others.
-    /// </summary>
-    internal static string WitnessOf(CheckResult result) => result.Evidence
-        .Where(static entry => entry.Outcome == OperationOutcome.Ok)
-        .MaxBy(entry => (entry == result.Witness, entry.Completed))?.Operation is { } last
-        ? $" in {(last is KeyedOperation keyed ? keyed.Operation : last).GetType().Name}"
-        : "";
-
-    /// <inheritdoc cref="Failure"/>
-    internal static string FailureOf(string guarantee, string detail) =>
-        guarantee == "invariants" ? $"{guarantee}: {Number().Replace(detail, "#")}" : guarantee;
+    /// <inheritdoc cref="PromiseReport.Id"/>
+    internal FindingId Id { get => field ?? new(Guarantee); private init; }
 
     /// <summary>Returns the assertions inside programs that have failed in a run, and its other failure.</summary>
     internal static List<SearchFinding> AllOf(
@@ -66,21 +44,11 @@ public sealed partial record SearchFinding(Trial Trial, string Guarantee, string
     {
         var (setup, report, objectives) = (completed.Setup, completed.Report, options.Objectives);
         if (report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
-        {
-            return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime)
-            {
-                Witness = setup.System is ProgramSystem ? WitnessOf(broken.Result) : "",
-            };
-        }
-
+            return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime) { Id = broken.Id };
         if (options.LeaderDecidesWithin is { } bound && IdleLeaders.Find(setup, report, elections, bound) is { } idle)
             return new SearchFinding(trial, IdleLeaders.Guarantee, idle, run, virtualTime);
         if (objectives.Objectives.Count == 0 || !Disturbance.IsTolerated(setup)) return null;
         var missed = report.With(objectives).Objectives.FirstOrDefault(static objective => objective.Report.IsMet == false);
         return missed is null ? null : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
     }
-
-    /// <summary>Numbers, times, addresses and ids differ from run to run.</summary>
-    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?")]
-    private static partial Regex Number();
 }

@@ -138,7 +138,7 @@ public sealed class SearchSource : CampaignSource
     {
         IsOver |= !_options.KeepGoing;
         if (!RunAssertions.IsOne(finding.Guarantee)) _trials.Avoid(finding);
-        if (_findings.Find(known => known.Failure == finding.Failure) is { } same)
+        if (_findings.Find(known => known.Id == finding.Id) is { } same)
         {
             same.Count++;
             return;

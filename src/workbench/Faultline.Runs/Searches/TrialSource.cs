@@ -81,7 +81,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         _workloads.Adopt(earlier) is { } trial && Variation.IsValid(system, trial) ? trial : Fresh();
 
     /// <summary>Learns of a failure, so that new runs seldom repeat a frequent one.</summary>
-    public void Avoid(SearchFinding finding) => _workloads.Avoid(finding.Failure, finding.Trial.Settings);
+    public void Avoid(SearchFinding finding) => _workloads.Avoid(finding.Id, finding.Trial.Settings);
 
     public Trial Ordinary()
     {
@@ -260,9 +260,9 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
             Graph = setup.Graph,
             Tolerance = system.Tolerates(setup.Cluster),
             Programs = (system as ProgramSystem)?.With(settings) is { } programs
-                ? new ProgramLimits(programs.Recovery, programs.MayLose)
+                ? new ProgramLimits(programs.Spec.Recovery, programs.MayLose)
                 {
-                    Narrow = fault => programs.Compose is { } own ? own.Spared.Narrow(fault, setup.Hosts) : fault,
+                    Narrow = fault => new SparedHosts(programs.Excluded).Narrow(fault, setup.Hosts),
                 }
                 : null,
         };

@@ -17,7 +17,7 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
     private const int MaxDraws = 20;
 
     /// <summary>For each failure, the values of options and the items of lists that all its runs had.</summary>
-    private readonly Dictionary<string, (HashSet<string> Items, int Runs)> _failures = [];
+    private readonly Dictionary<FindingId, (HashSet<string> Items, int Runs)> _failures = [];
 
     private RunSettings Usual => field ??= RunSetup.DefaultsOf(system);
 
@@ -39,7 +39,7 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
     }
 
     /// <summary>Learns of a failure. It ends its run, so it hides all others if most runs have what it needs.</summary>
-    public void Avoid(string failure, RunSettings run)
+    public void Avoid(FindingId failure, RunSettings run)
     {
         var (items, runs) = _failures.GetValueOrDefault(failure, (ItemsOf(run), 0));
         items.IntersectWith(ItemsOf(run));

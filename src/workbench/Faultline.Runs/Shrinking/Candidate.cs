@@ -4,6 +4,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Shrinking;
 

@@ -80,7 +80,7 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
 
     /// <summary>Whether a run fails like the original one.</summary>
     public bool Fails(ShrinkRules rules, CompletedRun run) =>
-        ResultOf(run) is { } result && rules.IsSameFailure(guarantee, result);
+        run.Report.Promises.Any(one => rules.IsSameFailure(guarantee, one));
 
     /// <summary>Runs a candidate; null if such a run is not possible.</summary>
     public CompletedRun? Run(Candidate candidate)

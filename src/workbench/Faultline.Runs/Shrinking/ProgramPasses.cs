@@ -1,5 +1,6 @@
 using Faultline.Simulation.Clients;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Shrinking;
 

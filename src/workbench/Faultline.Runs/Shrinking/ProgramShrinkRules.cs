@@ -1,7 +1,6 @@
-using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Searches;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -52,10 +51,8 @@ internal sealed class ProgramShrinkRules(ProgramSystem system) : ShrinkRules
 
     /// <summary>
     /// All ways in which programs end badly break the same guarantee, even a run that is too short for them to start.
-    /// So the words must be the same, too, except for numbers, and so must the kind of operation that shows a violation.
+    /// So the findings must be of one bug.
     /// </summary>
-    public override bool IsSameFailure(PromiseReport original, CheckResult result) =>
-        base.IsSameFailure(original, result) && SearchFinding.FailureOf(original.Name, result.Detail)
-            == SearchFinding.FailureOf(original.Name, original.Result.Detail)
-        && SearchFinding.WitnessOf(result) == SearchFinding.WitnessOf(original.Result);
+    public override bool IsSameFailure(PromiseReport original, PromiseReport other) =>
+        base.IsSameFailure(original, other) && other.Id == original.Id;
 }

@@ -1,6 +1,5 @@
-using Faultline.Checking.Verdicts;
-using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Shrinking;
 
@@ -32,8 +31,8 @@ internal abstract class ShrinkRules
     public virtual CompletedRun? TryRun(RunSetup setup, RunOptions options) => Runner.Run(setup, options);
 
     /// <summary>Gets whether a candidate's result for a guarantee is the failure of the original run.</summary>
-    public virtual bool IsSameFailure(PromiseReport original, CheckResult result) =>
-        result.Verdict == original.Result.Verdict;
+    public virtual bool IsSameFailure(PromiseReport original, PromiseReport other) =>
+        other.Name == original.Name && other.Result.Verdict == original.Result.Verdict;
 
     protected static void RunUntilNothingGoes(
         Search search, Oracle oracle, int otherSeeds, IReadOnlyList<Pass> removals)

@@ -84,8 +84,7 @@ public static class DecisionSearch
         try
         {
             using var future = new ProgramRun(other, options, snapshot, seed);
-            return future.Finish().Report.Promises.Any(one =>
-                one.Name == broken.Name && setup.Engine.Shrinking.IsSameFailure(broken, one.Result));
+            return future.Finish().Report.Promises.Any(one => setup.Engine.Shrinking.IsSameFailure(broken, one));
         }
         catch (SnapshotException error)
         {

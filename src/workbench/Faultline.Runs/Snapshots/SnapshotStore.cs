@@ -134,7 +134,8 @@ public sealed class SnapshotStore
         + JsonSerializer.Serialize(setup.Settings with { Faults = "" }, RunJson.Default.RunSettings);
 
     private static (object, IReadOnlyCollection<object>) Copy(object state, Func<object, object?> substitute) =>
-        GraphCopy.Of(state, part => part is ProgramSystem or RunSetup or RunOptions ? part : substitute(part));
+        GraphCopy.Of(state, part =>
+            part is ProgramSystem or Binding.BoundCluster or RunSetup or RunOptions ? part : substitute(part));
 
     private void GiveUp(string reason)
     {

@@ -1,0 +1,26 @@
+using Faultline.Programs;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
+
+namespace Faultline.Workbench.Binding;
+
+/// <summary>A cluster with the hosts and the options of one run.</summary>
+/// <param name="Spec">Its description.</param>
+/// <param name="Programs">Its programs, without a seed and without faults.</param>
+/// <param name="Naming">The names of its hosts.</param>
+/// <param name="Excluded">Each node with each group of faults that keeps away from it.</param>
+internal sealed record BoundCluster(
+    ClusterSpec Spec, ProgramCluster Programs, HostNaming Naming, IReadOnlySet<(NodeId Host, string Group)> Excluded)
+{
+    /// <summary>Gets the programs of its nodes and clients.</summary>
+    public IEnumerable<ProgramOptions> Hosts => Programs.Nodes.Concat(Programs.Clients);
+
+    /// <summary>Gets whether it says how to tell the leader.</summary>
+    public bool KnowsLeader => Spec.Nodes.Any(static node => node.Leader is not null);
+
+    /// <summary>Gets the number of nodes that a search may take away for good.</summary>
+    public int MayLose => Spec.MayLoseMinority ? (Programs.Nodes.Count - 1) / 2 : 0;
+
+    /// <inheritdoc cref="HostNaming.NameOf"/>
+    public string NameOf(NodeId host) => Naming.NameOf(host);
+}

@@ -1,0 +1,48 @@
+using System.Text.Json.Nodes;
+using Faultline.Programs;
+using Faultline.Workbench.Specs;
+
+namespace Faultline.Workbench.Binding;
+
+/// <summary>Describes a built-in client to <c>systems/client.py</c>, which performs its requests.</summary>
+internal static class ClientBinder
+{
+    /// <summary>The placeholder that the client fills in itself, for each request.</summary>
+    private const string Value = "{value}";
+
+    public static string Describe(ClientSpec client, Placeholders values)
+    {
+        values = values.With(("value", Value));
+        var (name, change) = (client.Object.Change, Describe(client.Change, values));
+        if (name is "write" or "add" && !change.ToJsonString().Contains(Value, StringComparison.Ordinal))
+            throw client.Change.Position.Error($"`{name}` must send the number of its operation: put {Value} into it");
+        return new JsonObject
+        {
+            ["model"] = client.Object.Model,
+            ["step"] = name,
+            ["change"] = change,
+            ["read"] = Describe(client.Read, values),
+            ["timeout"] = client.Timeout.TotalSeconds,
+            ["pause"] = client.Pause.TotalSeconds,
+            ["client"] = values.Fill("c{number}"),
+            ["script"] = values.Fill("{script}"),
+        }.ToJsonString();
+    }
+
+    private static JsonObject Describe(RequestSpec request, Placeholders values)
+    {
+        var json = new JsonObject { ["answer"] = request.Answer };
+        if (request.Http is var (method, url, body, headers))
+        {
+            (json["method"], json["url"], json["body"]) = (method, values.Fill(url), values.Fill(body));
+            json["headers"] = new JsonObject(
+                headers.Select(header => KeyValuePair.Create(header.Name, (JsonNode?)values.Fill(header.Value!))));
+            return json;
+        }
+
+        var command = values.Fill(request.Command!, new ProgramOptions(""));
+        json["command"] =
+            new JsonArray([.. command.Arguments.Prepend(command.Name).Select(static one => (JsonNode)one)]);
+        return json;
+    }
+}

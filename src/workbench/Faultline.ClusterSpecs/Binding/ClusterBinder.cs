@@ -1,0 +1,165 @@
+using Faultline.Programs;
+using Faultline.Simulation.Clients;
+using Faultline.Workbench.Images;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
+
+namespace Faultline.Workbench.Binding;
+
+/// <summary>A cluster with its images, which a command resolves once. It gives each run its programs.</summary>
+internal sealed class ClusterBinder
+{
+    /// <summary>The variables of programs whose runs must repeat in any shell.</summary>
+    public static readonly IReadOnlyDictionary<string, string> FixedVariables = new Dictionary<string, string>
+    {
+        ["PATH"] = "/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin",
+        ["HOME"] = "/tmp",
+    };
+
+    /// <summary>The exit codes of <c>SIGKILL</c> and <c>SIGTERM</c>, which test commands may send.</summary>
+    private static readonly int[] Signalled = [137, 143];
+
+    private readonly TestTemplates _templates;
+    private readonly bool _awaitsSetUp;
+
+    /// <summary>Gets the images, and reads what they add to the description.</summary>
+    /// <param name="spec">The cluster.</param>
+    /// <param name="images">Where its images come from.</param>
+    /// <param name="origin">The bundle that has its file; null for none.</param>
+    /// <exception cref="BadInputException">An image is missing, or the file's own values do not fit.</exception>
+    public ClusterBinder(ClusterSpec spec, ImageStore images, RunOrigin? origin)
+    {
+        (Spec, Images, Origin) = (spec, new ImageBuilder(images, spec), origin);
+        var usual = spec.Options.ToDictionary(static one => one.Option.Name, static one => one.Option.Default);
+        var nodes = HostSpec.Expand(spec.RunsTemplates ? spec.Nodes : [], NodeId.Node);
+        var (values, _) = ValuesOf(usual, until: "0", nodes.Count);
+        var commands = nodes.ConvertAll(node => (node.Name!, Binder(node, values).Command));
+        _templates = new TestTemplates(commands);
+        _awaitsSetUp = spec.AwaitsSetUp ?? (_templates.Commands.Count > 0
+            || commands.Exists(static node => TestTemplates.IsForAntithesis(node.Command)));
+        Options = [.. _templates.Options, .. spec.Options];
+        Usual = Bind(usual, until: "0", nodes: null, clients: null, testScript: null);
+    }
+
+    public ClusterSpec Spec { get; }
+
+    public ImageBuilder Images { get; }
+
+    public RunOrigin? Origin { get; }
+
+    /// <summary>Gets the cluster with the file's own numbers of hosts and the defaults of its options.</summary>
+    public BoundCluster Usual { get; }
+
+    /// <summary>Gets the options of the file, and the one that takes a script of test commands.</summary>
+    public IReadOnlyList<DeclaredOption> Options { get; }
+
+    /// <summary>Gets the variables that programs without an image inherit.</summary>
+    public IReadOnlyDictionary<string, string> Variables =>
+        Origin?.Variables ?? (Spec.UsesShellVariables ? ProgramOptions.ShellVariables : FixedVariables);
+
+    /// <summary>Gets the faults of a file that names none. Antithesis kills no container by default.</summary>
+    public string UsualFaults => _awaitsSetUp ? "partition,slow-links,pause" : Spec.UsualFaults;
+
+    /// <summary>Gets what the user should know before a run, a sentence each.</summary>
+    public IEnumerable<string> Notes => Spec.Notes.Concat(_templates.Notes).Concat(
+        _awaitsSetUp || _templates.Commands.Count > 0 || Spec.Clients.Count > 0
+            ? []
+            : [$"{Spec.Path} has no clients, so only exits, health and assertions count: see `faultline init`"]);
+
+    /// <summary>Gets the programs of a run.</summary>
+    /// <param name="options">The value of each option of the file.</param>
+    /// <param name="until">The second at which the quiet time begins.</param>
+    /// <param name="nodes">The number of nodes; null for the file's.</param>
+    /// <param name="clients">The number of clients; null for the file's.</param>
+    /// <param name="testScript">The test commands that run; null if the seed draws them.</param>
+    /// <exception cref="BadInputException">A value does not fit where it is used.</exception>
+    public BoundCluster Bind(
+        IReadOnlyDictionary<string, string> options, string until, int? nodes, int? clients,
+        IReadOnlyList<ScriptedOperation>? testScript)
+    {
+        var servers = HostSpec.Expand(Spec.Nodes, NodeId.Node, Spec.Workloads.Count > 0 ? nodes : null);
+        var users = HostSpec.Expand(Spec.Clients, NodeId.Client, clients);
+        var named = servers.Concat(users).Where(static host => host.Name is not null).ToList();
+        if (named.GroupBy(static host => host.Name).FirstOrDefault(static same => same.Count() > 1) is { } twice)
+            throw twice.Last().Spec.Position.Error($"two hosts have the name {twice.Key}: give each its own");
+        var (values, upgrades) = ValuesOf(options, until, servers.Count);
+        var bound = servers.ConvertAll(node => BindNode(node, values, upgrades));
+        var binders = users.Select((client, place) => (Client: client, Node: servers[place % servers.Count]))
+            .Select(one => Binder(one.Client, values.With(("node", one.Node.Name ?? $"{one.Node.Id}")))).ToList();
+        var excluded = servers.SelectMany(static one => one.Spec.Exclude.Select(group => (one.Id, group)));
+        var programs = new ProgramCluster
+        {
+            Nodes = [.. bound.Select(static node => node.Programs)],
+            Containers = servers.Zip(bound).ToDictionary(static node => node.First.Id, node => node.Second.Policy with
+            {
+                DependsOn = [.. node.Second.Policy.DependsOn.Select(other => Awaited(node.First.Spec, other))],
+            }),
+            Clients = [.. binders.Zip(users, static (binder, client) => binder.Programs(client.Name))],
+            Setup = binders.FirstOrDefault()?.Bind(Spec.Setup),
+            Finally = binders.FirstOrDefault()?.Bind(Spec.Finally),
+            StopsClients =
+                Spec.Finally is not null || Spec.Clients.Any(static one => one.Programs[0].Client is not null),
+            TestCommands = _templates.Commands,
+            TestScript = testScript is null ? null : _templates.StepsOf(testScript),
+            AwaitsSetUp = _awaitsSetUp,
+            StartLimit = Spec.StartLimit,
+            Overtime = Spec.Recovery,
+            ChecksHealth = !Spec.Allowed.Has(Allowances.NoRecovery),
+            EndsAt = Spec.Allowed.Forbidden,
+            OutlastsNodes = Spec.Allowed.Has(Allowances.Exits),
+            Place = Origin?.Place,
+        };
+        var naming =
+            new HostNaming(named.ToDictionary(static host => host.Id, static host => host.Name!), servers.Count);
+        return new BoundCluster(Spec, programs, naming, excluded.ToHashSet());
+
+        // A node is ready for others when it is ready for the clients.
+        (NodeId, ContainerState) Awaited(HostSpec node, (NodeId Host, ContainerState State) other) =>
+            (other.State, bound[other.Host.Number - 1].Policy) switch
+            {
+                (ContainerState.Ready, var policy) => (other.Host, policy.Needed),
+                (ContainerState.Healthy, { HealthCheck: null } policy) => throw node.Position.Error(
+                    $"{node.Name} waits until {policy.Name} is healthy, which has no health check: give it one"),
+                _ => other,
+            };
+    }
+
+    /// <returns>The placeholders of the cluster, and the programs to which it is upgraded.</returns>
+    private (Placeholders Values, string[] Upgrades) ValuesOf(
+        IReadOnlyDictionary<string, string> options, string until, int nodes)
+    {
+        OrderedDictionary<string, string> texts = new() { ["until"] = until };
+        foreach (var name in Spec.Options.Select(static one => one.Option.Name)) texts[name] = options[name];
+        var versions = texts.GetValueOrDefault(ClusterSpec.ProgramOption, "").Split(',');
+        if (versions.Length > 1) texts[ClusterSpec.ProgramOption] = versions[0];
+        if (Spec.Workloads.Count > 0) texts.TryAdd("nodes", FormattableString.Invariant($"{nodes}"));
+        return (new Placeholders(texts), versions[1..]);
+    }
+
+    private HostBinder Binder((NodeId Id, string? Name, HostSpec Spec) host, Placeholders values) => new(
+        host.Spec,
+        values.With(
+            ("name", host.Name ?? $"{host.Id}"), ("number", $"{host.Id}"[1..]),
+            ("address", $"{host.Spec.Policy.Address ?? ProgramCluster.AddressOf(host.Id)}")),
+        this);
+
+    /// <summary>Binds a node, and each version that a <c>deploy</c> gives it.</summary>
+    private (ProgramOptions Programs, ContainerOptions Policy) BindNode(
+        (NodeId Id, string? Name, HostSpec Spec) node, Placeholders values, string[] upgrades)
+    {
+        var binder = Binder(node, values);
+        var (programs, policy) = (binder.Programs(node.Name), binder.Policy());
+        if (_templates.Commands.Count > 0)
+            policy = policy with { AcceptedExitCodes = [.. policy.AcceptedExitCodes, .. Signalled] };
+        if (node.Spec.Upgrade is null && upgrades is []) return (programs, policy);
+        var next = (node.Spec.Upgrade, upgrades) switch
+        {
+            (null, [var version, .. var rest]) =>
+                BindNode(node, values.With((ClusterSpec.ProgramOption, version)), rest),
+            ({ } own, []) => BindNode(node with { Spec = own }, values, []),
+            _ => throw node.Spec.Position.Error(
+                $"this node has an upgrade of its own: give one --{ClusterSpec.ProgramOption}"),
+        };
+        return (programs with { Upgrade = next.Programs }, policy with { Upgrade = next.Policy });
+    }
+}

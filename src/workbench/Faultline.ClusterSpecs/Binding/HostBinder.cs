@@ -1,0 +1,147 @@
+using Faultline.Programs;
+using Faultline.Workbench.Specs;
+
+namespace Faultline.Workbench.Binding;
+
+/// <summary>Gives the commands of one host their values, their variables and their image.</summary>
+internal sealed class HostBinder
+{
+    /// <summary>The folder with the built-in client and the check of URLs.</summary>
+    private static readonly string Scripts = Path.Combine(AppContext.BaseDirectory, "systems");
+
+    private readonly HostSpec _spec;
+    private readonly Placeholders _values;
+
+    /// <param name="spec">The host.</param>
+    /// <param name="values">Its placeholders.</param>
+    /// <param name="cluster">Its cluster.</param>
+    public HostBinder(HostSpec spec, Placeholders values, ClusterBinder cluster)
+    {
+        (_spec, _values) = (spec, values);
+        var folder = cluster.Spec.Folder;
+        if (spec.Image is not { } own)
+        {
+            Command = new("") { Folder = folder, Environment = With(cluster.Variables, spec.Environment) };
+            return;
+        }
+
+        var image = cluster.Images.Get(own, values.Fill(own.Name), spec.Name!);
+        Command = new("")
+        {
+            Image = image,
+            User = own.User is null ? null : values.Fill(own.User),
+            Mounts = MountBinder.Bind(own, values, folder, cluster.Origin?.Place),
+            Folder = own.Folder ?? image.WorkingDir,
+            Environment = (image with { Env = With(image.Env, spec.Environment) }).Variables,
+        };
+    }
+
+    /// <summary>Gets what each command on the host begins with: all but its words.</summary>
+    public ProgramOptions Command { get; }
+
+    /// <summary>Gets all its programs.</summary>
+    /// <param name="name">The name of the host; null for its number.</param>
+    public ProgramOptions Programs(string? name)
+    {
+        ProgramOptions[] programs = [.. _spec.Programs.Select(Bind)];
+        return programs[0] with
+        {
+            HostName = _spec.HostName ?? name,
+            Processors = _spec.Processors,
+            Beside = programs[1..],
+            Join = Bind(_spec.Join),
+            Leave = Bind(_spec.Leave),
+            LeaderText = _spec.Leader is (ProbeKind.Output, var text) ? _values.Fill(text) : null,
+            LeaderCommand = _spec.Leader is (ProbeKind.Command, var line) ? Bind(new CommandSpec([line], true)) : null,
+        };
+    }
+
+    /// <summary>Gets how it is supervised.</summary>
+    public ContainerOptions Policy()
+    {
+        var health = _spec.Health is { } check ? ImageDefaults.HealthOf(check, _values, Command) : null;
+        var probes = _spec.Programs.Select(static program => program.Ready?.Kind).ToList();
+        return _spec.Policy with
+        {
+            HealthCheck = health,
+            Needed = _spec.Policy.Needed == ContainerState.Completed ? ContainerState.Completed
+                : probes is [ProbeKind.Started] ? ContainerState.Started
+                : probes[^1] is not null ? ContainerState.Ready
+                : health is not null ? ContainerState.Healthy
+                : _spec.Policy.Needed,
+            PostStart =
+            [
+                .. _spec.PostStart.Select(hook => _values.Fill(hook.Command, Command with
+                {
+                    Environment = With(Command.Environment, hook.Environment),
+                    Folder = hook.Folder ?? Command.Folder,
+                    User = hook.User ?? Command.User,
+                })),
+            ],
+            StopSignal = _spec.Position.At(() => ImageDefaults.SignalOf(_spec.StopSignal, Command.Image)),
+        };
+    }
+
+    /// <summary>Gets a command of the host; null for none.</summary>
+    public ProgramOptions? Bind(CommandSpec? command) => command is null ? null : _values.Fill(command, Start([]));
+
+    private ProgramOptions Bind(ProgramSpec program)
+    {
+        var start = Start(program.Environment);
+        var main = program.Client is { } client
+            ? Script(start, "client.py", ClientBinder.Describe(client, _values))
+            : AsMain(program.Position, program.Command, start);
+        main = main with
+        {
+            Restart = program.Restart,
+            Later = program.Later is { } later ? AsMain(program.Position, later, start) : null,
+        };
+        return program.Ready switch
+        {
+            (ProbeKind.Port, var text) => Parsers.Whole(1, ushort.MaxValue)(_values.Fill(text), out var port)
+                ? main with { ReadyPort = port }
+                : throw text.Position.Error($"ready cannot be \"port {text.Text}\": write a port such as `port 8080`"),
+            (ProbeKind.Url, var url) => main with { ReadyCommand = Script(start, "calls.py", _values.Fill(url)) },
+            (ProbeKind.Output, var text) => main with { ReadyText = _values.Fill(text) },
+            (ProbeKind.Command, var line) =>
+                main with { ReadyCommand = _values.Fill(new([line], IsLine: true), start) },
+            (ProbeKind.SetUpMessage, _) => main with { IsReadyAtSetup = true },
+            _ => main,
+        };
+    }
+
+    /// <summary>Puts a command behind the entrypoint of the image. Without a command, it gets the image's.</summary>
+    private ProgramOptions AsMain(Position position, CommandSpec? command, ProgramOptions start)
+    {
+        var own = command is { Words: [_, ..] } ? _values.Fill(command, start) : null;
+        if (start.Image is not { } image) return own!;
+        string[]? words = command is null ? null : own is null ? [] : [own.Name, .. own.Arguments];
+        var entrypoint = _spec.Image!.Entrypoint?.Select(_values.Fill).ToList();
+        var whole = position.At(() => image.Run(words, entrypoint));
+        return (own ?? start) with { Name = whole.Name, Arguments = whole.Arguments };
+    }
+
+    /// <summary>A program that buffers the lines of a history mixes up their order.</summary>
+    private ProgramOptions Start(IReadOnlyList<(string, Template?)> own)
+    {
+        var variables = With(Command.Environment, own);
+        variables.TryAdd("PYTHONUNBUFFERED", "1");
+        return Command with { Environment = variables };
+    }
+
+    private static ProgramOptions Script(ProgramOptions start, string name, string argument) =>
+        start with { Name = "python3", Arguments = ["-S", Path.Combine(Scripts, name), argument] };
+
+    private Dictionary<string, string> With(
+        IReadOnlyDictionary<string, string> inherited, IReadOnlyList<(string, Template?)> own)
+    {
+        var variables = inherited.ToDictionary();
+        foreach (var (name, value) in own)
+        {
+            if (value is null) variables.Remove(name);
+            else variables[name] = _values.Fill(value);
+        }
+
+        return variables;
+    }
+}

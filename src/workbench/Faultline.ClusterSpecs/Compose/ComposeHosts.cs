@@ -1,0 +1,188 @@
+using System.Net;
+using Faultline.Programs;
+using Faultline.Workbench.Readers;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Compose;
+
+/// <summary>Describes the services of a compose file as hosts.</summary>
+/// <remarks>Each service is a node, unless the key <c>clients</c> of <c>x-faultline</c> names it.</remarks>
+internal static class ComposeHosts
+{
+    /// <summary>The keys of a client that is a service.</summary>
+    public static readonly string[] OfClient = ["service", "name", "count", "command", "environment", "processors"];
+
+    /// <summary>The keys of <c>build</c> that have their effect.</summary>
+    public static readonly string[] OfBuild = ["context", "dockerfile", "dockerfile_inline", "args", "target"];
+
+    private const string ExcludeLabel = "com.antithesis.exclude_from_faults";
+
+    /// <summary>Gets the hosts, and the defaults in which a compose file differs from a cluster file.</summary>
+    public static ClusterSpec Read(ComposeFile file)
+    {
+        var settings = file.Settings;
+        settings.AllowOnly(ComposeFile.Entries);
+        foreach (var service in file.Services) service.Own.AllowOnly(NodeReader.Keys);
+        var named = settings.Maps("clients").Select(static client => client.Word("service")).ToList();
+        var nodes = InOrder(file, [.. file.Services.Where(service => !named.Contains(service.Name))]);
+        var count = $"{nodes.Count}";
+        if (settings.Maps("search").Any(item => item.Words("nodes").Any(one => one != count)))
+            throw settings.ErrorAt("search", "the nodes of a compose file are its services: remove `nodes`");
+        return new ClusterSpec(
+            file.Map.Path, "services of a compose file",
+            [.. nodes.Zip(ComposeAddresses.Of(file, nodes), (node, address) => NodeOf(file, nodes, node, address))],
+            settings.FirstOf("clients", "setup", "finally") is null ? [] : HostReader.ReadClients(settings, ClientIn))
+        {
+            Start = FaultStart.AfterSetUp,
+            StartLimit = ClusterReader.SlowStart,
+            UsualFaults = "crash,partition,pause",
+            RunsTemplates = true,
+            AwaitsSetUp = settings.Text("ready") switch
+            {
+                null => null,
+                "antithesis_setup" => true,
+                "services" => false,
+                _ => throw settings.Refusal(
+                    "ready", "services, or antithesis_setup if a program says when the set-up is complete"),
+            },
+            Section = ComposeFile.Own,
+            Files = file.EnvFiles,
+            Notes = [.. file.Notes],
+        };
+
+        HostSpec? ClientIn(YamlMap client)
+        {
+            if (client.Text("service") is not { } name) return null;
+            client.AllowOnly(OfClient);
+            return HostOf(file, file.Services.FirstOrDefault(one => one.Name == name) ?? throw client.Refusal(
+                "service", $"one of {string.Join(", ", file.Services.Select(static one => one.Name))}"));
+        }
+    }
+
+    /// <summary>Gets what a service has as a client too.</summary>
+    private static HostSpec HostOf(ComposeFile file, ComposeService service)
+    {
+        var (map, (variable, path)) = (service.Map, ContainerOptions.StopFaults);
+        var command = service.Command is { } words ? new CommandSpec(Literals(map, "command", words)) : null;
+        var entrypoint =
+            service.Entrypoint is not { } first ? null : Literals(map, "entrypoint", first is [""] ? [] : first);
+        var user = map.Word("user") is { } name ? Literal(map, "user", name) : null;
+        return new HostSpec(
+            map.PositionOf(map.Node), service.Name,
+            [new ProgramSpec(map.PositionOf("command"), command) { Restart = service.Restart }],
+            VariablesOf(map, [(variable, path), .. service.Environment.Select(static one => (one.Key, one.Value))]),
+            new ImageSpec(Literal(map, "image", service.Image), entrypoint, user)
+            {
+                Folder = FolderOf(map),
+                Mounts = service.Mounts,
+                Archives = file.Settings.Words("images"),
+                Build = map.Given("build") is { } build ? BuildOf(file, service, build) : null,
+            });
+    }
+
+    private static HostSpec NodeOf(
+        ComposeFile file, List<ComposeService> nodes, ComposeService service, IPAddress address)
+    {
+        var map = service.Map;
+        var isJob = file.Services.Any(other =>
+            other.DependsOn.Any(one => one.Name == service.Name && one.State == ContainerState.Completed));
+        return NodeReader.Complete(service.Own, [service.Own], HostOf(file, service) with
+        {
+            HostName = map.Word("hostname"),
+            Health = HealthReader.Read(map.Part("healthcheck"), isLiteral: true),
+            PostStart = [.. map.Maps("post_start").Select(HookOf)],
+            StopSignal = map.Word("stop_signal"),
+            Exclude = [.. ExcludedBy(service), .. isJob ? ["all"] : Array.Empty<string>()],
+            Policy = new ContainerOptions(service.Name)
+            {
+                Aliases = [.. service.Aliases],
+                Address = address,
+                DependsOn =
+                [
+                    .. service.DependsOn.Where(one => file.Services.Any(other => other.Name == one.Name))
+                        .Select(one => (Awaited(one.Name), one.State)),
+                ],
+                Needed = isJob ? ContainerState.Completed
+                    : service.HasTcpPorts ? ContainerState.Ready
+                    : ContainerState.Started,
+                MaxRestarts = service.MaxRestarts,
+                AcceptedExitCodes = [0],
+            },
+        });
+
+        NodeId Awaited(string name) => nodes.FindIndex(node => node.Name == name) is >= 0 and var place
+            ? NodeId.Node(place + 1)
+            : throw map.ErrorAt(
+                "depends_on", $"{service.Name} depends on {name}, which is a client and starts after it: remove that");
+    }
+
+    private static IEnumerable<string> ExcludedBy(ComposeService service) => service.Map.Pairs("labels")
+        .Where(static label => label.Name == ExcludeLabel).SelectMany(static label =>
+            label.Value?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) ?? [])
+        .Select(group => NodeReader.FaultGroups.Contains(group) ? group : throw service.Map.ErrorAt("labels",
+            $"{service.Name} cannot be excluded from \"{group}\": there are "
+            + string.Join(", ", NodeReader.FaultGroups)));
+
+    private static HookSpec HookOf(YamlMap hook) => hook.Command("command") is [_, ..] words
+        ? new HookSpec(
+            new CommandSpec(Literals(hook, "command", words)), VariablesOf(hook, hook.Pairs("environment")),
+            FolderOf(hook), hook.Word("user"))
+        : throw hook.ErrorAt("command", "this hook needs a command");
+
+    private static BuildSpec BuildOf(ComposeFile file, ComposeService service, YamlNode entry)
+    {
+        var build = entry is YamlScalarNode ? file.Map.Within([]) : service.Map.Part("build");
+        var context = file.PathOf((entry as YamlScalarNode)?.Value ?? build.Word("context") ?? ".");
+        var inline = build.Word("dockerfile_inline");
+        var arguments = build.Pairs("args")
+            .Select(pair => (pair.Name, Value: pair.Value ?? file.Variables.GetValueOrDefault(pair.Name)))
+            .Where(static pair => pair.Value is not null);
+        return new BuildSpec(build.PositionOf(entry),
+        [
+            "build", "--tag", service.Image,
+            "--file", inline is null ? Path.Combine(context, build.Word("dockerfile") ?? "Dockerfile") : "-",
+            .. arguments.SelectMany(static pair => new[] { "--build-arg", $"{pair.Name}={pair.Value}" }),
+            .. build.Word("target") is { } target ? ["--target", target] : Array.Empty<string>(),
+            context,
+        ], inline ?? "");
+    }
+
+    private static string? FolderOf(YamlMap map) => map.Word("working_dir") is null or ['/', ..]
+        ? map.Word("working_dir")
+        : throw map.Refusal("working_dir", "a full path, such as /app");
+
+    private static Template Literal(YamlMap map, string key, string text) =>
+        new(text, map.PositionOf(key), IsLiteral: true);
+
+    private static Template[] Literals(YamlMap map, string key, IEnumerable<string> words) =>
+        [.. words.Select(word => Literal(map, key, word))];
+
+    private static (string, Template?)[] VariablesOf(YamlMap map, IEnumerable<(string Name, string? Value)> pairs) =>
+        [.. pairs.Select(pair => (pair.Name, pair.Value is null ? null : Literal(map, "environment", pair.Value)))];
+
+    /// <summary>Faults know a service such as n2 by its number, so it must have that place.</summary>
+    private static List<ComposeService> InOrder(ComposeFile file, List<ComposeService> nodes)
+    {
+        if (nodes.Count == 0)
+            throw file.Settings.ErrorAt("clients", "all services are clients: leave one for them to use");
+        var numbered =
+            nodes.Select(static node => (Node: node, Id: NodeId.TryParse(node.Name, out var id) ? id : default))
+            .Where(static one => !one.Id.IsNone).OrderBy(static one => one.Id.Number).ToList();
+        nodes.RemoveAll(node => numbered.Exists(one => one.Node == node));
+        foreach (var (node, id) in numbered)
+        {
+            if (id.IsClient || id.Number > nodes.Count + 1)
+            {
+                throw file.Map.Part("services").ErrorAt(
+                    node.Name,
+                    $"Faultline calls another host {id}: rename this service, and give it `hostname: {node.Name}`");
+            }
+
+            nodes.Insert(id.Number - 1, node);
+        }
+
+        return nodes;
+    }
+}

@@ -1,0 +1,169 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text.RegularExpressions;
+using Faultline.Programs;
+using Faultline.Workbench.Readers;
+using Faultline.Workbench.Scenarios;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Compose;
+
+/// <summary>A service of a compose file, with one form for each key that has several.</summary>
+internal sealed partial class ComposeService
+{
+    /// <summary>The keys that have their effect. <c>init</c> has it always.</summary>
+    private static readonly string[] Known =
+    [
+        "image", "build", "command", "entrypoint", "environment", "env_file", "user", "working_dir", "hostname",
+        "container_name", "networks", "network_mode", "links", "depends_on", "healthcheck", "restart", "volumes",
+        "tmpfs", "secrets", "configs", "post_start", "stop_signal", "profiles", "init", "labels", "ports", "expose",
+        "deploy",
+    ];
+
+    private readonly ComposeFile _file;
+
+    /// <summary>Reads a service.</summary>
+    /// <exception cref="BadInputException">It is invalid, or has what Faultline cannot run.</exception>
+    public ComposeService(ComposeFile file, string name, YamlMap map)
+    {
+        (_file, Name, Map) = (file, name, map);
+        RefuseImpossible();
+        Image = map.Word("image") ?? (map.Given("build") is not null
+            ? $"{file.Name}-{name}"
+            : throw file.Map.Part("services").ErrorAt(name, $"{name} has no image: give it `image` or `build`"));
+        (Command, Entrypoint) = (map.Command("command"), map.Command("entrypoint"));
+        Environment = ReadEnvironment();
+        DependsOn = [.. ReadDependencies().DistinctBy(static one => one.Name)];
+        Mounts = [.. ComposeMounts.Read(file, this)];
+        Networks = [.. map.Named("networks")];
+        Address = Networks.Select(static network => AddressIn(network.Settings)).OfType<IPAddress>().FirstOrDefault();
+        (Restart, MaxRestarts) = NodeReader.ReadRestart(map);
+    }
+
+    public string Name { get; }
+
+    /// <summary>Its entry.</summary>
+    public YamlMap Map { get; }
+
+    /// <summary>Its entry <c>x-faultline</c>, which may be empty.</summary>
+    public YamlMap Own => Map.Part(ComposeFile.Own);
+
+    /// <summary>Whether it says that it will listen for connections.</summary>
+    public bool HasTcpPorts => Map.Items("ports").Concat(Map.Items("expose")).Any(port => port is YamlMappingNode full
+        ? Map.Within(full).Word("protocol") is null or "tcp"
+        : !Map.TextOf(port).EndsWith("/udp", StringComparison.Ordinal));
+
+    /// <summary>The name of its image. One that is built has <c>PROJECT-SERVICE</c> by default.</summary>
+    public string Image { get; }
+
+    /// <summary>The words that replace the image's command; null for the image's.</summary>
+    public IReadOnlyList<string>? Command { get; }
+
+    /// <summary>The words that replace the image's entry point; null for the image's.</summary>
+    public IReadOnlyList<string>? Entrypoint { get; }
+
+    /// <summary>Its variables. A null value removes one of the image.</summary>
+    public IReadOnlyDictionary<string, string?> Environment { get; }
+
+    public IReadOnlyList<(string Name, ContainerState State, bool IsRequired)> DependsOn { get; }
+
+    /// <summary>Its volumes, bind mounts, secrets and configs.</summary>
+    public IReadOnlyList<Mount> Mounts { get; }
+
+    public IReadOnlyList<(string Name, YamlMap Settings)> Networks { get; }
+
+    /// <summary>Its fixed address; null for none.</summary>
+    public IPAddress? Address { get; }
+
+    public RestartRule Restart { get; }
+
+    public int MaxRestarts { get; }
+
+    /// <summary>The names by which others reach it, besides its own.</summary>
+    public IEnumerable<string> Aliases => new[] { Map.Word("container_name"), Map.Word("hostname") }.OfType<string>()
+        .Concat(Networks.SelectMany(static network => network.Settings.Items("aliases")).Select(Map.TextOf))
+        .Concat(_file.Services.SelectMany(static other => other.Links).Where(link => link[0] == Name)
+            .Select(static link => link[^1]))
+        .Distinct().Select(CheckName);
+
+    /// <summary>The keys that have no effect.</summary>
+    public IEnumerable<string> Ignored => Map.OtherKeys("", Known).Concat(Map.Part("deploy").OtherKeys("deploy."))
+        .Concat(
+            Networks.SelectMany(static network => network.Settings.OtherKeys("networks.", "ipv4_address", "aliases")))
+        .Concat(Map.Maps("volumes").SelectMany(static volume =>
+            volume.OtherKeys("volumes.", "type", "source", "target", "read_only")))
+        .Concat(Map.Maps("secrets").Concat(Map.Maps("configs"))
+            .SelectMany(static secret => secret.OtherKeys("secrets.", "source", "target")))
+        .Concat(Map.Maps("build").SelectMany(static build => build.OtherKeys("build.", ComposeHosts.OfBuild)))
+        .Concat(Map.Maps("post_start")
+            .SelectMany(static hook => hook.OtherKeys("post_start.", "command", "user", "working_dir", "environment")));
+
+    private IEnumerable<string[]> Links => Map.Items("links").Select(link => Map.TextOf(link).Split(':'));
+
+    /// <summary>Gets whether a host can have an IPv4 address.</summary>
+    public static bool IsOfHost(IPAddress address) => address.GetAddressBytes()[0] is > 0 and < 224 and not 127;
+
+    /// <summary>Gets the error for something that no simulated host has.</summary>
+    public BadInputException Impossible(YamlNode place, string reason) =>
+        Map.Error(
+            place, $"{Name} cannot run, as {reason}: leave it out with `{ComposeFile.Own}: {{without: [{Name}]}}`");
+
+    private static IPAddress? AddressIn(YamlMap network) => network.Word("ipv4_address") is not { } text ? null
+        : IPAddress.TryParse(text, out var address) && address.AddressFamily == AddressFamily.InterNetwork
+            && address.ToString() == text && IsOfHost(address)
+            ? address
+            : throw network.Refusal("ipv4_address", "the address of a host, such as 10.0.1.5");
+
+    private string CheckName(string name) => HostName.IsMatch(name)
+        ? name
+        : throw Map.Error(
+            Map.Node, $"\"{name}\" is no name of a host: use at most 63 letters, digits and the signs . _ -");
+
+    private void RefuseImpossible()
+    {
+        CheckName(Name);
+        if (Map.Given("extends") is not null)
+            throw Map.ErrorAt("extends", $"Faultline does not read `extends`: {ComposeFile.Flatten}");
+        if (Map.Given("volumes_from") is not null)
+            throw Map.ErrorAt(
+                "volumes_from", "Faultline does not read `volumes_from`: give both services a named volume");
+        if (Map.Word("network_mode") is { } mode and not ("bridge" or "default"))
+            throw Impossible(
+                Map.Find("network_mode")!, $"each service has one address of its own, and not the mode {mode}");
+    }
+
+    private Dictionary<string, string?> ReadEnvironment()
+    {
+        var (fromFiles, outer) = (new Dictionary<string, string>(), _file.Variables.ToDictionary());
+        foreach (var (name, value) in Map.Pairs("environment").Where(static pair => pair.Value is not null))
+            outer.TryAdd(name, value!);
+        foreach (var item in Map.Items("env_file"))
+        {
+            var more = item is YamlMappingNode mapping ? Map.Within(mapping) : null;
+            more?.AllowOnly("path", "required");
+            var path = _file.PathOf(more?.Needed("path") ?? Map.TextOf(item));
+            if (File.Exists(path)) _file.ReadEnvFile(path, outer, fromFiles);
+            else if (more?.Is("required", usual: true) ?? true)
+                throw Map.Error(item, $"there is no file {path}: create it");
+        }
+
+        var variables = fromFiles.ToDictionary(static pair => pair.Key, static string? (pair) => pair.Value);
+        foreach (var (name, value) in Map.Pairs("environment"))
+            variables[name] = value ?? _file.Variables.GetValueOrDefault(name);
+        return variables;
+    }
+
+    private IEnumerable<(string Name, ContainerState, bool)> ReadDependencies() => Map.Named("depends_on")
+        .Select(static other => (other.Name, other.Settings.Word("condition") switch
+        {
+            null or "service_started" => ContainerState.Started,
+            "service_healthy" => ContainerState.Healthy,
+            "service_completed_successfully" => ContainerState.Completed,
+            _ => throw other.Settings.Refusal(
+                "condition", "service_started, service_healthy or service_completed_successfully"),
+        }, other.Settings.Is("required", usual: true)))
+        .Concat(Links.Select(static link => (link[0], ContainerState.Started, true)));
+
+    [GeneratedRegex(@"^[a-zA-Z0-9_.-]{1,63}\z")]
+    private static partial Regex HostName { get; }
+}

@@ -1,0 +1,202 @@
+using System.Runtime.Versioning;
+using Faultline.Programs;
+
+namespace Faultline.Workbench.Images;
+
+/// <summary>Finds container images by their names, and unpacks each once into the user's cache.</summary>
+/// <remarks>
+/// A name is the path of an OCI folder or an archive, or it is looked for in given archives, in those that the variable
+/// <c>FAULTLINE_IMAGES</c> lists, in the local Docker or Podman, and in its registry.
+/// A store asks for each name once, so all its runs have the same image.
+/// </remarks>
+public sealed class ImageStore
+{
+    /// <summary>The errors of a disk without room (<c>ENOSPC</c>, <c>EDQUOT</c>).</summary>
+    private const int NoSpace = 28, NoQuota = 122;
+
+    private static readonly string[] ArchiveEndings = [".tar", ".tar.gz", ".tgz", ".tar.zst"];
+
+    private static readonly AsyncLocal<Action<string>?> Listener = new();
+
+    private readonly Dictionary<(string Name, string Folder), ContainerImage> _found = [];
+
+    /// <summary>Gets a store that Faultline itself does not use.</summary>
+    [Obsolete("Create a store: each file that is read has its own.")]
+    public static ImageStore Current { get; } = new();
+
+    /// <summary>
+    /// Gets or sets what takes sentences about the progress of all stores, for the caller and all work that it starts
+    /// from now on; null for nobody.
+    /// </summary>
+    public static Action<string>? Progress { get => Listener.Value; set => Listener.Value = value; }
+
+    /// <summary>
+    /// Gets the folder of the cache. Default: <c>faultline/images</c> in <c>XDG_CACHE_HOME</c> or <c>~/.cache</c>.
+    /// </summary>
+    public string Cache { get; init; } = Path.Combine(
+        Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is ['/', ..] own
+            ? own
+            : Environment.GetFolderPath(
+                Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify)
+                + "/.cache",
+        "faultline", "images");
+
+    /// <summary>Gets the images of a recorded run. Their names mean these, whatever they mean now.</summary>
+    public IReadOnlyList<RecordedImage> Recorded { get; init; } = [];
+
+    /// <summary>Gets an image.</summary>
+    /// <param name="name">
+    /// Its name, such as <c>redis:7</c>. A path begins with a dot or a slash, or ends like an archive; a colon and a
+    /// name after it choose among several images.
+    /// </param>
+    /// <param name="folder">The folder where relative paths begin.</param>
+    /// <param name="archives">The paths of OCI folders and archives in which names are looked for first.</param>
+    /// <returns>The unpacked image.</returns>
+    /// <exception cref="BadInputException">It is missing, damaged, too large or for another processor.</exception>
+    public ContainerImage Get(string name, string folder, IReadOnlyList<string>? archives = null) =>
+        Find(name, folder, archives, mayPull: true)!;
+
+    /// <summary>
+    /// Gets an image without asking a registry, such as one that the user builds; null if there is none.
+    /// </summary>
+    /// <inheritdoc cref="Get"/>
+    public ContainerImage? FindLocal(string name, string folder, IReadOnlyList<string>? archives = null) =>
+        Find(name, folder, archives, mayPull: false);
+
+    private static void Tell(string sentence) => Progress?.Invoke(sentence);
+
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage? FromFile(ImageCache cache, string name, string path, string? inner)
+    {
+        if (Directory.Exists(path)) return FromArchive(cache, name, new ImageArchive(path), inner);
+        if (new FileInfo(path) is not { Exists: true } file)
+            throw new IOException($"there is no {path}: write it with `docker save -o`, or correct the path");
+        using var packed = file.OpenRead();
+        if (!packed.CanSeek) throw new IOException($"{path} is a pipe: give a file");
+        using var content = new LayerStream(packed, long.MaxValue);
+        if (!content.IsCompressed) return FromArchive(cache, name, new ImageArchive(packed), inner);
+
+        // To look into a compressed archive takes as long as to unpack it.
+        var key = FormattableString.Invariant(
+            $"{path} {packed.Length} {File.GetLastWriteTimeUtc(packed.SafeFileHandle).Ticks} {inner}");
+        if (cache.Find(name, cache.Recall(key)) is { } known) return known;
+        if (cache.Recall(key) == "") return null;
+        Tell($"reading {path}");
+        var image = FromArchive(cache, name, new ImageArchive(cache.Spool(block => content.Read(block))), inner);
+        cache.Note(key, image?.Digest ?? "");
+        return image;
+    }
+
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage? FromArchive(ImageCache cache, string name, ImageArchive archive, string? inner)
+    {
+        using (archive) return archive.Find(inner) is { } image ? cache.Add(name, image, Tell) : null;
+    }
+
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage? FromEngine(ImageCache cache, string name)
+    {
+        if (ContainerEngine.With(name) is not { } engine) return null;
+        if (cache.Find(name, cache.Recall($"{engine}")) is { } known) return known;
+        Tell($"copying {name} from {engine.Program}");
+        var image = FromArchive(cache, name, new ImageArchive(engine.Save(cache)), null)
+            ?? throw new IOException($"`{engine.Program} save` has written no image");
+        cache.Note($"{engine}", image.Digest);
+        return image;
+    }
+
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage FromRegistry(ImageCache cache, string name, ImageName wanted)
+    {
+        ContainerImage? Pulled(string? origin) =>
+            origin is not null && cache.Find(name, cache.Recall(origin)) is { } one
+                ? one with { Origin = origin }
+                : null;
+        if (PackedImage.IsDigest(wanted.Version) && Pulled($"{wanted}") is { } same) return same;
+        try
+        {
+            var registry = new ImageRegistry(wanted);
+            var exact = PackedImage.IsDigest(wanted.Version) ? wanted : registry.Resolve();
+            if (Pulled($"{exact}") is null)
+            {
+                Tell($"pulling {wanted}");
+                cache.Note($"{exact}", cache.Add(name, registry.Open(exact.Version, cache, Tell), Tell).Digest);
+            }
+
+            if (exact != wanted) cache.Note($"{wanted}", $"{exact}");
+            return Pulled($"{exact}")!;
+        }
+        catch (RegistryException error) when (Pulled(cache.Recall($"{wanted}")) is { } last)
+        {
+            Tell($"{name} is used as it was last pulled, because {error.Message}");
+            return last;
+        }
+    }
+
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage? Search(ImageCache cache, string name, string folder, string[] archives, bool mayPull)
+    {
+        var (path, inner) = name.Split(':', 2) is [var first, var rest] && !Path.Exists(Path.Combine(folder, name))
+            ? (first, rest)
+            : (name, null);
+        if (path is ['.' or '/', ..] || ArchiveEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
+        {
+            return FromFile(cache, name, Path.GetFullPath(path, folder), inner)
+                ?? throw new IOException($"{path} has no image {inner}".TrimEnd() + ": check the name");
+        }
+
+        var wanted = ImageName.Parse(name)
+            ?? throw new IOException("its name is not valid: write one such as redis:7, or a path such as ./shop.tar");
+        return archives.Select(archive => FromFile(cache, name, Path.GetFullPath(archive, folder), name))
+            .FirstOrDefault(static image => image is not null)
+            ?? FromEngine(cache, name) ?? (mayPull ? FromRegistry(cache, name, wanted) : null);
+    }
+
+    private ContainerImage? Find(string name, string folder, IReadOnlyList<string>? archives, bool mayPull)
+    {
+        if (!OperatingSystem.IsLinux())
+            throw new BadInputException($"the image {name} needs Linux: on Windows use WSL2, on macOS Docker");
+        lock (_found)
+        {
+            if (_found.TryGetValue((name, folder), out var known)) return known;
+            var more = Environment.GetEnvironmentVariable("FAULTLINE_IMAGES")?.Split(
+                ':', StringSplitOptions.RemoveEmptyEntries);
+            var image = Guarded(name, folder, [.. archives ?? [], .. (more ?? []).Select(Path.GetFullPath)], mayPull);
+            return image is null ? null : _found[(name, folder)] = image;
+        }
+    }
+
+    [SupportedOSPlatform("linux")]
+    private ContainerImage? Guarded(string name, string folder, string[] archives, bool mayPull)
+    {
+        var cache = new ImageCache(Path.GetFullPath(Cache));
+        try
+        {
+            if (Recorded.FirstOrDefault(one => one?.Name == name) is not { } recorded)
+                return Search(cache, name, folder, archives, mayPull);
+            if (cache.Find(name, recorded.Digest) is { } kept) return kept with { Origin = recorded.Origin };
+            var image = ImageName.Parse(recorded.Origin ?? "") is { } origin
+                ? FromRegistry(cache, name, origin)
+                : Search(cache, name, folder, archives, mayPull);
+            return image is null || image.Digest == recorded.Digest ? image : throw new IOException(
+                $"the run was recorded with {recorded.Digest}, and it is now {image.Digest}: "
+                + "load the old one, or run anew");
+        }
+        catch (Exception error) when (error is IOException or InvalidDataException or UnauthorizedAccessException
+            or PlatformNotSupportedException)
+        {
+            throw new BadInputException($"the image {name} " + error switch
+            {
+                PlatformNotSupportedException =>
+                    $"is for {error.Message}: build or pull it with --platform {PackedImage.OwnPlatform}",
+                InvalidDataException => $"is damaged ({error.Message.TrimEnd('.')}): save or pull it again",
+                IOException { HResult: NoSpace or NoQuota } =>
+                    $"does not fit on the disk of {cache.Folder}: make room, or set XDG_CACHE_HOME to another folder",
+                UnauthorizedAccessException =>
+                    $"cannot be used ({error.Message.TrimEnd('.')}): "
+                    + "allow that, or set XDG_CACHE_HOME to another folder",
+                _ => $"cannot be used, as {error.Message}",
+            }, error);
+        }
+    }
+}

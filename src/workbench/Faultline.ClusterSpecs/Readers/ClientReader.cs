@@ -1,0 +1,75 @@
+using System.Text.RegularExpressions;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Readers;
+
+/// <summary>Reads the clients that a file describes by their requests.</summary>
+internal static partial class ClientReader
+{
+    /// <summary>The keys of such a client.</summary>
+    public static readonly string[] Keys = ["write", "add", "increment", "read", "timeout", "pause"];
+
+    /// <summary>The keys of a request that is more than a line.</summary>
+    public static readonly string[] OfRequest = ["request", "answer", "headers"];
+
+    private static readonly ClientObject[] Objects =
+    [
+        new("write", "register", "linearizable", Initial: "0"),
+        new("add", "set", "set-elements", Initial: null),
+        new("increment", "counter", "counter-bounds", Initial: null),
+    ];
+
+    /// <summary>Reads a client; null if it has a command of its own.</summary>
+    public static ClientSpec? Read(YamlMap map)
+    {
+        if (map.FirstOf(Keys) is not { } first) return null;
+        if (map.Find("command") is not null)
+            throw map.ErrorAt(
+                first, $"`{first}` is for the built-in client, and this one has a command: remove one of them");
+        if (OnlyOne(map, Objects.Where(one => map.Find(one.Change) is not null)) is not { } used
+            || map.Find("read") is null)
+            throw map.ErrorAt(first, "the built-in client needs `read`, and one of `write`, `add` and `increment`");
+        return new ClientSpec(
+            used, Request(map, used.Change), Request(map, "read"), Time(map, "timeout", 2), Time(map, "pause", 0.25));
+    }
+
+    /// <summary>Gets the object that some clients use; null for none.</summary>
+    public static ClientObject? OnlyOne(YamlMap map, IEnumerable<ClientObject> used) =>
+        Objects.Intersect(used).ToList() is [var first, var second, ..]
+            ? throw map.ErrorAt("clients", $"the clients use one object: choose `{first.Change}` or `{second.Change}`")
+            : used.FirstOrDefault();
+
+    private static TimeSpan Time(YamlMap map, string key, double usualSeconds) => map.Value(
+        key, TimeSpan.FromSeconds(usualSeconds),
+        static (string text, out TimeSpan time) => Duration.TryParse(text, out time) && time > TimeSpan.Zero,
+        Duration.Form);
+
+    private static RequestSpec Request(YamlMap map, string key)
+    {
+        var node = map.Find(key)!;
+        var more = node is YamlMappingNode mapping ? map.Within(mapping) : null;
+        more?.AllowOnly(OfRequest);
+        if (more is not null) node = more.Find("request") ?? throw more.Error(node, "the entry request is missing");
+        var (position, answer) = (map.PositionOf(node), more is null ? null : Answer(more, key));
+        return node is YamlScalarNode { Value: { } text } && Http().Match(text) is { Success: true, Groups: var parts }
+            ? new RequestSpec(position, answer, null, new HttpSpec(
+                parts["method"].Value, new(parts["url"].Value, position), new(parts["body"].Value.TrimEnd(), position),
+                more?.Variables("headers") ?? []))
+            : new RequestSpec(position, answer, map.ReadCommand(node), null);
+    }
+
+    private static string? Answer(YamlMap request, string key) => request.Text("answer") switch
+    {
+        null => null,
+        var answer when answer.StartsWith("match ", StringComparison.Ordinal)
+            || (key == "read" && answer.StartsWith("json ", StringComparison.Ordinal)) => answer,
+        _ => throw request.Refusal(
+            "answer",
+            $"`match` and a regular expression{(key == "read" ? ", or `json` and a path such as a.0.b" : "")}"),
+    };
+
+    [GeneratedRegex(@"^(?<method>[A-Z]+) +(?<url>https?://\S+)\s*(?<body>.*)$", RegexOptions.Singleline)]
+    private static partial Regex Http();
+}

@@ -1,0 +1,107 @@
+using Faultline.Workbench.Compose;
+using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Readers;
+
+/// <summary>Reads a cluster file or a compose file. It starts no program, and looks for no image.</summary>
+internal static class ClusterReader
+{
+    /// <summary>The keys of both formats that any scenario has. The reader leaves them to its caller.</summary>
+    public static readonly string[] OfScenario = ["expect", "slo", "seed", "for", "faults", "latency", "diskModel"];
+
+    /// <summary>The keys of a cluster file.</summary>
+    public static readonly string[] Keys =
+    [
+        "summary", "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install",
+        "variables", "calm", "quiet", "recovery", "mayLose", "allow", "search", .. OfScenario,
+    ];
+
+    /// <summary>The time for nodes with health checks to start. Each check can take half a minute.</summary>
+    public static readonly TimeSpan SlowStart = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan UsualRecovery = TimeSpan.FromSeconds(30);
+
+    /// <summary>Whether a scenario names programs, and no system that is built in.</summary>
+    public static bool HasPrograms(YamlMap file) => ComposeFile.IsOne(file) || (file.Find("system") is null
+        && Array.Exists(["nodes", "clients"], name => file.Find(name) is YamlMappingNode or YamlSequenceNode));
+
+    /// <summary>Reads a file.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="shell">The variables that a compose file can use.</param>
+    /// <returns>The cluster, and the mapping with the keys <see cref="OfScenario"/>.</returns>
+    /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
+    public static (ClusterSpec Spec, YamlMap Settings) Read(YamlMap file, IReadOnlyDictionary<string, string> shell)
+    {
+        if (!HasPrograms(file))
+            throw new BadInputException(
+                $"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
+        if (ComposeFile.IsOne(file))
+        {
+            var compose = new ComposeFile(file, shell);
+            return (Complete(ComposeHosts.Read(compose), compose.Settings), compose.Settings);
+        }
+
+        file.AllowOnly(Keys);
+        var nodes = HostReader.ReadNodes(file);
+        return (Complete(new ClusterSpec(file.Path, "programs of this machine", nodes, HostReader.ReadClients(file))
+        {
+            Start = FaultStart.DrawnAfterSetUp,
+            StartLimit = nodes.Any(static node => node.Health is not null) ? SlowStart : TimeSpan.Zero,
+        }, file), file);
+    }
+
+    /// <summary>Adds the keys that both formats have to the hosts of a file.</summary>
+    private static ClusterSpec Complete(ClusterSpec spec, YamlMap file)
+    {
+        var objects = spec.Clients.Select(static client => client.Programs[0].Client?.Object);
+        var builtIn = ClientReader.OnlyOne(file, objects.OfType<ClientObject>());
+        var (options, nodes) = (OptionReader.ReadOptions(file, builtIn), spec.Nodes.Sum(static node => node.Count));
+        var (setup, last) = (file.ReadCommand("setup"), file.ReadCommand("finally"));
+        var quiet = Time(file, "quiet", ClusterSpec.UsualCalm);
+        return spec with
+        {
+            Summary = file.Text("summary") ?? spec.Summary,
+            Setup = setup,
+            Finally = last,
+            Checks = file.Find("check") is not null ? ReadChecks(file)
+                : spec.Clients.Count > 0 ? [new(builtIn?.Check ?? "linearizable", file.PositionOf("clients"))]
+                : [],
+            Model = (file.Text("model") ?? builtIn?.Model) is { } model ? new(model, file.PositionOf("model")) : null,
+            Initial = file.Text("initial") ?? builtIn?.Initial,
+            Options = options,
+            Workloads = OptionReader.ReadWorkloads(file, options, nodes),
+            Install = file.Text("install"),
+            UsesShellVariables = file.Value("variables", "shell", Parsers.OneOf("shell", "fixed"), "shell or fixed")
+                == "shell",
+            Calm = Time(file, "calm", ClusterSpec.UsualCalm),
+            Quiet = quiet,
+            Recovery = Time(file, "recovery", quiet > UsualRecovery ? quiet : UsualRecovery),
+            Start = StartOf(file, (setup ?? last) is null && builtIn is null ? spec.Start : FaultStart.AfterSetUp),
+            MayLoseMinority = file.Value("mayLose", "none", Parsers.OneOf("none", "minority"), "minority or none")
+                == "minority",
+            Allowed = new Allowances(file.Choices("allow", Allowances.All)),
+        };
+    }
+
+    /// <summary>A file that names <c>calm</c> or <c>{until}</c> relies on times from the start of the run.</summary>
+    private static FaultStart StartOf(YamlMap file, FaultStart usual)
+    {
+        var until = file.Node.AllNodes.OfType<YamlScalarNode>()
+            .FirstOrDefault(static text => text.Value?.Contains("{until}", StringComparison.Ordinal) == true);
+        if (until is not null && (file.Find("setup") ?? file.Find("finally")) is not null)
+            throw file.Error(until, "{until} is not known before the set-up: move the last operations to `finally`");
+        return until is not null || (file.Find("calm") is not null && usual != FaultStart.AfterSetUp)
+            ? FaultStart.OnTime
+            : usual;
+    }
+
+    private static Template[] ReadChecks(YamlMap file) => file.Templates("check") is [_, ..] names
+        ? names
+        : throw file.ErrorAt("check", "check is empty: write none, or a guarantee such as linearizable");
+
+    private static TimeSpan Time(YamlMap file, string key, TimeSpan usual) => file.Value(
+        key, usual, static (string text, out TimeSpan time) => Duration.TryParse(text, out time) && time.Ticks >= 0,
+        Duration.Form);
+}

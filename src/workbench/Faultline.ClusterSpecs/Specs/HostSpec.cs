@@ -1,0 +1,135 @@
+using Faultline.Programs;
+
+namespace Faultline.Workbench.Specs;
+
+/// <summary>Hosts of one kind.</summary>
+/// <param name="Position">Where the file describes them.</param>
+/// <param name="Name">Their name, which numbers follow if there are several; null for n1 or c1 and so on.</param>
+/// <param name="Programs">Their programs. Each starts when the one before it is ready.</param>
+/// <param name="Environment">Their own variables. A null value removes one of the image.</param>
+/// <param name="Image">Their image; null for the files of this machine.</param>
+internal sealed record HostSpec(
+    Position Position, string? Name, IReadOnlyList<ProgramSpec> Programs,
+    IReadOnlyList<(string Name, Template? Value)> Environment, ImageSpec? Image)
+{
+    public int Count { get; init; } = 1;
+
+    /// <summary>The name that their programs see, if it is another one.</summary>
+    public string? HostName { get; init; }
+
+    public ProcessorCount Processors { get; init; } = ProcessorCount.One;
+
+    /// <summary>How they are supervised, as far as neither the image nor an option has a say.</summary>
+    public ContainerOptions Policy { get; init; } = ContainerOptions.Plain;
+
+    public HealthSpec? Health { get; init; }
+
+    /// <summary>The commands that run after each start.</summary>
+    public IReadOnlyList<HookSpec> PostStart { get; init; } = [];
+
+    /// <summary>The signal that asks them to exit; null for that of the image.</summary>
+    public string? StopSignal { get; init; } = "SIGTERM";
+
+    /// <summary>The groups of faults that keep away from them.</summary>
+    public IReadOnlyList<string> Exclude { get; init; } = [];
+
+    public ProbeSpec? Leader { get; init; }
+
+    public CommandSpec? Join { get; init; }
+
+    public CommandSpec? Leave { get; init; }
+
+    /// <summary>The same hosts after a <c>deploy</c>; null if that does not change them.</summary>
+    public HostSpec? Upgrade { get; init; }
+
+    /// <summary>Gets each host of some kinds, with its own name.</summary>
+    /// <param name="kinds">The nodes, or the clients.</param>
+    /// <param name="idOf">Gets the host with a number.</param>
+    /// <param name="wanted">Their number; null for the file's. The last are left out, or the last kind grows.</param>
+    public static List<(NodeId Id, string? Name, HostSpec Spec)> Expand(
+        IReadOnlyList<HostSpec> kinds, Func<int, NodeId> idOf, int? wanted = null)
+    {
+        var hosts = new List<(NodeId, string?, HostSpec)>();
+        foreach (var (place, kind) in kinds.Index())
+        {
+            var count = place == kinds.Count - 1 ? Math.Max(kind.Count, wanted - hosts.Count ?? 0) : kind.Count;
+            for (var i = 1; i <= count; i++)
+                hosts.Add(
+                    (idOf(hosts.Count + 1), kind.Name is null || count == 1 ? kind.Name : $"{kind.Name}{i}", kind));
+        }
+
+        return [.. hosts.Take(wanted ?? hosts.Count)];
+    }
+}
+
+/// <summary>A program of a host. Without a command or a client, it is the command of its image.</summary>
+internal sealed record ProgramSpec(Position Position, CommandSpec? Command)
+{
+    public ClientSpec? Client { get; init; }
+
+    /// <summary>Its variables besides those of its host.</summary>
+    public IReadOnlyList<(string Name, Template? Value)> Environment { get; init; } = [];
+
+    public ProbeSpec? Ready { get; init; }
+
+    public RestartRule Restart { get; init; }
+
+    /// <summary>The command for each start after the first; null for the same.</summary>
+    public CommandSpec? Later { get; init; }
+}
+
+/// <summary>A command: exact words, or one line for a shell.</summary>
+internal sealed record CommandSpec(IReadOnlyList<Template> Words, bool IsLine = false);
+
+/// <summary>A sign by which a node is ready, or the leader.</summary>
+internal sealed record ProbeSpec(ProbeKind Kind, Template Text);
+
+internal enum ProbeKind { Started, Port, Url, Output, Command, SetUpMessage }
+
+/// <summary>A health check. What is null or empty comes from the image, or else is Docker's default.</summary>
+/// <remarks>Its test has Docker's form: it begins with <c>CMD</c>, <c>CMD-SHELL</c> or <c>NONE</c>.</remarks>
+internal sealed record HealthSpec(
+    Position Position, IReadOnlyList<Template> Test, TimeSpan? Interval, TimeSpan? Timeout, TimeSpan? StartPeriod,
+    TimeSpan? StartInterval, int? Retries);
+
+/// <summary>A command beside the program of a host. What is null is as for that program.</summary>
+internal sealed record HookSpec(
+    CommandSpec Command, IReadOnlyList<(string Name, Template? Value)> Environment, string? Folder, string? User);
+
+/// <summary>The built-in client: its object, its two requests, and its times.</summary>
+internal sealed record ClientSpec(
+    ClientObject Object, RequestSpec Change, RequestSpec Read, TimeSpan Timeout, TimeSpan Pause);
+
+/// <summary>An object that the built-in client can use.</summary>
+/// <param name="Change">The key with the request that changes it.</param>
+/// <param name="Model">Its data model.</param>
+/// <param name="Check">The guarantee that is checked by default.</param>
+/// <param name="Initial">What the client reads before the first change; null if the model knows.</param>
+internal sealed record ClientObject(string Change, string Model, string Check, string? Initial);
+
+/// <summary>A request of the built-in client: a command, or else HTTP.</summary>
+internal sealed record RequestSpec(Position Position, string? Answer, CommandSpec? Command, HttpSpec? Http);
+
+internal sealed record HttpSpec(
+    string Method, Template Url, Template Body, IReadOnlyList<(string Name, Template? Value)> Headers);
+
+/// <summary>The image of a host, and what the file changes in it. What is null is the image's.</summary>
+internal sealed record ImageSpec(Template Name, IReadOnlyList<Template>? Entrypoint, Template? User)
+{
+    public string? Folder { get; init; }
+
+    public IReadOnlyList<Mount> Mounts { get; init; } = [];
+
+    /// <summary>More mounts, whose kind is known only with their placeholders filled in.</summary>
+    public IReadOnlyList<Template> Volumes { get; init; } = [];
+
+    public IReadOnlyList<Template> Tmpfs { get; init; } = [];
+
+    /// <summary>The archives in which it is looked for first.</summary>
+    public IReadOnlyList<string> Archives { get; init; } = [];
+
+    public BuildSpec? Build { get; init; }
+}
+
+/// <summary>The arguments and the input of the engine that builds an image. The last word is the context.</summary>
+internal sealed record BuildSpec(Position Position, IReadOnlyList<string> Words, string Input);

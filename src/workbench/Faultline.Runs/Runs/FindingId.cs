@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using Faultline.Checking.Verdicts;
+using Faultline.Model.Operations;
+
+namespace Faultline.Workbench.Runs;
+
+/// <summary>What the findings of one bug have in common. None of Faultline's own wording is a part of it.</summary>
+/// <param name="Guarantee">The name of the guarantee.</param>
+/// <param name="Kind">How it has failed.</param>
+/// <param name="Subject">The kind of host, and its program, command or operation; empty if none matters.</param>
+/// <param name="Code">The exit code; 0 for none.</param>
+/// <param name="Evidence">The system's own words, or the type of the operation that shows a violation.</param>
+internal sealed partial record FindingId(
+    string Guarantee, FindingKind Kind = FindingKind.Violation, string Subject = "", int Code = 0, string Evidence = "")
+{
+    /// <summary>Identifies a bad end of a run. Hosts of one kind, such as n1 and n2, count as one.</summary>
+    public static FindingId OfEnd(FindingKind kind, string subject = "", int code = 0, string said = "") =>
+        new(GuaranteeChecks.Invariants, kind, Number().Replace(subject, "#"), code, Number().Replace(said, "#"));
+
+    /// <summary>
+    /// Identifies a violation by the type of the operation that shows it. An installed system can have several bugs
+    /// that break one guarantee, and the frequent one must not hide the others.
+    /// </summary>
+    public static FindingId OfWitness(string guarantee, CheckResult result) =>
+        result.Evidence.Where(static entry => entry.Outcome == OperationOutcome.Ok)
+            .MaxBy(entry => (entry == result.Witness, entry.Completed))?.Operation is { } last
+            ? new(guarantee, Evidence: (last is KeyedOperation keyed ? keyed.Operation : last).GetType().Name)
+            : new(guarantee);
+
+    /// <summary>Gets the name under which a farm stores and lists the finding.</summary>
+    public override string ToString() => Kind == FindingKind.Violation
+        ? Guarantee + (Evidence is "" ? "" : $" in {Evidence}")
+        : $"{Guarantee}: {$"{Kind} {Subject}".TrimEnd()}{(Code == 0 ? "" : $" ({Code})")}: {Evidence}"
+            .TrimEnd(' ', ':');
+
+    /// <summary>Numbers, times, addresses and ids differ from run to run.</summary>
+    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?")]
+    private static partial Regex Number();
+}
+
+/// <summary>The ways in which a run can fail, or decide nothing.</summary>
+internal enum FindingKind
+{
+    /// <summary>A checker has found that a guarantee does not hold.</summary>
+    Violation,
+
+    /// <summary>A node has failed an assertion, or thrown an exception.</summary>
+    Invariant,
+    Signal,
+    Panic,
+    Exit,
+    NotStarted,
+    NotEnded,
+    NoSuccess,
+    NoRecovery,
+    Unhealthy,
+    Deadlock,
+}
+
+/// <summary>A finding with the sentence that users read.</summary>
+internal sealed record RunFinding(FindingId Id, string Text)
+{
+    public RunFinding(FindingKind kind, string text, string subject = "") : this(FindingId.OfEnd(kind, subject), text)
+    {
+    }
+}

@@ -1,0 +1,102 @@
+using System.Reflection;
+using System.Reflection.Emit;
+using Faultline.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Tests.Repository;
+
+/// <summary>
+/// Which namespace may use which. The compiled code is read, so a type that no line names counts too.
+/// </summary>
+public sealed class NamespaceTests
+{
+    private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance
+        | BindingFlags.Static | BindingFlags.DeclaredOnly;
+
+    private static readonly Dictionary<short, OperandType> Operands = typeof(OpCodes).GetFields()
+        .Select(static field => (OpCode)field.GetValue(null)!)
+        .ToDictionary(static code => code.Value, static code => code.OperandType);
+
+    private static readonly Lazy<ILookup<string, string>> OfSpecs =
+        new(static () => UsersIn(typeof(BadInputException).Assembly));
+
+    [Fact]
+    public void The_simulated_kernel_never_refers_to_the_supervisor() => Assert.Equal(
+        ["Faultline.Programs", "Faultline.Programs.Guests", "Faultline.Programs.Lines", "Faultline.Programs.Snapshots"],
+        UsersIn(typeof(ProgramRunner).Assembly)["Faultline.Programs.Supervision"]);
+
+    [Fact]
+    public void Nothing_after_the_readers_knows_compose_files()
+    {
+        Assert.Equal(["Faultline.Workbench.Readers"], OfSpecs.Value["Faultline.Workbench.Compose"]);
+        Assert.Empty(UsersIn(typeof(Runner).Assembly)["Faultline.Workbench.Compose"]);
+    }
+
+    [Theory]
+    [InlineData("YamlDotNet.RepresentationModel", "Compose Readers Scenarios")]
+    [InlineData("Faultline.Workbench.Readers", "Compose")]
+    [InlineData("Faultline.Workbench.Images", "Binding")]
+    [InlineData("Faultline.Workbench.Binding", "")]
+    public void Text_is_read_before_images_are_resolved_and_options_are_bound(string used, string users) =>
+        Assert.Equal(users, string.Join(' ', OfSpecs.Value[used].Select(static name => name.Split('.')[^1])));
+
+    [Fact]
+    public void The_description_of_a_cluster_cannot_change() => Assert.Empty(
+        typeof(BadInputException).Assembly.GetTypes()
+            .Where(static type => type.Namespace == "Faultline.Workbench.Specs")
+            .SelectMany(static type => type.GetProperties(Declared))
+            .Where(static property =>
+                property.PropertyType.IsArray || property.PropertyType.Name is "List`1" or "Dictionary`2"
+                || property.SetMethod?.ReturnParameter.GetRequiredCustomModifiers() is []));
+
+    /// <summary>Gets for each namespace the other namespaces of an assembly that use it, in order.</summary>
+    private static ILookup<string, string> UsersIn(Assembly assembly) => assembly.GetTypes()
+        .Where(static type => type.Namespace?.StartsWith("Faultline", StringComparison.Ordinal) == true)
+        .SelectMany(static type =>
+            UsedBy(type).SelectMany(Parts).Select(used => (Used: used.Namespace ?? "", User: type.Namespace!)))
+        .Where(static pair => pair.Used != pair.User).Distinct()
+        .OrderBy(static pair => pair.User, StringComparer.Ordinal)
+        .ToLookup(static pair => pair.Used, static pair => pair.User);
+
+    private static IEnumerable<Type> UsedBy(Type type) => type.GetMembers(Declared)
+        .SelectMany(static member => (member is MethodBase method ? NamedIn(method) : []).Append(member))
+        .SelectMany(static IEnumerable<Type?> (member) => member switch
+        {
+            Type named => [named],
+            FieldInfo field => [field.DeclaringType, field.FieldType],
+            MethodBase method =>
+                [method.DeclaringType, (method as MethodInfo)?.ReturnType,
+                    .. method.GetParameters().Select(static one => one.ParameterType)],
+            _ => [],
+        }).Append(type.BaseType).Concat(type.GetInterfaces()).OfType<Type>().Distinct();
+
+    private static IEnumerable<Type> Parts(Type type) => type.IsGenericParameter ? []
+        : type.HasElementType ? Parts(type.GetElementType()!)
+        : type.GenericTypeArguments.SelectMany(Parts).Append(type);
+
+    private static IEnumerable<MemberInfo> NamedIn(MethodBase method)
+    {
+        var code = method.GetMethodBody()?.GetILAsByteArray() ?? [];
+        for (var i = 0; i < code.Length;)
+        {
+            var operand = Operands[code[i++] == 0xFE ? unchecked((short)(0xFE00 | code[i++])) : code[i - 1]];
+            if (operand is OperandType.InlineField or OperandType.InlineMethod or OperandType.InlineTok
+                or OperandType.InlineType)
+            {
+                yield return method.Module.ResolveMember(
+                    BitConverter.ToInt32(code, i), method.DeclaringType!.GetGenericArguments(),
+                    method.IsGenericMethod ? method.GetGenericArguments() : null)!;
+            }
+
+            i += operand switch
+            {
+                OperandType.InlineNone => 0,
+                OperandType.ShortInlineBrTarget or OperandType.ShortInlineI or OperandType.ShortInlineVar => 1,
+                OperandType.InlineVar => 2,
+                OperandType.InlineI8 or OperandType.InlineR => 8,
+                OperandType.InlineSwitch => 4 + (4 * BitConverter.ToInt32(code, i)),
+                _ => 4,
+            };
+        }
+    }
+}
