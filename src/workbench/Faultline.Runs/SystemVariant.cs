@@ -24,7 +24,9 @@ public sealed record SystemVariant(string System, IReadOnlyDictionary<string, st
                 throw new BadInputException($"\"{text}\": write each option once, with its value, as in kv-quorum:r=1,w=1");
         }
 
-        return new SystemVariant(SystemRegistry.Find(end < 0 ? text : text[..end]).Name, options);
+        // To read a file of programs can mean to build its images, so that is left to whoever runs it.
+        var name = end < 0 ? text : text[..end];
+        return new SystemVariant(Scenarios.Scenario.IsFile(name) ? name : SystemRegistry.Find(name).Name, options);
     }
 
     /// <summary>The same for readers, who may see it broken into lines.</summary>

@@ -54,6 +54,9 @@ public sealed class ClusterFileTests : IDisposable
     [InlineData("nodes: { command: a, restart: often }", "write no, always, unless-stopped, on-failure")]
     [InlineData("nodes: { name: a, command: a, after: a }", "name nodes that stand above")]
     [InlineData("nodes: { command: a, programs: [{ command: b }] }", "move `command` into one of them")]
+    [InlineData("nodes: { programs: [{ command: a, ready: started }, { command: b }] }", "a node with one program")]
+    [InlineData("nodes: { command: a, exclude: disks }", "exclude cannot have \"disks\": there are network")]
+    [InlineData("nodes: { command: a, upgrade: { image: b } }", "this node has no image to replace")]
     [InlineData("nodes: { command: a }\noptions: { w: 1 }", "an option is declared here")]
     [InlineData("nodes: { command: a }\nallow: all", "allow cannot have \"all\"")]
     [InlineData("nodes: { command: 'a {until}' }\nsetup: b", "{until} is not known before the set-up")]
@@ -209,6 +212,15 @@ public sealed class ClusterFileTests : IDisposable
     [InlineData("services: { a: { build: ./missing }, b: { image: missing.tar } }")]
     public void Reading_needs_no_image(string text) => Assert.NotEmpty(
         ClusterReader.Read(YamlMap.Parse("x.yaml", text, "a mapping"), new Dictionary<string, string>()).Spec.Nodes);
+
+    [Theory]
+    [InlineData("ready: started", "sleep 3", Verdict.Broken)]
+    [InlineData("ready: started", "sleep 99", Verdict.Held)]
+    [InlineData("healthcheck: { test: 'true', interval: 1s }", "sleep 3", Verdict.Broken)]
+    [InlineData("healthcheck: { test: 'true', interval: 1s }", "sleep 99", Verdict.Held)]
+    public void A_server_must_not_exit_however_it_gets_ready(string ready, string command, Verdict expected) =>
+        Assert.Equal(
+            expected, _file.Run($"nodes: {{ command: {command}, {ready} }}\nfaults: none\n{Waits}").Report.Verdict);
 
     [Fact]
     public void A_node_without_an_image_is_awaited_until_it_is_healthy()

@@ -9,8 +9,6 @@ internal sealed class IntervalTimer(ProgramClock clock, Action<long> expired)
     private long? _due;
     private int _settings;
 
-    public ProgramClock Clock => clock;
-
     /// <summary>Gets the time between repetitions; 0 for none.</summary>
     public long Interval { get; private set; }
 

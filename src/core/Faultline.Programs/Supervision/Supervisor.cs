@@ -346,7 +346,10 @@ internal sealed class Supervisor
 
             if (exitCode != 0 || Policy.AcceptedExitCodes.Contains(0) || Id.IsClient) return;
             var time = TimeSpan.FromTicks(last.EndedAt / Machine.Tick);
-            if (service.HasServed || _servers.Contains(place))
+
+            // A host that is ready by its health check, or at once, serves through its last program.
+            if (service.HasServed || _servers.Contains(place)
+                || (place == Version.Beside.Count && (Health.HasPassed || Policy.Needed == ContainerState.Started)))
                 Crashed?.Invoke(new ProgramCrash(Id, last.Name, CrashKinds.Exit, "ended by itself", time));
         }
     }

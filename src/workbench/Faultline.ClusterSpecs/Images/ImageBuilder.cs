@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Runtime.Versioning;
 using Faultline.Programs;
 using Faultline.Workbench.Specs;
@@ -10,10 +9,7 @@ namespace Faultline.Workbench.Images;
 /// <param name="cluster">The cluster.</param>
 internal sealed class ImageBuilder(ImageStore store, ClusterSpec cluster)
 {
-    /// <summary>The error of each build, or null.</summary>
-    private readonly ConcurrentDictionary<string, Lazy<string?>> _builds = [];
-
-    private readonly Lazy<string?> _engine = new(static () => OperatingSystem.IsLinux() ? FindEngine() : null);
+    private static readonly Lazy<string?> Engine = new(static () => OperatingSystem.IsLinux() ? FindEngine() : null);
 
     /// <summary>Gets an image, whose name has its placeholders filled in.</summary>
     /// <exception cref="BadInputException">It cannot be built or found.</exception>
@@ -21,10 +17,10 @@ internal sealed class ImageBuilder(ImageStore store, ClusterSpec cluster)
     {
         if (image.Build is not var (position, words, input))
             return image.Name.Position.At(() => store.Get(name, cluster.Folder, image.Archives));
-        if (store.Recorded.All(one => one.Name != name) && Directory.Exists(words[^1]) && _engine.Value is { } engine)
+        if (store.Recorded.All(one => one.Name != name) && Directory.Exists(words[^1]) && Engine.Value is { } engine)
         {
             var build = new Lazy<string?>(() => Build(engine, name, [.. words], input));
-            if (_builds.GetOrAdd($"{CommandWords.Join(words)} {input}", build).Value is { } error)
+            if (store.Builds.GetOrAdd($"{CommandWords.Join(words)} {input}", build).Value is { } error)
                 throw position.Error(
                     $"the image {name} cannot be built ({error}): see why with `{engine} {CommandWords.Join(words)}`");
         }

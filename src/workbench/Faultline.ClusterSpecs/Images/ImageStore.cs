@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.Versioning;
 using Faultline.Programs;
 
@@ -21,7 +22,7 @@ public sealed class ImageStore
     private readonly Dictionary<(string Name, string Folder), ContainerImage> _found = [];
 
     /// <summary>Gets a store that Faultline itself does not use.</summary>
-    [Obsolete("Create a store: each file that is read has its own.")]
+    [Obsolete("Create a store: each command has its own.")]
     public static ImageStore Current { get; } = new();
 
     /// <summary>
@@ -43,6 +44,9 @@ public sealed class ImageStore
 
     /// <summary>Gets the images of a recorded run. Their names mean these, whatever they mean now.</summary>
     public IReadOnlyList<RecordedImage> Recorded { get; init; } = [];
+
+    /// <summary>Gets the error of each build for this store, or null, so that none runs twice.</summary>
+    internal ConcurrentDictionary<string, Lazy<string?>> Builds { get; } = [];
 
     /// <summary>Gets an image.</summary>
     /// <param name="name">

@@ -86,7 +86,9 @@ internal static class NodeReader
     private static ProbeSpec? ReadReady(YamlMap map, HostSpec host) =>
         map.Find("ready") is null ? null : Sign(map, "ready") switch
         {
-            ("started", { Text: "" } text) => new(ProbeKind.Started, text),
+            ("started", { Text: "" } text) => host.Programs.Count == 1
+                ? new(ProbeKind.Started, text)
+                : throw map.ErrorAt("ready", "`started` is for a node with one program: use `output` or `command`"),
             ("port", var number) => new(ProbeKind.Port, number),
             ("output", { Text: not "" } text) => new(ProbeKind.Output, text with { IsLiteral = true }),
             ("antithesis_setup", { Text: "" } text) => new(ProbeKind.SetUpMessage, text),

@@ -98,8 +98,9 @@ public sealed class OpenedRun : IDisposable
     {
         var copy = System.IO.Path.GetFullPath(System.IO.Path.Combine(folder, BundleManifest.FilesFolder));
         var origin = new RunOrigin(new RecordedPlace(copy, bundle.Paths, bundle.User, bundle.Group), bundle.Variables);
+        var store = new ImageStore { Recorded = images ?? [] };
         return RunSetup.Create(
-            ProgramSystem.Read(copy + bundle.System, settings.System, images, origin), settings, plan);
+            ProgramSystem.Read(copy + bundle.System, settings.System, store, origin), settings, plan);
     }
 
     private static bool IsCode(string path) => path.Contains("bin/", StringComparison.Ordinal)

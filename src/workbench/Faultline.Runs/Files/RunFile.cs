@@ -125,14 +125,14 @@ public sealed record RunFile
 
     private SystemDefinition ReadSystem()
     {
-        var name = Settings.System;
+        var (name, images) = (Settings.System, new ImageStore { Recorded = Images ?? [] });
         if (!Scenario.IsFile(name)) return SystemRegistry.Find(name);
-        if (Path.IsPathRooted(name) || File.Exists(name)) return ProgramSystem.Read(name, name, Images);
+        if (Path.IsPathRooted(name) || File.Exists(name)) return ProgramSystem.Read(name, name, images);
 
         // The path begins where the run was started, and its results usually lie below that folder.
         for (var folder = Folder; folder is not null; folder = Path.GetDirectoryName(folder))
             if (Path.Combine(folder, name) is var path && File.Exists(path))
-                return ProgramSystem.Read(path, name, Images);
+                return ProgramSystem.Read(path, name, images);
         throw new BadInputException($"there is no file {name}: repeat the run in the folder in which it was started");
     }
 

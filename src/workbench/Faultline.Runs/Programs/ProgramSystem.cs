@@ -26,16 +26,14 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>Reads the file of a system, and resolves its images.</summary>
     /// <param name="file">The file.</param>
     /// <param name="name">The name of the system; null for the path of its file.</param>
-    /// <param name="recorded">The images of a recorded run, which their names then mean; null for none.</param>
+    /// <param name="images">Where its images come from; null for a new store.</param>
     /// <param name="origin">The bundle that has the file; null for none.</param>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public ProgramSystem(
-        YamlMap file, string? name = null, IReadOnlyList<RecordedImage>? recorded = null, RunOrigin? origin = null)
+    public ProgramSystem(YamlMap file, string? name = null, ImageStore? images = null, RunOrigin? origin = null)
     {
         var (spec, settings) = ClusterReader.Read(file, origin?.Variables ?? ProgramOptions.ShellVariables);
         _ = ClientGuarantee.Of(spec, new SystemOptions([.. spec.Options.Select(static one => one.Option)]));
-        (Name, _cluster) =
-            (name ?? file.Path, new ClusterBinder(spec, new ImageStore { Recorded = recorded ?? [] }, origin));
+        (Name, _cluster) = (name ?? file.Path, new ClusterBinder(spec, images ?? new(), origin));
         Workloads = [.. spec.Workloads.Select(workload => new SearchedWorkload(workload, Declared))];
         _digest = new(() => ProgramFiles.DigestOf(Usual));
         _scenario = new(() =>
@@ -104,12 +102,12 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <inheritdoc cref="ProgramFiles.DigestOf"/>
     public ulong Digest => _digest.Value;
 
-    /// <inheritdoc cref="ProgramSystem(YamlMap, string?, IReadOnlyList{RecordedImage}?, RunOrigin?)"/>
+    /// <inheritdoc cref="ProgramSystem(YamlMap, string?, ImageStore?, RunOrigin?)"/>
     public static ProgramSystem Read(
-        string path, string? name = null, IReadOnlyList<RecordedImage>? recorded = null, RunOrigin? origin = null)
+        string path, string? name = null, ImageStore? images = null, RunOrigin? origin = null)
     {
         const string form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
-        return new(YamlMap.Parse(path, InputFile.ReadText(path), form), name, recorded, origin);
+        return new(YamlMap.Parse(path, InputFile.ReadText(path), form), name, images, origin);
     }
 
     /// <summary>Gets the programs of a run, with the values of its options in their commands.</summary>

@@ -2,6 +2,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Images;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Readers;
@@ -53,17 +54,27 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     /// <param name="path">The file that it comes from, for error messages; profiles in other files are found relative to it.</param>
     /// <returns>The scenario.</returns>
     /// <exception cref="BadInputException">The scenario is invalid; the message names the line and column.</exception>
-    public static Scenario Parse(string text, string path)
+    public static Scenario Parse(string text, string path) => Parse(text, path, new ImageStore());
+
+    /// <summary>Parses a scenario for a command that reads many, and resolves each image once.</summary>
+    /// <param name="text">The scenario as YAML or JSON.</param>
+    /// <param name="path">The file that it comes from.</param>
+    /// <param name="images">Where the images of its programs come from.</param>
+    /// <returns>The scenario.</returns>
+    /// <exception cref="BadInputException">The scenario is invalid; the message names the line and column.</exception>
+    public static Scenario Parse(string text, string path, ImageStore images)
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(path);
         var map = YamlMap.Parse(path, text, "a scenario: it must be one mapping, such as `system: kv-paxos`");
-        if (ClusterReader.HasPrograms(map)) return new ProgramSystem(map).Scenario;
+        if (ClusterReader.HasPrograms(map)) return new ProgramSystem(map, images: images).Scenario;
         string[] keys = [.. RunSettingTable.All.Select(static setting => setting.Entry).OfType<string>()];
         map.AllowOnly(["summary", "expect", "slo", "system", .. keys]);
         var system = map.Text("system") ?? throw new BadInputException(
             $"{path} needs an entry system, such as `system: kv-paxos`, or nodes and clients with programs of your own");
-        var defaults = map.At("system", () => RunSetup.DefaultsOf(system));
+        var defaults = map.At("system", () =>
+            RunSetup.DefaultsOf(
+                IsFile(system) ? ProgramSystem.Read(system, images: images) : SystemRegistry.Find(system)));
         return Of(map, keys, defaults with { Options = map.Texts("options") }, FaultChoice.NamingOf(defaults), []);
     }
 

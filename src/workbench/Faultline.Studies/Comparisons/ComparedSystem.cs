@@ -39,14 +39,16 @@ internal sealed class ComparedSystem(string name, SystemDefinition definition, R
     {
         var variant = SystemVariant.Parse(argument);
         var system = SystemRegistry.Find(variant.System);
-        var setup = SystemRegistry.IsOfPrograms(system) ? SetupOfPrograms(variant, request) : SetupOf(variant, system, request);
+        var setup = SystemRegistry.IsOfPrograms(system)
+            ? SetupOfPrograms(variant, system, request)
+            : SetupOf(variant, system, request);
         return new ComparedSystem(variant.ToString(), system, setup);
     }
 
     /// <summary>The clients are programs, too: they and their load are as their file says.</summary>
-    private static RunSetup SetupOfPrograms(SystemVariant variant, ComparisonRequest request)
+    private static RunSetup SetupOfPrograms(SystemVariant variant, SystemDefinition system, ComparisonRequest request)
     {
-        var usual = RunSetup.DefaultsOf(variant.System);
+        var usual = RunSetup.DefaultsOf(system);
         return RunSetup.Create(usual with
         {
             Duration = request.ProgramDuration ?? usual.Duration,

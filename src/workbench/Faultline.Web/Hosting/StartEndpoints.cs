@@ -4,6 +4,7 @@ using Faultline.Web.Runs;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Images;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Shrinking;
@@ -19,6 +20,8 @@ internal sealed class StartEndpoints(RunShelf runs)
 
     private static readonly TimeSpan ShrinkTime = TimeSpan.FromSeconds(30);
 
+    private readonly ImageStore _images = new();
+
     public void Map(IEndpointRouteBuilder app)
     {
         app.PostJson("/runs", StartAsync);
@@ -33,7 +36,8 @@ internal sealed class StartEndpoints(RunShelf runs)
         var (text, load) = ListedLoad.Split(await context.BodyAsync().ConfigureAwait(false));
         try
         {
-            var scenario = Scenario.Parse(context.Request.Query.ContainsKey("fit") ? OtherSystem.Fit(text) : text, name);
+            var scenario =
+                Scenario.Parse(context.Request.Query.ContainsKey("fit") ? OtherSystem.Fit(text) : text, name, _images);
 
             // Faults that are added by hand must not change who takes part.
             var script = context.Request.Query["operations"] is [{ } shrunk] ? runs.Find(shrunk).Setup.Script : null;
@@ -53,7 +57,7 @@ internal sealed class StartEndpoints(RunShelf runs)
         var (text, name) = (await context.BodyAsync().ConfigureAwait(false), context.Text("name"));
         if (!name.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
         {
-            var scenario = Scenario.Parse(text, name);
+            var scenario = Scenario.Parse(text, name, _images);
             if (scenario.Settings.System == name)
             {
                 throw new BadInputException(
