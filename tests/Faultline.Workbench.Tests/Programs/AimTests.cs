@@ -87,6 +87,14 @@ public sealed class AimTests : IDisposable
             """), StringComparison.Ordinal);
 
     [Fact]
+    public void A_listed_fault_waits_for_a_function_that_exists() => Assert.False(_file.Run($$"""
+        nodes: { command: {{Build("c")}} transfer, ready: output up }
+        clients: { command: sleep 4 }
+        check: none
+        faults: [{ start: 1s, end: 3s, nodes: [n1], kind: crash, when: { function: credit } }]
+        """).Report.Faults[0].IsInert);
+
+    [Fact]
     public void Simulated_nodes_have_no_threads()
     {
         var pause = new PauseFault { Start = default, End = TimeSpan.FromSeconds(1), Nodes = [NodeId.Node(1)] };

@@ -222,6 +222,15 @@ public sealed class ClusterFileTests : IDisposable
         Assert.Equal(
             expected, _file.Run($"nodes: {{ command: {command}, {ready} }}\nfaults: none\n{Waits}").Report.Verdict);
 
+    [Theory]
+    [InlineData("n1>n2", "n1>n2")]
+    [InlineData("db2|c1", "n2|c1")]
+    public void A_cut_names_two_hosts(string cut, string expected) => Assert.Equal(expected, string.Concat(
+        Assert.IsType<Simulation.Faults.PartialPartitionFault>(Assert.Single(Scenario.Parse(
+            $"nodes: {{ name: db, count: 2, command: a }}\n{Waits}"
+            + $"faults: [{{ kind: partial-partition, start: 1s, end: 2s, cuts: ['{cut}'] }}]", "x.yaml").Plan!.Faults))
+        .Cuts));
+
     [Fact]
     public void A_node_without_an_image_is_awaited_until_it_is_healthy()
     {

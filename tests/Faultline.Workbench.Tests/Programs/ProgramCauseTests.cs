@@ -42,6 +42,23 @@ public sealed class ProgramCauseTests : IDisposable
     public void No_fault_is_blamed_for_what_happens_without_it() =>
         Assert.Equal(FaultRole.NotNeeded, TraceRecorder.Explain(Run(" old", Slow), Options).Report.Cause?.Role);
 
+    [Theory]
+    [InlineData("echo up; sleep 99", null)]
+    [InlineData("echo up; sleep 5; exit 1", FaultRole.NotNeeded)]
+    public void A_failure_needs_no_fault_only_if_an_empty_plan_shows_it(string first, FaultRole? expected)
+    {
+        using var file = new ClusterFile();
+        var run = file.Run($$"""
+            nodes: { command: {{first}}, later: exit 1, ready: output up }
+            clients: { command: sleep 20 }
+            check: none
+            faults: [{ kind: crash, start: 1s, end: 2s, nodes: [n1] }, { kind: crash, start: 7s, end: 8s, nodes: [n1] }]
+            """);
+
+        Assert.Equal(Verdict.Broken, run.Report.Verdict);
+        Assert.Equal(expected, ProgramCauseSearch.Find(run, Options)?.Role);
+    }
+
     public void Dispose() => _store.Dispose();
 
     private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);

@@ -9,8 +9,8 @@ internal static class Spelling
     /// <returns>The first of the closest words; null if more than a third of the word would have to change.</returns>
     public static string? Nearest(string word, IEnumerable<string> known)
     {
-        var nearest = known.Select(candidate => (Word: candidate, Distance: Distance(word, candidate))).MinBy(static pair => pair.Distance);
-        return nearest.Word is not null && nearest.Distance <= Math.Max(1, word.Length / 3) ? nearest.Word : null;
+        var nearest = known.MinBy(candidate => Distance(word, candidate));
+        return nearest is not null && Distance(word, nearest) <= Math.Max(1, word.Length / 3) ? nearest : null;
     }
 
     /// <summary>The number of letters to add, remove or replace (Levenshtein 1966).</summary>

@@ -62,6 +62,8 @@ public sealed partial class HostNaming(IReadOnlyDictionary<NodeId, string> names
             _ when Find($"{node}") is { } host => role is null || host.IsClient
                 ? [new YamlScalarNode($"{host}")]
                 : throw map.Error(node, $"{node} may be the {role}: write `others` for all other nodes"),
+            _ when $"{node}".Split('|', '>') is [var from, var to] => [new YamlScalarNode(
+                $"{Only(from, node)}{$"{node}"[from.Length]}{Only(to, node)}")],
             _ when $"{node}" == role => [new YamlScalarNode("n1")],
             _ when $"{node}" == "others" && role is not null =>
                 Enumerable.Range(2, nodes - 1).Select(static number => new YamlScalarNode($"{NodeId.Node(number)}")),
@@ -69,6 +71,9 @@ public sealed partial class HostNaming(IReadOnlyDictionary<NodeId, string> names
                 + string.Concat(names.OrderBy(static one => one.Key).Select(static one => one.Value + ", "))
                 + "n1 or c1 and so on; or `leader` or `printer` as the first of `nodes` or `side`, and `others`"),
         };
+
+        NodeId Only(string name, YamlNode cut) => Find(name.Trim())
+            ?? throw map.Error(cut, $"there is no host \"{name}\": write a cut such as n1|n2 or n1>n2");
     }
 
     /// <summary>A name such as n1, but not within a value such as c1-7 or an address such as http://n1:80.</summary>

@@ -36,8 +36,13 @@ internal sealed class ProgramCauseSearch(CompletedRun run, PromiseReport broken,
         var broken = run.Report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
         if (broken is null || run.Warning is not null) return null;
         options.Progress?.Invoke(new RunProgress("finding the cause", default, run.Report.VirtualTime, 0));
-        var cause = new ProgramCauseSearch(run, broken, options).Find();
+        var search = new ProgramCauseSearch(run, broken, options);
+        var cause = search.Find();
+
+        // Without the faults before the failure, later ones can break the guarantee. Only an empty plan tells.
         return cause is null or { Role: FaultRole.PartOfCause }
+            || (cause.Role == FaultRole.NotNeeded && run.Plan.Faults.Count > 0
+                && search.VerdictWith([]) != Verdict.Broken)
             ? null
             : cause with { IsOfAnswer = broken.Result.Evidence.Count > 0 };
     }
