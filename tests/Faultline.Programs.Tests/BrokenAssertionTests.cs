@@ -1,7 +1,6 @@
 using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
 using Faultline.Programs.Guests;
-using Faultline.Programs.Machines;
 using Faultline.Programs.Supervision;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Faults;

@@ -4,7 +4,6 @@ using System.Text;
 using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
 using Faultline.Programs.Guests;
-using Faultline.Programs.Machines;
 using Faultline.Programs.Supervision;
 using Faultline.Simulation.Worlds;
 #pragma warning disable CS0618 // Released programs use these types.

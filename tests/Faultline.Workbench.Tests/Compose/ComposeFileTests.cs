@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Faultline.Model.Nodes;
 using Faultline.Model.Randomness;
 using Faultline.Model.Systems;
 using Faultline.Simulation.Faults;

@@ -41,13 +41,12 @@ public sealed class NamespaceTests
         Assert.Equal(users, string.Join(' ', OfSpecs.Value[used].Select(static name => name.Split('.')[^1])));
 
     [Fact]
-    public void The_description_of_a_cluster_cannot_change() => Assert.Empty(
+    public void The_description_of_a_cluster_cannot_change() => Assert.DoesNotContain(
         typeof(BadInputException).Assembly.GetTypes()
             .Where(static type => type.Namespace == "Faultline.Workbench.Specs")
-            .SelectMany(static type => type.GetProperties(Declared))
-            .Where(static property =>
-                property.PropertyType.IsArray || property.PropertyType.Name is "List`1" or "Dictionary`2"
-                || property.SetMethod?.ReturnParameter.GetRequiredCustomModifiers() is []));
+            .SelectMany(static type => type.GetProperties(Declared)),
+        static property => property.PropertyType is { IsArray: true } or { Name: "List`1" or "Dictionary`2" }
+            || property.SetMethod?.ReturnParameter.GetRequiredCustomModifiers() is []);
 
     /// <summary>Gets for each namespace the other namespaces of an assembly that use it, in order.</summary>
     private static ILookup<string, string> UsersIn(Assembly assembly) => assembly.GetTypes()

@@ -44,8 +44,9 @@ internal sealed class TestTemplates
 
     /// <summary>The option through which a run takes its steps; none without commands.</summary>
     public IEnumerable<DeclaredOption> Options => _commands.Take(1).Select(first => DeclaredOption.OfScript(
-        OptionName, $"The test commands that run, such as \"5s {first.Host} {first.Name}\"",
-        [.. _commands.Select(static command => command.Name).Distinct()]) with { IsOfNodes = true });
+            OptionName, $"The test commands that run, such as \"5s {first.Host} {first.Name}\"",
+            [.. _commands.Select(static command => command.Name).Distinct()]))
+        .Select(static option => option with { IsOfNodes = true });
 
     /// <summary>Gets whether an image was made for Antithesis, whose tests say when their set-up is complete.</summary>
     public static bool IsForAntithesis(ProgramOptions program) =>

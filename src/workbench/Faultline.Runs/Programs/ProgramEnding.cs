@@ -103,7 +103,7 @@ internal sealed class ProgramEnding(
     /// <summary>The reason is from the command's own output: the log also has the lines of those beside it.</summary>
     private Failure? FailedCommand() =>
         result.Commands.Where(static run => run.ExitCode is not (null or 0)).MinBy(static run => run.End) is
-            { Command: { Host: var host, Name: var name }, End: { } end, ExitCode: { } code } failed
+        { Command: { Host: var host, Name: var name }, End: { } end, ExitCode: { } code } failed
             ? new(host, end, FindingKind.Exit, $"{cluster.NameOf(host)} {name}", code,
                 $"{name} on {cluster.NameOf(host)} ended at {TimeWords.Of(end)} with exit code {code}",
                 HostLogs.ReasonIn(failed.Output) is [_, ..] line ? line : "it printed nothing")

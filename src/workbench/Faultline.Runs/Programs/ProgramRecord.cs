@@ -22,8 +22,8 @@ internal sealed class ProgramRecord
     public ProgramRecord(ProgramSystem system, BoundCluster cluster, RunOptions options)
     {
         (_system, _cluster) = (system, cluster);
-        Printed =
-            new PrintedHistory(cluster.Programs.Clients.Count, new Liveness(system.Spec.Recovery, system.Spec.Allowed))
+        var liveness = new Liveness(system.Spec.Recovery, system.Spec.Allowed);
+        Printed = new PrintedHistory(cluster.Programs.Clients.Count, liveness)
         {
             SkipsBadLines = system.Spec.Allowed.Has(Allowances.BadLines),
         };

@@ -8,7 +8,7 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Scenarios;
 
-/// <summary>Writes runs as scenarios, which <see cref="Scenario.Parse"/> reads back.</summary>
+/// <summary>Writes runs as scenarios, which <see cref="Scenario.Parse(string, string)"/> reads back.</summary>
 public static class ScenarioWriter
 {
     /// <summary>Converts a run to the entries of a scenario, without settings that have default values and with all faults.</summary>
