@@ -55,7 +55,10 @@ internal sealed class BackupServer(Cluster cluster, NodeId self) : Node, IHasFac
     }
 
     public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) =>
-        [("Last known leader", _primary.ToString()), ("Epoch", Figures.Count(_epoch))];
+    [
+        ("Last known leader", _primary.ToString()), ("Epoch", Figures.Count(_epoch)),
+        .. KvMachine.FactsOf(_store.Machine),
+    ];
 
     public override void OnStart(NodeContext context) => _store.Load(context);
 

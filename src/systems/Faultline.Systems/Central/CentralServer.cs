@@ -1,3 +1,4 @@
+using Faultline.Systems.KeyValue;
 using Faultline.Systems.Sessions;
 
 namespace Faultline.Systems.Central;
@@ -8,7 +9,7 @@ namespace Faultline.Systems.Central;
 /// </remarks>
 /// <param name="cluster">The run's nodes, clients and options.</param>
 /// <param name="store">The new store of its data.</param>
-internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
+internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node, IHasFacts
 {
     private static readonly TimerKind WorkDone = new("work done");
 
@@ -17,6 +18,8 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node
     private WaitingRequest? _inWork;
 
     public override void CheckInvariants() => store.CheckInvariants();
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => KvMachine.FactsOf(store.Machine);
 
     public override void OnStart(NodeContext context) => store.Load(context);
 

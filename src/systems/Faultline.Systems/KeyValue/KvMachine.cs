@@ -14,6 +14,8 @@ namespace Faultline.Systems.KeyValue;
 /// </param>
 internal sealed class KvMachine(int sessionCapacity, int? history = null) : SessionMachine<KeySpaceResult>(sessionCapacity)
 {
+    private const int MaxFacts = 4;
+
     private readonly KeySpace _space = new(history ?? 0);
 
     public override string Contents => string.Create(CultureInfo.InvariantCulture, $"{_space.Count} key{(_space.Count == 1 ? "" : "s")}");
@@ -32,6 +34,12 @@ internal sealed class KvMachine(int sessionCapacity, int? history = null) : Sess
         KeySpaceOperation asked => history is not null && KeySpaceLimits.ObjectionTo(asked) is null,
         _ => false,
     };
+
+    /// <summary>The values of a store with very few keys, as facts of its node; none for another machine.</summary>
+    public static IEnumerable<(string Name, string Value)> FactsOf(IStateMachine machine) =>
+        machine is KvMachine { _space: { Count: <= MaxFacts } space } && space.Save() is var state
+            ? state.Keys.Zip(state.Values, static (key, value) => ($"Key {key}", value))
+            : [];
 
     public override MachineOperation? Precondition(MachineOperation operation) =>
         operation is KeySpaceOperation && _space.Revision == 0 ? new KvBegin() : null;

@@ -35,6 +35,10 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     /// <summary>The presumed leader, or none if nothing was heard for too long.</summary>
     public NodeId Leader(NodeContext context) => HasLeader(context) ? LeaderBallot.Node : default;
 
+    /// <summary>The time for which the leader may stay silent before this node is ready to replace it.</summary>
+    public TimeSpan PatienceLeft(LocalClock clock) =>
+        _lastContact is { } at ? settings.ElectionTimeout - clock.GetElapsedTime(at) : TimeSpan.Zero;
+
     /// <summary>The node takes part from now on.</summary>
     public void Start(NodeContext context)
     {
@@ -154,7 +158,7 @@ internal sealed class Elector(ReplicaSettings settings, Members members, Accepto
     /// <summary>A ballot is in use somewhere: the next one of ours is above it.</summary>
     public void Observe(Ballot ballot) => _highest = Ballot.Max(_highest, ballot);
 
-    private bool HasLeader(NodeContext context) => _lastContact is { } at && context.Clock.GetElapsedTime(at) < settings.ElectionTimeout;
+    private bool HasLeader(NodeContext context) => PatienceLeft(context.Clock) > TimeSpan.Zero;
 
     /// <summary>Whether an answer counts: it belongs to the current stage and ballot, and comes from a voter.</summary>
     private bool Counts(Stage stage, Ballot ballot, NodeId from) =>

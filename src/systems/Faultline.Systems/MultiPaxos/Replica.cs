@@ -92,6 +92,9 @@ internal sealed class Replica : Node, IHasFacts
         yield return ("Last known leader", _elector.LeaderBallot.Number == 0 ? "none" : _elector.LeaderBallot.Node.ToString());
         yield return ("Promised ballot", _acceptor.Promised.ToString());
         yield return ("Log", $"{Figures.Count(_log.CommitIndex)} entries decided, {_log.LastSlot - _log.CommitIndex} more accepted");
+        if (_leader is null && _elector.PatienceLeft(clock) is { Ticks: > 0 } patience)
+            yield return ("Election timer", $"{Figures.Milliseconds(patience.TotalMilliseconds)} left");
+        foreach (var fact in KvMachine.FactsOf(_machine)) yield return fact;
         if (_settings.Reads != ReadMode.Lease) yield break;
         var left = _leader?.Confirmation.LeaseLeft(clock) ?? _acceptor.LeaseLeft(clock);
         var holder = _leader is null ? "granted" : "held";

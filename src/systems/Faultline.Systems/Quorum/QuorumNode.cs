@@ -5,8 +5,11 @@ namespace Faultline.Systems.Quorum;
 
 /// <summary>A node of a quorum store: a replica of its share of the keys, and a coordinator for any client that asks it.</summary>
 /// <remarks>DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (2007).</remarks>
-internal sealed class QuorumNode : Node
+internal sealed class QuorumNode : Node, IHasFacts
 {
+    private const int MaxListed = 32;
+
+    private readonly NodeId _self;
     private readonly Membership _membership;
     private readonly Ring _ring;
     private readonly ReplicaStore _store;
@@ -25,6 +28,7 @@ internal sealed class QuorumNode : Node
     public QuorumNode(Cluster cluster, NodeId self)
     {
         var settings = new QuorumSettings(cluster);
+        _self = self;
         _membership = new Membership(cluster.Members, settings.Replicas);
         _ring = new Ring(cluster.Members, settings.VirtualNodes, settings.Replicas);
         _store = new ReplicaStore(self, settings, _ring);
@@ -46,6 +50,12 @@ internal sealed class QuorumNode : Node
         _store.CheckInvariants();
         _outbox.CheckInvariants();
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) =>
+    [
+        ("Places on the ring", Listed(_ring.TokensOf(_self).Select(Ring.AngleOf))),
+        ("Keys", Listed(_store.InRingOrder().Select(static held => $"{held.Key} at {Ring.AngleOf(held.Hash)}"))),
+    ];
 
     public override void OnStart(NodeContext context)
     {
@@ -91,6 +101,9 @@ internal sealed class QuorumNode : Node
         Handle(context, from, message);
         Finish(context);
     }
+
+    private static string Listed(IEnumerable<string> all) =>
+        string.Join(", ", all.Take(MaxListed + 1).Select(static (one, place) => place < MaxListed ? one : "..."));
 
     /// <summary>Handles the node's messages to itself, and sends the combined ones.</summary>
     private void Finish(NodeContext context)

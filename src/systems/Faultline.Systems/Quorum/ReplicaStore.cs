@@ -92,6 +92,10 @@ internal sealed class ReplicaStore(NodeId self, QuorumSettings settings, Ring ri
         _journal.Load(context);
     }
 
+    /// <summary>The keys that this node holds, in the order of their places on the ring.</summary>
+    public IEnumerable<HeldKey> InRingOrder() =>
+        _keys.Values.OrderBy(static held => held.Hash).ThenBy(static held => held.Key, StringComparer.Ordinal);
+
     public HeldKey? Find(string key) => _keys.GetValueOrDefault(key);
 
     /// <summary>The key, which is empty if the node did not know it.</summary>

@@ -51,6 +51,13 @@ internal sealed class Ring
         return _placements[start] ??= From(start);
     }
 
+    /// <summary>The places that a node owns, in ascending order.</summary>
+    public IEnumerable<ulong> TokensOf(NodeId node) =>
+        _tokens.Where(place => place.Node == node).Select(static place => place.Token);
+
+    /// <summary>A place on the ring as an angle, in whole degrees.</summary>
+    public static string AngleOf(ulong hash) => $"{Figures.Count((long)Math.BigMul(hash, 360UL, out _))}°";
+
     public static ulong HashOf(string key) => StableHash.Of(key);
 
     private Placement From(int start)
