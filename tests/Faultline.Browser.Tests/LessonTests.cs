@@ -1,33 +1,53 @@
+using System.Collections.Concurrent;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Faultline.Web;
 using Faultline.Web.Lessons;
+using Faultline.Web.Runs;
 using Microsoft.Playwright;
 
 namespace Faultline.Browser.Tests;
 
-/// <summary>A student does what the steps of each lesson say, and reads its answer.</summary>
+/// <summary>A student does what the steps of each lesson and further subject say, and reads its answer.</summary>
 public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chromium>, IAsyncDisposable
 {
+    /// <summary>What each kind of page has once it knows the result of its runs.</summary>
+    private const string Ready =
+        "#headline .verdict, .pair > :has(.verdict) + :has(.verdict), #tree svg, #drawing svg, #tunnel ~ #view li";
+
     private static readonly Regex Ticked = new("ticked");
 
     private readonly WebPages _pages = new(chromium);
 
     public static TheoryData<int> Numbers => [.. Lesson.All.Select(static lesson => lesson.Number)];
 
+    public static TheoryData<string> Ids => [.. Lesson.All.Concat(Lesson.Subjects).Select(static lesson => lesson.Id)];
+
     public ValueTask DisposeAsync() => _pages.DisposeAsync();
 
     [Theory(Timeout = Chromium.Limit)]
-    [MemberData(nameof(Numbers))]
-    public async Task Its_steps_tick_themselves_off_and_lead_to_its_answer(int number)
+    [MemberData(nameof(Ids))]
+    public async Task Its_steps_lead_to_an_answer_with_the_figures_of_its_runs(string id)
     {
-        var lesson = Lesson.Find($"{number}")!;
+        var lesson = Lesson.Find(id)!;
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var runs = new ConcurrentDictionary<string, WebRun>();
+        web.Runs.OnAdded = (name, run) => runs[name] = run;
         var page = await _pages.OpenAsync(web, "/lessons", ColorScheme.Light, width: 1280);
-        await page.Locator($"#lesson-{number}").GetByRole(AriaRole.Link).ClickAsync();
+        await page.Locator($"#lesson-{lesson.Number}")
+            .GetByRole(AriaRole.Link, new() { Name = lesson.Subject is null ? "Start" : lesson.Title }).ClickAsync();
 
         await FollowAsync(page, lesson, isSaved: false);
 
-        await PageRules.AssertKeptAsync(page, $"lesson-{number}", wide: 1280);
+        await AnswerFigures.AssertTrueAsync(page, runs);
+        await Expect(page.Locator(".commands code"))
+            .ToHaveTextAsync(lesson.Commands.Select(static command => $"faultline {command}"));
+        await Expect(page.Locator(".further a:visible"))
+            .ToHaveTextAsync(lesson.Further.Select(static one => one.Title));
+
+        // The other subjects have the pages and controls of some lesson.
+        if (lesson is { Subject: null } or { View: not null } or { Page: not null })
+            await PageRules.AssertKeptAsync(page, $"lesson-{id}", wide: 1280, narrow: 390);
         await page.SetViewportSizeAsync(390, 800);
         await page.EvaluateAsync("scrollTo(0, 0)");
         await Expect(page.Locator("#lesson-title")).ToBeInViewportAsync();
@@ -98,8 +118,14 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     /// <summary>Predicts, does the steps and reads the answer. A saved page shows faults and settings, and has only pages that can be recorded.</summary>
     private static async Task FollowAsync(IPage page, Lesson lesson, bool isSaved)
     {
-        await Expect(page.Locator("#lesson .answer")).ToBeHiddenAsync();
-        await page.Locator("#lesson [data-reply]").First.ClickAsync();
+        if (lesson.Choices is not null)
+        {
+            await Expect(page.Locator("#lesson :is(.answer, .further):visible")).ToHaveCountAsync(0);
+            await page.Locator("#lesson [data-reply]").First.ClickAsync();
+        }
+
+        // The answer may name figures of the run with which the lesson begins.
+        await Expect(page.Locator(Ready).First).ToBeAttachedAsync();
         foreach (var (place, step) in lesson.Steps.Index())
         {
             var (item, other) = (page.Locator("#lesson li").Nth(place), Opened.Match(step.Text));
@@ -114,25 +140,24 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             else
             {
                 if (other.Success) await page.Locator("#lesson .places").GetByRole(AriaRole.Link, new() { Name = other.Groups[1].Value, Exact = true }).ClickAsync();
+                if (step.Shows?.Settings is { } settings) await TurnAsync(page, settings);
                 await DoAsync(page, step);
             }
 
             await Expect(item).ToHaveClassAsync(Ticked);
             if (isSaved) continue;
             await AssertCalmAsync(page);
-            await AssertPictureAsync(page, lesson.Number, place + 1);
+            await AssertPictureAsync(page, lesson.Id, place + 1);
         }
 
         await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
-        await Expect(page.Locator("#lesson .answer p").First).ToContainTextAsync(Statements[lesson.Number]);
+        await Expect(page.Locator("#lesson .answer p").First).ToContainTextAsync(Statements[lesson.Id]);
 
         // A sentence is left out only if it is about a program that the lesson has not run.
-        var left = await page.Locator("[data-says]:empty").EvaluateAllAsync<string[]>(
-            "all => all.map(one => one.dataset.says)");
-        Assert.All(left, sentence => Assert.Contains(
-            Lesson.All.SelectMany(static one => one.Runs).Select(static run => run.Needs).Except(
-                lesson.Runs.Select(static run => run.Needs)),
-            program => sentence.Contains($"{{{program}.", StringComparison.Ordinal)));
+        var others = lesson.Main.Runs.Select(static run => run.Needs).OfType<string>()
+            .Where(program => lesson.Runs.All(run => run.Needs != program));
+        var excused = string.Concat(others.Select(static program => $":not([data-says*='{{{program}.'])"));
+        await Expect(page.Locator($"[data-says]:empty{excused}")).ToHaveCountAsync(0);
     }
 
     /// <summary>What is to be done follows from the action that ticks the step off.</summary>
@@ -141,32 +166,54 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         var done = step.Done.Split(' ');
         return done switch
         {
-            [_, "end", ..] => BreakAsync(page, "n1", "Restart"),
+            [_, "end", "crash"] => BreakAsync(page, "n1", "Restart"),
+            ["absent=1"] => BreakAtAsync(page, tenths: 1, "Leave"),
+            ["end", "absent"] => BreakAtAsync(page, tenths: 4, "Join again"),
+            ["written"] => WriteAsync(page),
+            ["tampers" or "encrypts"] => page.Locator($"[name={step.Done}]").CheckAsync(),
             ["end"] => PlayToTheEndAsync(page),
             ["arena", var technique] => TurnOffAsync(page, technique),
             ["slider"] => page.Locator("#cut").PressAsync("ArrowRight"),
-            ["overspent"] => page.Locator("#cut").PressAsync("End"),
-            ["target"] => page.Locator("#target").SelectOptionAsync("99"),
+            ["overspent"] => page.Locator("#restarts").FillAsync("6"),
+            ["target"] => page.Locator("#target").SelectOptionAsync("99.99"),
             ["guessed"] => page.GetByRole(AriaRole.Button, new() { Name = "I cannot tell" }).ClickAsync(),
             ["typed", _] => TypeAsync(page),
-            ["joined"] => page.Locator("#when").PressAsync("End"),
+            [.., "joined"] => page.Locator("#when").PressAsync("End"),
             ["etcd" or "redis", "wrong"] => CutOffAsync(page, done[0] == "etcd" ? "n3" : "n1"),
-            [_, "wrong"] => GoToWrongAnswerAsync(page),
-            [_, "read" or "elected", ..] => GoToTheEndAsync(page),
+            [.., "wrong"] => GoToWrongAnswerAsync(page),
+            [.., "read" or "elected"] => GoToTheEndAsync(page),
             ["rivals", _] or ["broken"] => PlayRoundAsync(page, ignoresAccepted: done is ["broken"]),
             ["settled", _] => SettleAsync(page),
             ["edited"] => EditBlockAsync(page),
             ["mined"] => page.GetByRole(AriaRole.Button, new() { Name = "Mine the edited block again" }).ClickAsync(),
-            ["names"] => RunBlocksAsync(page, "names", "300"),
-            ["power"] => RunBlocksAsync(page, "power", "50"),
-            ["partition=3"] => RunBlocksAsync(page, "partition", "3"),
+            ["wrong-computation=1"] => BreakAtAsync(page, tenths: 1, "Lie"),
+            _ when step.Shows?.Settings is not null => Task.CompletedTask,
             _ when done.Contains("leader") => BreakLeaderAsync(page),
             _ when done.Contains("clock-jump") => BreakAsync(page, "n1", "Clock -10 s"),
-            _ when done[^1].StartsWith("wrong-computation=", StringComparison.Ordinal) =>
-                LieAsync(page, $"n{done[^1][^1]}"),
             _ when done[^1].StartsWith("crash", StringComparison.Ordinal) => BreakAsync(page, $"n{(done[^1][^1] is 'h' ? '1' : done[^1][^1])}", "Crash"),
             _ => throw new InvalidOperationException($"no student knows how to do \"{step.Done}\""),
         };
+    }
+
+    /// <summary>Puts the dials where a link such as <c>turn=crash:1,cut:2</c> would, and waits for the runs.</summary>
+    private static async Task TurnAsync(IPage page, string settings)
+    {
+        foreach (var turn in settings["turn=".Length..].Split(',').Select(static turn => turn.Split(':')))
+        {
+            var inputs = page.Locator($".dials [name={turn[0]}]");
+            if (await inputs.First.GetAttributeAsync("type") == "range") await inputs.FillAsync(turn[1]);
+            else await inputs.Nth(int.Parse(turn[1], CultureInfo.InvariantCulture)).CheckAsync();
+        }
+
+        await Expect(page.Locator(".dials")).ToHaveAttributeAsync("aria-busy", "false");
+    }
+
+    private static async Task WriteAsync(IPage page)
+    {
+        await page.Locator("#bar").PressAsync("Home");
+        await page.Locator("#bar").PressAsync("PageDown");
+        await page.Locator("#write input").FillAsync(Word);
+        await page.RunAndWaitForResponseAsync(() => page.Locator("#write input").PressAsync("Enter"), "**/answers");
     }
 
     private static async Task PlayToTheEndAsync(IPage page)
@@ -184,13 +231,13 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     private static Task GoToWrongAnswerAsync(IPage page) =>
         page.GetByRole(AriaRole.Button, new() { Name = "Go to the first" }).ClickAsync();
 
-    /// <summary>The answer counts the reads after the last lie began, so each begins early in the run.</summary>
-    private static async Task LieAsync(IPage page, string node)
+    /// <summary>Strikes n1 at a fixed part of the run, where the figures of the answer depend on the time.</summary>
+    private static async Task BreakAtAsync(IPage page, int tenths, string how)
     {
         await Expect(page.Locator("#headline .verdict")).ToBeVisibleAsync();
         await page.Locator("#bar").PressAsync("Home");
-        await page.Locator("#bar").PressAsync("PageDown");
-        await BreakAsync(page, node, "Lie");
+        for (var tenth = 0; tenth < tenths; tenth++) await page.Locator("#bar").PressAsync("PageDown");
+        await BreakAsync(page, "n1", how);
     }
 
     private static async Task CutOffAsync(IPage page, string node)
@@ -213,6 +260,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         var game = page.FrameLocator("#game");
         await Expect(game.Locator("[name=latency]").Locator("..")).ToContainTextAsync("150 ms");
         await game.Locator($"[name={technique}]").UncheckAsync();
+        await game.GetByRole(AriaRole.Button, new() { Name = "Play" }).ClickAsync();
     }
 
     /// <summary>The run stands still meanwhile, so that a slow machine does not strike at its very end.</summary>
@@ -279,12 +327,6 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
     {
         await page.Locator(".block[aria-label^='Block 4 ']").PressAsync("Enter");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "New content" }).PressAsync("Enter");
-    }
-
-    private static async Task RunBlocksAsync(IPage page, string setting, string value)
-    {
-        await page.Locator($"[name={setting}]").FillAsync(value);
-        await page.Locator("#settings button").ClickAsync();
     }
 
     private static ILocatorAssertions Expect(ILocator locator) => Assertions.Expect(locator);

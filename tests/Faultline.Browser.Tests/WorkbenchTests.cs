@@ -170,7 +170,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
     {
         await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
         var page = await OpenAsync(web, "/lessons");
-        await page.Locator("#lesson-16").GetByRole(AriaRole.Link).ClickAsync();
+        await page.Locator("#lesson-16 .main").ClickAsync();
         var table = page.Locator(".pair table");
         await Expect(page.Locator(".pair h2")).ToContainTextAsync(["kv-async", "kv-paxos"]);
         await Expect(table.First).ToBeHiddenAsync();

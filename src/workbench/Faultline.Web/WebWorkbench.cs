@@ -36,14 +36,17 @@ public sealed class WebWorkbench : IAsyncDisposable
     private readonly SharedPage _text;
     private readonly ArenaEndpoint _arena;
 
-    private WebWorkbench(WebApplication app, SharedPage text, ArenaEndpoint arena, Uri address) =>
-        (_app, _text, _arena, Address) = (app, text, arena, address);
+    private WebWorkbench(WebApplication app, SharedPage text, ArenaEndpoint arena, RunShelf runs, Uri address) =>
+        (_app, _text, _arena, Runs, Address) = (app, text, arena, runs, address);
 
     /// <summary>Whether <c>dotnet watch</c> has restarted the program, so that pages are open already.</summary>
     public static bool IsRestarted => CodeChanges.IsRestarted;
 
     /// <summary>The address to open, with the token without which the server answers nothing.</summary>
     public Uri Address { get; }
+
+    /// <summary>The runs that its pages show.</summary>
+    internal RunShelf Runs { get; }
 
     /// <summary>Makes the end of a link that opens a run.</summary>
     /// <param name="scenario">The run.</param>
@@ -109,7 +112,7 @@ public sealed class WebWorkbench : IAsyncDisposable
         CodeChanges.WriteAddress(new Uri(address).Port, access.Token);
         var link = new Uri($"{address}/?token={access.Token}");
         _ = WarmUpAsync(link);
-        return new WebWorkbench(app, text, arena, link);
+        return new WebWorkbench(app, text, arena, runs, link);
     }
 
     /// <summary>Requests the first page once while the browser starts: .NET compiles the code for it on first use.</summary>

@@ -11,17 +11,17 @@ namespace Faultline.Sweeps.Web;
 /// <summary>The statements of a lesson about its runs are true.</summary>
 public sealed partial class LessonTests
 {
-    public static TheoryData<int, string> Runs =>
+    public static TheoryData<string, string> Runs =>
     [
-        .. Lesson.All.SelectMany(static lesson =>
-            lesson.Runs.Where(static run => run.Needs is null).Select(run => (lesson.Number, run.Name))),
+        .. Lesson.All.Concat(Lesson.Subjects).SelectMany(static lesson =>
+            lesson.Runs.Where(static run => run.Needs is null).Select(run => (lesson.Id, run.Name))),
     ];
 
     [Theory]
     [MemberData(nameof(Runs))]
-    public void Its_runs_end_as_the_answer_says(int number, string name)
+    public void Its_runs_end_as_the_answer_says(string id, string name)
     {
-        var prepared = Numbered(number).Runs.Single(run => run.Name == name);
+        var prepared = Lesson.Find(id)!.Runs.Single(run => run.Name == name);
 
         var report = Run(prepared.Scenario.GetRawText());
 
@@ -62,18 +62,37 @@ public sealed partial class LessonTests
     }
 
     [Fact]
-    public void Each_answer_takes_its_figures_from_the_runs() => Assert.All(Lesson.All, static lesson =>
+    public void Each_answer_takes_its_figures_from_the_runs()
     {
-        Assert.Matches(Figure, lesson.Answer);
-        Assert.DoesNotMatch(Measure, Figure.Replace(lesson.Answer, ""));
-        Assert.DoesNotMatch(Figure, lesson.Sentences.First());
-    });
+        Assert.All(Lesson.All.Concat(Lesson.Subjects), static lesson =>
+        {
+            Assert.Matches(Figure, lesson.Answer);
+            var words = Figure.Replace(lesson.Answer, "");
+            Assert.DoesNotMatch(Measure, words.Replace("3f + 1", "", StringComparison.Ordinal));
+        });
+        Assert.All(Lesson.All, static lesson => Assert.DoesNotMatch(Figure, lesson.Sentences.First()));
+    }
+
+    /// <summary>The source has both lines in one, and the option that the dial sets chooses between them.</summary>
+    [Fact]
+    public void The_line_that_the_student_changes_is_in_the_source()
+    {
+        var dial = Lesson.Find("3-line")!.Dials![0]!;
+        var source = File.ReadAllText(Path.Combine(Checkout.Root, "src/systems/Faultline.Systems", $"{dial["label"]}"));
+
+        foreach (var (position, choice) in dial["positions"]!.AsArray().Zip(["$2", "$1"]))
+            Assert.Contains($"{position!["text"]}", Mistake.Replace(source, choice), StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData(1, "leader")]
+    [InlineData(6, "Byzantine")]
     [InlineData(7, "SLA")]
     [InlineData(9, "ballot")]
+    [InlineData(9, "consensus")]
+    [InlineData(11, "proof of work")]
     [InlineData(13, "mine")]
+    [InlineData(14, "difficulty")]
     [InlineData(16, "kv-async")]
     public void It_explains_the_words_of_its_texts_and_of_its_stage(int number, string word) =>
         Assert.Contains(word, Numbered(number).Words.Select(static known => known.Key));
@@ -92,6 +111,9 @@ public sealed partial class LessonTests
 
     [GeneratedRegex(@"\{.+?\}")]
     private static partial Regex Figure { get; }
+
+    [GeneratedRegex(@"settings\.Mistake == Mistake\.UnsyncedAccept \? (\w+) : (\w+)")]
+    private static partial Regex Mistake { get; }
 
     /// <summary>A number that is no part of a name, a length of time, or a share.</summary>
     [GeneratedRegex(@"\b(\d|a second|(milli)?seconds|minutes?|hours?|half|percent)")]

@@ -14,25 +14,26 @@ export const bitsOf = id => make("span", { className: "bits" }, ...parts.map(par
     make("small", {}, `${name} ${name === "time" ? timeOf(id) : value}`), value.toString(2).padStart(length, "0"));
 }));
 
-// The latest id of the node whose clock was moved; n1 is machine 0. If it is not new, the earlier one stands below it.
+// The latest id of the machine that repeats ids, or whose clock was moved; n1 is machine 0. If the id is not new, the
+// earlier one stands below it.
 export class Ids {
   constructor(element, { run, answers }) {
-    const node = run.faults.at(-1)?.clocks?.[0] ?? run.nodes[0];
     const given = answers.filter(({ what }) => what === "id").sort((one, other) => one.ended - other.ended);
     const first = new Map(given.toReversed().map(one => [one.value, one]));
     const repeated = given.filter(one => first.get(one.value) !== one);
-    Object.assign(this,
-      { element, node, first, ids: given.filter(({ value }) => `n${partOf(value, parts[1]) + 1n}` === node) });
+    const machineOf = ({ value }) => partOf(value, parts[1]);
+    const moved = run.faults.at(-1)?.clocks?.[0] ?? "n1";
+    const machine = repeated.length > 0 ? machineOf(repeated[0]) : BigInt(moved.slice(1)) - 1n;
+    Object.assign(this, { element, machine, first, ids: given.filter(one => machineOf(one) === machine) });
     this.events = repeated.slice(0, 1).map(({ ended, client, value }) =>
       ({ time: ended,
         text: `${client} gets an id that ${first.get(value).client} got at ${clock(first.get(value).ended, 1)}.`,
         isWrong: true }));
-    if (run.faults.length === 0) return;
-    found(run.scenario.options.mistake ? "trusting" : "careful",
-      { repeated: `${repeated.length.toLocaleString("en")} of ${given.length.toLocaleString("en")}` });
+    const figures = { repeated: `${repeated.length.toLocaleString("en")} of ${given.length.toLocaleString("en")}` };
+    found(run.faults.length === 0 ? "" : run.scenario.options.mistake ? "trusting" : "careful", figures, run);
   }
 
-  draw({ time }) {
+  draw({ time, pulses }) {
     const latest = this.ids.findLast(({ ended }) => ended <= time + 1e-6);
     if (!latest) return;
     const earlier = this.first.get(latest.value);
@@ -40,7 +41,10 @@ export class Ids {
       [make("p", {}, `${words}, for ${client} at ${clock(ended, 2)}: ${value}`), bitsOf(value)];
     show(this.element, `${latest.value} ${latest.ended}`,
       () => [make("div", { className: earlier === latest ? "ids" : "ids wrong" },
-      ...row(`The latest id of ${this.node}`, latest),
+      ...row(`The latest id of machine ${this.machine}`, latest),
       ...earlier === latest ? [] : row("The same id before", earlier))]);
+    if (earlier === latest) return;
+    return { pulses: new Map([...pulses, [latest.client, "old"]]),
+      says: new Map([[latest.client, { text: `same id as ${earlier.client}`, isWrong: true }]]) };
   }
 }

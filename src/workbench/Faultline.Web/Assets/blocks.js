@@ -1,4 +1,6 @@
 // The block tree of a run: branches, intervals, difficulty, and what a change of the past does.
+import { showDials, tagsNow, turned } from "./dials.js";
+import { showDifficulty } from "./difficulty.js";
 import { Growth } from "./growth.js";
 import { did, found, lesson } from "./lesson.js";
 import { $, attempt, button, clock, countOf, make, svg } from "./page.js";
@@ -17,38 +19,51 @@ let run = null;
 let tree = null;
 let forgery = null;
 let selected = null;
+let settings = null;
+let started = 0;
 
 // ---- the run
 
 async function start() {
-  const { seed, hours, partition, shock, names, power } = Object.fromEntries(new FormData(form));
-  const nodes = Array.from({ length: miners + Number(names) }, (_, place) => `n${place + 1}`);
+  // The dials of a lesson also set what the form does not have.
+  const wanted = turned({ ...Object.fromEntries(new FormData(form)), miners, side: 3, retarget: 12, shockAt: 6 });
+  const { seed, hours, partition, shock, shockAt, names, power, side, votes, retarget } = wanted;
+  const [turn, tags] = [++started, tagsNow()];
+  const nodes = Array.from({ length: wanted.miners + Number(names) }, (_, place) => `n${place + 1}`);
   const faults = Number(partition) > 0
-    ? [{ kind: "partition", start: `${cutAt}s`, end: `${cutAt + 3600 * partition}s`, side: nodes.slice(0, 3), other: nodes.slice(3) }] : "none";
-  const scenario = { system: "bitcoin", nodes: String(nodes.length), seed, for: `${hours}h`, faults, options: { work: "real", retarget: "12", shock, "shock-at": "21600", miners: String(miners), "first-share": String(10 * power) } };
+    ? [{ kind: "partition", start: `${cutAt}s`, end: `${cutAt + 3600 * partition}s`,
+      side: nodes.slice(0, side), other: nodes.slice(side) }] : "none";
 
-  // A thousand nodes with ten connections each would take a minute.
-  if (nodes.length > 100) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
+  // With one vote per name, every name mines, and all have the same chance.
+  const scenario = { system: "bitcoin", nodes: String(nodes.length), seed, for: `${hours}h`, faults, options: {
+    work: "real", retarget: String(retarget), shock, "shock-at": String(3600 * shockAt),
+    miners: String(votes ? nodes.length : wanted.miners), "first-share": String(votes ? 0 : 10 * power) } };
+
+  // Many nodes with ten connections each would be slow.
+  if (nodes.length > 30) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
   form.querySelector("button").disabled = true;
   $("#tree").replaceChildren(make("p", { className: "note" },
     `Simulating ${hours} hours of ${nodes.length.toLocaleString("en")} nodes ...`));
   try {
-    run = await ask(`/runs${run ? `?replaces=${run.run}` : ""}`, JSON.stringify(scenario));
-    [forgery, selected] = [null, null];
+    const next = await ask(`/runs${run ? `?replaces=${run.run}` : ""}`, JSON.stringify(scenario));
+    if (turn !== started) return;
+    [run, settings, forgery, selected] = [{ ...next, tags }, wanted, null, null];
     await load();
   } finally {
     form.querySelector("button").disabled = false;
   }
   $("#block").hidden = true;
-  did(Number(names) > 0 ? "names" : "", Number(power) > 10 ? "power" : "", `partition=${partition}`);
   if (!lesson) document.querySelector(".kind-left.block")?.scrollIntoView({ block: "nearest", inline: "center" });
 }
 
 const treeWith = forged => ask(`/runs/${run.run}/blocks${forged ? `?edited=${forged.edited}&mined=${forged.mined}&text=${encodeURIComponent(forged.text)}` : ""}`);
 
 async function load() {
-  tree = await treeWith(forgery);
-  if (lesson?.view === "shares") showShares($("#view"), run, tree);
+  const shown = run;
+  const loaded = await treeWith(forgery);
+  if (run !== shown) return;
+  tree = loaded;
+  ({ difficulty: showDifficulty, shares: showShares })[lesson?.view]?.($("#view"), run, tree, settings);
   growth?.open(run, tree);
   $("#view").hidden = !lesson?.view;
   draw();
@@ -59,9 +74,9 @@ async function load() {
 function tell() {
   const chain = tree.blocks.filter(block => block.isInChain);
   const refused = tree.blocks.filter(block => block.problem).length;
-  if (forgery?.mined === 0) found("", { refused: `${refused} of ${tree.blocks.length}` });
+  if (forgery?.mined === 0) found("", { refused: `${refused} of ${tree.blocks.length}` }, run);
   else if (forgery)
-    found("", { mined: countOf(forgery.mined, "block"), hashes: tree.hashes.toLocaleString("en"), left: refused });
+    found("", { mined: countOf(forgery.mined, "block"), hashes: tree.hashes.toLocaleString("en"), left: refused }, run);
   $("#summary").textContent = refused > 0
     ? `Nodes refuse ${countOf(refused, "block")}, and ignore this version of the past.`
     : `${chain.length} blocks in the chain, ${tree.blocks.length - chain.length} abandoned. One in ${clock((chain.at(-1).found - chain[0].found) / (chain.length - 1) / 60, 0).replace("s", "min")} on average.`
@@ -82,7 +97,7 @@ function tellMiners() {
 const sideOf = ({ found, miner }) => {
   const [fault] = run.faults;
   if (!fault || found < fault.start || found >= fault.end) return "plain";
-  return ["n1", "n2", "n3"].includes(miner) ? "first" : "second";
+  return run.scenario.faults[0].side.includes(miner) ? "first" : "second";
 };
 
 const growth = lesson?.view === "growth" ? new Growth($("#view"), sideOf, draw) : null;
@@ -104,15 +119,19 @@ function draw() {
   const taken = rows();
   const chain = tree.blocks.filter(block => block.isInChain);
   const blocks = tree.blocks.map(block => growth ? growth.now(block) : block);
-  const x = block => left + step * (block.height - 1);
+
+  // A lesson about a partition shows the same stretch of the chain all the time, from the fork on.
+  const [lowest, highest] = growth?.heights ?? [1, Math.max(1, ...blocks.map(block => block.height))];
+  const x = block => left + step * (block.height - lowest);
   const y = place => 12 + rowHeight * taken[place];
   const bottom = 12 + rowHeight * (Math.max(...taken) + 1) + 12;
-  const total = left + step * Math.max(1, ...blocks.map(block => block?.height ?? 0)) + 10;
+  const total = left + step * (highest - lowest + 1) + 10;
   const tall = lesson ? bottom - 8 : bottom + 190;
 
   // A lesson shows its branches large, or its whole chain at once, unless the screen is narrow.
   const room = $("#tree").clientWidth;
-  const zoom = !lesson || room < 600 ? 1 : growth ? 1.7 : Math.max(0.7, Math.min(1, room / total));
+  const zoom = growth ? Math.max(0.7, Math.min(1.7, room / total))
+    : !lesson || room < 600 ? 1 : Math.max(0.7, Math.min(1, room / total));
   const drawing = svg("svg", { width: total * zoom, height: tall * zoom, viewBox: `0 0 ${total} ${tall}` });
 
   blocks.forEach((block, place) => {
@@ -153,7 +172,7 @@ function draw() {
   if (!lesson) annotate(drawing, chain, x, bottom, Math.max(...taken) > 0);
   const scrolled = $("#tree").scrollLeft;
   $("#tree").replaceChildren(drawing);
-  $("#tree").scrollLeft = growth ? total * zoom : scrolled;
+  $("#tree").scrollLeft = scrolled;
   followScroll();
 }
 
@@ -219,7 +238,7 @@ function select(place) {
     make("p", { className: "note" }, (forgery.mined > 0
       ? `${tree.hashes.toLocaleString("en")} attempts so far, for ${countOf(forgery.mined, "block")}. `
       : "")
-      + "A fingerprint, or hash, proves work if it begins with enough zeros."));
+      + "Mining tries one nonce after another, until the hash begins with enough zeros."));
   }
   panel.hidden = false;
   draw();
@@ -235,28 +254,29 @@ function childOf(place) {
 // What has just happened to a block, and what that means for the next one.
 function eventAt(place, isEdited) {
   const [{ height }, next] = [tree.blocks[place], tree.blocks[childOf(place)]];
-  if (!isEdited) return "Each block holds the fingerprint of the block before it.";
+  if (!isEdited) return "Each block holds the hash of the block before it.";
   const done = forgery.mined === 0
-    ? `You changed block ${height}, and so its fingerprint.`
-    : `You mined block ${height} again, and it has a new fingerprint.`;
+    ? `You changed block ${height}, and so its hash.`
+    : `You mined block ${height} again, and it has a new nonce and a new hash.`;
   return next ? `${done} Block ${next.height} still holds the old one.` : done;
 }
 
-// A block between the one before it and the one after it, each with the fingerprint that ties it to its neighbour.
+// A block between the one before it and the one after it, each with the hash that ties it to its neighbour.
 function neighbours(place) {
   const { blocks } = tree;
   const three = [blocks[blocks[place].parent], blocks[place], blocks[childOf(place)]].filter(Boolean);
+  const field = (className, name, value) => make("div", { className }, make("dt", {}, name), make("dd", {}, value));
   const print = (name, hash, isRight) =>
-    [make("dt", {}, name), make("dd", { className: isRight ? "right" : "wrong" }, make("code", {}, hash.slice(0, 10)))];
+    field(name, `${name} hash`, make("code", { className: isRight ? "right" : "wrong" }, hash.slice(0, 8)));
   return make("div", { className: "neighbours" }, ...three.map((block, at) => {
     const [before, after] = [blocks[block.parent], three[at + 1]];
     const isTied = !before || before.hash === block.previous;
     const className = `${block === blocks[place] ? "chosen" : ""} ${isTied ? "" : "torn"}`;
     return make("div", { className }, make("b", {}, `Block ${block.height}`), make("dl", {},
-      ...print("previous fingerprint", block.previous, isTied),
-      make("dt", {}, "content"),
-      make("dd", {}, blocks[forgery?.edited] === block ? forgery.text : `payments, found by ${block.miner}`),
-      ...print("own fingerprint", block.hash, !after || after.previous === block.hash)));
+      print("previous", block.previous, isTied),
+      field("content", "content", blocks[forgery?.edited] === block ? forgery.text : `payments, by ${block.miner}`),
+      field("nonce", "nonce", block.nonce.toLocaleString("en")),
+      print("own", block.hash, !after || after.previous === block.hash)));
   }));
 }
 
@@ -273,6 +293,7 @@ form.addEventListener("submit", event => {
 });
 $("#tree").after(pictureButtons("blocks", () => copyOf($("#tree svg"))));
 for (const [name, value] of new URLSearchParams(location.search)) if (form.elements[name]) form.elements[name].value = value;
+showDials(start);
 await attempt(start);
 
 // A saved page lets each block be edited, and two blocks be mined again.

@@ -1,75 +1,75 @@
-// The reader sets a target for two runs, and watches them spend its error budget.
-import { shareOf } from "./answers.js";
+// The reader sets a target for a month, and watches restarts spend its error budget. The two runs measure what one
+// restart of each machine costs. The month has as many of them as the slider says, and no other trouble.
 import { did, found, lesson } from "./lesson.js";
-import { make, show, span } from "./page.js";
+import { countOf, make, show, span } from "./page.js";
 
-const targets = [95, 99, 99.9, 99.99];
-const agreed = 90;
+const targets = [99.9, 99.99, 99.999];
+const frequencies = [1, 2, 4, 10, 30, 60, 120, 360, 720, 1440];
 const month = 30 * 24 * 3600;
 
 const failuresIn = answers => answers.filter(({ kind }) => kind === "none").length;
 
-// The epsilon keeps 0.1% of 3,000 from being 2.
-const allowedIn = (answers, target) => Math.floor(answers.length * (100 - target) / 100 + 1e-9);
-const spentOf = (failures, answers, target) =>
-  `${Math.round(1e4 * failures / (answers.length * (100 - target))).toLocaleString("en")}%`;
+// A contract asks for one nine less.
+const agreedFor = target => Number((100 - 10 * (100 - target)).toFixed(3));
+
+// The share of the month's operations that fail, in percent, if each round of restarts fails so many.
+const lossOf = ({ run, answers }, failures, restarts) =>
+  100 * restarts * failures / (answers.length * month / run.seconds);
+const shareOf = loss => `${Math.floor(1e4 * (100 - loss)) / 1e4}%`;
+const spentOf = (loss, target) => `${Number((100 * loss / (100 - target)).toPrecision(3)).toLocaleString("en")}%`;
 
 export class Budget {
   constructor(element) {
     this.choice = make("select", { id: "target" }, new Option("choose", ""),
       ...targets.map(target => new Option(`${target}%`, target)));
-    [this.downtime, this.meters] = [make("span"), make("div", { className: "halves" })];
-    this.choice.addEventListener("change", () => this.open(this.sides));
-    element.replaceChildren(make("p", {}, make("label", {}, make("b", {}, "Your SLO: "), this.choice,
-      " of all operations are answered within 1 s. "), this.downtime), this.meters);
+    this.slider = make("input", { type: "range", id: "restarts", max: frequencies.length - 1, value: 0 });
+    [this.downtime, this.count, this.meters] = [make("span"), make("b"), make("div", { className: "halves" })];
+    for (const control of [this.choice, this.slider]) control.addEventListener("input", () => this.open(this.sides));
+    element.replaceChildren(make("div", { className: "terms" },
+      make("p", {}, make("label", {}, make("b", {}, "Your SLO: "), this.choice,
+        " of a month's operations are answered within 1 s. "), this.downtime),
+      make("label", { className: "dial" }, make("span", {}, "Restarts of each machine"), this.slider, this.count)),
+    this.meters);
   }
 
   open(sides) {
-    const target = this.target = Number(this.choice.value);
-    this.sides = sides;
+    const [target, restarts] = [Number(this.choice.value), frequencies[this.slider.value]];
+    Object.assign(this, { sides, target, restarts });
     const downtime = span(month * (100 - target) / 100);
-    this.downtime.textContent = target ? `That allows ${downtime} of downtime in a month.` : "";
+    this.downtime.textContent = target ? `That allows ${downtime} of downtime.` : "";
+    this.slider.ariaValueText = this.count.textContent = `${restarts.toLocaleString("en")} in a month`;
     if (target) {
-      // The answer has the figures of one length of the faults that the first run copes with,
-      // and of one that is too much.
-      const isOverspent = failuresIn(sides[0].answers) > allowedIn(sides[0].answers, target);
-      const [owner, [fault]] = [isOverspent ? "over" : "kept", sides[0].run.faults];
-      if (fault) {
-        found(owner, { target: `${target}%`, downtime, length: span(fault.end - fault.start) });
-        sides.forEach(({ answers }, place) => found(`${owner}.${["first", "second"][place]}`,
-          { share: shareOf(answers), spent: spentOf(failuresIn(answers), answers, target) }));
-      }
+      found("", { target: `${target}%`, downtime, restarts: countOf(restarts, "restart") });
+      const losses = sides.map(side => lossOf(side, failuresIn(side.answers), restarts));
+      sides.forEach(({ run }, place) => found(["first", "second"][place],
+        { sli: shareOf(losses[place]), spent: spentOf(losses[place], target) }, run));
       did("target");
-      if (isOverspent) did("overspent");
+      if (restarts > 1 && losses.some(loss => loss > 100 - target)) did("overspent");
     }
     this.draw(this.time ?? 0);
   }
 
   draw(time) {
-    const { sides, target } = this;
+    const { sides, target, restarts } = this;
     this.time = time;
-    const rows = sides.map(({ run, answers }) => {
-      const past = answers.filter(({ asked }) => asked <= time);
-      const [failures, allowed] = [failuresIn(past), allowedIn(answers, target)];
-      const soFar = time < run.seconds ? " so far" : "";
-      return { failures, allowed, soFar, share: shareOf(past), spent: spentOf(failures, answers, target),
-        isRefunded: failures > allowedIn(answers, agreed) };
+    const rows = sides.map(side => {
+      const failures = failuresIn(side.answers.filter(({ asked }) => asked <= time));
+      return { failures, loss: lossOf(side, failures, restarts), soFar: time < side.run.seconds ? " so far" : "" };
     });
-    const judged = (isBad, bad, good) => make("dd", { className: isBad ? "wrong" : "right" }, isBad ? bad : good);
-    show(this.meters, JSON.stringify([target, rows]),
-      () => rows.map(({ failures, allowed, soFar, share, spent, isRefunded }, place) => make("div", {},
-      make("h2", {}, lesson.titles[place]),
-      make("dl", { className: "known" },
-        make("dt", {}, "SLI, measured"), make("dd", { className: "sli" }, `${share} in time`),
-        make("dt", {}, "SLO, your target"), target
-          ? judged(failures > allowed, `${target}%: missed`, `${target}%: met${soFar}`)
-          : make("dd", {}, "none yet"),
-        make("dt", {}, "SLA, the contract"),
-        judged(isRefunded, `${agreed}%: broken, you pay`, `${agreed}%: kept${soFar}`)),
-      ...target ? [
-        make("div", { className: `meter ${failures > allowed ? "wrong" : "right"}` },
-          make("i", { style: `width: ${Math.min(100, 100 * failures / (allowed || 1))}%` })),
-        make("p", { className: "spent" }, make("b", {}, `${spent} of the error budget spent`),
-          `: ${failures.toLocaleString("en")} operations failed, and the SLO allows ${allowed}.`)] : [])));
+    const judged = (loss, share, bad, good) => !target ? make("dd", {}, "none yet")
+      : make("dd", { className: loss > 100 - share ? "wrong" : "right" },
+        `${share}%: ${loss > 100 - share ? bad : good}`);
+    show(this.meters, JSON.stringify([target, restarts, rows]),
+      () => rows.map(({ failures, loss, soFar }, place) => make("div", {},
+        make("h2", {}, `A month of ${lesson.titles[place].toLowerCase()}`),
+        make("dl", { className: "known" },
+          make("dt", {}, "SLI, measured"), make("dd", { className: "sli" }, `${shareOf(loss)} in time`),
+          make("dt", {}, "SLO, your target"), judged(loss, target, "missed", `met${soFar}`),
+          make("dt", {}, "SLA, the contract"), judged(loss, agreedFor(target), "broken, you pay", `kept${soFar}`)),
+        ...target ? [
+          make("div", { className: `meter ${loss > 100 - target ? "wrong" : "right"}` },
+            make("i", { style: `width: ${Math.min(100, 100 * loss / (100 - target))}%` })),
+          make("p", { className: "spent" }, make("b", {}, `${spentOf(loss, target)} of the error budget`),
+            `: ${restarts.toLocaleString("en")} × ${countOf(failures, "failed operation")}`)] : [])));
   }
 }

@@ -1,8 +1,9 @@
 // Two runs side by side that differ in one setting, with one clock.
-import { answersOf, plainVerdictOf, pulsesOf, shareOf, verdictOf } from "./answers.js";
+import { answersOf, failureOf, plainVerdictOf, pulsesOf, shareOf, verdictOf } from "./answers.js";
 import { Budget } from "./budget.js";
 import { ChatWindow } from "./chat.js";
-import { cutsOf, liarsOf } from "./faults.js";
+import { hasDials, showDials, tagsNow, turned } from "./dials.js";
+import { faultsAt } from "./faults.js";
 import { Hearing } from "./hearing.js";
 import { Lanes } from "./lanes.js";
 import { Latencies } from "./latencies.js";
@@ -10,10 +11,14 @@ import { did, found, lesson, prediction } from "./lesson.js";
 import { $, attempt, clock, fromLink, keepLink, make, speedText, span } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
+import { Price } from "./price.js";
 import { isRecorded, record } from "./recording.js";
 import { saveButton } from "./save.js";
+import { Speech } from "./speech.js";
 import { Stage } from "./stage.js";
-import { Story, crowdEventsOf, faultEventsOf, leaderEventsOf, longestOf, waitOf, waitsOf } from "./story.js";
+import {
+  Story, crowdEventsOf, failureEventsOf, faultEventsOf, leaderEventsOf, longestOf, waitOf, waitsOf,
+} from "./story.js";
 
 const form = $("#pair");
 const bar = $("#when");
@@ -21,7 +26,7 @@ const cut = $("#cut");
 const sides = [...document.querySelectorAll(".pair > section")].map(element => ({ element, run: null }));
 
 // The picture of a lesson. It is opened with both runs, each with its answers and with what the view has loaded for it.
-const View = { budget: Budget, hearing: Hearing, latencies: Latencies }[lesson?.view];
+const View = { budget: Budget, hearing: Hearing, latencies: Latencies, price: Price, speech: Speech }[lesson?.view];
 const view = View && new View($("#view"));
 
 let state = null;
@@ -79,7 +84,7 @@ const nameOf = (scenario, { name, value }) => {
 // ---- the faults whose length the slider sets: those of the first kind that is listed, or a partition
 
 const seconds = time => `${Math.round(time * 1e3)}ms`;
-const faultNames = { crash: "Crash", "power-loss": "Power cut", pause: "Pause" };
+const faultNames = { crash: "Crash", flood: "Flood", "power-loss": "Power cut", pause: "Pause" };
 
 // A new partition begins at a sixth of the run: the smaller half of the nodes and every second client on one side.
 function newPartition() {
@@ -111,7 +116,7 @@ function withFaults(length) {
 // ---- runs
 
 async function open(next, { isMoved = false } = {}) {
-  const turn = ++opened;
+  const [turn, tags] = [++opened, tagsNow()];
   const at = sides[0].player?.time ?? next.at ?? 0;
   const start = (scenario, side, query = "") => ask(`/runs?${query}${side.run ? `&replaces=${side.run.run}` : ""}`, JSON.stringify(scenario));
   const first = await start(next.scenario, sides[0]);
@@ -122,6 +127,7 @@ async function open(next, { isMoved = false } = {}) {
   const second = await start(changed(scenario, next.change), sides[1], "fit");
   if (turn !== opened) return;
   state = { ...next, scenario };
+  first.tags = second.tags = tags;
   if (!isMoved) unmoved = { settings: state, runs: [first, second] };
   [first, second].forEach((run, place) => show(sides[place], run, place === 0 ? scenario : changed(scenario, next.change)));
   toForm();
@@ -141,7 +147,7 @@ async function open(next, { isMoved = false } = {}) {
   });
   await go(Math.min(at, end));
   setPlaying(playing);
-  keepLink({ ...state, at: Number(bar.value), speed: Number($("#speed").value) });
+  if (!hasDials) keepLink({ ...state, at: Number(bar.value), speed: Number($("#speed").value) });
 }
 
 function show(side, run, scenario) {
@@ -149,7 +155,8 @@ function show(side, run, scenario) {
     lanes: null, chat: null, story: null });
   Object.assign(side.player, { speed: speed(), playing });
   side.element.querySelector(".chat").hidden = !isChat(run);
-  side.stage = new Stage(side.element.querySelector(".small-stage"), run, { isPlain: Boolean(lesson) });
+  side.stage = new Stage(side.element.querySelector(".small-stage"), run,
+    { isPlain: Boolean(lesson), labels: lesson?.labels });
   side.element.querySelector("h2").textContent = lesson?.titles[sides.indexOf(side)] || nameOf(scenario, state.change);
   side.element.querySelector("table").hidden = true;
   side.followed = follow(side, run);
@@ -190,12 +197,16 @@ function teach(side, outcome) {
   const { element, run, answers, lanes } = side;
   const events = [...faultEventsOf(run),
     ...view?.isQuiet ? [] : [...leaderEventsOf(run, outcome), ...crowdEventsOf(run, answers)]];
-  side.story = new Story(element.querySelector(".story"), [{ time: 0, text: "All is well." }, ...events], 2);
+  side.story = new Story(element.querySelector(".story"),
+    [{ time: 0, text: "The run begins." }, ...events, ...view?.isQuiet ? [] : failureEventsOf(outcome, events)], 2);
   const total = kind =>
     lanes.groups.reduce((sum, group) => sum + lanes.count(group, run.seconds)[kind], 0).toLocaleString("en");
   const longest = longestOf(waitsOf(run, answers));
-  found(side === sides[0] ? "first" : "second",
-    { none: total("none"), old: total("old"), longest: longest ? waitOf(run, longest) : "no noticeable time" });
+  found(side === sides[0] ? "first" : "second", {
+    none: total("none"), old: total("old"), share: shareOf(answers),
+    longest: longest ? waitOf(run, longest) : "no noticeable time",
+    check: failureOf(outcome) ? "wrong data" : "nothing wrong",
+  }, run);
 }
 
 function count({ lanes, element, player }) {
@@ -274,7 +285,7 @@ function frame(now) {
       if (!stage.isStale(player.time, player.part(), answers)) continue;
       const scene = player.scene();
       stage.draw({ ...scene, pulses: answers ? pulsesOf(answers, player.time) : scene.pulses,
-        cuts: cutsOf(run, player.time), liars: liarsOf(run, player.time) });
+        ...faultsAt(run, player.time) });
       chat?.draw(player.time);
       story?.draw(player.time);
       if (player !== sides[0].player) continue;
@@ -312,11 +323,17 @@ form.append(saveButton("comparison", () => [location.href]));
 
 const usual = { system: "kv-async", nodes: "5", clients: "8", for: "30s", faults: "none" };
 await attempt(async () => {
-  const given = location.hash.length > 1 ? fromLink(location.hash) : {};
-  state = { scenario: usual, change: { name: "system", value: "kv-paxos" }, ...given };
+  const linked = location.hash.length > 1 ? fromLink(location.hash) : {};
+  const given = state = { scenario: usual, change: { name: "system", value: "kv-paxos" }, ...linked };
   if (given.speed !== undefined) $("#speed").value = given.speed;
   setSpeed();
-  await open(state);
+  const turnedState = () => ({ ...given, scenario: turned(given.scenario) });
+  await open(turnedState());
+  showDials(async () => {
+    [sides[0].player.time, playing] = [given.at ?? 0, true];
+    await open(turnedState());
+    await Promise.all(sides.map(side => side.followed));
+  });
   prediction.then(() => { if (location.hash.length > 1) setPlaying(true); });
 });
 requestAnimationFrame(frame);
@@ -324,7 +341,7 @@ requestAnimationFrame(frame);
 await record(async wants => {
   const recordBoth = messages => Promise.all(sides.map(side => side.followed.then(() => side.player.record(messages))));
   await recordBoth(40_000);
-  for (let place = 0; (wants("slider") || wants("overspent")) && place <= Math.round(cut.max / cut.step); place++) {
+  for (let place = 0; wants("slider") && place <= Math.round(cut.max / cut.step); place++) {
     cut.value = place * cut.step;
     await slide();
     await recordBoth(3_000);

@@ -7,7 +7,7 @@ const between = (sides, one, other) => sides.some(([here, there]) => (here.inclu
   || (here.includes(other) && there.includes(one)));
 
 // Whether the link between two hosts is cut; null if the faults are not listed.
-export function cutsOf(run, time) {
+function cutsOf(run, time) {
   if (!Array.isArray(run.scenario.faults)) return null;
   const sides = run.scenario.faults.flatMap((fault, place) => {
     if (!isOn(run, run.faults[place], time)) return [];
@@ -18,9 +18,17 @@ export function cutsOf(run, time) {
   return (one, other) => between(sides, one, other);
 }
 
+// The two sides of the partition that divides all hosts at a time; null if there is none.
+function sidesOf(run, time) {
+  const hosts = [...run.nodes, ...run.clients];
+  const fault = Array.isArray(run.scenario.faults) && run.scenario.faults.find(({ side, other, oneWay }, place) =>
+    side && !oneWay && isOn(run, run.faults[place], time) && side.length + other.length === hosts.length);
+  return fault ? [fault.side, fault.other] : null;
+}
+
 // How far the clock of each node is ahead, in runs with faults of clocks.
 // What a clock has lost by its drift stays lost.
-export function clocksOf(run, time) {
+function clocksOf(run, time) {
   const faults = run.faults.filter(fault => fault.clocks);
   const ahead = fault => time < fault.start ? 0 : fault.drift ? fault.drift * (Math.min(time, fault.end) - fault.start)
     : isOn(run, fault, time) ? fault.jump : 0;
@@ -28,4 +36,13 @@ export function clocksOf(run, time) {
     && (node => faults.filter(fault => fault.clocks.includes(node)).reduce((sum, fault) => sum + ahead(fault), 0));
 }
 
-export const liarsOf = (run, time) => run.faults.flatMap(fault => isOn(run, fault, time) ? fault.liars : []);
+// The part of a scene that the faults make.
+export function faultsAt(run, time) {
+  const active = run.faults.flatMap((fault, place) =>
+    isOn(run, fault, time) ? [{ ...fault, node: run.scenario.faults[place].node }] : []);
+  return {
+    cuts: cutsOf(run, time), sides: sidesOf(run, time), clocks: clocksOf(run, time),
+    liars: active.flatMap(({ liars }) => liars),
+    flooded: active.filter(({ kind }) => kind === "flood").map(({ node }) => node),
+  };
+}

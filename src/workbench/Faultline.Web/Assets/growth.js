@@ -1,24 +1,30 @@
 // Plays the blocks of a partition in time, and follows one payment of the side that loses.
 import { did, found, prediction } from "./lesson.js";
-import { button, clock, countOf, make, show } from "./page.js";
-import { Story } from "./story.js";
+import { showMiners } from "./miners.js";
+import { button, clock, countOf, make, show, span } from "./page.js";
+import { Story, doing } from "./story.js";
 
 // Seconds of the run in one of playback.
 const speed = 480;
+
+// The depth at which a payment usually counts as final.
+const finalDepth = 6;
 
 export class Growth {
   // redraw is called when the blocks that exist have changed.
   constructor(element, sideOf, redraw) {
     Object.assign(this, { sideOf, redraw, list: make("ol", { className: "story", ariaLive: "polite" }),
-      payment: make("p", { className: "payment" }), clock: make("output") });
+      payment: make("p", { className: "payment" }), miners: make("p", { className: "miners" }),
+      clock: make("output") });
     this.bar = make("input",
       { type: "range", id: "when", step: "any", ariaLabel: "Time in the run", oninput: () => this.play(false) });
     this.button = Object.assign(button("Play", () => this.play(!this.isPlaying)), { className: "main" });
-    element.replaceChildren(this.list, this.payment,
+    element.replaceChildren(this.list, this.miners, this.payment,
       make("div", { className: "player" }, this.button, make("label", { className: "wide" }, this.bar), this.clock));
   }
 
-  open({ faults: [fault], seconds }, { blocks }) {
+  open(run, { blocks }) {
+    const { faults: [fault], seconds, scenario } = this.run = run;
     const { start, end } = fault ?? { start: seconds, end: seconds };
     const [first, second] = ["first", "second"].map(side => blocks.filter(block => this.sideOf(block) === side));
     const lost = [...first, ...second].filter(block => !block.isInChain);
@@ -28,21 +34,22 @@ export class Growth {
     this.settled = Math.max(end, blocks.find(block => block.isInChain && block.height > height)?.found ?? end);
     this.paid = lost[0] ?? first[0];
     this.branch = [...first, ...second].filter(block => this.paid && this.sideOf(block) === this.sideOf(this.paid));
-    const who = block => this.sideOf(block) === "first" ? "three" : "seven";
     this.story = new Story(this.list, [
       { time: 0, text: "All ten miners extend one chain." },
       ...fault ? [
-        { time: start, text: "n1, n2 and n3 are cut off from the other seven." },
+        { time: start, text: `${doing(scenario.faults[0].side, "is", "are")} cut off from the others.` },
         ...[...first, ...second]
-          .map(block => ({ time: block.found, text: `The ${who(block)} find block ${block.height}.` })),
+          .map(block => ({ time: block.found, text: `${block.miner} finds block ${block.height}.` })),
         { time: end, text: "The network is whole again." },
         { time: this.settled, tag: "joined", isWrong: lost.length > 0,
           text: `All follow the longer chain, and drop ${countOf(lost.length, "block")}.` }] : [],
     ], 3);
-    if (fault)
-      found("", { "first.blocks": countOf(first.length, "block"), "second.blocks": second.length,
-        abandoned: countOf(lost.length, "block") });
+    found("", { inside: countOf(first.length, "block"), outside: second.length,
+      abandoned: countOf(lost.length, "block") }, run);
+    if (lost.length >= finalDepth) found("deep", { apart: span(end - start), abandoned: lost.length }, run);
     Object.assign(this.bar, { min: start - 1200, max: Math.min(seconds, this.settled + 1800) });
+    const heightAt = time => Math.max(1, ...blocks.filter(block => block.found <= time).map(block => block.height));
+    this.heights = [this.bar.min, this.bar.max].map(time => heightAt(Number(time)));
     [this.bar.value, this.blocks, this.drawn] = [this.bar.min, blocks, null];
     this.play(false);
     prediction.then(() => this.play(true));
@@ -76,7 +83,8 @@ export class Growth {
   draw() {
     const { time, paid } = this;
     this.clock.value = clock(time);
-    for (const { tag } of this.story.draw(time)) if (tag) did(tag);
+    for (const { tag } of this.story.draw(time)) if (tag) did(tag, ...this.run.tags);
+    showMiners(this.miners, this.run, this.blocks, time);
     const confirmations = this.branch.filter(block => block.height >= paid.height && block.found <= time).length;
     const isGone = paid && !paid.isInChain && time >= this.settled;
     const words = confirmations === 0 ? "" : `Block ${paid.height} pays ${paid.miner} for finding it. `

@@ -1,42 +1,64 @@
 // Leads through the run of a lesson: tells its events, shows the lesson's own picture,
 // and finds the figures of its answer.
-import { answersOf, isSafe, pulsesOf } from "./answers.js";
+import { answersOf, isSafe, pulsesOf, shareOf } from "./answers.js";
 import { Ids } from "./bits.js";
+import { Copies } from "./copies.js";
+import { contentsOf, keptWhileDown, sampleAt, samplesOf } from "./facts.js";
+import { Heights } from "./heights.js";
 import { Leases } from "./leases.js";
 import { did, found, lesson } from "./lesson.js";
 import { Loss } from "./loss.js";
 import { Majority } from "./majority.js";
+import { Nines } from "./nines.js";
 import { $, span } from "./page.js";
+import { Ring } from "./ring.js";
 import {
-  Story, crowdEventsOf, failureEventOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf,
+  Story, crowdEventsOf, failureEventsOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf,
 } from "./story.js";
 import { Votes } from "./votes.js";
 
 // A view is made with its element and the run. Its draw(scene) may give more for the stage,
 // and its events replace those of clients.
-const views = { ids: Ids, leases: Leases, loss: Loss, majority: Majority, votes: Votes };
+const View = {
+  copies: Copies, heights: Heights, ids: Ids, leases: Leases, loss: Loss, majority: Majority, nines: Nines, ring: Ring,
+  votes: Votes,
+}[lesson?.view];
 
-// What a lesson is told about each action: the system and its options.
-export const about = run => [run.system, ...Object.entries(run.scenario.options ?? {}).map(option => option.join("="))];
+// A view may add to the scenario of its lesson.
+export const prepared = scenario => View?.prepare?.(scenario) ?? scenario;
+
+// What a lesson is told about each action: the system, its options, and the positions of the dials.
+export const about = run =>
+  [run.system, ...Object.entries(run.scenario.options ?? {}).map(option => option.join("=")), ...run.tags ?? []];
+
+// The clients of real programs write long numbers, which a reader cannot tell apart.
+function withWords(answers) {
+  const written = answers.filter(({ what }) => what === "write").map(({ value }) => value);
+  return answers.map(one =>
+    ({ ...one, value: ["old", "new", "newer", "newest"][written.indexOf(one.value)] ?? one.value }));
+}
 
 export class Guide {
   static async open(run, outcome) {
-    const View = views[lesson.view];
-    const [answers, loaded] = await Promise.all([answersOf(run), View?.load?.(run)]);
-    return () => new Guide({ run, outcome, answers }, View, loaded);
+    const [all, loaded, values] = await Promise.all([answersOf(run), View?.load?.(run),
+      lesson.controls.includes("values") && samplesOf(run, "Key x", 600).then(keptWhileDown)]);
+    return () => new Guide({ run, outcome, answers: run.hasPrograms ? withWords(all) : all }, loaded, values);
   }
 
-  constructor(shown, View, loaded) {
+  constructor(shown, loaded, values) {
     const { run, outcome, answers } = shown;
-    Object.assign(this, shown, { isListed: run.hasScript || "script" in (run.scenario.options ?? {}) });
+    Object.assign(this, shown, { values, isListed: run.hasScript || "script" in (run.scenario.options ?? {}) });
     $("#view").hidden = !View;
     this.view = View && new View($("#view"), shown, loaded);
-    const own = this.view?.events ?? (this.isListed ? operationEventsOf(answers) : crowdEventsOf(run, answers));
-    const failure = own.some(event => event.isWrong) ? null : failureEventOf(outcome);
+
+    // A quiet lesson tells no waits of clients: in its runs, short ones are usual.
+    const own = this.view?.events ?? (lesson.controls.includes("quiet") ? [{ time: 0, text: "The run begins." }]
+      : this.isListed ? operationEventsOf(answers) : crowdEventsOf(run, answers));
     const leaders = this.view?.hidesLeaders ? [] : leaderEventsOf(run, outcome);
-    this.story = new Story($("#story"), [...faultEventsOf(run), ...leaders, ...own, ...failure ? [failure] : []], 3);
+    this.story = new Story($("#story"),
+      [...faultEventsOf(run), ...leaders, ...own, ...failureEventsOf(outcome, own)], 3);
     this.wrong = this.story.events.find(event => event.isWrong);
-    found(run.system, this.isListed ? this.listedFigures() : this.crowdFigures());
+    found(run.system, { share: shareOf(answers), ...this.crowdFigures(), ...this.listedFigures() }, run);
   }
 
   crowdFigures() {
@@ -59,12 +81,14 @@ export class Guide {
 
   // Gives the scene with what the lesson adds to it.
   draw(scene) {
-    const { run, outcome, answers } = this;
+    const { run, outcome, answers, values } = this;
     for (const { tag, isWrong } of this.story.draw(scene.time)) {
       if (tag) did(...about(run), tag, isSafe(outcome) ? "safe" : "");
       if (isWrong) did(...about(run), "wrong");
     }
+    const newest = answers.findLast(({ what, asked }) => what === "write" && asked <= scene.time)?.value;
     const told = { ...scene, pulses: pulsesOf(answers, scene.time),
+      values: values ? contentsOf(run.nodes, sampleAt(values, scene.time).values, newest) : null,
       says: this.isListed ? this.says(scene.time) : null };
     return { ...told, ...this.view?.draw(told) };
   }

@@ -20,8 +20,8 @@ export class Hearing {
     const heard = sides.map(({ loaded }) =>
       loaded.heard.filter(([time, node]) => node === speaker && from <= time && time < until).map(([time]) => time));
     const last = heard.map(times => clock(times.at(-1) ?? from, 2));
-    found("first", { heard: last[0] });
-    found("second", { heard: last[1] });
+    found("first", { heard: last[0] }, sides[0].run);
+    found("second", { heard: last[1] }, sides[1].run);
     const crashed = "AB"[this.order.indexOf(0)];
     const guess = words => button(words, () => {
       const verdict = words === `Run ${crashed}` ? "Right, but by luck."

@@ -2,9 +2,6 @@
 import { found, lesson } from "./lesson.js";
 import { make, show, span } from "./page.js";
 
-const marks = [[0.001, "1 ms"], [1, "1 s"], [60, "1 min"], [3600, "1 h"]];
-const placeOf = seconds => `${Math.max(0, Math.min(100, 100 * Math.log10(seconds / 3e-4) / 8.3))}%`;
-
 // A node of a block chain answers reads at once, from old blocks. They would flatter it.
 function measure(all, time) {
   const answers = all.filter(({ what }) => what !== "read");
@@ -22,29 +19,40 @@ export class Latencies {
   // Clients always wait for a block chain, which is no event.
   isQuiet = true;
 
+  title = "The typical time until a write is confirmed";
+  done = "confirmed";
+  marks = [[0.001, "1 ms"], [1, "1 s"], [60, "1 min"], [3600, "1 h"]];
+
   constructor(element) { this.element = element; }
+
+  // The place of a time on the scale, from 0 to 1.
+  placeOf(seconds) { return Math.max(0, Math.min(1, Math.log10(seconds / 3e-4) / 8.3)); }
+
+  verdictOf(both) { return `The block chain takes ${ratioOf(both)} times as long.`; }
 
   open(sides) {
     this.sides = sides;
     const all = sides.map(({ run, answers }) => measure(answers, run.seconds));
-    if (all.every(({ count }) => count > 0))
-      found("", { "first.median": span(all[0].median), "second.median": span(all[1].median), ratio: ratioOf(all) });
+    if (all.some(({ count }) => count === 0)) return;
+    found("first", { median: span(all[0].median) }, sides[0].run);
+    found("second", { median: span(all[1].median), ratio: ratioOf(all) }, sides[1].run);
   }
 
   draw(time) {
     const all = this.sides.map(({ answers }) => measure(answers, time));
+    const placeOf = seconds => `${100 * this.placeOf(seconds)}%`;
     const notes = all.map(({ count, longest, given }) =>
-      `${count} confirmed${given > 0 ? `, ${given} given up` : ""}. Longest wait: ${span(longest)}.`);
+      `${count} ${this.done}${given > 0 ? `, ${given} given up` : ""}. Longest wait: ${span(longest)}.`);
     show(this.element, `${notes} ${all.map(({ median }) => median)}`, () => [
-      make("h2", {}, "The typical time until a write is confirmed"),
+      make("h2", {}, this.title),
       make("div", { className: "halves times" }, ...all.map(({ median }, place) => make("div", {},
         make("p", {}, lesson.titles[place]), make("strong", {}, median ? span(median) : "waiting"),
         make("p", { className: "note" }, notes[place])))),
       ...all.map(({ median }, place) => make("div", { className: `meter side-${place}` },
         make("i", { style: `width: ${median ? placeOf(median) : 0}` }))),
       make("p", { className: "scale" },
-        ...marks.map(([seconds, words]) => make("span", { style: `left: ${placeOf(seconds)}` }, words))),
+        ...this.marks.map(([seconds, words]) => make("span", { style: `left: ${placeOf(seconds)}` }, words))),
       make("p", { className: "ratio" },
-        all.every(({ median }) => median) ? `The block chain takes ${ratioOf(all)} times as long.` : "")]);
+        all.every(({ median }) => median) ? this.verdictOf(all) : "")]);
   }
 }

@@ -9,16 +9,19 @@ const key = `lesson ${panel?.dataset.lesson}`;
 
 // What the lesson asks of its page; null on a page without one.
 export const lesson = panel && { view: panel.dataset.view, controls: panel.dataset.controls.split("|"),
-  titles: panel.dataset.titles.split("|") };
+  titles: panel.dataset.titles.split("|"), dials: JSON.parse(panel.dataset.dials ?? "[]"),
+  labels: JSON.parse(panel.dataset.labels ?? "{}") };
 
 // A lesson can lead over several pages, so what was done is kept while the window is open. A hidden copy keeps nothing.
-const state = { reply: "", ticks: [], figures: {}, ...recorder ? {} : JSON.parse(sessionStorage.getItem(key) ?? "{}") };
-const steps = panel ? [...panel.querySelectorAll(saved ? "[data-done]:not(.live)" : "[data-done]")] : [];
+const keptOf = name => recorder ? {} : JSON.parse(sessionStorage.getItem(name) ?? "{}");
+const state = { reply: "", ticks: [], figures: {}, runs: {}, isDone: false, ...keptOf(key) };
+const steps = panel ? [...panel.querySelectorAll("[data-done]")] : [];
+steps.forEach((step, place) => { if (saved && step.matches(".live")) state.ticks[place] = true; });
 const { promise, resolve } = Promise.withResolvers();
 
 // Until then, nothing moves that would give the answer away.
 export const prediction = promise;
-export const isAsking = () => Boolean(panel) && !state.reply;
+export const isAsking = () => Boolean(panel?.querySelector("[data-reply]")) && !state.reply;
 
 // Reports what the reader has done, as words: the system, the action, and more about it.
 export function did(...words) {
@@ -27,17 +30,25 @@ export function did(...words) {
   if (next < 0) return;
   state.ticks[next] = true;
   update();
-  if (steps.every((_, place) => state.ticks[place])) panel.querySelector(".answer").open = true;
+  if (state.isDone) panel.querySelector(".answer").open = true;
 }
 
 // Reports figures of a run. The answer names each as {owner.name}, or as {name} if the owner is empty.
-export function found(owner, figures) {
+// With a tag in front, as in {tag.owner.name}, it names the figure of the run in which a dial had that position,
+// and with the tags of all dials, as in {one-other.name}, that of the run in which they had these.
+export function found(owner, figures, run) {
   if (!panel) return;
-  for (const [name, value] of Object.entries(figures)) state.figures[owner ? `${owner}.${name}` : name] = String(value);
+  for (const tag of ["", ...run?.tags ?? [], run?.tags?.join("-")]) {
+    for (const [name, value] of Object.entries(figures)) {
+      const path = [tag, owner, name].filter(Boolean).join(".");
+      [state.figures[path], state.runs[path]] = [String(value), run?.run];
+    }
+  }
   update();
 }
 
 function update() {
+  state.isDone = steps.every((_, place) => state.ticks[place]);
   panel.classList.toggle("asking", isAsking());
   panel.querySelector(".reply").textContent = state.reply;
   for (const choice of panel.querySelectorAll("[data-reply]")) choice.ariaPressed = String(choice.dataset.reply === state.reply);
@@ -51,13 +62,15 @@ function update() {
       : [...parts.map((part, place) => place % 2 ? make("b", {}, part) : part), " "]);
   }
   if (!recorder) sessionStorage.setItem(key, JSON.stringify(state));
-  if (state.reply) resolve();
+  for (const link of panel.querySelectorAll("[data-subject]"))
+    link.classList.toggle("done", Boolean(keptOf(`lesson ${link.dataset.subject}`).isDone));
+  if (!isAsking()) resolve();
 }
 
 // The same page without the lesson.
 function leave() {
   const place = new URL(location);
-  for (const name of ["lesson", "shown"]) place.searchParams.delete(name);
+  for (const name of ["lesson", "shown", "turn"]) place.searchParams.delete(name);
   location.assign(place);
 }
 
@@ -79,10 +92,10 @@ if (panel) {
   if (shown && !steps[shown]?.dataset.done.endsWith(" wrong")) state.ticks[shown] = true;
   const addresses = () => [...panel.querySelectorAll(".places a"), ...panel.querySelectorAll(".shows")].map(link => link.href);
   const wants = action => steps.some(step => step.dataset.done === action);
-  panel.querySelector("#leave").addEventListener("click", leave);
-  panel.querySelector("#leave").after(saveButton(`lesson-${panel.dataset.lesson}`, addresses, wants));
-  panel.querySelector(".answer").open = steps.every((_, place) => state.ticks[place]);
+  panel.querySelector("#leave")?.addEventListener("click", leave);
+  panel.querySelector("#leave")?.after(saveButton(`lesson-${panel.dataset.lesson}`, addresses, wants));
   update();
+  panel.querySelector(".answer").open = state.isDone;
 } else if (!recorder) {
   resolve();
 }

@@ -1,30 +1,33 @@
-// The fate of a write in three steps: its confirmation, the faults around it, and the read after them.
+// The fate of a write, as cards in the order of time: the write, the faults around it, and the read after them.
 import { clock, make, show, span } from "./page.js";
-import { faultEventsOf } from "./story.js";
+import { faultWordsOf } from "./story.js";
+
+const titles = { "partial-partition": "Cut off", crash: "Crash", "power-loss": "Power outage" };
 
 export class Loss {
   constructor(element, { run, answers }) {
     const [write, read] = ["write", "read"].map(what => answers.findLast(one => one.what === what));
     const isLost = read.kind === "old";
-    const faults = faultEventsOf(run).filter(({ time }) => time < read.asked);
-    const steps = [
-      [write.ended, write.isAnswered ? "Confirmed" : "Not confirmed",
-        `${write.client} writes "${write.value}". `
-        + (write.isAnswered ? `The store says yes after ${span(write.ended - write.asked)}.` : "No answer comes.")],
-      [faults.at(-1)?.time ?? 0, isLost ? "The only copy is lost" : "The leader fails",
-        faults.map(({ text }) => text).join(" ")],
-      [read.ended, isLost ? "Read: the write is gone" : "Read: nothing is lost", read.isAnswered
-        ? `${read.client} reads "${read.value}".`
-        : `${read.client} gets no answer.`, isLost ? "wrong" : "right"],
+    const reply = write.isAnswered ? `The store confirms it after ${span(write.ended - write.asked)}.`
+      : "The store never confirms it.";
+
+    // Each has its time and title, and gives its text at a time.
+    const cards = [
+      ...run.faults.map((fault, place) =>
+        [fault.start, titles[fault.kind], () => `${clock(fault.start, 2)}: ${faultWordsOf(run, place)[0]}`]),
+      [write.asked, "Write", time => `${clock(write.asked, 2)}: ${write.client} writes "${write.value}". `
+        + (time < write.ended ? "It waits." : reply)],
+      [read.ended, isLost ? "The write is gone" : "Nothing is lost", () =>
+        `${clock(read.ended, 2)}: ${read.client} ${read.isAnswered ? `reads "${read.value}"` : "gets no answer"}.`,
+      isLost ? "wrong" : "right"],
     ];
-    Object.assign(this, { element, steps: steps.sort(([one], [other]) => one - other) });
+    Object.assign(this, { element, cards: cards.sort(([one], [other]) => one - other) });
   }
 
   draw({ time }) {
-    const passed = this.steps.filter(([at]) => at <= time + 1e-6).length;
-    show(this.element, `${passed} ${this.steps}`, () =>
-      [make("ol", { className: "three" }, ...this.steps.map(([at, title, text, style = ""], place) => place < passed
-      ? make("li", { className: style }, make("b", {}, title), make("span", {}, `${clock(at, 2)}: ${text}`))
+    const cards = this.cards.map(([at, title, text, style = ""]) => at <= time + 1e-6 && [title, text(time), style]);
+    show(this.element, `${cards}`, () => [make("ol", { className: "cards-in-order" }, ...cards.map(card => card
+      ? make("li", { className: card[2] }, make("b", {}, card[0]), make("span", {}, card[1]))
       : make("li", { className: "later" }, "?")))]);
   }
 }

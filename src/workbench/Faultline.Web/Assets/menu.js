@@ -3,7 +3,7 @@ import { lesson } from "./lesson.js";
 import { button, make } from "./page.js";
 
 const endings = {
-  crash: "Restart", "power-loss": "Restart", absent: "Restart", "disk-loss": "Restart", pause: "Resume",
+  crash: "Restart", "power-loss": "Restart", absent: "Join again", "disk-loss": "Restart", pause: "Resume",
   "wrong-computation": "Tell the truth", "clock-jump": "Correct the clock",
 };
 const others = (run, host) => run.nodes.filter(node => node !== host);
@@ -11,6 +11,7 @@ const others = (run, host) => run.nodes.filter(node => node !== host);
 const faultsOfNode = [
   ["Crash", host => ({ kind: "crash", nodes: [host] }), "Stop its process. What it has on disk is kept"],
   ["Cut power", host => ({ kind: "power-loss", nodes: [host] }), "Stop its process. What it has not synced to disk is lost"],
+  ["Leave", host => ({ kind: "absent", nodes: [host] }), "It shuts down gracefully"],
   ["Pause", host => ({ kind: "pause", nodes: [host] }), "It stands still, and continues later as if nothing had happened"],
   ["Isolate", (host, run) => ({ kind: "partition", side: [host], other: [...others(run, host), ...run.clients] }), "Nobody can reach it"],
   ["Split network", (host, run) => {

@@ -68,7 +68,9 @@ function show(place) {
     set("promised", acceptor.promised ?? "none");
     set("accepted", acceptor.value ? `${acceptor.value} in ${acceptor.ballot}` : "none");
     card.classList.toggle("differs", Boolean(acceptor.chosen && acceptor.value && acceptor.chosen !== acceptor.value));
-    set("chosen", acceptor.chosen ?? "nothing");
+    const isChosenTwice = step.problem && acceptor.chosen && chosenBy(at).size > 1;
+    card.querySelector("dt:last-of-type").textContent = isChosenTwice ? "Chosen by now" : "Knows as chosen";
+    set("chosen", isChosenTwice ? [...chosenBy(at).keys()].join(" and ") : acceptor.chosen ?? "nothing");
     const start = card.querySelector("button");
     start.textContent = `Propose ${wishes[name]}`;
     start.disabled = actions.proposals.some(one => `n${one.node}` === name && one.at <= step.time);
@@ -101,6 +103,9 @@ function show(place) {
 
 const [row, top, labelWidth] = [84, 70, 58];
 
+// An arrow fades once it has arrived so many steps ago.
+const fresh = 3;
+
 function draw() {
   // The columns shrink, so that the whole round stays in view.
   const room = $("#drawing").clientWidth;
@@ -120,18 +125,20 @@ function draw() {
     // An arrow ends before the dot of the step in which it arrives.
     const length = Math.hypot(dx, dy);
     const [x2, y2] = [x1 + dx * (way - 9 / length), y1 + dy * (way - 9 / length)];
-    const line = svg("line", { x1, y1, x2, y2, class: `way way-${kinds.indexOf(name)}${isHere ? "" : " open"}` });
+    const opacity = (isLost ? sent : arrived ?? at) <= at - fresh ? 0.25 : 1;
+    const line = svg("line",
+      { x1, y1, x2, y2, opacity, class: `way way-${kinds.indexOf(name)}${isHere ? "" : " open"}` });
     line.append(svg("title", {}, `n${from} to n${to}: ${text}`));
     drawing.append(line);
     if (isLost) drawing.append(svg("text", { x: x2 - 5, y: y2 + 6, class: "lost" }, "×"));
-    else drawing.append(svg("path", { d: "M0,0 l-10,-4 v8 z",
+    else drawing.append(svg("path", { d: "M0,0 l-10,-4 v8 z", opacity,
       transform: `translate(${x2},${y2}) rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`,
       class: `head way-${kinds.indexOf(name)}` }));
   }
   round.steps.slice(1, at + 1).forEach(({ node }, place) =>
     drawing.append(svg("circle", { cx: x(place + 1), cy: y(Number(node.slice(1))), r: place + 1 === at ? 7 : 4, class: "done" })));
 
-  drawing.append(...labels(x, y));
+  drawing.append(...labels(x, y), ...shared(x, y));
   $("#drawing").replaceChildren(drawing);
   $("#drawing").scrollLeft = width;
 }
@@ -145,14 +152,32 @@ function bands(x, y, width) {
 }
 
 // A value is chosen in the first step by which two of the three nodes have accepted it in one ballot.
-function choices(x, width) {
+// Gives each with that step and the nodes that have accepted it in that ballot.
+function chosenBy(last) {
   const [voters, chosen] = [new Map(), new Map()];
-  round.steps.slice(0, at + 1).forEach(({ acceptors }, step) => acceptors.forEach(({ value, ballot }, node) => {
+  round.steps.slice(0, last + 1).forEach(({ acceptors }, step) => acceptors.forEach(({ value, ballot }, node) => {
     if (!value) return;
-    voters.set(ballot, new Set(voters.get(ballot)).add(node));
-    if (voters.get(ballot).size > 1 && !chosen.has(value)) chosen.set(value, x(step));
+    voters.set(ballot, (voters.get(ballot) ?? new Set()).add(node + 1));
+    if (voters.get(ballot).size > 1 && !chosen.has(value)) chosen.set(value, { step, by: voters.get(ballot) });
   }));
-  return [...chosen].flatMap(([value, left], place) => {
+  return chosen;
+}
+
+// Marks the promise of a node that is in two majorities: it has accepted the chosen value, and tells a later proposer.
+function shared(x, y) {
+  const [[value, { by }] = [null, {}]] = chosenBy(at);
+  const promise = round.messages.find(({ name, text, from, arrived }) =>
+    value && name === "Promise" && text.includes(value) && by.has(from) && arrived !== null && arrived <= at);
+  if (!promise) return [];
+  const [cx, cy] = [x(promise.sent), y(promise.from)];
+  return [svg("circle", { cx, cy, r: 10, class: "shared" }),
+    svg("text", { x: Math.max(90, cx), y: cy + (promise.from === 3 ? -20 : 29), class: "label shared" },
+      `n${promise.from} is in both majorities`)];
+}
+
+function choices(x, width) {
+  return [...chosenBy(at)].flatMap(([value, { step }], place) => {
+    const left = x(step);
     const where = { x: Math.max(70, Math.min(left, width - 70)), y: place % 2 ? 29 : 14 };
     return [
       svg("line", { x1: left, x2: left, y1: where.y + 4, y2: top + 2 * row + 10, class: `choice day-${value}` }),

@@ -1,8 +1,9 @@
 // The page of a run: settings, stage, faults by hand, result.
 import { isHeldSoFar, plainVerdictOf, verdictOf } from "./answers.js";
 import { bitsOf } from "./bits.js";
-import { clocksOf, cutsOf, liarsOf } from "./faults.js";
-import { Guide, about } from "./guide.js";
+import { hasDials, showDials, tagsNow, turned } from "./dials.js";
+import { faultsAt } from "./faults.js";
+import { Guide, about, prepared } from "./guide.js";
 import { showInside } from "./inside.js";
 import { did, isAsking, lesson, prediction } from "./lesson.js";
 import { Menu } from "./menu.js";
@@ -29,6 +30,8 @@ let judged = null;
 let whole = null;
 let wholeAt = 0;
 let opening = 1;
+let opened = 0;
+let load = null;
 let selected = null;
 let drag = null;
 let last = performance.now();
@@ -70,7 +73,8 @@ const state = () => ({ scenario: run.scenario, at: player.time, speed: Number($(
 const link = () => toLink(state());
 
 // A scenario cannot list operations, so a link cannot open a run that was made smaller: the address stays that of the whole run.
-const keepAddress = () => { if (!run.hasScript) keepLink(state()); };
+// Dials change the scenario of the address, so that stays too.
+const keepAddress = () => { if (!run.hasScript && !hasDials) keepLink(state()); };
 
 // ---- starting and changing a run
 
@@ -78,7 +82,9 @@ async function open(scenario, { at = 0, playing = false, operations = null } = {
   const query = new URLSearchParams();
   if (operations) query.set("operations", operations);
   if (run && run !== whole) query.set("replaces", run.run);
-  await show(await ask(`/runs?${query}`, JSON.stringify(scenario)), { at, playing });
+  const [turn, tags] = [++opened, tagsNow()];
+  const started = await ask(`/runs?${query}`, JSON.stringify(scenario));
+  if (turn === opened) await show({ ...started, tags }, { at, playing });
 }
 
 async function show(started, { at, playing }) {
@@ -91,7 +97,7 @@ async function show(started, { at, playing }) {
   setSpeed();
   if (!isSameCast) {
     // The console and tests find places on the stage with it.
-    window.stage = stage = new Stage(canvas, run, { isPlain: Boolean(lesson) });
+    window.stage = stage = new Stage(canvas, run, { isPlain: Boolean(lesson), labels: lesson?.labels });
     select(null);
   }
   toForm(run.scenario);
@@ -155,6 +161,17 @@ async function inject(fault) {
   const struck = new Set(run.scenario.faults.flatMap((one, place) => one.kind === fault.kind && run.faults[place].end > player.time ? one.nodes ?? [] : []));
   did(...about(run), fault.kind, leads, `${fault.kind}=${struck.size}`);
 }
+
+// A word of the reader is one more write of the first client.
+$("#write").hidden = !lesson?.controls.includes("write");
+$("#write").addEventListener("submit", event => attempt(async () => {
+  event.preventDefault();
+  const at = player.time > player.end - 2 ? opening : player.time;
+  load = { operations: [...load.operations, { at: at + 0.02, client: 1, write: event.target.elements.text.value }] };
+  event.target.reset();
+  await open({ ...run.scenario, load }, { at, playing: true });
+  did("written");
+}));
 
 const menu = new Menu($("#menu"), canvas, { inject, heal });
 function openMenu(host) {
@@ -555,8 +572,7 @@ function draw(now) {
   }
   if (player && stage.isStale(player.time, player.playing, player.part(), outcome, selected, drag?.to)) {
     const scene = player.scene();
-    stage.draw({ ...guide?.draw(scene) ?? scene, cuts: cutsOf(run, player.time), clocks: clocksOf(run, player.time),
-      liars: liarsOf(run, player.time), selected, link: drag });
+    stage.draw({ ...guide?.draw(scene) ?? scene, ...faultsAt(run, player.time), selected, link: drag });
     $("#stalled").hidden = !lacksMajority(stage.scene);
     drawTimeline(bar, { run, outcome, time: player.time, colours: stage.colours, isPlain: stage.isPlain });
     $("#time").value = lesson ? `${clock(player.time, 1)} of ${clock(player.end, 0)}`
@@ -587,7 +603,9 @@ await attempt(async () => {
 
   // A second after the start there is a leader, and clients get answers.
   opening = given?.at ?? opening;
-  await open(scenario, { at: opening });
+  load = scenario.load;
+  await open(prepared(turned(scenario)), { at: opening });
+  showDials(() => open(prepared(turned(scenario)), { at: opening, playing: true }).then(() => judged.promise));
 
   // Real programs are slow to run again, so a lesson leaves time to break them at the right moment.
   prediction.then(() => {

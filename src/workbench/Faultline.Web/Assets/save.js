@@ -42,7 +42,7 @@ async function pageAt(place, modules) {
   for (const sheet of page.querySelectorAll("link[rel=stylesheet]")) sheet.replaceWith(make("style", {}, await textAt(sheet.getAttribute("href"))));
   for (const link of page.querySelectorAll("a[href]")) {
     const goal = new URL(link.getAttribute("href"), place);
-    if (savable.includes(goal.pathname) && link.closest("#lesson") && !link.closest(".answer")) {
+    if (savable.includes(goal.pathname) && link.closest("#lesson") && !link.closest(".answer, .live")) {
       link.setAttribute("href", inFile(goal));
       continue;
     }

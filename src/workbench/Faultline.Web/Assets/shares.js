@@ -7,10 +7,10 @@ const owners = ["n1", "the other nine", "the stranger"];
 // The first ten names have computers.
 export const ownerOf = name => name === "n1" ? 0 : Number(name.slice(1)) <= 10 ? 1 : 2;
 
-export function showShares(element, { nodes, scenario }, { blocks }) {
+export function showShares(element, run, { blocks }, { power: first, votes }) {
+  const { nodes } = run;
   const tally = names => owners.map((_, owner) => names.filter(name => ownerOf(name) === owner).length);
   const [names, mined] = [tally(nodes), tally(blocks.map(({ miner }) => miner))];
-  const first = scenario.options["first-share"] / 10;
   const number = value => value.toLocaleString("en");
   const bar = (title, counts, unit = "") => [make("b", {}, title), make("div", {},
     make("div", { className: "split" }, ...counts.flatMap((count, owner) => count > 0
@@ -23,7 +23,7 @@ export function showShares(element, { nodes, scenario }, { blocks }) {
       ...nodes.map(name => make("i", { className: `owner-${ownerOf(name)}` }))),
     make("div", { className: "shares" }, ...bar("Names", names),
       ...bar("Computing power", [first, 100 - first, 0], "%"), ...bar("Blocks found", mined)));
-  if (names[2] > 0) found("stranger",
-    { names: `${number(names[2])} of ${number(nodes.length)}`, blocks: `${mined[2]} of ${blocks.length}` });
-  if (first > 10) found("n1", { power: `${first}%`, blocks: `${mined[0]} of ${blocks.length}` });
+  if (names[2] > 0) found(votes ? "voter" : "stranger",
+    { names: `${number(names[2])} of ${number(nodes.length)}`, blocks: `${mined[2]} of ${blocks.length}` }, run);
+  if (first > 10 && !votes) found("n1", { power: `${first}%`, blocks: `${mined[0]} of ${blocks.length}` }, run);
 }

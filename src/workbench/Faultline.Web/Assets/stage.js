@@ -1,17 +1,22 @@
 // Draws the hosts of a run and the messages between them.
+import { islandsOf } from "./islands.js";
 import { arrange } from "./layout.js";
 import { SvgPen } from "./picture.js";
 
 const palette = ["--ok", "--p99", "--event", "--unknown", "--exceeded", "--fault"];
 const results = { ok: "--held", failed: "--failed", unknown: "--unknown", none: "--unknown", old: "--broken" };
 
+// The milliseconds in which hosts move to their islands, or back.
+const moveTime = matchMedia("(prefers-reduced-motion: reduce)").matches ? 1 : 350;
+
 export class Stage {
   // A plain stage leaves out what a beginner need not read: kinds of messages, ballots and log indexes.
-  constructor(canvas, cast, { isPlain = false } = {}) {
+  // Labels say what some hosts are.
+  constructor(canvas, cast, { isPlain = false, labels = {} } = {}) {
     this.canvas = canvas;
     this.context = canvas.getContext("2d");
     this.cast = cast;
-    this.isPlain = isPlain;
+    Object.assign(this, { isPlain, labels, apart: 0, isMoving: false });
     this.readColours();
     this.fit();
   }
@@ -34,6 +39,7 @@ export class Stage {
     canvas.height = Math.round(this.height * scale);
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
     Object.assign(this, arrange(cast, this.width, this.height, this.isPlain ? 1.7 : undefined));
+    this.homes = this.places;
     this.radius = Math.max(7,
       Math.min(24, this.isPlain ? this.height / 11 : 24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
     this.clientRadius = Math.max(3, Math.min(this.isPlain ? Math.max(8, Math.min(12, this.height / 19)) : 9,
@@ -73,22 +79,26 @@ export class Stage {
       && (this.canvas.clientWidth !== this.width || this.canvas.clientHeight !== this.height)) this.fit();
     const isSame = this.drawn?.every((cause, place) => cause === causes[place]);
     this.drawn = causes;
-    return !isSame;
+    return !isSame || this.isMoving;
   }
 
   // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, liars, leases, says,
-  // selected, link }
+  // sides, flooded, values, timers, selected, link }
   draw(scene) {
     this.scene = scene;
     const { context: pen, colours, cast } = this;
     pen.clearRect(0, 0, this.width, this.height);
     this.drawSites();
+    this.drawIslands(scene);
     this.drawLinks(scene);
     this.messages(scene);
+    for (const host of scene.flooded ?? []) this.flood(host, scene.time);
     for (const host of cast.clients) this.client(host, scene);
     for (const host of cast.nodes) this.node(host, scene);
     if (scene.clocks && this.radius >= 12) for (const host of cast.nodes) this.clock(host, scene.time, scene.clocks(host));
-    for (const [host, left] of scene.leases ?? []) if (left > 0) this.lease(host, left);
+    for (const [host, left] of scene.leases ?? []) if (left > 0) this.rest(host, left, 5, "--p99");
+    for (const [host, left] of scene.timers ?? []) if (left > 0) this.rest(host, left, 3, "--muted");
+    for (const [host, words] of Object.entries(this.labels)) if (this.places.has(host)) this.label(host, words);
     for (const [host, words] of scene.says ?? []) this.bubble(host, words);
     if (scene.link) {
       pen.strokeStyle = colours["--broken"];
@@ -118,11 +128,46 @@ export class Stage {
     }
   }
 
+  // Moves the hosts of a mesh towards their islands while a partition lasts, and back afterwards.
+  drawIslands({ sides }) {
+    const { context: pen, colours, cast, homes } = this;
+    if (this.links) return;
+    const [now, goal] = [performance.now(), sides ? 1 : 0];
+    const way = (this.isMoving ? now - this.movedAt : 1) / moveTime;
+    this.apart = Math.max(0, Math.min(1, this.apart + (sides ? way : -way)));
+    Object.assign(this, { sides: sides ?? this.sides, movedAt: now, isMoving: this.apart !== goal, places: homes });
+    if (this.apart === 0) return;
+    const { places, shores } = islandsOf(this.sides, cast.nodes, this.width, this.height);
+    const share = (1 - Math.cos(Math.PI * this.apart)) / 2;
+    this.places = new Map([...homes].map(([host, home]) =>
+      [host, home.map((part, axis) => part + share * (places.get(host)[axis] - part))]));
+    [pen.fillStyle, pen.globalAlpha] = [colours["--ok"], 0.09 * share];
+    for (const shore of shores) {
+      pen.beginPath();
+      shore.forEach((point, place) => pen[place === 0 ? "moveTo" : "lineTo"](...point));
+      pen.fill();
+    }
+    pen.globalAlpha = 1;
+  }
+
+  // The hosts of a flood are not on the stage, so dots stream in from all around, at the golden angle.
+  flood(host, time) {
+    const pen = this.context;
+    const [x, y] = this.places.get(host);
+    pen.fillStyle = this.colours["--broken"];
+    for (let dot = 0; dot < 90; dot++) {
+      const distance = this.width / 2 * (1 - (time / 2 + Math.sqrt(dot)) % 1);
+      pen.beginPath();
+      pen.arc(x + distance * Math.cos(2.4 * dot), y + distance * Math.sin(2.4 * dot), 2.5, 0, 2 * Math.PI);
+      pen.fill();
+    }
+  }
+
   drawLinks(scene) {
     const { context: pen, colours, cast: { nodes } } = this;
     for (const [one, other] of this.drawnLinks()) {
       const isCut = scene.cuts?.(nodes[one], nodes[other]);
-      pen.strokeStyle = isCut ? colours["--broken"] : colours["--line"];
+      pen.strokeStyle = colours[isCut ? "--broken" : this.links ? "--muted" : "--line"];
       pen.lineWidth = 1;
       pen.setLineDash(isCut ? [3, 5] : []);
       this.line(this.places.get(nodes[one]), this.places.get(nodes[other]));
@@ -187,7 +232,7 @@ export class Stage {
       : colours[pulse ? "--ground" : "--muted"], this.clientRadius > 10 ? 11 : 9);
   }
 
-  node(host, { hosts, pulses, liars, selected }) {
+  node(host, { hosts, pulses, liars, values, selected }) {
     const { context: pen, colours, radius } = this;
     const [x, y] = this.places.get(host);
     const { up = false, leads = null, index: decided = 0 } = hosts.get(host) ?? {};
@@ -196,6 +241,12 @@ export class Stage {
     pen.arc(x, y, radius, 0, 2 * Math.PI);
     pen.fillStyle = colours[lies ? "--broken" : "--card"];
     pen.fill();
+    const value = values?.get(host);
+    if (value?.isNewest && !lies) {
+      [pen.fillStyle, pen.globalAlpha] = [colours["--ok"], 0.22];
+      pen.fill();
+      pen.globalAlpha = 1;
+    }
     pen.lineWidth = leads ? 4 : 2;
     pen.strokeStyle = up ? colours[leads ? "--held" : "--ink"] : colours["--broken"];
     pen.setLineDash(up ? [] : [4, 4]);
@@ -204,11 +255,17 @@ export class Stage {
     if (selected === host && !this.isPlain) this.ring(x, y, radius + 6);
     const pulse = pulses.get(host);
     if (radius < 12) return;
-    this.text(host, x, y + (index > 0 ? 0 : 4), colours[lies ? "--card" : up ? "--ink" : "--broken"], 13);
+    const ink = colours[lies ? "--card" : up ? "--ink" : "--broken"];
+    if (value?.text) {
+      this.text(host, x, y - 0.28 * radius, lies ? ink : colours["--muted"], 10);
+      this.text(value.text, x, y + 0.42 * radius, ink, Math.min(0.68 * radius, 3 * radius / value.text.length));
+    } else {
+      this.text(host, x, y + (index > 0 ? 0 : 4), ink, 13);
+    }
     if (index > 0) this.text(index.toLocaleString("en"), x, y + 13, colours[lies ? "--card" : "--muted"], 9.5);
     const role = !up ? "down" : lies ? leads ? "lying leader" : "liar"
       : leads && (this.isPlain || this.width < 500 ? "leader" : leads.replace("becomes ", ""));
-    if (role) this.text(role, x, y - radius - (this.scene.leases ? 13 : 6),
+    if (role) this.text(role, x, Math.max(10, y - radius - (this.scene.leases || this.scene.timers ? 13 : 6)),
       colours[up && !lies ? "--held" : "--broken"], this.isPlain && radius > 18 ? 13 : 11);
     if (pulse && !this.isPlain) {
       pen.fillStyle = colours[results[pulse]];
@@ -216,12 +273,12 @@ export class Stage {
     }
   }
 
-  // A dial whose hand goes round once in five seconds of the node's own time.
+  // A dial whose hand goes round once in 16 seconds of the node's own time: no usual jump is a whole turn.
   clock(host, time, ahead) {
     const { context: pen, colours, radius } = this;
     const [left, top] = this.places.get(host);
     const [x, y, size] = [left - radius - 6, top + radius - 2, 9];
-    const angle = 2 * Math.PI * (time + ahead) / 5;
+    const angle = 2 * Math.PI * (time + ahead) / 16;
     const colour = colours[Math.abs(ahead) >= 0.05 ? "--broken" : "--muted"];
     pen.beginPath();
     pen.arc(x, y, size, 0, 2 * Math.PI);
@@ -232,9 +289,9 @@ export class Stage {
     if (Math.abs(ahead) >= 0.05) this.text(`clock ${Math.abs(ahead).toFixed(1)} s ${ahead > 0 ? "ahead" : "behind"}`, left, top + radius + 21, colour, 11);
   }
 
-  // What is left of a lease, from 0 to 1, as an arc around its holder. It is made of lines,
+  // What is left of a lease or a timer, from 0 to 1, as an arc around its node. It is made of lines,
   // which a saved picture has too.
-  lease(host, left) {
+  rest(host, left, width, colour) {
     const { context: pen, colours, radius } = this;
     const [x, y] = this.places.get(host);
     pen.beginPath();
@@ -242,8 +299,16 @@ export class Stage {
       const angle = 2 * Math.PI * left * step / 40;
       pen[step === 0 ? "moveTo" : "lineTo"](x + (radius + 7) * Math.sin(angle), y - (radius + 7) * Math.cos(angle));
     }
-    [pen.strokeStyle, pen.lineWidth] = [colours["--p99"], 5];
+    [pen.strokeStyle, pen.lineWidth] = [colours[colour], width];
     pen.stroke();
+  }
+
+  label(host, words) {
+    const [x, y] = this.places.get(host);
+    const below = y + (host[0] === "c" ? this.clientRadius : this.radius) + 14;
+    const [size, half] = [this.width < 500 ? 11 : 13, 3.4 * words.length];
+    this.text(words, Math.max(half, Math.min(this.width - half, x)), Math.min(below, this.height - 2),
+      this.colours["--ink"], size);
   }
 
   // A few words of a host, on the side that looks away from the middle. If there is no room, they stand above it.

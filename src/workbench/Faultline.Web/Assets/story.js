@@ -8,6 +8,23 @@ export const doing = (hosts, one, several) => `${listOf(hosts)} ${hosts.length =
 const whole = "The network is whole again.";
 const faultWords = {
   crash: ({ nodes }) => [`${doing(nodes, "crashes", "crash")}.`, `${doing(nodes, "starts", "start")} again.`],
+  "power-loss": ({ nodes }) => [`${doing(nodes, "loses", "lose")} power.`, "The power is back."],
+  "disk-loss": ({ nodes }) =>
+    [`The disk of ${listOf(nodes)} breaks.`, `${doing(nodes, "starts", "start")} again, with an empty disk.`],
+  "disk-full": ({ nodes }) => [`The disk of ${listOf(nodes)} is full.`, "There is space on the disk again."],
+  "memory-pressure": ({ nodes }) => [`${doing(nodes, "runs", "run")} out of memory.`, "There is free memory again."],
+  absent: ({ nodes }) => [`${doing(nodes, "leaves", "leave")}.`, `${doing(nodes, "joins", "join")}.`],
+  flood: ({ node }) => [`A crowd floods ${node} with requests.`, "The flood ends."],
+  loss: ({ node, chance }) =>
+    [`The network loses ${chance} of the packets${node ? ` of ${node}` : ""}.`, "No more packets are lost."],
+  corruption: () => ["The network begins to flip bits.", "No more bits are flipped."],
+  "stale-routes": () => ["Routers stop updating their routes.", "Routes are updated again."],
+  "silent-towards": ({ nodes, towards }) =>
+    [`${doing(nodes, "stops", "stop")} talking to ${listOf(towards)}.`, "The silence ends."],
+  equivocate: ({ nodes, towards }) =>
+    [`${doing(nodes, "sends", "send")} ${listOf(towards)} other messages than the rest.`, "The lies end."],
+  twins: ({ nodes, towards }) =>
+    [`${doing(nodes, "shows", "show")} ${listOf(towards)} a second history.`, "The lies end."],
   partition: ({ side }) => [`${doing(side, "is", "are")} cut off from the others.`, whole],
   "partial-partition": ({ cuts }) => [[...Map.groupBy(cuts.map(cut => cut.split(/[|>]/)), ([from]) => from)]
     .map(([from, pairs]) => `${from} is cut off from ${listOf(pairs.map(([, to]) => to))}.`).join(" "), whole],
@@ -21,10 +38,15 @@ const faultWords = {
     `The clock of ${listOf(nodes)} keeps time again.`],
 };
 
+// The sentences for the start and the end of a fault.
+export const faultWordsOf = ({ faults, scenario }, place) =>
+  faultWords[faults[place].kind]?.(scenario.faults[place], faults[place])
+    ?? [`A fault begins: ${faults[place].kind}.`, "The fault ends."];
+
 // An event has a time and a text. Its tag ticks off the steps of a lesson that wait for it.
 export const faultEventsOf = run => run.faults.flatMap((fault, place) => {
-  const [begins, ends] = faultWords[fault.kind]?.(run.scenario.faults[place], fault)
-    ?? [`A fault begins: ${fault.kind}.`, "The fault ends."];
+  const [begins, ends] = faultWordsOf(run, place);
+  if (fault.drift === 0) return [];
   return [{ time: fault.start, text: begins }, ...fault.end < run.seconds ? [{ time: fault.end, text: ends }] : []];
 });
 
@@ -75,11 +97,8 @@ export function operationEventsOf(answers) {
 }
 
 // What the check has found, if no other event says it.
-export function failureEventOf(outcome) {
-  const failure = failureOf(outcome);
-  return failure && { time: outcome.violation ?? 0,
-    text: `A check finds a wrong answer: ${failure.name} does not hold.`, isWrong: true };
-}
+export const failureEventsOf = (outcome, others) => !failureOf(outcome) || others.some(event => event.isWrong) ? []
+  : [{ time: outcome.violation ?? 0, text: "A check finds wrong data.", isWrong: true }];
 
 export class Story {
   // It shows so many of the latest events.

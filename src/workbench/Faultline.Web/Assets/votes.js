@@ -1,10 +1,12 @@
-// What each node says to a read, and what the client takes. The run writes one value, so all others are lies.
+// What each node says to a read, and what the client takes. A value is true if it is that of the last confirmed
+// write, or of one that is under way.
+import { contentsOf } from "./facts.js";
 import { found } from "./lesson.js";
 import { make, show } from "./page.js";
 import { ask } from "./player.js";
-import { doing } from "./story.js";
+import { doing, operationEventsOf } from "./story.js";
 
-const quoted = value => /^\d+$/.test(value) ? value : `"${value}"`;
+const quoted = value => `"${value}"`;
 
 export class Votes {
   static load = run => ask(`/runs/${run.run}/replies`);
@@ -13,51 +15,52 @@ export class Votes {
   hidesLeaders = true;
 
   constructor(element, { run, answers }, { polls }) {
-    const truth = answers.find(({ what }) => what === "write").value;
-    Object.assign(this, { element, run, polls, truth });
-    const isLie = ({ taken }) => taken !== null && taken !== truth;
-    const fooled = polls.find(isLie);
+    const writes = answers.filter(({ what }) => what === "write").sort((one, other) => one.ended - other.ended);
+    Object.assign(this, { element, run, polls, writes });
     const reads = answers.filter(({ what }) => what === "read");
+    const isLie = ({ isAnswered, kind, value }) =>
+      isAnswered && (kind === "old" || !writes.some(write => write.value === value));
+    const fooled = reads.find(isLie);
     const starved = reads.find(({ isAnswered, ended }) => !isAnswered && ended < Infinity);
     this.events = [
-      ...fooled ? [{ time: fooled.time, text: `${fooled.client} believes a lie.`, isWrong: true }] : [],
+      ...operationEventsOf(writes),
+      ...fooled ? [{ time: fooled.ended, text: `${fooled.client} believes a lie.`, isWrong: true }] : [],
       ...starved
         ? [{ time: starved.ended, text: `${starved.client} gives up a read, because too few nodes agree.` }]
         : [],
     ];
 
-    // The figures are those of the time in which all liars lie.
-    const lies = run.faults.filter(({ liars, end }) => liars.length > 0 && end >= run.seconds);
-    const since = Math.max(...lies.map(({ start }) => start));
-    const later = reads.filter(({ asked, ended }) => asked >= since && ended < Infinity);
-    const count = is => `${later.filter(is).length} of ${later.length}`;
-    if (later.length === 0) return;
-    found(`${run.system}.${new Set(lies.flatMap(({ liars }) => liars)).size}`,
-      { wrong: count(one => one.isAnswered && one.value !== truth), none: count(one => !one.isAnswered) });
+    // The figures are those of the time since the last lie began.
+    const later = reads.filter(({ asked, isAnswered }) => asked >= run.faults.at(-1)?.start && isAnswered);
+    if (later.length > 0) found("", { wrong: `${later.filter(isLie).length} of ${later.length}` }, run);
   }
 
   draw({ time, hosts, pulses }) {
-    const { element, run, truth } = this;
+    const { element, run, writes } = this;
     const poll = this.polls.findLast(one => one.time <= time + 1e-6);
     const equals = new Map([...hosts].map(([name, host]) => [name, { ...host, leads: null }]));
     if (!poll) {
-      show(element, "", () => [make("p", { className: "votes" }, `The true value is ${truth}.`)]);
+      show(element, "", () => [make("p", { className: "votes" }, "Nobody has read yet.")]);
       return { hosts: equals };
     }
     const { client, said, taken } = poll;
+    const truth = writes.findLast(({ ended, isAnswered }) => isAnswered && ended <= poll.time)?.value;
+    const open = writes.filter(one => one.asked <= poll.time && (poll.time < one.ended || !one.isAnswered));
+    const isTrue = value => value === truth || open.some(write => write.value === value);
     const groups = Map.groupBy(run.nodes.filter(node => node in said), node => said[node]);
-    const marked = (value, words) => make("span", { className: value === truth ? "right" : "wrong" }, words);
+    const marked = (value, words) => make("span", { className: isTrue(value) ? "right" : "wrong" }, words);
     show(element, JSON.stringify(poll), () => [make("p", { className: "votes" },
       ...[...groups].flatMap(([value, nodes]) =>
         [marked(value, `${doing(nodes, "says", "say")} ${quoted(value)}.`), " "]),
       taken === null ? make("b", {}, `Too few agree, so ${client} waits.`) : make("b", {},
-        marked(taken, `${client} takes ${quoted(taken)}${taken === truth ? "." : `, but the truth is ${truth}.`}`)))]);
-    const bubble = (host, verb, value) => [host, { text: `${verb} ${quoted(value)}`, isWrong: value !== truth }];
+        marked(taken,
+          `${client} takes ${quoted(taken)}${isTrue(taken) ? "." : `, but the last write was "${truth}".`}`)))]);
     return {
       hosts: equals,
-      says: new Map([...Object.entries(said).map(([node, value]) => bubble(node, "says", value)),
-        taken === null ? [client, { text: "waits" }] : bubble(client, "takes", taken)]),
-      ...taken !== null && taken !== truth && { pulses: new Map([...pulses, [client, "old"]]) },
+      values: contentsOf(run.nodes, run.nodes.map(node => said[node]), truth),
+      says: new Map([[client,
+        taken === null ? { text: "waits" } : { text: `takes ${quoted(taken)}`, isWrong: !isTrue(taken) }]]),
+      ...taken !== null && !isTrue(taken) && { pulses: new Map([...pulses, [client, "old"]]) },
     };
   }
 }

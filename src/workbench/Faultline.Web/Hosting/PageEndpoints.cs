@@ -1,8 +1,11 @@
+using System.Globalization;
+using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Trees;
+using Faultline.Workbench;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -23,6 +26,8 @@ internal static class PageEndpoints
         app.Get("/paxos", LessonPageAsync<PaxosPage>);
         app.Get("/states", LessonPageAsync<StatesPage>);
         app.Get("/blocks", LessonPageAsync<BlocksPage>);
+        app.Get("/tunnel", LessonPageAsync<TunnelPage>);
+        app.GetJson("/lines/{chat}", static context => Task.FromResult(LinesOf(context.Part("chat"))));
         app.Get("/assets/{name}", AssetAsync);
         app.Get("/code", static context => context.Response.WriteAsync(CodeChanges.Version));
         app.PostJson("/paxos/round", RoundAsync);
@@ -33,6 +38,13 @@ internal static class PageEndpoints
     /// <summary>A page that shows the lesson of its address beside the stage, if there is one.</summary>
     private static Task LessonPageAsync<TPage>(HttpContext context) where TPage : IComponent =>
         context.PageAsync<TPage>(context.Text("lesson"));
+
+    /// <summary>The lines of code that only one chat needs, as CodeLines.targets has counted them.</summary>
+    private static JsonObject LinesOf(string chat) =>
+        typeof(PageEndpoints).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .FirstOrDefault(one => one.Key == $"ChatLines.{chat}") is { Value: { } lines }
+            ? new JsonObject { ["lines"] = int.Parse(lines, CultureInfo.InvariantCulture) }
+            : throw new BadInputException("There is no such chat: use hosted or replicated.");
 
     private static async Task AssetAsync(HttpContext context)
     {

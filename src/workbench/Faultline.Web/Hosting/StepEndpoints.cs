@@ -24,8 +24,8 @@ internal sealed class StepEndpoints(RunShelf runs)
     /// </summary>
     private const int MaxCompared = 10_000_000;
 
-    /// <summary>The number of moments at which a fact of the nodes is read.</summary>
-    private const int FactSamples = 300;
+    /// <summary>The maximum number of moments at which the facts of the nodes are read.</summary>
+    private const int MaxSamples = 1_000;
 
     public void Map(IEndpointRouteBuilder app)
     {
@@ -56,21 +56,21 @@ internal sealed class StepEndpoints(RunShelf runs)
         }, context.RequestAborted);
     }
 
-    /// <summary>One fact of all nodes, such as their lease, over a span of time.</summary>
+    /// <summary>Some facts of all nodes, such as their lease, at even steps through the whole run.</summary>
     private Task<JsonObject> FactsAsync(HttpContext context)
     {
-        var (name, from, until) = (context.Text("name"), context.Time("from"), context.Time("until"));
-        if (until < from) throw new BadInputException("A part of a run must end after its start.");
-        return runs.Of(context).LookAsync(from, stepper =>
+        var (names, steps) = (context.Request.Query["name"], Math.Clamp(context.Number("steps") ?? 1, 1, MaxSamples));
+        return runs.Of(context).LookAsync(TimeSpan.Zero, stepper =>
         {
             var samples = new JsonArray();
-            for (var sample = 0; sample <= FactSamples; sample++)
+            for (var step = 0; step <= steps; step++)
             {
-                var time = from + ((until - from) * sample / FactSamples);
+                var time = stepper.Setup.Settings.Duration * step / steps;
                 stepper.GoTo(time, context.RequestAborted);
-                var values = stepper.Setup.Hosts.Nodes
-                    .Select(node => stepper.FactsOf(node).FirstOrDefault(fact => fact.Name == name).Value ?? "");
-                samples.Add((JsonNode)new JsonArray(time.TotalSeconds, Answers.Lines(values)));
+                var facts = stepper.Setup.Hosts.Nodes.Select(node => stepper.FactsOf(node).ToList()).ToList();
+                var values = names.Select(
+                    name => Answers.Lines(facts.Select(own => own.Find(fact => fact.Name == name).Value ?? "")));
+                samples.Add((JsonNode)new JsonArray([time.TotalSeconds, .. values]));
             }
 
             return new JsonObject { ["samples"] = samples };

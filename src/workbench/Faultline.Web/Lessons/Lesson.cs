@@ -10,14 +10,18 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Web.Lessons;
 
-/// <summary>A guided experiment.</summary>
-/// <param name="Number">Its number in the course.</param>
+/// <summary>A guided experiment: a lesson of the course, or a further subject that follows its answer.</summary>
+/// <param name="Number">The number of the lesson in the course.</param>
 /// <param name="Title">Its title.</param>
-/// <param name="Question">The introductory question.</param>
-/// <param name="Choices">The possible predictions.</param>
+/// <param name="Question">The introductory question, or what a further subject is about.</param>
 /// <param name="Steps">The steps for the reader.</param>
 /// <param name="Runs">The prepared runs.</param>
 /// <param name="Answer">The answer. Its figures are names in braces, which the pages fill in from the runs.</param>
+/// <param name="Commands">The commands that show the same in a terminal, without the word <c>faultline</c>.</param>
+/// <param name="Subject">The name of a further subject in addresses; null for a lesson itself.</param>
+/// <param name="Choices">The possible predictions; null if it begins without one.</param>
+/// <param name="Dials">The sliders and menus that change its runs; null for none.</param>
+/// <param name="Labels">What hosts are, by their names, to be written on the stage; null for nothing.</param>
 /// <param name="Page">A page made for this lesson; null for none.</param>
 /// <param name="LastPage">A page that follows the runs; null for none.</param>
 /// <param name="Controls">The controls and faults that it needs; its pages hide all others. Null for none.</param>
@@ -25,13 +29,30 @@ namespace Faultline.Web.Lessons;
 /// <param name="Titles">The titles of two runs side by side; null for none.</param>
 /// <param name="Terms">The words that its pictures use beside those of its texts.</param>
 internal sealed partial record Lesson(
-    int Number, string Title, string Question, IReadOnlyList<LessonChoice> Choices, IReadOnlyList<LessonStep> Steps,
-    IReadOnlyList<PreparedRun> Runs, string Answer, LessonPage? Page = null, LessonPage? LastPage = null,
+    int Number, string Title, string Question, IReadOnlyList<LessonStep> Steps, IReadOnlyList<PreparedRun> Runs,
+    string Answer, IReadOnlyList<string> Commands, string? Subject = null, IReadOnlyList<LessonChoice>? Choices = null,
+    JsonArray? Dials = null, JsonObject? Labels = null, LessonPage? Page = null, LessonPage? LastPage = null,
     IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null,
     string Terms = "")
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
     public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);
+
+    /// <summary>The further subjects of all lessons, from <c>subjects.json</c>.</summary>
+    public static IReadOnlyList<Lesson> Subjects { get; } =
+        Read("subjects.json", LessonJson.Default.IReadOnlyListLesson);
+
+    /// <summary>Its name in addresses, such as <c>4</c> or <c>4-ddos</c>.</summary>
+    public string Id => Number.ToString(CultureInfo.InvariantCulture) + (Subject is null ? "" : $"-{Subject}");
+
+    /// <summary>The address at which it begins.</summary>
+    public string Address => Places.First().Address;
+
+    /// <summary>The lesson that it belongs to, which may be itself.</summary>
+    public Lesson Main => All.Single(lesson => lesson.Number == Number);
+
+    /// <summary>The further subjects of that lesson.</summary>
+    public IEnumerable<Lesson> Further => Subjects.Where(subject => subject.Number == Number);
 
     /// <summary>The sentences of the answer. One with a figure is shown once a run has given it.</summary>
     public IEnumerable<string> Sentences => SentenceEnd.Split(Answer);
@@ -55,7 +76,7 @@ internal sealed partial record Lesson(
         {
             var text = string.Join(' ', [
                 Title, Question, Figure.Replace(Answer, ""), Terms, .. Titles ?? [],
-                .. Choices.Select(static choice => $"{choice.Text} {choice.Reply}"),
+                .. (Choices ?? []).Select(static choice => $"{choice.Text} {choice.Reply}"),
                 .. Steps.Select(static step => step.Text),
             ]);
             return Glossary.Where(word => Regex.IsMatch(text, $@"\b{word.Key}(s|es|d|ed|r|rs)?\b", RegexOptions.IgnoreCase));
@@ -64,13 +85,14 @@ internal sealed partial record Lesson(
 
     /// <summary>The pages of this lesson: its own one first, then its runs.</summary>
     public IEnumerable<LessonPage> Places =>
-        new[] { Page }.Concat(Runs.Select(run => new LessonPage(run.Name, run.AddressIn($"lesson={Number}")))).Append(LastPage)
-            .OfType<LessonPage>();
+        new[] { Page }.Concat(Runs.Select(run => new LessonPage(run.Name, run.AddressIn($"lesson={Id}"))))
+            .Append(LastPage).OfType<LessonPage>();
 
     /// <summary>The address of a page on which a step has been done; null if the reader must do it.</summary>
     public string? AddressAfter(int step) => Steps[step].Shows switch
     {
-        { Run: { } name, Faults: var faults } => Runs.Single(run => run.Name == name).AddressIn($"lesson={Number}&shown={step}", faults),
+        { Run: { } name } shows => Runs.Single(run => run.Name == name)
+            .AddressIn($"lesson={Id}&shown={step}&{shows.Settings}".TrimEnd('&'), shows.Faults),
         { Settings: { } settings } => $"{Page!.Address}&shown={step}&{settings}",
         _ => null,
     };
@@ -79,10 +101,10 @@ internal sealed partial record Lesson(
     public Lesson? Next => All.FirstOrDefault(lesson => lesson.Number == Number + 1);
 
     /// <summary>
-    /// Finds the lesson with a number of an address, as this machine can teach it; null if there is none.
+    /// Finds the lesson or subject that an address names, as this machine can teach it; null if there is none.
     /// </summary>
-    public static Lesson? Find(string? number) =>
-        All.FirstOrDefault(lesson => lesson.Number.ToString(CultureInfo.InvariantCulture) == number)?.With(IsInstalled);
+    public static Lesson? Find(string? id) =>
+        All.Concat(Subjects).FirstOrDefault(lesson => lesson.Id == id)?.With(IsInstalled);
 
     /// <summary>
     /// Keeps the runs and steps of the first real program that is installed, and leaves out the others.
@@ -137,10 +159,10 @@ internal sealed record LessonChoice(string Text, string Reply);
 internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = null, string? Needs = null,
     bool IsLive = false);
 
-/// <summary>A step that has been done: a prepared run with faults, or the lesson's own page with settings.</summary>
+/// <summary>A step that has been done: a prepared run or the lesson's own page, with faults or settings.</summary>
 /// <param name="Run">The name of the run.</param>
 /// <param name="Faults">Its faults.</param>
-/// <param name="Settings">The settings of the page, as in an address.</param>
+/// <param name="Settings">The positions of dials, as in an address: <c>crash=2</c>.</param>
 internal sealed record ShownStep(string? Run = null, JsonArray? Faults = null, string? Settings = null);
 
 /// <summary>A page that a lesson opens.</summary>
@@ -171,7 +193,7 @@ internal sealed record PreparedRun(
     }
 }
 
-/// <summary>The JSON options for <c>lessons.json</c>.</summary>
+/// <summary>The JSON options for the files of the course.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     RespectRequiredConstructorParameters = true, GenerationMode = JsonSourceGenerationMode.Metadata)]

@@ -25,6 +25,7 @@ internal static class BlocksJson
                 ["hash"] = (after?[place].Hash ?? block.Entry.Hash).ToString(),
                 ["previous"] = (after?[place].Header.Previous ?? block.Entry.Header.Previous).ToString(),
                 ["content"] = (after?[place].Header.MerkleRoot ?? block.Entry.Header.MerkleRoot).ToString(),
+                ["nonce"] = (after?[place].Header ?? block.Entry.Header).Nonce,
                 ["isLinked"] = after?[place].IsLinked ?? true,
                 ["problem"] = after?[place].Problem,
             })]),

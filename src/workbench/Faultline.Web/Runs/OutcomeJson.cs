@@ -27,6 +27,7 @@ internal static class OutcomeJson
             ["availability"] = report.ServiceLevels.Availability,
             ["median"] = Figures.Milliseconds(report.ServiceLevels.Latency.P50),
             ["p99"] = Figures.Milliseconds(report.ServiceLevels.Latency.P99),
+            ["messages"] = report.Network.Sent,
             ["command"] = report.Command,
             ["guarantees"] = new JsonArray([.. report.Promises.Select(static guarantee => new JsonObject
             {

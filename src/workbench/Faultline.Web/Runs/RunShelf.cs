@@ -20,6 +20,9 @@ internal sealed class RunShelf
 
     private long _last;
 
+    /// <summary>Is told of each run that starts, with its name.</summary>
+    public Action<string, WebRun>? OnAdded { get; set; }
+
     /// <summary>Starts a run.</summary>
     /// <param name="setup">The run.</param>
     /// <param name="replaced">The name of a run that is no longer watched; null for none.</param>
@@ -36,6 +39,7 @@ internal sealed class RunShelf
 
             var name = (++_last).ToString(CultureInfo.InvariantCulture);
             _runs.Add(name, new WebRun(setup, _snapshots));
+            OnAdded?.Invoke(name, _runs[name]);
             _order.Enqueue(name);
             if (_order.Count > MaxRuns && _runs.Remove(_order.Dequeue(), out var oldest)) oldest.Dispose();
             return name;

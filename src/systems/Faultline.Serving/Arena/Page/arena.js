@@ -157,6 +157,9 @@ function frame(now) {
     recoil: fading(marks.recoil, 160), hurt: fading(marks.hurt, 500), hit: fading(marks.hit, 350),
   });
   tell(isAlive);
+
+  // A lesson around this page draws both.
+  if (parent !== window) parent.postMessage({ shown: client.view(due, 0), confirmed: client.confirmed }, "*");
 }
 
 function act(now, passed) {

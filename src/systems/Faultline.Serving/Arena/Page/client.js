@@ -29,6 +29,9 @@ export class Client {
   walls = [];
   place = null;
 
+  // The player's position in the newest snapshot, in units.
+  confirmed = [0, 0];
+
   #name;
   #delay;
   #salt = null;
@@ -175,6 +178,7 @@ export class Client {
     const { prediction, reconciliation } = this.techniques;
     const before = this.#own;
     const server = { x: serverX, y: serverY, health, reload };
+    this.confirmed = [serverX / unit, serverY / unit];
     const own = this.#own = prediction && reconciliation ? this.#open.reduce((self, command) => act(self, command, this.walls), server) : server;
     const [x, y] = [own.x - before.x, own.y - before.y];
     const distance = Math.hypot(x, y) / unit;
