@@ -282,7 +282,7 @@ function frame(now) {
     if (playing && bar.offsetParent && (!lesson || sides.every(({ story }) => story))) advance(passed);
     for (const { player, stage, answers, lanes, chat, story, run } of sides) {
       lanes?.draw(player.time, stage.colours);
-      if (!stage.isStale(player.time, player.part(), answers)) continue;
+      if (!player.hasScene || !stage.isStale(player.time, player.part(), answers)) continue;
       const scene = player.scene();
       stage.draw({ ...scene, pulses: answers ? pulsesOf(answers, player.time) : scene.pulses,
         ...faultsAt(run, player.time) });

@@ -54,6 +54,9 @@ export class Player {
 
   get end() { return this.run.seconds; }
 
+  // Until its first part has come, it knows no host, and a stage would show all of them as down.
+  get hasScene() { return this.hosts.size > 0 || this.parts.length > 0; }
+
   // A second of playing, but at least what a network does in a moment.
   get partLength() { return Math.min(Math.max(this.speed, 0.005), 120); }
 

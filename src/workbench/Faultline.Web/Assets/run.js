@@ -570,7 +570,7 @@ function draw(now) {
     }
     showService(now);
   }
-  if (player && stage.isStale(player.time, player.playing, player.part(), outcome, selected, drag?.to)) {
+  if (player?.hasScene && stage.isStale(player.time, player.playing, player.part(), outcome, selected, drag?.to)) {
     const scene = player.scene();
     stage.draw({ ...guide?.draw(scene) ?? scene, ...faultsAt(run, player.time), selected, link: drag });
     $("#stalled").hidden = !lacksMajority(stage.scene);
@@ -593,6 +593,8 @@ function draw(now) {
 
 // ---- start
 
+// It does not wait for the first run: that never gets its frames if a quick fault replaces it.
+requestAnimationFrame(draw);
 await attempt(async () => {
   const given = location.hash.length > 1 ? fromLink(location.hash) : null;
   const system = new URLSearchParams(location.search).get("system");
@@ -614,7 +616,6 @@ await attempt(async () => {
   if (given?.build && given.build !== run.build)
     remark(`This link was made with version ${given.build}. This is another one, so the run can take another course.`);
 });
-requestAnimationFrame(draw);
 
 await record(async wants => {
   const recordRun = async () => {
