@@ -40,15 +40,19 @@ public sealed record SearchFinding(Trial Trial, string Guarantee, string Detail,
 
     /// <summary>Returns the first failure of a run; null if there is none.</summary>
     internal static SearchFinding? Of(
-        Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run, TimeSpan virtualTime)
+        Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run,
+        TimeSpan virtualTime)
     {
         var (setup, report, objectives) = (completed.Setup, completed.Report, options.Objectives);
-        if (report.Promises.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
+        if (report.Promises.FirstOrDefault(
+            static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
             return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime) { Id = broken.Id };
         if (options.LeaderDecidesWithin is { } bound && IdleLeaders.Find(setup, report, elections, bound) is { } idle)
             return new SearchFinding(trial, IdleLeaders.Guarantee, idle, run, virtualTime);
         if (objectives.Objectives.Count == 0 || !Disturbance.IsTolerated(setup)) return null;
-        var missed = report.With(objectives).Objectives.FirstOrDefault(static objective => objective.Report.IsMet == false);
-        return missed is null ? null : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
+        var missed =
+            report.With(objectives).Objectives.FirstOrDefault(static objective => objective.Report.IsMet == false);
+        return missed is null ? null
+            : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
     }
 }
