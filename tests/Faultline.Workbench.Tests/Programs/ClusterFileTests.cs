@@ -232,6 +232,23 @@ public sealed class ClusterFileTests : IDisposable
         .Cuts));
 
     [Fact]
+    public void Listed_faults_and_the_end_wait_until_a_slow_node_is_healthy()
+    {
+        var run = _file.Run("""
+            nodes:
+              command: test -f up || sleep 45; touch up; sleep 999
+              healthcheck: { test: test -f up, start_period: 2m }
+            clients: { command: sleep 10 }
+            check: none
+            for: 20s
+            faults: [{ kind: crash, start: 8s, end: 9s, nodes: [n1] }]
+            """);
+
+        Assert.Equal(Verdict.Held, run.Report.Verdict);
+        Assert.InRange(run.Report.Faults[0].Start.TotalSeconds, 45, 55);
+    }
+
+    [Fact]
     public void A_node_without_an_image_is_awaited_until_it_is_healthy()
     {
         var run = _file.Run("""

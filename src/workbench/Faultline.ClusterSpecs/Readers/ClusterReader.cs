@@ -45,10 +45,13 @@ internal static class ClusterReader
 
         file.AllowOnly(Keys);
         var nodes = HostReader.ReadNodes(file);
+
+        // A start that may take longer than the run must postpone all faults, and the end.
+        var isSlow = nodes.Any(static node => node.Health is not null);
         return (Complete(new ClusterSpec(file.Path, "programs of this machine", nodes, HostReader.ReadClients(file))
         {
-            Start = FaultStart.DrawnAfterSetUp,
-            StartLimit = nodes.Any(static node => node.Health is not null) ? SlowStart : TimeSpan.Zero,
+            Start = isSlow ? FaultStart.AfterSetUp : FaultStart.DrawnAfterSetUp,
+            StartLimit = isSlow ? SlowStart : TimeSpan.Zero,
         }, file), file);
     }
 
