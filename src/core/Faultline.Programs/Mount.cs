@@ -11,7 +11,16 @@ public sealed record Mount(MountKind Kind, string? Source, string Target)
 {
     /// <summary>Gets whether programs can only read them.</summary>
     public bool IsReadOnly { get; init; }
+
+    /// <summary>Gets the file of a mount of the kind <see cref="MountKind.Text"/>; null for the others.</summary>
+    public MountedText? Text { get; init; }
 }
+
+/// <summary>A file that exists only in a container, such as a secret from a variable.</summary>
+/// <param name="Content">Its content.</param>
+/// <param name="Mode">Its permissions.</param>
+/// <param name="Owner">The numbers of its user and group.</param>
+public sealed record MountedText(string Content, UnixFileMode Mode, (int User, int Group) Owner);
 
 /// <summary>The kinds of mounts, as Docker names them.</summary>
 public enum MountKind
@@ -24,4 +33,7 @@ public enum MountKind
 
     /// <summary>Is empty at each start of its host.</summary>
     Tmpfs,
+
+    /// <summary>Begins as the file <see cref="Mount.Text"/>.</summary>
+    Text,
 }

@@ -149,7 +149,7 @@ internal sealed class Container : IDisposable
         {
             return mount.Kind == MountKind.Volume && Image.Find(target) is { } own && Directory.Exists(own)
                 ? new Volume(mount, own, [], OfImage(Image, target))
-                : new Volume(mount, null, [], new Inodes(static _ => default));
+                : new Volume(mount, null, [], new Inodes(_ => mount.Text?.Owner ?? default));
         }
 
         var source = FileView.WithoutLinks(mount.Source!);

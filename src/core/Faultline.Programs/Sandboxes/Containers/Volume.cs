@@ -26,7 +26,7 @@ internal sealed class Volume
     public Volume(Mount mount, string? original, string[] hidden, Inodes inodes)
     {
         (Mount, _original, _hidden, Inodes) = (mount, original, [.. hidden, Path.GetDirectoryName(_folder)!], inodes);
-        IsFolder = original is null || Directory.Exists(original);
+        IsFolder = original is null ? mount.Text is null : Directory.Exists(original);
         Reset([]);
     }
 
@@ -57,6 +57,7 @@ internal sealed class Volume
         {
             if (IsFolder) Empty(Directory.CreateDirectory(Real), Array.ConvertAll(kept, path => Real + path));
             if (_original is not null) Copy(_original, Real);
+            else if (Mount.Text is { } text) Write(text);
             else File.SetUnixFileMode(Real, Mount.Kind == MountKind.Tmpfs ? Open : Usual);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -88,6 +89,15 @@ internal sealed class Volume
             if (entry.LinkTarget is not null || !kept.Any(path => SandboxFiles.IsIn(path, entry.FullName)))
                 entry.Delete();
         }
+    }
+
+    [SupportedOSPlatform("linux")]
+    private void Write(MountedText text)
+    {
+        if (File.Exists(Real)) File.SetUnixFileMode(Real, Usual);
+        File.WriteAllText(Real, text.Content);
+        File.SetUnixFileMode(Real, text.Mode);
+        File.SetLastWriteTimeUtc(Real, DateTime.UnixEpoch.AddDays(1));
     }
 
     [SupportedOSPlatform("linux")]
