@@ -103,6 +103,53 @@ public sealed class ComposeTests : IDisposable
         Assert.Contains("the same run", replay.Errors, StringComparison.Ordinal);
     }
 
+    [Theory, MemberData(nameof(Sandboxes))]
+    public void A_project_of_several_files_is_found_repeated_and_bundled(Setting setting)
+    {
+        _project.Runs.Setting = setting;
+        _project.With("").Write("app/compose.yaml", """
+            include: [../db/compose.yaml]
+            secrets: { token: { environment: TOKEN } }
+            configs: { site: { content: "inline\n" } }
+            """);
+        _project.Write("app/.env", "TOKEN=secret\n");
+        _project.Write("app/compose.override.yaml", """
+            services: { db: { secrets: [{ source: token, uid: "7", mode: 0400 }], configs: [site] } }
+            x-faultline: { for: 2s, faults: none }
+            """);
+        _project.Write("db/compose.yaml", """
+            services: { db: { image: localhost:1/box, command: sh /scripts/run, volumes: [./scripts:/scripts] } }
+            """);
+        _project.Write("db/scripts/run", "cat /site /run/secrets/token; echo; exit 3");
+        string In(string folder, int exitCode, params string[] words)
+        {
+            var images = $"FAULTLINE_IMAGES={_project.Faultline.PathOf("images.tar")}";
+            var outcome = ImageRuns.Finish(_project.Runs.Start([$"--chdir={folder}", images], words));
+            Assert.True(outcome.ExitCode == exitCode, outcome.Output + outcome.Errors);
+            return outcome.Output + outcome.Errors;
+        }
+
+        In("app", 1, "run", "--out", "../out");
+
+        Assert.Equal("compose.yaml:compose.override.yaml", $"{_project.Recorded("out")["settings"]!["system"]}");
+        Assert.Matches("inline\n.* secret", File.ReadAllText(_project.Faultline.PathOf("out/db.log")));
+        Assert.Contains("the same run", In("app", 1, "replay", "../out"), StringComparison.Ordinal);
+        In("app", 0, "bundle", "../out", "--out", "../bundle.tar.gz", "--time-limit", "0s");
+        foreach (var folder in (string[])["app", "db"]) Directory.Delete(_project.Faultline.PathOf(folder), true);
+        Assert.Contains("exit code 3", In(".", 1, "replay", "bundle.tar.gz"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_later_file_overrides_an_earlier_one()
+    {
+        _project.With("services: { db: { image: BOX, command: sh -c 'echo first' } }");
+        _project.Write("test.yaml", "services: { db: { command: sh -c 'echo second' } }");
+
+        _project.Run(0, "-f", "test.yaml", "--faults", "none", "--for", "1s");
+
+        Assert.Equal(["second"], _project.Log("db"));
+    }
+
     [Fact]
     public void A_service_can_be_the_clients() => Assert.Contains(
         "the program of check2 ended",

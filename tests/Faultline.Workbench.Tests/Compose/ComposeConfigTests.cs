@@ -11,15 +11,17 @@ namespace Faultline.Workbench.Tests.Compose;
 /// <summary>Compares the reader with <c>docker-compose config --format json</c>.</summary>
 public sealed class ComposeConfigTests
 {
-    [Fact]
-    public void Each_form_is_read_as_docker_reads_it()
+    [Theory]
+    [InlineData("Forms")]
+    [InlineData("Merged")]
+    public void Each_form_is_read_as_docker_reads_it(string project)
     {
-        var folder = Path.Combine(Checkout.Root, "tests", "Faultline.Workbench.Tests", "Compose", "Forms");
+        var folder = Path.Combine(Checkout.Root, "tests", "Faultline.Workbench.Tests", "Compose", project);
         var expected = File.ReadAllText(Path.Combine(folder, "config.json"))
             .Replace("\"./", $"\"{folder}/", StringComparison.Ordinal);
 
         Assert.SkipWhen(OperatingSystem.IsWindows(), "the paths are those of Unix");
-        Assert.Equal(Lines(JsonNode.Parse(expected)!), Lines(Read(Path.Combine(folder, "compose.yaml"))));
+        Assert.Equal(Lines(JsonNode.Parse(expected)!), Lines(Read(ComposePaths.Find(folder, Shell(folder))!)));
     }
 
     /// <summary>Needs <c>docker-compose</c> in <c>PATH</c>, and a folder in <c>FAULTLINE_COMPOSE_FILES</c>.</summary>
@@ -29,21 +31,31 @@ public sealed class ComposeConfigTests
         var folder = Environment.GetEnvironmentVariable("FAULTLINE_COMPOSE_FILES");
         Assert.SkipWhen(folder is null, "FAULTLINE_COMPOSE_FILES is not set");
         var results = Directory.GetFiles(folder, "*.y*ml", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .Select(static path => (Path: path, Result: Compare(path))).ToList();
+            .SelectMany(Projects).Distinct().Select(static path => (Path: path, Result: Compare(path))).ToList();
         foreach (var (path, result) in results) Console.WriteLine($"{result} {path}");
 
         Assert.DoesNotContain(results, static one => one.Result.StartsWith("differs", StringComparison.Ordinal));
     }
 
+    /// <summary>Each file alone, and over the usual file of its folder.</summary>
+    private static string[] Projects(string path) =>
+        ComposeStart.Find(Path.GetDirectoryName(path)!) is { } main && main != path
+            ? [path, ComposePaths.Join([main, path])]
+            : [path];
+
+    private static Dictionary<string, string> Shell(string folder) => new() { ["PWD"] = folder };
+
     private static string Compare(string path)
     {
-        var start = new ProcessStartInfo("docker-compose", ["-f", path, "config", "--format", "json"])
+        var files = ComposePaths.Split(path);
+        var start = new ProcessStartInfo(
+            "docker-compose", [.. files.Select(static file => $"--file={file}"), "config", "--format", "json"])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
         start.Environment.Clear();
-        start.Environment["PWD"] = Path.GetDirectoryName(path);
+        start.Environment["PWD"] = Path.GetDirectoryName(files[0]);
         using var docker = Process.Start(start)!;
         var (errors, output) = (docker.StandardError.ReadToEndAsync(), docker.StandardOutput.ReadToEnd());
         docker.WaitForExit();
@@ -61,16 +73,21 @@ public sealed class ComposeConfigTests
         }
     }
 
-    private static ComposeFile Read(string path) => new(
-        YamlMap.Parse(path, File.ReadAllText(path), "a mapping"),
-        new Dictionary<string, string> { ["PWD"] = Path.GetDirectoryName(path)! });
+    private static ComposeFile Read(string path) =>
+        new(ClusterReader.Open(path, "a mapping"), Shell(Path.GetDirectoryName(ComposePaths.Split(path)[0])!));
 
     private static IEnumerable<string> Lines(ComposeFile file) => file.Services.SelectMany(static service => Lines(
         service.Name, service.Image, service.Command, service.Entrypoint,
         ((string[])["user", "working_dir", "hostname", "container_name"]).Select(service.Map.Word),
         service.Environment.Select(static pair => (pair.Key, pair.Value)),
-        service.DependsOn.Select(static other => $"{other.Name} {other.State}"),
-        service.Mounts.Select(static mount => $"{mount.Kind} {mount.Source} {mount.Target} {mount.IsReadOnly}"),
+        service.DependsOn.Select(static other => $"{other.Name} {other.State} {other.IsRequired}")
+            .Concat(service.Ports.Select(static one =>
+                $"port {one.Port.Address} {one.Port.Published} {one.Port.Target} {one.Port.Protocol}"))
+            .Concat(service.Networks.Select(static network => network.Name).DefaultIfEmpty("default")),
+        service.Mounts.Select(static mount => mount.Text is var (content, mode, owner)
+            ? $"Text {mount.Target} {(int)mode} {owner}"
+                + (mount.Target.StartsWith("/run/secrets/", StringComparison.Ordinal) ? "" : content)
+            : $"{mount.Kind} {mount.Source} {mount.Target} {mount.IsReadOnly}"),
         $"{service.Address}", service.Restart != RestartRule.Never,
         Health(service.Map.Part("healthcheck")))).Order(StringComparer.Ordinal);
 
@@ -88,7 +105,11 @@ public sealed class ComposeConfigTests
                     "service_started" => ContainerState.Started,
                     "service_healthy" => ContainerState.Healthy,
                     _ => ContainerState.Completed,
-                }),
+                } + $" {(bool)other.Value["required"]!}")
+                .Concat(Items(service["ports"]).Select(static one => $"port {one["host_ip"]} "
+                    + $"{(int.TryParse(Text(one["published"]), out var port) && port > 0 ? port : null)} "
+                    + $"{one["target"]} {one["protocol"]}"))
+                .Concat(Entries(service["networks"]).Select(static one => one.Key).DefaultIfEmpty("default")),
             Items(service["volumes"]).Select(static one =>
                 $"{Enum.Parse<MountKind>(Text(one["type"])!, ignoreCase: true)} "
                 + $"{Text(one["source"])?.TrimEnd('/').PadLeft(1, '/')} "
@@ -101,9 +122,15 @@ public sealed class ComposeConfigTests
             Health(YamlMap.Parse("json", (service["healthcheck"]?.ToJsonString() ?? "{}")
                 .Replace("$$", "$", StringComparison.Ordinal), "")));
 
-        IEnumerable<string> Files(string key, string folder) => Items(service[key]).Select(one =>
-            $"Bind {config[key]![Text(one["source"])!]!["file"]} "
-            + $"{Path.Combine(folder, Text(one["target"] ?? one["source"])!)} True");
+        // The output leaves out the values of secrets.
+        IEnumerable<string> Files(string key, string folder) =>
+            from one in Items(service[key])
+            let source = config[key]![Text(one["source"])!]!
+            let target = Path.Combine(folder, Text(one["target"] ?? one["source"])!)
+            select source["file"] is { } file
+                ? $"Bind {file} {target} True"
+                : $"Text {target} {Convert.ToInt32(Text(one["mode"]) ?? "444", 8)} "
+                    + $"({one["uid"] ?? 0}, {one["gid"] ?? 0}){(key == "configs" ? Text(source["content"]) : "")}";
     }).Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> Lines(

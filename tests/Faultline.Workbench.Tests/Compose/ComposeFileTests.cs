@@ -23,7 +23,11 @@ public sealed class ComposeFileTests
     [InlineData("a: {image: x, volumes: ['/var/run/docker.sock:/s']}", "{without: [a]}")]
     [InlineData("a: {image: x, network_mode: host}", "not the mode host")]
     [InlineData("a: {image: x, volumes: ['data:/data']}", "there is no volume data")]
-    [InlineData("a: {image: x, extends: b}", "docker compose config")]
+    [InlineData("a: {image: x, extends: b}", "has no service b for a to extend")]
+    [InlineData("a: {extends: b}, b: {extends: c}, c: {extends: b}", "column 42: extends has a cycle, b -> c -> b")]
+    [InlineData("a: {image: x, ports: ['80:80']}, b: {image: x, ports: ['1.1.1.1:79-80:1-2']}", "a publishes port 80")]
+    [InlineData("a: {image: x, ports: ['80-82:80-81']}", "write a port as")]
+    [InlineData("a: {image: x, secrets: [s]}", "s has no content")]
     [InlineData("a: {image: x, env_file: none.env}", "there is no file")]
     [InlineData("a: {image: x, restart: often}", "restart cannot be \"often\"")]
     [InlineData("a: {image: x, networks: {n: {ipv4_address: 127.0.0.2}}}", "ipv4_address cannot be")]
@@ -144,12 +148,12 @@ public sealed class ComposeFileTests
         }) is null or BadInputException && Record.Exception(() =>
         {
             var path = Path.Combine(folder, "compose.yaml");
-            ClusterReader.Read(YamlMap.Parse(path, Damaged(compose), "a mapping"), new Dictionary<string, string>());
+            ClusterReader.Read([YamlMap.Parse(path, Damaged(compose), "a mapping")], new Dictionary<string, string>());
         }) is null or BadInputException);
 
         Assert.Equal(300, accepted);
     }
 
     private static ComposeFile Read(string text, string path = "compose.yaml") =>
-        new(YamlMap.Parse(path, text, "a mapping"), new Dictionary<string, string>());
+        new([YamlMap.Parse(path, text, "a mapping")], new Dictionary<string, string>());
 }

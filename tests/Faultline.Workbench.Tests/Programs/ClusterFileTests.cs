@@ -211,7 +211,7 @@ public sealed class ClusterFileTests : IDisposable
     [InlineData("nodes: { image: missing.tar, volumes: [./missing:/data] }\nclients: { command: a }")]
     [InlineData("services: { a: { build: ./missing }, b: { image: missing.tar } }")]
     public void Reading_needs_no_image(string text) => Assert.NotEmpty(
-        ClusterReader.Read(YamlMap.Parse("x.yaml", text, "a mapping"), new Dictionary<string, string>()).Spec.Nodes);
+        ClusterReader.Read([YamlMap.Parse("x.yaml", text, "a mapping")], new Dictionary<string, string>()).Spec.Nodes);
 
     [Theory]
     [InlineData("ready: started", "sleep 3", Verdict.Broken)]

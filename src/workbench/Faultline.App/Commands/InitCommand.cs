@@ -44,7 +44,8 @@ internal static class InitCommand
     private static int Complete(string compose)
     {
         foreach (var sentence in ComposeStart.Complete(compose)) Terminal.Line(sentence);
-        Terminal.Line(Words.Text($"run it with `faultline run {compose} --seeds 1..20`"));
+        var folder = Path.GetDirectoryName(compose) is [_, ..] other ? $"{other.TrimEnd('/')}/ " : "";
+        Terminal.Line(Words.Text($"run it with `faultline run {folder}--seeds 1..20`"));
         return ExitCode.Held;
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
@@ -16,6 +17,12 @@ internal sealed class RunArguments
     {
         Description = "A system ("
             + string.Join(", ", SystemRegistry.Names) + ") or a scenario file (*.yaml)",
+    };
+
+    private readonly Option<string[]> _files = new("--file", "-f")
+    {
+        Description = "Compose file; repeat it to merge several, as Compose does",
+        HelpName = "FILE",
     };
 
     private readonly (RunSetting Setting, Option Option)[] _settings =
@@ -70,12 +77,20 @@ internal sealed class RunArguments
         _what.Description = $"{_what.Description} {meaning}".TrimEnd();
     }
 
+    /// <summary>Lets compose files be named or found as <c>docker compose</c> does.</summary>
+    public void AddComposeFiles(Command command)
+    {
+        command.Add(_files);
+        MakeSystemOptional(
+            SystemRegistry.Own is [var own, ..] ? $"Default: {own.Name}." : "(default: the compose project here)");
+    }
+
     /// <summary>Whether a system or a scenario is named.</summary>
     public bool IsSystemNamed(ParseResult parsed) => parsed.GetValue(_what) is not null;
 
     public RunRequest Read(ParseResult parsed)
     {
-        var what = parsed.GetValue(_what) ?? SystemRegistry.Own[0].Name;
+        var what = NameOf(parsed);
         var scenario = Scenario.IsFile(what) ? Scenario.Read(what) : null;
         var written = scenario?.Settings ?? RunSetup.DefaultsOf(what);
         var faults = OptionValues.Faults(parsed, written);
@@ -122,6 +137,25 @@ internal sealed class RunArguments
         option.Description = setting.ValueName is null ? setting.Description : $"{setting.Description} (default: {setting.Default})";
         option.HelpName = setting.ValueName;
         return option;
+    }
+
+    private string NameOf(ParseResult parsed)
+    {
+        var (named, files) = (parsed.GetValue(_what), parsed.GetResult(_files) is null ? [] : parsed.GetValue(_files)!);
+        if (files is [_, ..])
+        {
+            string[] all = named is null ? files : [named, .. files];
+            return Array.Find(all, static file => !Scenario.IsFile(file)) is { } other
+                ? throw new BadInputException($"-f cannot merge \"{other}\": name files that end with .yaml or .yml")
+                : ComposePaths.Join(all);
+        }
+
+        if (named is null && SystemRegistry.Own is [var own, ..]) return own.Name;
+        var folder = named ?? ".";
+        if (!Directory.Exists(folder) || !folder.AsSpan().ContainsAny("./")) return folder;
+        return ComposePaths.Find(folder) ?? throw new BadInputException(
+            $"there is no compose file in {Path.GetFullPath(folder)} or above it: name a file, or a system such as "
+            + "kv-paxos (see `faultline list`)");
     }
 
     private RunSettings Changed(ParseResult parsed, RunSettings settings)
@@ -203,6 +237,7 @@ internal sealed record RunRequest(
     public string FolderName(ulong seed) => FolderName($"{seed}");
 
     /// <summary>Gets the name of the system, or that of its file, with an ending.</summary>
-    public string FolderName(string ending) =>
-        $"{(Scenario.IsFile(Settings.System) ? Path.GetFileNameWithoutExtension(Settings.System) : Settings.System)}-{ending}";
+    public string FolderName(string ending) => (Scenario.IsFile(Settings.System)
+        ? Path.GetFileNameWithoutExtension(ComposePaths.Split(Settings.System)[0])
+        : Settings.System) + $"-{ending}";
 }

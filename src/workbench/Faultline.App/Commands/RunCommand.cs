@@ -24,7 +24,7 @@ internal static class RunCommand
         var options = new RunArguments();
         var command = new Command("run", Help);
         options.AddTo(command);
-        if (SystemRegistry.Own is [var own, ..]) options.MakeSystemOptional($"Default: {own.Name}.");
+        options.AddComposeFiles(command);
         var real = CommandOption.Switch(
             "--real", "Use real processes on this machine, in real time, with the same faults, checks and report");
         var expected = CommandOption.Switch(

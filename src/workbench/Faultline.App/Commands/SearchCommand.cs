@@ -33,7 +33,7 @@ internal static class SearchCommand
         var junit = CampaignOutput.JUnitOption();
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
-        if (SystemRegistry.Own is [var own, ..]) what.MakeSystemOptional($"Default: {own.Name}.");
+        what.AddComposeFiles(command);
         foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, futures, corpus, slo, junit])
             command.Add(option);
         var farm = new FarmOptions(command);

@@ -1,11 +1,12 @@
 using System.Text.RegularExpressions;
-using Faultline.Workbench.Files;
+using Faultline.Programs;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
+using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Compose;
 
-/// <summary>A compose file as <c>docker compose config</c> shows it: with its variables filled in.</summary>
+/// <summary>A project as <c>docker compose config</c> shows it: merged, with its variables filled in.</summary>
 /// <remarks>It needs no image and no engine. <see cref="ComposeHosts"/> turns its services into hosts.</remarks>
 internal sealed partial class ComposeFile
 {
@@ -19,40 +20,43 @@ internal sealed partial class ComposeFile
         "images", "envFile", "profiles", "without", "ready",
     ];
 
-    /// <summary>The remedy for a key that joins files.</summary>
-    public const string Flatten = "write one file with `docker compose config > whole.yaml`, and run that";
+    /// <summary>What such a file is, for the error about one that is something else.</summary>
+    public const string Form = "a compose file: it must be a mapping, such as one with `services`";
 
-    private readonly List<string> _files = [];
-    private readonly SortedSet<string> _unset;
-
-    /// <summary>Reads a file.</summary>
-    /// <param name="file">The file, which is changed.</param>
+    /// <summary>Reads a project.</summary>
+    /// <param name="documents">Its files, of which the later ones override the earlier.</param>
     /// <param name="shell">The variables of the shell.</param>
+    /// <param name="place">Where it was recorded; null for here.</param>
     /// <exception cref="BadInputException">It is invalid, or has what Faultline cannot run.</exception>
-    public ComposeFile(YamlMap file, IReadOnlyDictionary<string, string> shell)
+    public ComposeFile(
+        IReadOnlyList<YamlMap> documents, IReadOnlyDictionary<string, string> shell, RecordedPlace? place = null)
     {
-        (Map, Folder) = (file, Path.GetDirectoryName(Path.GetFullPath(file.Path))!);
-        if (file.Given("include") is not null)
-            throw file.ErrorAt("include", $"Faultline does not read `include`: {Flatten}");
-        var variables = Variables = ReadVariables(shell);
-        var values = new Interpolation(variables.GetValueOrDefault);
+        var folder = Path.GetDirectoryName(Path.GetFullPath(documents[0].Path))!;
+        Loader = new ComposeLoader(place);
+        var named = documents.Select(static one => one.Part(Own).Words("envFile"))
+            .LastOrDefault(static paths => paths.Count > 0);
+        var variables = Variables = Loader.ReadVariables(
+            named?.Select(path => Path.GetFullPath(path, folder)) ?? ComposeLoader.UsualEnvFile(folder), shell);
         var name = variables.GetValueOrDefault("COMPOSE_PROJECT_NAME") is [_, ..] given ? given
-            : file.Word("name") is { } own ? file.At("name", () => values.Fill(own))
-            : Path.GetFileName(Folder);
-        variables["COMPOSE_PROJECT_NAME"] = Name = NoPartOfName.Replace(name.ToLowerInvariant(), "");
-        values.Expand(file);
-        (Settings, _unset) = (file.Part(Own), values.Unset);
+            : documents.LastOrDefault(static one => one.Word("name") is not null) is { } own
+                ? own.At("name", () => new Interpolation(variables.GetValueOrDefault).Fill(own.Word("name")!))
+            : "";
+        variables["COMPOSE_PROJECT_NAME"] = Name =
+            NoPartOfName.Replace((name is "" ? Path.GetFileName(folder) : name).ToLowerInvariant(), "");
+        var file = Map = Loader.Load(documents, new ComposeScope(folder, variables));
+        Settings = file.Part(Own);
         var all = file.Named("services").ToList();
         Services = [.. Chosen(all).Select(service => new ComposeService(this, service.Name, service.Settings))];
         if (Services.Count == 0) throw file.ErrorAt("services", "no service would run: add one, or choose its profile");
         StartGraph.Validate(Services, [.. all.Select(static service => service.Name)], Settings.Words("without"));
+        ComposePorts.Validate(Services);
     }
 
-    /// <summary>The whole file.</summary>
+    /// <summary>The whole project, with the path of its first file.</summary>
     public YamlMap Map { get; }
 
-    /// <summary>The folder at which its paths begin.</summary>
-    public string Folder { get; }
+    /// <summary>Knows its files, and the file of each value.</summary>
+    public ComposeLoader Loader { get; }
 
     /// <summary>The name of its project.</summary>
     public string Name { get; }
@@ -66,28 +70,22 @@ internal sealed partial class ComposeFile
     /// <summary>The services that run, in its order.</summary>
     public IReadOnlyList<ComposeService> Services { get; }
 
-    /// <summary>The files with variables that were read.</summary>
-    public IReadOnlyList<string> EnvFiles => _files;
-
     /// <summary>Sentences about what a run does not take as it is written.</summary>
     public IEnumerable<string> Notes
     {
         get
         {
-            var (path, ignored, unset) = (Map.Path, string.Join(", ", Ignored), string.Join(", ", _unset));
+            var (path, ignored, unset) = (Map.Path, string.Join(", ", Ignored), string.Join(", ", Loader.Unset));
             var networks = Services.SelectMany(
                 static one => one.Networks.Select(static network => network.Name).DefaultIfEmpty("default"));
             if (ignored.Length > 0) yield return $"these keys of {path} have no effect: {ignored}";
             if (unset.Length > 0) yield return $"these variables of {path} are not set, and count as empty: {unset}";
             if (networks.Distinct().Count() > 1)
                 yield return $"the networks of {path} are one here: each service has one address, and reaches all";
-            if (Override is { } other) yield return $"{other} is not merged: to use it, {Flatten}";
+            if (ComposePaths.OverrideOf(path) is { } other && !Loader.Files.Contains(Path.GetFullPath(other)))
+                yield return $"{other} is not merged, as with Compose's -f: name no file, or add `-f {other}`";
         }
     }
-
-    /// <summary>The file beside it that Compose adds by itself; null for none.</summary>
-    private string? Override => Array.Find(
-        [Path.ChangeExtension(Map.Path, "override.yaml"), Path.ChangeExtension(Map.Path, "override.yml")], File.Exists);
 
     private IEnumerable<string> Ignored => Services.SelectMany(static service => service.Ignored)
         .Concat(Map.OtherKeys("", "version", "name", "services", "networks", "volumes", "secrets", "configs"))
@@ -99,28 +97,8 @@ internal sealed partial class ComposeFile
     /// <summary>Gets whether a file is a compose file.</summary>
     public static bool IsOne(YamlMap file) => (file.Find("services") ?? file.Find("include")) is not null;
 
-    /// <summary>Gets the full path of a file that it names.</summary>
-    public string PathOf(string path) => path.Contains('\0', StringComparison.Ordinal)
-        ? throw new BadInputException($"{Map.Path} has a path with a null character: remove it")
-        : Path.TrimEndingDirectorySeparator(Path.GetFullPath(
-            path is "~" or ['~', '/', ..] ? Variables.GetValueOrDefault("HOME", "~") + path[1..] : path, Folder));
-
-    /// <summary>Adds the variables of a file.</summary>
-    public void ReadEnvFile(
-        string path, IReadOnlyDictionary<string, string> outer, Dictionary<string, string> variables)
-    {
-        _files.Add(path);
-        EnvFile.Read(path, InputFile.ReadText(path), outer, variables);
-    }
-
-    private Dictionary<string, string> ReadVariables(IReadOnlyDictionary<string, string> shell)
-    {
-        var (variables, named) = (new Dictionary<string, string>(), Map.Part(Own).Words("envFile"));
-        foreach (var path in named.Count > 0 ? named : File.Exists(Path.Combine(Folder, ".env")) ? [".env"] : [])
-            ReadEnvFile(Path.Combine(Folder, path), shell, variables);
-        foreach (var (name, value) in shell) variables[name] = value;
-        return variables;
-    }
+    /// <summary>Gets the full path of a file that a value names, from the directory of that value's file.</summary>
+    public string PathOf(YamlNode node, string path) => Loader.PathOf(Map, node, path);
 
     private IEnumerable<(string Name, YamlMap Settings)> Chosen(List<(string Name, YamlMap Settings)> all)
     {
@@ -130,10 +108,22 @@ internal sealed partial class ComposeFile
         var profiles = Settings.Find("profiles") is null
             ? Variables.GetValueOrDefault("COMPOSE_PROFILES", "").Split(',', StringSplitOptions.TrimEntries)
             : Settings.Words("profiles");
-        var clients = Settings.Maps("clients").Select(static client => client.Word("service")).ToList();
+
+        // As with `docker compose run`, a service that is named runs, and so does what it needs of its own profiles.
+        var named = Settings.Maps("clients").Select(static client => client.Word("service")).OfType<string>().ToList();
+        var services = Map.Part("services");
+        var theirs = named.SelectMany(name => ProfilesOf(services.Part(name))).ToList();
+        for (var i = 0; i < named.Count; i++)
+        {
+            named.AddRange([.. services.Part(named[i]).Named("depends_on").Select(static other => other.Name)
+                .Where(other => ProfilesOf(services.Part(other)).Intersect(theirs).Any()).Except(named)]);
+        }
+
         return all.Where(service => !without.Contains(service.Name)
-            && (service.Settings.Items("profiles") is var own && own.Count == 0 || clients.Contains(service.Name)
-                || profiles.Contains("*") || own.Select(Map.TextOf).Intersect(profiles).Any()));
+            && (ProfilesOf(service.Settings) is var own && own.Count == 0 || named.Contains(service.Name)
+                || profiles.Contains("*") || own.Intersect(profiles).Any()));
+
+        static List<string> ProfilesOf(YamlMap service) => [.. service.Items("profiles").Select(service.TextOf)];
     }
 
     [GeneratedRegex("^[^a-z0-9]+|[^a-z0-9_-]")]

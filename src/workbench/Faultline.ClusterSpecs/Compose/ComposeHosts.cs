@@ -48,7 +48,7 @@ internal static class ComposeHosts
                     "ready", "services, or antithesis_setup if a program says when the set-up is complete"),
             },
             Section = ComposeFile.Own,
-            Files = file.EnvFiles,
+            Files = file.Loader.Files,
             Notes = [.. file.Notes],
         };
 
@@ -134,10 +134,11 @@ internal static class ComposeHosts
     private static BuildSpec BuildOf(ComposeFile file, ComposeService service, YamlNode entry)
     {
         var build = entry is YamlScalarNode ? file.Map.Within([]) : service.Map.Part("build");
-        var context = file.PathOf((entry as YamlScalarNode)?.Value ?? build.Word("context") ?? ".");
+        var context = file.PathOf(
+            build.Given("context") ?? entry, (entry as YamlScalarNode)?.Value ?? build.Word("context") ?? ".");
         var inline = build.Word("dockerfile_inline");
         var arguments = build.Pairs("args")
-            .Select(pair => (pair.Name, Value: pair.Value ?? file.Variables.GetValueOrDefault(pair.Name)))
+            .Select(pair => (pair.Name, Value: pair.Value ?? service.Variables.GetValueOrDefault(pair.Name)))
             .Where(static pair => pair.Value is not null);
         return new BuildSpec(build.PositionOf(entry),
         [

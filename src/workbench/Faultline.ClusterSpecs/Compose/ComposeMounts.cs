@@ -1,6 +1,7 @@
 using Faultline.Programs;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
+using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Compose;
@@ -14,7 +15,8 @@ internal static class ComposeMounts
     public static IEnumerable<Mount> Read(ComposeFile file, ComposeService service)
     {
         var map = service.Map;
-        return map.Items("volumes").Select(item => ReadVolume(file, service, item))
+        return map.Items("volumes").GroupBy(item => PartsOf(map, item).Target)
+            .Select(same => ReadVolume(file, service, same.Last()))
             .Concat(map.Items("tmpfs").Select(item =>
                 new Mount(MountKind.Tmpfs, null, Target(map, item, map.TextOf(item).Split(':')[0]))))
             .Concat(map.Items("secrets").Select(item => ReadFile(file, item, "secrets", "/run/secrets")))
@@ -22,10 +24,8 @@ internal static class ComposeMounts
             .GroupBy(static mount => mount.Target).Select(static same => same.Last());
     }
 
-    private static Mount ReadVolume(ComposeFile file, ComposeService service, YamlNode item)
-    {
-        var map = service.Map;
-        var (type, source, target, isReadOnly) = item is YamlMappingNode mapping && map.Within(mapping) is var full
+    private static (string Type, string? Source, string Target, bool IsReadOnly) PartsOf(YamlMap map, YamlNode item) =>
+        item is YamlMappingNode mapping && map.Within(mapping) is var full
             ? (full.Needed("type"), full.Word("source"), full.Needed("target"), full.Is("read_only"))
             : map.TextOf(item).Split(':') switch
             {
@@ -35,6 +35,11 @@ internal static class ComposeMounts
                         flags is [var list] && list.Split(',').Contains("ro")),
                 _ => throw map.Error(item, "write a volume as SOURCE:TARGET, or SOURCE:TARGET:ro"),
             };
+
+    private static Mount ReadVolume(ComposeFile file, ComposeService service, YamlNode item)
+    {
+        var map = service.Map;
+        var (type, source, target, isReadOnly) = PartsOf(map, item);
         if (Path.GetFileName(source) is "docker.sock" or "podman.sock")
             throw service.Impossible(item, "the simulator has no container engine behind its socket");
         var kind = type switch
@@ -46,21 +51,43 @@ internal static class ComposeMounts
             "tmpfs" => MountKind.Tmpfs,
             _ => throw map.Error(item, "write a volume of the type volume or tmpfs, or of the type bind with a source"),
         };
-        return new Mount(kind, kind == MountKind.Bind ? file.PathOf(source!) : source, Target(map, item, target))
-        {
-            IsReadOnly = isReadOnly,
-        };
+        if (kind == MountKind.Bind) source = file.PathOf(item, source!);
+        return new Mount(kind, source, Target(map, item, target)) { IsReadOnly = isReadOnly };
     }
 
     private static Mount ReadFile(ComposeFile file, YamlNode item, string key, string folder)
     {
         var map = file.Map;
-        var full = item is YamlMappingNode mapping ? map.Within(mapping) : null;
-        var name = full?.Needed("source") ?? map.TextOf(item);
-        var path = map.Part(key).Part(name).Word("file")
-            ?? throw map.Error(item, $"{name} must come from a file: give it a `file` under the file's `{key}`");
-        var target = Target(map, item, Path.Combine(folder, full?.Word("target") ?? name));
-        return new Mount(MountKind.Bind, file.PathOf(path), target) { IsReadOnly = true };
+        var full = map.Within(item as YamlMappingNode ?? []);
+        var name = item is YamlMappingNode ? full.Needed("source") : map.TextOf(item);
+        var (source, target) = (map.Part(key).Part(name), Path.Combine(folder, full.Word("target") ?? name));
+        if (source.Word("file") is { } path)
+        {
+            // Compose cannot give a bind mount another owner or mode either.
+            path = file.PathOf(source.Find("file")!, path);
+            return new Mount(MountKind.Bind, path, Target(map, item, target)) { IsReadOnly = true };
+        }
+
+        var content = source.Word("environment") is { } variable
+            ? file.Loader.ScopeOf(source.Node).Variables.GetValueOrDefault(variable) ?? throw source.ErrorAt(
+                "environment", $"{name} needs the variable {variable}: set it in your shell or in .env")
+            : source.Text("content") ?? throw map.Error(
+                item, $"{name} has no content: give it `file`, `environment` or `content` under the file's `{key}`");
+        int Id(string of) => full.Value(of, 0, Parsers.Whole(), "a number such as 1000");
+        return new Mount(MountKind.Text, null, Target(map, item, target))
+        {
+            Text = new MountedText(content, ModeOf(full), (Id("uid"), Id("gid"))),
+        };
+    }
+
+    /// <summary>A mode is octal, unless YAML reads it as a decimal number.</summary>
+    private static UnixFileMode ModeOf(YamlMap map)
+    {
+        var digits = (map.Word("mode") ?? "0444").Replace("0o", "0", StringComparison.Ordinal);
+        var isDecimal = digits[0] != '0' && map.Find("mode") is YamlScalarNode { Style: ScalarStyle.Plain };
+        return digits.Length <= 5 && digits.All(digit => char.IsBetween(digit, '0', isDecimal ? '9' : '7'))
+            ? (UnixFileMode)(Convert.ToInt32(digits, isDecimal ? 10 : 8) & 0b111_111_111)
+            : throw map.Refusal("mode", "octal digits such as 0440");
     }
 
     private static string Target(YamlMap map, YamlNode item, string path) =>

@@ -35,6 +35,7 @@ internal sealed partial class ComposeService
         Environment = ReadEnvironment();
         DependsOn = [.. ReadDependencies().DistinctBy(static one => one.Name)];
         Mounts = [.. ComposeMounts.Read(file, this)];
+        Ports = [.. ComposePorts.Read(map)];
         Networks = [.. map.Named("networks")];
         Address = Networks.Select(static network => AddressIn(network.Settings)).OfType<IPAddress>().FirstOrDefault();
         (Restart, MaxRestarts) = NodeReader.ReadRestart(map);
@@ -49,12 +50,17 @@ internal sealed partial class ComposeService
     public YamlMap Own => Map.Part(ComposeFile.Own);
 
     /// <summary>Whether it says that it will listen for connections.</summary>
-    public bool HasTcpPorts => Map.Items("ports").Concat(Map.Items("expose")).Any(port => port is YamlMappingNode full
-        ? Map.Within(full).Word("protocol") is null or "tcp"
-        : !Map.TextOf(port).EndsWith("/udp", StringComparison.Ordinal));
+    public bool HasTcpPorts => Ports.Any(static one => one.Port.Protocol == "tcp")
+        || Map.Items("expose").Any(port => !Map.TextOf(port).EndsWith("/udp", StringComparison.Ordinal));
+
+    /// <summary>The ports that it publishes, each with its entry.</summary>
+    public IReadOnlyList<(ComposePort Port, YamlNode Entry)> Ports { get; }
 
     /// <summary>The name of its image. One that is built has <c>PROJECT-SERVICE</c> by default.</summary>
     public string Image { get; }
+
+    /// <summary>The variables of its project, which are more if that is included.</summary>
+    public IReadOnlyDictionary<string, string> Variables => _file.Loader.ScopeOf(Map.Node).Variables;
 
     /// <summary>The words that replace the image's command; null for the image's.</summary>
     public IReadOnlyList<string>? Command { get; }
@@ -93,7 +99,7 @@ internal sealed partial class ComposeService
         .Concat(Map.Maps("volumes").SelectMany(static volume =>
             volume.OtherKeys("volumes.", "type", "source", "target", "read_only")))
         .Concat(Map.Maps("secrets").Concat(Map.Maps("configs"))
-            .SelectMany(static secret => secret.OtherKeys("secrets.", "source", "target")))
+            .SelectMany(static secret => secret.OtherKeys("secrets.", "source", "target", "uid", "gid", "mode")))
         .Concat(Map.Maps("build").SelectMany(static build => build.OtherKeys("build.", ComposeHosts.OfBuild)))
         .Concat(Map.Maps("post_start")
             .SelectMany(static hook => hook.OtherKeys("post_start.", "command", "user", "working_dir", "environment")));
@@ -122,8 +128,6 @@ internal sealed partial class ComposeService
     private void RefuseImpossible()
     {
         CheckName(Name);
-        if (Map.Given("extends") is not null)
-            throw Map.ErrorAt("extends", $"Faultline does not read `extends`: {ComposeFile.Flatten}");
         if (Map.Given("volumes_from") is not null)
             throw Map.ErrorAt(
                 "volumes_from", "Faultline does not read `volumes_from`: give both services a named volume");
@@ -137,20 +141,26 @@ internal sealed partial class ComposeService
         var (fromFiles, outer) = (new Dictionary<string, string>(), _file.Variables.ToDictionary());
         foreach (var (name, value) in Map.Pairs("environment").Where(static pair => pair.Value is not null))
             outer.TryAdd(name, value!);
-        foreach (var item in Map.Items("env_file"))
+
+        // A file that is named again keeps its first place.
+        foreach (var entries in Map.Items("env_file").GroupBy(PathOf))
         {
-            var more = item is YamlMappingNode mapping ? Map.Within(mapping) : null;
-            more?.AllowOnly("path", "required");
-            var path = _file.PathOf(more?.Needed("path") ?? Map.TextOf(item));
-            if (File.Exists(path)) _file.ReadEnvFile(path, outer, fromFiles);
-            else if (more?.Is("required", usual: true) ?? true)
-                throw Map.Error(item, $"there is no file {path}: create it");
+            var (path, more) = (entries.Key, Map.Within(entries.Last() as YamlMappingNode ?? []));
+            more.AllowOnly("path", "required", "format");
+            if (!File.Exists(path) && !more.Is("required", usual: true)) continue;
+            if (!File.Exists(path)) throw Map.Error(entries.Last(), $"there is no file {path}: create it");
+            if (more.Word("format") is null) EnvFile.Read(path, _file.Loader.Read(path), outer, fromFiles);
+            else if (more.Word("format") is "raw") EnvFile.ReadRaw(path, _file.Loader.Read(path), outer, fromFiles);
+            else throw more.Refusal("format", "raw, or leave it out");
         }
 
         var variables = fromFiles.ToDictionary(static pair => pair.Key, static string? (pair) => pair.Value);
         foreach (var (name, value) in Map.Pairs("environment"))
-            variables[name] = value ?? _file.Variables.GetValueOrDefault(name);
+            variables[name] = value ?? Variables.GetValueOrDefault(name);
         return variables;
+
+        string PathOf(YamlNode item) =>
+            _file.PathOf(item, item is YamlMappingNode full ? Map.Within(full).Needed("path") : Map.TextOf(item));
     }
 
     private IEnumerable<(string Name, ContainerState, bool)> ReadDependencies() => Map.Named("depends_on")

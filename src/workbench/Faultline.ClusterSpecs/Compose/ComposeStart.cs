@@ -1,5 +1,6 @@
 using Faultline.Programs;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Workbench.Compose;
@@ -7,14 +8,10 @@ namespace Faultline.Workbench.Compose;
 /// <summary>Prepares a compose file for its first run, as <c>faultline init</c> does.</summary>
 public static class ComposeStart
 {
-    private static readonly string[] Names =
-        ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
-
     /// <summary>Finds the compose file of a folder, as Docker does.</summary>
     /// <param name="folder">The folder.</param>
     /// <returns>Its path; null if there is none.</returns>
-    public static string? Find(string folder) =>
-        Names.Select(name => folder == "." ? name : Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+    public static string? Find(string folder) => ComposePaths.MainIn(folder);
 
     /// <summary>
     /// Appends the entry <c>x-faultline</c> to a file that lacks it. Nothing else in the file changes.
@@ -25,7 +22,8 @@ public static class ComposeStart
     public static IReadOnlyList<string> Complete(string path)
     {
         var text = InputFile.ReadText(path);
-        var file = new ComposeFile(YamlMap.Parse(path, text, "a compose file"), ProgramOptions.ShellVariables);
+        var name = ComposePaths.OverrideOf(path) is { } more ? ComposePaths.Join([path, more]) : path;
+        var file = new ComposeFile(ClusterReader.Open(name, ComposeFile.Form), ProgramOptions.ShellVariables);
         var isMissing = file.Map.Find(ComposeFile.Own) is null;
         if (isMissing) Append(path, text, Entry(file, text));
         return
@@ -42,7 +40,7 @@ public static class ComposeStart
         var front = file.Services.LastOrDefault(static service => service.HasTcpPorts) ?? file.Services[0];
         return $$"""
             {{(text.EndsWith('\n') ? "" : "\n")}}
-            # For `faultline run {{Path.GetFileName(file.Map.Path)}} --seeds 1..20`. Docker ignores this entry.
+            # For `faultline run --seeds 1..20`. Docker ignores this entry.
             {{ComposeFile.Own}}:
               for: 60s
               # faults: crash,partition,pause

@@ -40,6 +40,22 @@ internal static partial class EnvFile
         }
     }
 
+    /// <summary>Adds the variables of a file in the format <c>raw</c>, whose values are taken as written.</summary>
+    /// <inheritdoc cref="Read"/>
+    public static void ReadRaw(
+        string path, string text, IReadOnlyDictionary<string, string> outer, IDictionary<string, string> variables)
+    {
+        foreach (var (number, line) in text.Split('\n').Select(static line => line.TrimStart().TrimEnd('\r')).Index())
+        {
+            if (line is "" or ['#', ..]) continue;
+            var parts = line.Split('=', 2);
+            if (parts[0].Length == 0 || parts[0].AsSpan().ContainsAny(" \t"))
+                throw new BadInputException($"{path}, line {number + 1}: write NAME=value, with no space in NAME");
+            if ((parts.ElementAtOrDefault(1) ?? outer.GetValueOrDefault(line)) is { } value)
+                variables[parts[0]] = value;
+        }
+    }
+
     /// <returns>Null for a name alone.</returns>
     private static string? ValueOf(Match entry, Interpolation values)
     {

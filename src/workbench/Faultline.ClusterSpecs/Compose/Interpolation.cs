@@ -1,7 +1,4 @@
 using System.Text;
-using Faultline.Workbench.Scenarios;
-using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Compose;
 
@@ -9,36 +6,12 @@ namespace Faultline.Workbench.Compose;
 /// Puts the values of variables into a text, as Compose does: <c>$A</c>, <c>${A:-default}</c>, <c>$$</c>.
 /// </summary>
 /// <param name="valueOf">Gets the value of a variable; null if it is not set.</param>
-internal sealed class Interpolation(Func<string, string?> valueOf)
+/// <param name="unset">Takes the variables that are used without a value or a default. They count as empty.</param>
+internal sealed class Interpolation(Func<string, string?> valueOf, ISet<string>? unset = null)
 {
-    /// <summary>Gets the variables that were used without a value or a default. They count as empty.</summary>
-    public SortedSet<string> Unset { get; } = new(StringComparer.Ordinal);
-
     /// <summary>Fills a text.</summary>
     /// <exception cref="FormatException">It is invalid, or a required variable is missing.</exception>
     public string Fill(string text) => Fill(text, depth: 0);
-
-    /// <summary>Performs the merges (<c>&lt;&lt;</c>) of a file, and fills in its variables.</summary>
-    public void Expand(YamlMap file)
-    {
-        // An alias is the same node, which must not be filled twice.
-        var seen = new HashSet<YamlNode>(ReferenceEqualityComparer.Instance);
-        Visit(file.Node);
-
-        void Visit(YamlNode node)
-        {
-            if (!seen.Add(node)) return;
-            if (node is YamlScalarNode { Value: { } text } scalar && text.Contains('$', StringComparison.Ordinal))
-                (scalar.Value, scalar.Style) = (file.PositionOf(scalar).At(() => Fill(text)), ScalarStyle.DoubleQuoted);
-            foreach (var child in (node as YamlSequenceNode)?.Children ?? []) Visit(child);
-            if (node is not YamlMappingNode mapping) return;
-            foreach (var (_, child) in mapping.Children) Visit(child);
-            if (!mapping.Children.Remove(new YamlScalarNode("<<"), out var merged)) return;
-            foreach (var other in (merged as YamlSequenceNode)?.Children ?? [merged])
-                foreach (var (key, value) in file.Within(other, "<< needs a mapping, or a list of them").Node.Children)
-                    mapping.Children.TryAdd(key, value);
-        }
-    }
 
     private static bool IsLetter(char letter) => char.IsAsciiLetterOrDigit(letter) || letter == '_';
 
@@ -97,7 +70,7 @@ internal sealed class Interpolation(Func<string, string?> valueOf)
         var (value, rest) = (valueOf(name), expression[name.Length..]);
         if (name.Length > 0 && rest.Length == 0)
         {
-            if (value is null) Unset.Add(name);
+            if (value is null) unset?.Add(name);
             return value ?? "";
         }
 

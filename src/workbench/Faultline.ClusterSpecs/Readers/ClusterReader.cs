@@ -1,4 +1,6 @@
+using Faultline.Programs;
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
@@ -24,22 +26,47 @@ internal static class ClusterReader
     private static readonly TimeSpan UsualRecovery = TimeSpan.FromSeconds(30);
 
     /// <summary>Whether a scenario names programs, and no system that is built in.</summary>
-    public static bool HasPrograms(YamlMap file) => ComposeFile.IsOne(file) || (file.Find("system") is null
-        && Array.Exists(["nodes", "clients"], name => file.Find(name) is YamlMappingNode or YamlSequenceNode));
+    public static bool HasPrograms(IReadOnlyList<YamlMap> documents) => documents.Any(ComposeFile.IsOne)
+        || (documents[0] is var file && file.Find("system") is null
+            && Array.Exists(["nodes", "clients"], name => file.Find(name) is YamlMappingNode or YamlSequenceNode));
+
+    /// <summary>Parses a file, or the <see cref="ComposePaths">files</see> of a compose project.</summary>
+    /// <returns>One document. Only a compose project has more.</returns>
+    /// <exception cref="BadInputException">They cannot be read, or have another form.</exception>
+    public static IReadOnlyList<YamlMap> Open(string name, string form)
+    {
+        if (ComposePaths.Split(name) is not [_, _, ..] paths) return Parse(name, InputFile.ReadText(name), form);
+        var documents = paths
+            .SelectMany(static path => YamlMap.ParseDocuments(path, InputFile.ReadText(path), ComposeFile.Form))
+            .ToList();
+        return documents.Any(ComposeFile.IsOne) ? documents : throw new BadInputException(
+            $"only compose files can be merged, and none of {string.Join(", ", paths)} has `services`: name one file");
+    }
+
+    /// <summary>Parses the text of one file.</summary>
+    /// <inheritdoc cref="Open"/>
+    public static IReadOnlyList<YamlMap> Parse(string path, string text, string form) =>
+        YamlMap.ParseDocuments(path, text, form) is var documents
+        && (documents.Count == 1 || documents.Any(ComposeFile.IsOne))
+            ? documents
+            : throw new BadInputException($"{path} is not {form}");
 
     /// <summary>Reads a file.</summary>
-    /// <param name="file">The file.</param>
+    /// <param name="documents">Its documents, and those of the files that override it.</param>
     /// <param name="shell">The variables that a compose file can use.</param>
+    /// <param name="place">Where it was recorded; null for here.</param>
     /// <returns>The cluster, and the mapping with the keys <see cref="OfScenario"/>.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static (ClusterSpec Spec, YamlMap Settings) Read(YamlMap file, IReadOnlyDictionary<string, string> shell)
+    public static (ClusterSpec Spec, YamlMap Settings) Read(
+        IReadOnlyList<YamlMap> documents, IReadOnlyDictionary<string, string> shell, RecordedPlace? place = null)
     {
-        if (!HasPrograms(file))
+        var file = documents[0];
+        if (!HasPrograms(documents))
             throw new BadInputException(
                 $"{file.Path} names no programs: it needs the entries nodes and clients, each with a command");
-        if (ComposeFile.IsOne(file))
+        if (documents.Any(ComposeFile.IsOne))
         {
-            var compose = new ComposeFile(file, shell);
+            var compose = new ComposeFile(documents, shell, place);
             return (Complete(ComposeHosts.Read(compose), compose.Settings), compose.Settings);
         }
 

@@ -113,7 +113,8 @@ internal static partial class ComposeYaml
             : throw map.Refusal(name, "a time from a millisecond to a year");
     }
 
-    private static bool IsNull(YamlNode node) =>
+    /// <summary>Gets whether a value is null, or left out.</summary>
+    public static bool IsNull(YamlNode node) =>
         node is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" or "~" or "null" or "Null" or "NULL" };
 
     /// <summary>Compose reads a number or a truth value as such, and writes it anew: 1.50 becomes 1.5.</summary>

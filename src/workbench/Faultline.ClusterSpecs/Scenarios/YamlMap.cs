@@ -9,7 +9,13 @@ namespace Faultline.Workbench.Scenarios;
 /// <summary>A mapping in a YAML file whose entries are read one by one; every error names the file, the line and the column.</summary>
 public sealed partial class YamlMap
 {
-    private YamlMap(string path, YamlMappingNode node) => (Path, Node) = (path, node);
+    private readonly Func<YamlNode, Position?>? _origins;
+
+    /// <param name="path">The file.</param>
+    /// <param name="node">The mapping.</param>
+    /// <param name="origins">Gets the place of each value, if they were merged from several files.</param>
+    internal YamlMap(string path, YamlMappingNode node, Func<YamlNode, Position?>? origins = null) =>
+        (Path, Node, _origins) = (path, node, origins);
 
     /// <summary>The file.</summary>
     public string Path { get; }
@@ -40,6 +46,16 @@ public sealed partial class YamlMap
             : throw Bad(path, node.Start, $"this is not {form}"))];
     }
 
+    /// <summary>Parses a file that holds a mapping in each of its documents. Empty ones are left out.</summary>
+    internal static IReadOnlyList<YamlMap> ParseDocuments(string path, string text, string form) =>
+    [
+        .. Load(path, text).Documents.Select(static document => document.RootNode)
+            .Where(static node => node is not YamlScalarNode { Value: null or "" })
+            .Select(node => node is YamlMappingNode map
+                ? new YamlMap(path, map)
+                : throw new BadInputException($"{path} is not {form}")),
+    ];
+
     private static YamlStream Load(string path, string text)
     {
         var stream = new YamlStream();
@@ -61,21 +77,25 @@ public sealed partial class YamlMap
     }
 
     /// <summary>Another mapping of the same file.</summary>
-    public YamlMap Within(YamlMappingNode node) => new(Path, node);
+    public YamlMap Within(YamlMappingNode node) => new(Path, node, _origins);
 
     /// <summary>A node of the same file that must be a mapping; throws the complaint at its place if it is none.</summary>
     public YamlMap Within(YamlNode node, string complaint) =>
         node is YamlMappingNode mapping ? Within(mapping) : throw Error(node, complaint);
 
     /// <summary>The position of a list entry in the file.</summary>
-    internal FaultPlace PlaceOf(YamlNode entry, int number) => new(Path, entry.Start.Line, entry.Start.Column, number);
+    internal FaultPlace PlaceOf(YamlNode entry, int number)
+    {
+        var (file, line, column) = PositionOf(entry);
+        return new FaultPlace(file, line, column, number);
+    }
 
     /// <summary>Complains of entries that have no meaning.</summary>
     public void AllowOnly(params IReadOnlyList<string> names)
     {
         foreach (var (key, _) in Node.Children)
             if (key is not YamlScalarNode { Value: { } name } || !names.Contains(name))
-                throw Bad(Path, key.Start, $"\"{key}\" has no meaning: there are {string.Join(", ", names)}");
+                throw Error(key, $"\"{key}\" has no meaning: there are {string.Join(", ", names)}");
     }
 
     /// <summary>The value of an entry; null if it is missing.</summary>
@@ -132,7 +152,7 @@ public sealed partial class YamlMap
     }
 
     /// <summary>Creates an error at the place of a node.</summary>
-    public BadInputException Error(YamlNode node, string what) => Bad(Path, node.Start, what);
+    public BadInputException Error(YamlNode node, string what) => PositionOf(node).Error(what);
 
     /// <summary>Creates an error at the value of an entry, or at the mapping if the entry is missing.</summary>
     public BadInputException ErrorAt(string name, string what) => Error(Find(name) ?? Node, what);
@@ -144,7 +164,8 @@ public sealed partial class YamlMap
     public T At<T>(string name, Func<T> read) => PositionOf(name).At(read);
 
     /// <summary>Gets the place of a node.</summary>
-    internal Position PositionOf(YamlNode node) => new(Path, node.Start.Line, node.Start.Column);
+    internal Position PositionOf(YamlNode node) =>
+        _origins?.Invoke(node) ?? new(Path, node.Start.Line, node.Start.Column);
 
     /// <summary>Gets the place of the value of an entry, or of the mapping if the entry is missing.</summary>
     internal Position PositionOf(string name) => PositionOf(Find(name) ?? Node);

@@ -77,7 +77,7 @@ internal sealed record ClusterSpec(
     /// <summary>The key under which the file has Faultline's keys, for advice; null if it has only those.</summary>
     public string? Section { get; init; }
 
-    /// <summary>The other files that were read.</summary>
+    /// <summary>The full paths of the other files that were read.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
     /// <summary>Sentences about what a run does not take as it is written.</summary>

@@ -15,7 +15,7 @@ internal sealed record BundleManifest
     /// <summary>The build of Faultline that made it.</summary>
     public required string Build { get; init; }
 
-    /// <summary>The full path of the file that describes the cluster; null for nodes that are no programs.</summary>
+    /// <summary>The full paths of the cluster's files, as one name; null for nodes that are no programs.</summary>
     public string? System { get; init; }
 
     /// <summary>The folders and files that programs see in place of the machine's own.</summary>

@@ -45,14 +45,20 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
             .Concat(ProgramFiles.OfContainers(system.With(run.Setup.Settings))).Where(Path.Exists).ToList();
         var given = system.Declared.Where(static one => one.Type == OptionType.File)
             .Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
+        bool IsOwn(string path) => path.Length > 1 && !Installed.Any(place => IsIn(path, place));
+
+        // An included project can mount its own directories.
+        var mounted = ProgramFiles.OfContainers(system.With(run.Setup.Settings))
+            .Where(path => IsOwn(path) && Directory.Exists(path) && !IsIn(path, Folder));
+        string[] folders = [Folder, .. mounted];
+        bool IsInFolders(string path) => Array.Exists(folders, folder => IsIn(path, folder));
         string[] others =
         [
-            .. named.Intersect(run.Inputs.Paths)
-            .Where(static path => File.Exists(path) && !Installed.Any(place => IsIn(path, place)))
-                .Union(given.OfType<string>()).Where(path => !IsIn(path, Folder)),
+            .. named.Intersect(run.Inputs.Paths).Where(path => File.Exists(path) && IsOwn(path))
+                .Union(given.OfType<string>()).Union(system.Spec.Files).Where(path => !IsInFolders(path)),
         ];
         string[] all = [.. run.Inputs.Paths.Union(named).Append(_file)
-            .Where(path => IsIn(path, Folder) && Path.Exists(path)).Union(others)];
+            .Where(path => IsInFolders(path) && Path.Exists(path)).Union(others)];
         if (all.Where(File.Exists).Sum(static path => new FileInfo(path).Length) > BundleArchive.MaxBytes / 2)
         {
             throw new BadInputException(
@@ -67,8 +73,8 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
         {
             Format = BundleManifest.CurrentFormat,
             Build = BuildIdentity.Current,
-            System = _file,
-            Paths = [Folder, .. others],
+            System = system.FullName,
+            Paths = [.. folders, .. others],
             User = RecordedPlace.Present.User,
             Group = RecordedPlace.Present.Group,
             HadNamespaces = MachineCheck.Result.RemedyForNamespaces is null,

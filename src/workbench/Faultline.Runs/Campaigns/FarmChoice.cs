@@ -82,8 +82,8 @@ public sealed record FarmChoice(string Host, string Title)
             order = order with { Variables = ProgramOptions.ShellVariables };
             if (Scenario.IsFile(system.Name))
             {
-                order = order with { Settings = order.Settings with { System = Path.GetFullPath(programs.Path) } };
-                mountAt = Path.GetDirectoryName(order.Settings.System)!;
+                order = order with { Settings = order.Settings with { System = programs.FullName } };
+                mountAt = programs.Spec.Folder;
             }
             else
             {

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Faultline.Programs;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Files;
+using Faultline.Workbench.Compose;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
@@ -24,16 +24,19 @@ internal sealed class ProgramSystem : SystemDefinition
     private readonly ConditionalWeakTable<RunSettings, BoundCluster> _ofRuns = [];
 
     /// <summary>Reads the file of a system, and resolves its images.</summary>
-    /// <param name="file">The file.</param>
-    /// <param name="name">The name of the system; null for the path of its file.</param>
+    /// <param name="documents">The file, and those that override it.</param>
+    /// <param name="name">The name of the system.</param>
     /// <param name="images">Where its images come from; null for a new store.</param>
     /// <param name="origin">The bundle that has the file; null for none.</param>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public ProgramSystem(YamlMap file, string? name = null, ImageStore? images = null, RunOrigin? origin = null)
+    public ProgramSystem(
+        IReadOnlyList<YamlMap> documents, string name, ImageStore? images = null, RunOrigin? origin = null)
     {
-        var (spec, settings) = ClusterReader.Read(file, origin?.Variables ?? ProgramOptions.ShellVariables);
+        var (spec, settings) =
+            ClusterReader.Read(documents, origin?.Variables ?? ProgramOptions.ShellVariables, origin?.Place);
         _ = ClientGuarantee.Of(spec, new SystemOptions([.. spec.Options.Select(static one => one.Option)]));
-        (Name, _cluster) = (name ?? file.Path, new ClusterBinder(spec, images ?? new(), origin));
+        (Name, _cluster) = (name, new ClusterBinder(spec, images ?? new(), origin));
+        FullName = ComposePaths.Join(documents.Select(static one => System.IO.Path.GetFullPath(one.Path)).Distinct());
         Workloads = [.. spec.Workloads.Select(workload => new SearchedWorkload(workload, Declared))];
         _digest = new(() => ProgramFiles.DigestOf(Usual));
         _scenario = new(() =>
@@ -71,6 +74,9 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>The path of its file.</summary>
     public string Path => Spec.Path;
 
+    /// <summary>The full paths of its file and of those that override it, as one name.</summary>
+    public string FullName { get; }
+
     /// <inheritdoc cref="ClusterBinder.Options"/>
     public IReadOnlyList<DeclaredOption> Declared => _cluster.Options;
 
@@ -102,12 +108,12 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <inheritdoc cref="ProgramFiles.DigestOf"/>
     public ulong Digest => _digest.Value;
 
-    /// <inheritdoc cref="ProgramSystem(YamlMap, string?, ImageStore?, RunOrigin?)"/>
+    /// <summary>Reads the file or the files at a path, which is also the default of the system's name.</summary>
     public static ProgramSystem Read(
         string path, string? name = null, ImageStore? images = null, RunOrigin? origin = null)
     {
         const string form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
-        return new(YamlMap.Parse(path, InputFile.ReadText(path), form), name, images, origin);
+        return new(ClusterReader.Open(path, form), name ?? path, images, origin);
     }
 
     /// <summary>Gets the programs of a run, with the values of its options in their commands.</summary>

@@ -1,6 +1,7 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
+using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Objectives;
@@ -47,7 +48,9 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     /// <param name="path">The file.</param>
     /// <returns>The scenario.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static Scenario Read(string path) => Parse(InputFile.ReadText(Find(path)), path);
+    public static Scenario Read(string path) => ComposePaths.Split(path).Count > 1
+        ? ProgramSystem.Read(path).Scenario
+        : Parse(InputFile.ReadText(Find(path)), path);
 
     /// <summary>Parses a scenario.</summary>
     /// <param name="text">The scenario as YAML or JSON.</param>
@@ -66,8 +69,10 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(path);
-        var map = YamlMap.Parse(path, text, "a scenario: it must be one mapping, such as `system: kv-paxos`");
-        if (ClusterReader.HasPrograms(map)) return new ProgramSystem(map, images: images).Scenario;
+        var documents =
+            ClusterReader.Parse(path, text, "a scenario: it must be one mapping, such as `system: kv-paxos`");
+        if (ClusterReader.HasPrograms(documents)) return new ProgramSystem(documents, path, images).Scenario;
+        var map = documents[0];
         string[] keys = [.. RunSettingTable.All.Select(static setting => setting.Entry).OfType<string>()];
         map.AllowOnly(["summary", "expect", "slo", "system", .. keys]);
         var system = map.Text("system") ?? throw new BadInputException(

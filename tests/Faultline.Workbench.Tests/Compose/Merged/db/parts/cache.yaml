@@ -1,0 +1,1 @@
+services: { cache: { image: "cache:${SIZE}${VERSION:-}", volumes: [./cache:/cache] } }

@@ -1,0 +1,2 @@
+services:
+  root: { restart: always, environment: { ROOT: "yes" }, volumes: [../root:/root] }
