@@ -121,6 +121,78 @@ public sealed class DescriptorTests
         """);
 
     [Fact]
+    public void A_waiting_call_outlives_its_descriptor_as_in_Linux() => KernelCases.AssertSame("""
+        #include <linux/aio_abi.h>
+        #include <pthread.h>
+        #include <sys/un.h>
+        #define THREAD(name, call) static void *name(void *none) { waiter = gettid(); outcome = call; error = errno; }
+        static volatile int waiter, file, error;
+        static volatile long outcome;
+        static pthread_t thread;
+        static aio_context_t context;
+        static void begin(void *(*body)(void *)) {
+          for (waiter = 0, pthread_create(&thread, 0, body, 0); !waiter;) usleep(100);
+          asleep(waiter);
+        }
+        static void end(void) { pthread_join(thread, 0), errno = error, R(outcome); }
+        THREAD(reads, read(file, big, 4096))
+        THREAD(writes, write(file, big, 100000))
+        THREAD(receives, recv(file, big, 9, 0))
+        THREAD(accepts, accept(file, 0, 0) > 0)
+        THREAD(takes, epoll_wait(file, (void *)big, 1, -1))
+        THREAD(polls, poll(&(struct pollfd){ file, POLLIN }, 1, -1))
+        THREAD(splices, splice(file, 0, q[1], 0, 9, 0))
+        THREAD(gets_events, syscall(SYS_io_getevents, context, 1, 1, big, 0))
+        CASE(watcher) {
+          for (int i = 0; i < 20; i++) {
+            int watch = inotify_add_watch(file = inotify_init(), ".", IN_CREATE);
+            begin(reads), inotify_rm_watch(file, watch), close(file), end();
+          }
+          inotify_add_watch(file = inotify_init(), ".", IN_CREATE);
+          begin(reads), close(file), create("a", ""), end();
+        }
+        CASE(read_after_close) {
+          for (int i = 0; i < 40; i++) {
+            file = eventfd(1, 0), pthread_create(&thread, 0, reads, 0), close(file), pthread_join(thread, 0);
+            R(outcome == 8 || error == EBADF);
+          }
+        }
+        CASE(pipes) {
+          pipe(p), file = p[0], begin(reads), close(file), R(write(p[1], "ab", 2)), end(), R(ready(p[1]));
+          pipe(p), file = p[0], begin(reads), dup2(create("a", "other"), file), write(p[1], "a", 1), end();
+          pipe(p), pipe(q), file = p[0], begin(splices), close(file), write(p[1], "abc", 3), end();
+          pipe(p), file = p[1], begin(writes), close(file);
+          long total = 0, got;
+          while ((got = read(p[0], big + 100000, 9999)) > 0) total += got;
+          R(total), end();
+        }
+        CASE(sockets) {
+          socketpair(AF_UNIX, SOCK_STREAM, 0, q), file = q[0], begin(receives), close(file), R(ready(q[1]));
+          write(q[1], "x", 1), end(), R(ready(q[1]));
+          socketpair(AF_UNIX, SOCK_STREAM, 0, q), file = q[0], begin(polls), close(file), R(ready(q[1]));
+          write(q[1], "x", 1), end(), R(ready(q[1]));
+          struct sockaddr_un name = { AF_UNIX, "s" };
+          int client = socket(AF_UNIX, SOCK_STREAM, 0);
+          bind(file = socket(AF_UNIX, SOCK_STREAM, 0), (void *)&name, sizeof name), listen(file, 1);
+          begin(accepts), close(file), R(connect(client, (void *)&name, sizeof name)), end();
+        }
+        CASE(lists_and_signals) {
+          pipe(p), watch(file = epoll_create1(0), p[0], EPOLLIN), begin(takes), close(file), write(p[1], "x", 1), end();
+          pipe(p), file = p[0], handle(SA_RESTART), begin(reads), close(file), pthread_kill(thread, SIGUSR1), end();
+          R(ready(p[1]));
+        }
+        CASE(destroyed_context) {
+          int counter = eventfd(0, EFD_NONBLOCK);
+          struct iocb sync = { .aio_lio_opcode = IOCB_CMD_FSYNC, .aio_fildes = create("a", "text"),
+                               .aio_flags = IOCB_FLAG_RESFD, .aio_resfd = counter };
+          syscall(SYS_io_setup, 8, &context), begin(gets_events), R(syscall(SYS_io_destroy, context)), end();
+          R(syscall(SYS_io_destroy, context)), context = 0, syscall(SYS_io_setup, 8, &context);
+          R(syscall(SYS_io_submit, context, 1, &(struct iocb *){ &sync })), R(syscall(SYS_io_destroy, context));
+          R(read(counter, big, 8));
+        }
+        """);
+
+    [Fact]
     public void Pipes_and_copies_do_what_Linux_does() => KernelCases.AssertSame("""
         CASE(capacity) {
           pipe2(p, O_NONBLOCK);

@@ -53,6 +53,20 @@ internal static class AsyncCalls
         return count;
     }
 
+    /// <summary>Answers <c>io_destroy</c>, which waits for all requests, and ends all waits for events.</summary>
+    public static Answer Destroy(ProgramThread thread)
+    {
+        var (process, context) = (thread.Process, thread.Arguments[0]);
+        if (process.AsyncRequests.Contains(context)) return thread.Wait(RunState.AwaitsDisk);
+        _ = thread.RunInKernel();
+        foreach (var other in WaitersOf(process, context)) other.Complete(-EINVAL);
+        return Answer.Done;
+    }
+
+    private static IEnumerable<ProgramThread> WaitersOf(ProgramProcess process, ulong context) =>
+        process.Threads.Where(thread => thread.Arguments[0] == context
+            && thread is { IsWaiting: true, Call: SystemCall.io_getevents or SystemCall.io_pgetevents });
+
     private static Ring? RingOf(ProgramProcess process, ulong context) =>
         process.Threads is [.., var thread] && thread.Tracee.Read<Ring>(context) is { Magic: RingMagic, Size: > 0 } ring
             ? ring : null;
@@ -85,7 +99,14 @@ internal static class AsyncCalls
             && (open.SyncsEachWrite || (request.WriteFlags & (RWF_DSYNC | RWF_SYNC)) != 0)))
         {
             var part = syncs ? new FileRange(file) : new FileRange(file, start, start + result);
-            DiskCalls.BeginSync(thread, file is null ? [] : [part], fd, hasFailed => End(hasFailed ? -EIO : result));
+            process.AsyncRequests.Add(context);
+            DiskCalls.BeginSync(thread, file is null ? [] : [part], fd, hasFailed =>
+            {
+                process.AsyncRequests.Remove(context);
+                End(hasFailed ? -EIO : result);
+                foreach (var other in process.Threads.Where(static one => one.Call == SystemCall.io_destroy))
+                    other.Wake(RunState.AwaitsDisk);
+            });
         }
         else
         {
@@ -138,9 +159,7 @@ internal static class AsyncCalls
         memory.Write(ring.PlaceOf(context, ring.Tail), completion);
         memory.Write(context + TailAt, (ring.Tail + 1) % ring.Size);
         counter?.Add(1);
-        foreach (var thread in process.Threads.Where(
-            static thread => thread.Call is SystemCall.io_getevents or SystemCall.io_pgetevents))
-            thread.Wake(RunState.AwaitsFile);
+        foreach (var thread in WaitersOf(process, context)) thread.Wake(RunState.AwaitsFile);
     }
 
     /// <summary>The kernel's <c>iocb</c>.</summary>

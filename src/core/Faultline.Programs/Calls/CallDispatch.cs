@@ -78,8 +78,10 @@ internal static class CallDispatch
             case AnswerKind.Wait:
                 thread.Process.GoMonitor?.OnWait(thread);
                 Interruptions.BeginWait(thread);
-                break;
+                return;
         }
+
+        thread.ReleaseFiles();
     }
 
     /// <summary>A call without a handler stops only to be named.</summary>

@@ -20,7 +20,7 @@ internal static class FileCalls
     public static Answer Read(ProgramThread thread)
     {
         var fd = thread.Int(0);
-        if (thread.Process.Files[fd] is not { } file) return DiskCalls.Read(thread);
+        if (thread.FileAt(fd) is not { } file) return DiskCalls.Read(thread);
         var waits = thread.Call != SystemCall.preadv2 || (thread.Int(5) & RWF_NOWAIT) == 0;
         return CheckBuffers(thread)
             ?? Transfers.Read(thread, file, Buffers(thread), waits ? MessageFlags.None : MSG_DONTWAIT);
@@ -40,7 +40,7 @@ internal static class FileCalls
         var fd = thread.Int(0);
         if (fd == VoidstarLibrary.Descriptor && thread.Call == SystemCall.write) return SdkCalls.Send(thread);
         var memory = Buffers(thread);
-        if (thread.Process.Files[fd] is { } file)
+        if (thread.FileAt(fd) is { } file)
             return CheckBuffers(thread) ?? Transfers.Write(thread, file, memory, MessageFlags.None);
         if (memory.Length == 0) return Answer.Kernel;
         Span<byte> written = stackalloc byte[(int)Math.Min(MaxLogged, memory[0].Length)];
@@ -54,12 +54,12 @@ internal static class FileCalls
         if (thread.Process.Files[fd] is { HasOneReference: true } file && thread.State != RunState.TimedOut
             && file.Linger() is > 0 and var time)
             return thread.Wait(RunState.AwaitsFile, thread.Machine.Now + time, file);
-        // Whoever waits for a terminal must find it closed in the kernel.
-        var isTerminal = thread.Process.Files[fd] is Terminal;
-        if (isTerminal) _ = thread.RunInKernel();
+        if (thread.Process.Files[fd] is null) return Answer.Kernel;
+
+        // Other threads must find it closed in the kernel too: they would wait for the real file behind it.
+        _ = thread.RunInKernel();
         thread.Process.Files[fd] = null;
-        if (isTerminal) return Answer.Done;
-        return Answer.Kernel;
+        return Answer.Done;
     }
 
     public static Answer CloseRange(ProgramThread thread)

@@ -45,7 +45,7 @@ internal static class ReadinessCalls
         if (thread.Call != SystemCall.epoll_wait && CheckMask(thread, mask, maskSize) is var error and < 0)
             return error;
         if (maxEvents <= 0 || maxEvents > int.MaxValue / EpollEvent.Size) return -EINVAL;
-        if (thread.Process.Files[epoll] is not ReadinessList list) return thread.WrongKind(epoll, EINVAL);
+        if (thread.FileAt(epoll) is not ReadinessList list) return thread.WrongKind(epoll, EINVAL);
         if (limit.Duration == 0 && thread.Call == SystemCall.epoll_pwait) thread.Process.PolledList = epoll;
         thread.Process.Host.RealFiles.Refresh(thread);
         var found = list.Take(thread, events, maxEvents);

@@ -56,7 +56,7 @@ internal static class SpliceCalls
     public static Answer Vmsplice(ProgramThread thread)
     {
         (int fd, ulong blocks, ulong count, int flags) = thread.Arguments;
-        if (thread.Process.Files[fd] is not ({ } file and (PipeEnd or StandardInput or StandardOutput)))
+        if (thread.FileAt(fd) is not ({ } file and (PipeEnd or StandardInput or StandardOutput)))
             return Answer.Kernel;
         if ((flags & ~AllFlags) != 0 || count > CallExtensions.MaxBlocks) return -EINVAL;
         var (memory, writes) = (thread.ReadBlocks(blocks, count), file is PipeEnd { Writes: true } or StandardOutput);
@@ -130,7 +130,7 @@ internal static class SpliceCalls
 
         public End(ProgramThread thread, int descriptor, ulong offset, bool writes)
         {
-            (_thread, _descriptor, _offset, File) = (thread, descriptor, offset, thread.Process.Files[descriptor]);
+            (_thread, _descriptor, _offset, File) = (thread, descriptor, offset, thread.FileAt(descriptor));
             var flags = File switch
             {
                 null => thread.Ask(SystemCall.fcntl, descriptor, F_GETFL),

@@ -35,7 +35,7 @@ internal sealed class ReadinessList(Machine machine) : OpenFile(machine)
     /// <summary>Gets whether a thread waits for its events.</summary>
     public bool IsAwaited => Waiters.Exists(thread => thread.State == RunState.AwaitsFile
         && thread.Call is SystemCall.epoll_wait or SystemCall.epoll_pwait or SystemCall.epoll_pwait2
-        && thread.Process.Files[thread.Int(0)] == this);
+        && thread.FileAt(thread.Int(0)) == this);
 
     private IEnumerable<ReadinessList> Inner => _entries.Select(static entry => entry.File).OfType<ReadinessList>();
 

@@ -63,7 +63,7 @@ internal sealed class NamedQueue(Rights rights, long capacity, long maxMessage)
         var limit = TimeLimit.Read(thread, timeout);
         if (limit.Error != 0) return -limit.Error;
         if (priority >= MQ_PRIO_MAX) return -EINVAL;
-        if (thread.Process.Files[fd] is not OpenQueue { Access: not O_RDONLY, Queue: var queue } file) return -EBADF;
+        if (thread.FileAt(fd) is not OpenQueue { Access: not O_RDONLY, Queue: var queue } file) return -EBADF;
         if (length > (ulong)queue._maxMessage) return -EMSGSIZE;
         var content = new byte[length];
         if (thread.Tracee.Read(address, content) < content.Length) return -EFAULT;
@@ -80,7 +80,7 @@ internal sealed class NamedQueue(Rights rights, long capacity, long maxMessage)
         (int fd, ulong address, ulong room, ulong priorityAddress, ulong timeout) = thread.Arguments;
         var limit = TimeLimit.Read(thread, timeout);
         if (limit.Error != 0) return -limit.Error;
-        if (thread.Process.Files[fd] is not OpenQueue { Access: not O_WRONLY, Queue: var queue } file) return -EBADF;
+        if (thread.FileAt(fd) is not OpenQueue { Access: not O_WRONLY, Queue: var queue } file) return -EBADF;
         if (room < (ulong)queue._maxMessage) return -EMSGSIZE;
         if (queue._messages is not [var (priority, content), ..]) return Await(thread, file, limit);
         queue._messages.RemoveAt(0);

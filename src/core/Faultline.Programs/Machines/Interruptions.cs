@@ -74,6 +74,7 @@ internal static class Interruptions
         tracee.WriteRegisters();
         var deadline = result == -ERESTARTNOHAND ? thread.Deadline : 0;
         thread.GoOn();
+        thread.ReleaseFiles();
         thread.KeptDeadline = deadline;
     }
 

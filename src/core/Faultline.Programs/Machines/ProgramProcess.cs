@@ -50,6 +50,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public DescriptorTable Files { get; set; } = files;
 
+    /// <summary>Gets the AIO context of each of its requests that waits for the disk.</summary>
+    public List<ulong> AsyncRequests { get; } = [];
+
     /// <summary>Gets the threads that have not ended.</summary>
     public List<ProgramThread> Threads { get; } = [];
 

@@ -16,6 +16,12 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>The arguments of the system call at which the thread stopped last.</summary>
     public CallArguments Arguments;
 
+    /// <summary>The files that the present call has looked up or waits for. Only some have a descriptor.</summary>
+    private readonly List<(int Descriptor, OpenFile File)> _files = [];
+
+    /// <summary>Whether the present call has had to wait, and keeps its files open since then.</summary>
+    private bool _keepsFiles;
+
     /// <summary>The value of <see cref="Waits"/> when a pause last delayed the thread.</summary>
     private int _delayedAt = -1;
 
@@ -126,6 +132,31 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets an argument as a number of 32 bits with a sign, as most calls take it.</summary>
     public int Int(int argument) => (int)Arguments[argument];
 
+    /// <summary>Gets the simulated file that the present call uses through a descriptor; null for none.</summary>
+    /// <remarks>
+    /// As in Linux, a call that waits keeps its file, even if another thread closes or replaces the descriptor.
+    /// </remarks>
+    public OpenFile? FileAt(int descriptor)
+    {
+        foreach (var (own, kept) in _files)
+        {
+            if (own == descriptor && own >= 0) return kept;
+        }
+
+        // A terminal is used through its real descriptor.
+        var file = Process.Files[descriptor];
+        if (file is not (null or Terminal) && !_keepsFiles) _files.Add((descriptor, file));
+        return file;
+    }
+
+    /// <summary>The present call is over. Its files are closed if it was their last user.</summary>
+    public void ReleaseFiles()
+    {
+        for (var i = 0; _keepsFiles && i < _files.Count; i++) _files[i].File.RemoveReference();
+        _files.Clear();
+        _keepsFiles = false;
+    }
+
     /// <inheritdoc cref="Differences.Add"/>
     public void Differs(string what, string outcome) => Machine.Differences.Add(Process, what, outcome);
 
@@ -164,6 +195,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         Invariant.Holds(State == RunState.Ready, $"only a running thread begins a call: {this}");
         (Call, Arguments, Deadline) = (Tracee.Registers.Call, Tracee.Registers.Arguments, 0);
         (Transferred, FollowsDate, Spin) = (0, false, null);
+        ReleaseFiles();
     }
 
     /// <summary>Lets the thread wait.</summary>
@@ -178,8 +210,11 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         foreach (var file in files)
         {
             if (!file.Waiters.Contains(this)) file.Waiters.Add(this);
+            if (!_keepsFiles && file is not Terminal && Call != SystemCall.close) _files.Add((-1, file));
         }
 
+        for (var i = 0; !_keepsFiles && i < _files.Count; i++) _files[i].File.AddReference();
+        _keepsFiles = true;
         return Answer.Wait;
     }
 
@@ -245,7 +280,11 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
 
     public void BecomeZombie() => MoveTo(RunState.Zombie);
 
-    public void End() => MoveTo(RunState.Ended);
+    public void End()
+    {
+        MoveTo(RunState.Ended);
+        ReleaseFiles();
+    }
 
     public override string ToString() => $"thread {Index} of {Process.Name} is {State} at {Call}";
 

@@ -66,7 +66,7 @@ internal static class DiskRows
         new(lremovexattr, 198, 15, Kernel, Emulated: Emulated.Paths),
         new(fremovexattr, 199, 16, Kernel, Emulated: Emulated.Paths),
         new(io_setup, 206, 0, Kernel),
-        new(io_destroy, 207, 1, Kernel),
+        new(io_destroy, 207, 1, Full, AsyncCalls.Destroy),
         new(io_getevents, 208, 4, Full, AsyncCalls.GetEvents),
         new(io_submit, 209, 2, Partial, AsyncCalls.Submit,
             Note: "Only reads, writes and syncs of files. `O_DIRECT` needs no alignment."),

@@ -40,7 +40,7 @@ internal static class SocketRows
 
     /// <summary>Gets the handler for a call whose first argument must be a socket.</summary>
     private static Func<ProgramThread, Answer> OnSocket(Func<ProgramThread, SimulatedSocket, Answer> handler) =>
-        thread => thread.Process.Files[thread.Int(0)] is SimulatedSocket found ? handler(thread, found)
+        thread => thread.FileAt(thread.Int(0)) is SimulatedSocket found ? handler(thread, found)
             : !thread.IsOpen(thread.Int(0)) || (FileInformation.Of(thread, thread.Int(0)).Flags & O_PATH) != 0 ? -EBADF
             : -ENOTSOCK;
 }
