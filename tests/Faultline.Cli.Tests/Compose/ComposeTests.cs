@@ -134,8 +134,12 @@ public sealed class ComposeTests : IDisposable
         Assert.Equal("compose.yaml:compose.override.yaml", $"{_project.Recorded("out")["settings"]!["system"]}");
         Assert.Matches("inline\n.* secret", File.ReadAllText(_project.Faultline.PathOf("out/db.log")));
         Assert.Contains("the same run", In("app", 1, "replay", "../out"), StringComparison.Ordinal);
-        In("app", 0, "bundle", "../out", "--out", "../bundle.tar.gz", "--time-limit", "0s");
-        foreach (var folder in (string[])["app", "db"]) Directory.Delete(_project.Faultline.PathOf(folder), true);
+        Assert.Contains(
+            "FAULTLINE_IMAGES:\n  localhost:1/box",
+            In("app", 0, "bundle", "../out", "--out", "../bundle.tar.gz", "--time-limit", "0s"),
+            StringComparison.Ordinal);
+        foreach (var folder in (string[])["app", "db", "cache"])
+            Directory.Delete(_project.Faultline.PathOf(folder), true);
         Assert.Contains("exit code 3", In(".", 1, "replay", "bundle.tar.gz"), StringComparison.Ordinal);
     }
 
@@ -188,6 +192,44 @@ public sealed class ComposeTests : IDisposable
         _project.Write("broken", "");
         Assert.Contains(
             "the image shop-web cannot be built (no such stage)", _project.Run(2), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void All_is_built_before_any_image_is_looked_for_and_wins_over_archives()
+    {
+        _project.With("""
+            services:
+              worker: { image: "BOX:latest", command: cat /new }
+              app: { image: BOX, build: ., command: cat /new }
+            """);
+        new TestImage("localhost:1/box").WithShell("cat").File("/new", "new\n")
+            .Save(_project.Faultline.PathOf("built.tar"));
+        _project.Write("bin/podman", """
+            #!/bin/sh
+            case $1 in
+                build) test $BUILDAH_FORMAT = docker && echo >built ;;
+                image) test -e built && echo sha256:1 ;;
+                save) cat built.tar ;;
+            esac
+            """);
+
+        _project.Run(0, "--faults", "none", "--for", "1s");
+
+        Assert.Equal(["new"], _project.Log("worker"));
+    }
+
+    [Theory]
+    [InlineData("build: { dockerfile_inline: LONG }", "26: the image shop-db cannot be built (exit code 3)")]
+    [InlineData("build: ./none", "none to build it from: correct the path")]
+    [InlineData("image: 'localhost:1/none', pull_policy: never", "its pull_policy is never")]
+    public void An_image_that_cannot_be_had_is_named(string entries, string expected)
+    {
+        _project.Write("bin/docker", "#!/bin/sh\ntest $1 = version || exit 3");
+        entries = entries.Replace("LONG", new string('x', 200_000), StringComparison.Ordinal);
+
+        var output = _project.With($"services: {{ db: {{ {entries} }} }}\nname: shop").Run(2);
+
+        Assert.Contains(expected, output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -61,6 +61,72 @@ public sealed class ImageSourceTests : IDisposable
     }
 
     [Fact]
+    public void A_pull_is_tried_again_as_the_registry_asks_and_loads_each_layer_once()
+    {
+        using var registry = new TestRegistry { NamesDigests = false };
+        var asked = new List<long>();
+        registry.BeforeLayer = () => asked.Add(Environment.TickCount64);
+        registry.Push(Saying("base"));
+        foreach (var trouble in (string[])["429 Busy\r\nRetry-After: 2", "503 Down\r\nRetry-After: 0", "cut"])
+            registry.Troubles.Enqueue(trouble);
+        _runs.Describe(registry.Image);
+
+        Assert.Equal("base", _runs.Holds().Log);
+        registry.Push(Saying("more").Layer().File("/more", ""));
+        Assert.Equal("more", _runs.Holds().Log);
+
+        Assert.Equal(5, asked.Count);
+        Assert.InRange(asked[1] - asked[0], 1_900, long.MaxValue);
+    }
+
+    [Fact]
+    public void A_registry_that_stays_down_is_quoted_and_the_cache_still_works()
+    {
+        using var registry = new TestRegistry();
+        registry.Push(Saying("whole"));
+        for (var i = 0; i < 5; i++) registry.Troubles.Enqueue("503 Down\r\nRetry-After: 0");
+        registry.Troubles.Enqueue("429 Busy\r\nRetry-After: 3600");
+        _runs.Describe(registry.Image);
+
+        IsRefused(_runs.Try(), "answers with 503 (log in) after 5 tries: try again later");
+        IsRefused(_runs.Try(), "answers with 429 (log in): try again in 60 minutes");
+        Assert.Equal("whole", _runs.Holds().Log);
+    }
+
+    [Fact]
+    public void Podman_can_have_a_login_for_a_part_of_a_registry()
+    {
+        using var registry = new TestRegistry { Login = Convert.ToBase64String("me:secret"u8) };
+        registry.Push(Saying("private"));
+        Directory.CreateDirectory(_runs.Tool.PathOf("containers"));
+        _runs.Tool.Write(
+            "containers/auth.json", $$"""{"auths":{"{{registry.Host}}/team":{"auth":"{{registry.Login}}"} } }""");
+        _runs.Describe(registry.Image);
+
+        Assert.Equal("private", _runs.Holds().Log);
+    }
+
+    [Theory, MemberData(nameof(ImageHostTests.Sandboxes), MemberType = typeof(ImageHostTests))]
+    public void Programs_do_not_see_that_images_share_a_layer(Setting setting)
+    {
+        static TestImage Base() => TestImage.With("sleep", "stat", "ln").File("/a", "old").File("/b", "").Set(
+            "Cmd", "/bin/sh", "-c", "stat -c %h /a; read -r a </a; echo $a; echo new >/a; ln /b /c; stat -c %h /c");
+        _runs.Setting = setting;
+        _runs.Describe("image.tar");
+        (string Log, string Hash) Run(TestImage image)
+        {
+            image.Save(_runs.Tool.PathOf("image.tar"));
+            return _runs.Holds();
+        }
+
+        var alone = Run(Base());
+
+        Assert.Equal("1\nold\n2", alone.Log);
+        Assert.Equal(alone.Log, Run(Base().Layer().File("/more", "")).Log);
+        Assert.Equal(alone, Run(Base()));
+    }
+
+    [Fact]
     public void A_registry_lacks_the_image_or_its_platform()
     {
         using var registry = new TestRegistry();
@@ -95,7 +161,7 @@ public sealed class ImageSourceTests : IDisposable
         killed.SetResult();
 
         Assert.Contains("waiting for another", line, StringComparison.Ordinal);
-        Assert.Equal((0, 4), (ImageRuns.Finish(second).ExitCode, layers));
+        Assert.Equal((0, 3), (ImageRuns.Finish(second).ExitCode, layers));
         Assert.Empty(Directory.GetDirectories(_runs.Cache + "/faultline/images", "*.unfinished"));
     }
 

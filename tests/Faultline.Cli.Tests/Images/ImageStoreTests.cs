@@ -102,7 +102,7 @@ public sealed class ImageStoreTests : IDisposable
     }
 
     [Fact]
-    public void Bad_images_get_a_sentence_and_leave_nothing()
+    public void Bad_images_get_a_sentence_and_leave_only_whole_layers()
     {
         var bytes = File.ReadAllBytes(Small.Save(_folder + "/good.tar"));
         bytes[bytes.AsSpan().IndexOf("second"u8)]++;
@@ -122,7 +122,7 @@ public sealed class ImageStoreTests : IDisposable
                 ("none.tar", $"cannot be used, as there is no {_folder}/none.tar"),
                 ("changed.tar",
                     "is damaged (layer 2 of 2: its content does not match its digest): save or pull it again"),
-                ("./cut", "is damaged (layer 1 of 2"),
+                ("./cut", "is damaged (layer 2 of 2"),
                 ("text.tar", "it has neither manifest.json nor index.json"),
                 ("two.tar", "it has several images: add a colon and one of a:1, b:1"),
                 ("two.tar:c", "two.tar has no image c"),
@@ -134,7 +134,7 @@ public sealed class ImageStoreTests : IDisposable
             ],
             ((string Name, string Words) one) =>
                 Assert.Contains(one.Words, Refusal(one.Name), StringComparison.Ordinal));
-        Assert.Empty(Directory.GetDirectories(Cache));
+        Assert.Equal(Directory.GetDirectories(Cache, "*.layer"), Directory.GetDirectories(Cache));
         Assert.Equal(Small.Digest, Get("good.tar").Digest);
     }
 
@@ -150,6 +150,43 @@ public sealed class ImageStoreTests : IDisposable
         Directory.Delete(Cache, recursive: true);
         Assert.Contains($"was recorded with {old.Digest}", Assert.Throws<BadInputException>(Recorded).Message,
             StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_recorded_image_is_found_under_any_name_in_any_archive()
+    {
+        new TestImage("other:1").Save(_folder + "/sent.tar", Small);
+        var store = new ImageStore { Cache = Cache, Recorded = [new("localhost:1/box", Small.Digest)] };
+
+        var found = store.Get("localhost:1/box", _folder, ["missing.tar", "sent.tar"]);
+
+        Assert.Equal(Small.Digest, found.Digest);
+    }
+
+    [Fact]
+    public void Images_share_the_files_of_a_layer()
+    {
+        var (one, other) = (Unpack(Small), Unpack(Small.File("/three", "")));
+
+        File.AppendAllText(one.Root + "/etc/one", " and shared");
+
+        Assert.Equal("first and shared", File.ReadAllText(other.Root + "/etc/one"));
+    }
+
+    [Fact]
+    public void An_attribute_can_have_any_bytes_and_zstd_can_begin_with_a_skipped_frame()
+    {
+        var name = new string('n', 200);
+        var image = new TestImage().File("/before", "odd length").Add(new PaxTarEntry(
+            TarEntryType.RegularFile, name, [KeyValuePair.Create("SCHILY.xattr.security.capability", "a~b")]));
+        image.Patch("a~b"u8, "a\nb"u8);
+        image.Compression = static file =>
+        {
+            file.Write([0x50, 0x2a, 0x4d, 0x18, 1, 0, 0, 0, 7]);
+            return new ZstdSharp.CompressionStream(file);
+        };
+
+        Assert.NotNull(Get(image.SaveFolder(_folder + "/oci")).Find("/" + name));
     }
 
     [Fact, Slow]

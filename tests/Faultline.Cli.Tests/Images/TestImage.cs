@@ -108,23 +108,35 @@ internal sealed class TestImage(string name = "test:latest")
 
     public TestImage File(
         string path, byte[] bytes, (int User, int Group) owner = default, UnixFileMode mode = Usual) =>
-        Add(new(TarEntryType.RegularFile, path.TrimStart('/')) { DataStream = new MemoryStream(bytes), Mode = mode },
+        Add(
+            new GnuTarEntry(TarEntryType.RegularFile, path.TrimStart('/'))
+            {
+                DataStream = new MemoryStream(bytes),
+                Mode = mode,
+            },
             owner);
 
     public TestImage Folder(string path, (int User, int Group) owner = default, UnixFileMode mode = Executable) =>
-        Add(new(TarEntryType.Directory, path.Trim('/') + "/") { Mode = mode }, owner);
+        Add(new GnuTarEntry(TarEntryType.Directory, path.Trim('/') + "/") { Mode = mode }, owner);
 
     public TestImage Link(string path, string target, TarEntryType type = TarEntryType.SymbolicLink) =>
-        Add(new(type, path.TrimStart('/')) { LinkName = target });
+        Add(new GnuTarEntry(type, path.TrimStart('/')) { LinkName = target });
 
     /// <summary>Adds any entry to the top layer.</summary>
-    public TestImage Add(GnuTarEntry entry, (int User, int Group) owner = default)
+    public TestImage Add(TarEntry entry, (int User, int Group) owner = default)
     {
         (entry.Uid, entry.Gid, entry.ModificationTime) = (owner.User, owner.Group, Time);
         var layer = _layers[^1];
         using (var writer = new TarWriter(layer, leaveOpen: true)) writer.WriteEntry(entry);
         layer.SetLength(layer.Length - 1024);
         return this;
+    }
+
+    /// <summary>Changes bytes of the top layer to some that .NET does not write.</summary>
+    public void Patch(ReadOnlySpan<byte> old, ReadOnlySpan<byte> bytes)
+    {
+        var layer = _layers[^1].GetBuffer().AsSpan();
+        bytes.CopyTo(layer[layer.IndexOf(old)..]);
     }
 
     /// <summary>Begins another layer.</summary>

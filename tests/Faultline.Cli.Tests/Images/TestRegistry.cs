@@ -32,6 +32,14 @@ internal sealed class TestRegistry : IDisposable
     /// <summary>Gets or sets what happens before a layer is sent.</summary>
     public Action? BeforeLayer { get; set; }
 
+    /// <summary>
+    /// Gets what goes wrong with the next layers: a status with its headers, or <c>cut</c> for a broken connection.
+    /// </summary>
+    public ConcurrentQueue<string> Troubles { get; } = [];
+
+    /// <summary>Gets whether its responses name the digest of their content.</summary>
+    public bool NamesDigests { get; init; } = true;
+
     /// <summary>Gives the tag to an image. Former ones keep their digests.</summary>
     public void Push(TestImage image)
     {
@@ -75,16 +83,17 @@ internal sealed class TestRegistry : IDisposable
                 ("401 No", $"WWW-Authenticate: Bearer realm=\"http://{Host}/token\",service=\"test\"\r\n");
         else if (path.StartsWith("/v2/team/app/", StringComparison.Ordinal)
             && _content.TryGetValue(path.Split('/')[^1], out var found))
-            (status, headers, body) =
-                ("200 OK",
-                    $"Content-Type: {found.Type}\r\nDocker-Content-Digest: {TestImage.DigestOf(found.Bytes)}\r\n",
-                        found.Bytes);
+            (status, headers, body) = ("200 OK", $"Content-Type: {found.Type}\r\n"
+                + (NamesDigests ? $"Docker-Content-Digest: {TestImage.DigestOf(found.Bytes)}\r\n" : ""), found.Bytes);
 
         // A real registry is never so quick that its answer is there before the client waits for it.
         if (status == "401 No") Thread.Sleep(200);
         if (body is [0x1f, ..]) BeforeLayer?.Invoke();
+        var trouble = body is [0x1f, ..] && Troubles.TryDequeue(out var next) ? next : null;
+        if (trouble is not (null or "cut"))
+            (status, headers, body) = (trouble, "", """{"errors":[{"code":"X","message":"log in"}]}"""u8.ToArray());
         stream.Write(Encoding.ASCII.GetBytes(
             $"HTTP/1.1 {status}\r\n{headers}Content-Length: {body.Length}\r\nConnection: close\r\n\r\n"));
-        if (!lines[0].StartsWith("HEAD", StringComparison.Ordinal)) stream.Write(body);
+        if (!lines[0].StartsWith("HEAD", StringComparison.Ordinal)) stream.Write(trouble == "cut" ? body[..9] : body);
     }
 }

@@ -63,6 +63,42 @@ public sealed class ComposeLoaderTests : IDisposable
             x-faultline: { clients: { service: test } }
             """)).Services.Select(static service => service.Name));
 
+    [Fact]
+    public void Each_key_of_a_build_reaches_the_engine_after_the_builds_that_it_needs()
+    {
+        Write(".env", "TOKEN=secret");
+        var builds = ComposeBuilds.Read(Read(Write("compose.yaml", """
+            name: shop
+            services:
+              app:
+                build:
+                  context: https://localhost/app.git
+                  labels: [a=b]
+                  additional_contexts: { base: "service:base", assets: ./assets }
+                  secrets: [token, { source: key, target: other }]
+                  ssh: [default]
+                  extra_hosts: { db: 10.0.0.9 }
+                  ulimits: { nofile: { soft: 1, hard: 2 } }
+                  tags: [shop/app]
+                  network: none
+                  no_cache: true
+              base: { build: base, profiles: [never] }
+            secrets: { token: { environment: TOKEN }, key: { file: key } }
+            """)));
+
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "the paths are those of Unix");
+        Assert.Equal(
+            [
+                "build --tag shop-base --file ./base/Dockerfile ./base",
+                "build --tag shop-app --file Dockerfile --label a=b --build-context base=docker-image://shop-base "
+                + "--build-context assets=./assets --secret id=token,env=TOKEN --secret id=other,src=./key "
+                + "--ssh default --add-host db:10.0.0.9 --ulimit nofile=1:2 --network none --tag shop/app --no-cache "
+                + "https://localhost/app.git",
+            ],
+            builds.Select(build => string.Join(' ', build.Words).Replace(_folder, ".", StringComparison.Ordinal)));
+        Assert.Equal([("TOKEN", "secret")], builds[1].Variables);
+    }
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private static ComposeFile Read(string path) =>

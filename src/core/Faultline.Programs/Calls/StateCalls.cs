@@ -34,13 +34,13 @@ internal static class StateCalls
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
         At<ulong>(state, 8) = thread.Sandbox.NumberFor(At<FileNumber>(state, 0));
         At<ulong>(state, 0) = thread.Sandbox.DeviceFor(DeviceNumber.Of(At<ulong>(state, 0))).Joined;
-        var ownerAt = Processor.Own.Layout.OwnerAt;
-        if (ShowInContainer(thread, state, ownerAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt) is { } disk)
+        var (ownerAt, linksAt) = (Processor.Own.Layout.OwnerAt, Processor.Own.Layout.LinksAt);
+        if (ShowInContainer(thread, state, ownerAt, linksAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt) is { } disk)
             At<ulong>(state, 0) = disk.Joined;
         if (IsFolderOnDisk(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt)))
         {
             (At<long>(state, sizeAt), At<long>(state, blocksAt)) = (BlockSize, BlockSize / SectorSize);
-            At<int>(state, Processor.Own.Layout.LinksAt) = 1;
+            At<int>(state, linksAt) = 1;
         }
 
         SetTimes(thread, state, accessedAt, changedAt, touchedAt);
@@ -52,6 +52,7 @@ internal static class StateCalls
     {
         const int size = 152, blockSizeAt = 4, linksAt = 16, modeAt = 28, sizeAt = 40, deviceAt = 136, mountAt = 144;
         const int numberAt = 32, accessedAt = 64, createdAt = 80, touchedAt = 96, changedAt = 112;
+        const int ownerAt = 20, blocksAt = 48;
 
         // The bits that say that the number of the mount is there. The kernel counts those for the whole machine.
         const uint hasMount = 0x1000 | 0x4000;
@@ -64,7 +65,7 @@ internal static class StateCalls
         var real = new FileNumber(At<DeviceNumber>(state, deviceAt).Joined, At<ulong>(state, numberAt));
         At<ulong>(state, numberAt) = thread.Sandbox.NumberFor(real);
         At<DeviceNumber>(state, deviceAt) = thread.Sandbox.DeviceFor(At<DeviceNumber>(state, deviceAt));
-        if (ShowInContainer(thread, state, ownerAt: 20, numberAt, sizeAt, blockSizeAt, blocksAt: 48) is { } disk)
+        if (ShowInContainer(thread, state, ownerAt, linksAt, numberAt, sizeAt, blockSizeAt, blocksAt) is { } disk)
             At<DeviceNumber>(state, deviceAt) = disk;
         if (IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
             (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);
@@ -109,11 +110,15 @@ internal static class StateCalls
     /// </summary>
     /// <returns>Its disk; null if the kernel's is right.</returns>
     private static DeviceNumber? ShowInContainer(
-        ProgramThread thread, Span<byte> state, int ownerAt, int numberAt, int sizeAt, int blockSizeAt, int blocksAt)
+        ProgramThread thread, Span<byte> state, int ownerAt, int linksAt, int numberAt, int sizeAt, int blockSizeAt,
+        int blocksAt)
     {
         if (thread.Sandbox.Container is not { } container) return null;
         (At<(int, int)>(state, ownerAt), var id) = OwnerCalls.Describe(thread, container, At<ulong>(state, numberAt));
-        if (id is not var (disk, number)) return null;
+        if (id is not var (disk, number, isOfCache)) return null;
+
+        // The images of a cache share the files of their layers through hard links.
+        if (isOfCache) At<int>(state, linksAt) = Math.Min(At<int>(state, linksAt), 1);
         (At<ulong>(state, numberAt), At<int>(state, blockSizeAt)) = (number, BlockSize);
         At<long>(state, blocksAt) = (At<long>(state, sizeAt) + BlockSize - 1) / BlockSize * (BlockSize / SectorSize);
         return disk;

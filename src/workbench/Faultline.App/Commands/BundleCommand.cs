@@ -87,6 +87,12 @@ internal static class BundleCommand
             Screen.EndOfRows(files.Count, MaxFiles);
         }
 
+        if (draft.Images.Where(static image => image.Origin is null).ToList() is [_, ..] own)
+        {
+            Terminal.Line("Send these images along, in archives that the receiver names in FAULTLINE_IMAGES:");
+            foreach (var image in own) Terminal.Line($"  {image.Name}");
+        }
+
         Screen.Next("read it before you hand it on. Its receiver repeats the run with",
             Screen.Command("replay", Path.GetFileName(output)));
     }

@@ -3,7 +3,6 @@ using Faultline.Programs;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
-using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Compose;
 
@@ -13,9 +12,6 @@ internal static class ComposeHosts
 {
     /// <summary>The keys of a client that is a service.</summary>
     public static readonly string[] OfClient = ["service", "name", "count", "command", "environment", "processors"];
-
-    /// <summary>The keys of <c>build</c> that have their effect.</summary>
-    public static readonly string[] OfBuild = ["context", "dockerfile", "dockerfile_inline", "args", "target"];
 
     private const string ExcludeLabel = "com.antithesis.exclude_from_faults";
 
@@ -48,6 +44,7 @@ internal static class ComposeHosts
                     "ready", "services, or antithesis_setup if a program says when the set-up is complete"),
             },
             Section = ComposeFile.Own,
+            Builds = ComposeBuilds.Read(file),
             Files = file.Loader.Files,
             Notes = [.. file.Notes],
         };
@@ -78,7 +75,7 @@ internal static class ComposeHosts
                 Folder = FolderOf(map),
                 Mounts = service.Mounts,
                 Archives = file.Settings.Words("images"),
-                Build = map.Given("build") is { } build ? BuildOf(file, service, build) : null,
+                MayPull = map.Word("pull_policy") != "never",
             });
     }
 
@@ -130,25 +127,6 @@ internal static class ComposeHosts
             new CommandSpec(Literals(hook, "command", words)), VariablesOf(hook, hook.Pairs("environment")),
             FolderOf(hook), hook.Word("user"))
         : throw hook.ErrorAt("command", "this hook needs a command");
-
-    private static BuildSpec BuildOf(ComposeFile file, ComposeService service, YamlNode entry)
-    {
-        var build = entry is YamlScalarNode ? file.Map.Within([]) : service.Map.Part("build");
-        var context = file.PathOf(
-            build.Given("context") ?? entry, (entry as YamlScalarNode)?.Value ?? build.Word("context") ?? ".");
-        var inline = build.Word("dockerfile_inline");
-        var arguments = build.Pairs("args")
-            .Select(pair => (pair.Name, Value: pair.Value ?? service.Variables.GetValueOrDefault(pair.Name)))
-            .Where(static pair => pair.Value is not null);
-        return new BuildSpec(build.PositionOf(entry),
-        [
-            "build", "--tag", service.Image,
-            "--file", inline is null ? Path.Combine(context, build.Word("dockerfile") ?? "Dockerfile") : "-",
-            .. arguments.SelectMany(static pair => new[] { "--build-arg", $"{pair.Name}={pair.Value}" }),
-            .. build.Word("target") is { } target ? ["--target", target] : Array.Empty<string>(),
-            context,
-        ], inline ?? "");
-    }
 
     private static string? FolderOf(YamlMap map) => map.Word("working_dir") is null or ['/', ..]
         ? map.Word("working_dir")

@@ -28,9 +28,9 @@ internal sealed partial class ComposeService
     {
         (_file, Name, Map) = (file, name, map);
         RefuseImpossible();
-        Image = map.Word("image") ?? (map.Given("build") is not null
-            ? $"{file.Name}-{name}"
-            : throw file.Map.Part("services").ErrorAt(name, $"{name} has no image: give it `image` or `build`"));
+        Image = map.Word("image") is not null || map.Given("build") is not null
+            ? ComposeBuilds.ImageOf(file, name)
+            : throw file.Map.Part("services").ErrorAt(name, $"{name} has no image: give it `image` or `build`");
         (Command, Entrypoint) = (map.Command("command"), map.Command("entrypoint"));
         Environment = ReadEnvironment();
         DependsOn = [.. ReadDependencies().DistinctBy(static one => one.Name)];
@@ -56,11 +56,8 @@ internal sealed partial class ComposeService
     /// <summary>The ports that it publishes, each with its entry.</summary>
     public IReadOnlyList<(ComposePort Port, YamlNode Entry)> Ports { get; }
 
-    /// <summary>The name of its image. One that is built has <c>PROJECT-SERVICE</c> by default.</summary>
+    /// <summary>The name of its image.</summary>
     public string Image { get; }
-
-    /// <summary>The variables of its project, which are more if that is included.</summary>
-    public IReadOnlyDictionary<string, string> Variables => _file.Loader.ScopeOf(Map.Node).Variables;
 
     /// <summary>The words that replace the image's command; null for the image's.</summary>
     public IReadOnlyList<string>? Command { get; }
@@ -94,13 +91,14 @@ internal sealed partial class ComposeService
 
     /// <summary>The keys that have no effect.</summary>
     public IEnumerable<string> Ignored => Map.OtherKeys("", Known).Concat(Map.Part("deploy").OtherKeys("deploy."))
+        .Except(Map.Word("pull_policy") is "never" or "build" or "missing" or "if_not_present" ? ["pull_policy"] : [])
         .Concat(
             Networks.SelectMany(static network => network.Settings.OtherKeys("networks.", "ipv4_address", "aliases")))
         .Concat(Map.Maps("volumes").SelectMany(static volume =>
             volume.OtherKeys("volumes.", "type", "source", "target", "read_only")))
         .Concat(Map.Maps("secrets").Concat(Map.Maps("configs"))
             .SelectMany(static secret => secret.OtherKeys("secrets.", "source", "target", "uid", "gid", "mode")))
-        .Concat(Map.Maps("build").SelectMany(static build => build.OtherKeys("build.", ComposeHosts.OfBuild)))
+        .Concat(Map.Maps("build").SelectMany(static build => build.OtherKeys("build.", ComposeBuilds.Keys)))
         .Concat(Map.Maps("post_start")
             .SelectMany(static hook => hook.OtherKeys("post_start.", "command", "user", "working_dir", "environment")));
 
@@ -156,7 +154,7 @@ internal sealed partial class ComposeService
 
         var variables = fromFiles.ToDictionary(static pair => pair.Key, static string? (pair) => pair.Value);
         foreach (var (name, value) in Map.Pairs("environment"))
-            variables[name] = value ?? Variables.GetValueOrDefault(name);
+            variables[name] = value ?? _file.Loader.ScopeOf(Map.Node).Variables.GetValueOrDefault(name);
         return variables;
 
         string PathOf(YamlNode item) =>

@@ -15,11 +15,14 @@ internal sealed record ContainerEngine(string Program, string Id)
     /// <summary>An engine whose daemon hangs must not stop a run that can do without it.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>Finds the first engine that has an image; null if none has, or none is installed.</summary>
-    public static ContainerEngine? With(string name) => Programs.Select(program =>
-        Run(program, ["image", "inspect", "--format", "{{.Id}}", name], ReadId) is ({ Length: > 0 } id, null)
-            ? new ContainerEngine(program, id)
-            : null).FirstOrDefault(static engine => engine is not null);
+    /// <summary>Finds the engines that have an image.</summary>
+    /// <param name="name">Its name or its digest.</param>
+    /// <param name="only">The engine to ask; null for all.</param>
+    public static IEnumerable<ContainerEngine> With(string name, string? only = null) =>
+        from program in only is null ? Programs : [only]
+        let answer = Run(program, ["image", "inspect", "--format", "{{.Id}}", name], ReadId)
+        where answer is ({ Length: > 0 }, null)
+        select new ContainerEngine(program, answer.Result!);
 
     /// <summary>Gets the archive of the image.</summary>
     /// <exception cref="IOException">The engine has failed.</exception>
@@ -39,24 +42,27 @@ internal sealed record ContainerEngine(string Program, string Id)
     /// <summary>Runs a command of the user's machine.</summary>
     /// <returns>What was read, and the last line of its errors if it has failed.</returns>
     public static (T? Result, string? Error) Run<T>(
-        string program, string[] words, Func<Process, T?> read, string input = "")
+        string program, string[] words, Func<Process, T?> read, string input = "",
+        (string Name, string Value)[]? variables = null)
         where T : class
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, words)
+            var start = new ProcessStartInfo(program, words)
             {
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-            })!;
+            };
+            foreach (var (name, value) in variables ?? []) start.Environment[name] = value;
+            using var process = Process.Start(start)!;
             try
             {
                 var errors = process.StandardError.ReadToEndAsync();
-                using (var writer = process.StandardInput) writer.Write(input);
+                _ = FeedAsync(process.StandardInput, input);
                 if (read(process) is not { } result) return (null, "it does not answer");
                 process.WaitForExit();
-                return (result, process.ExitCode == 0 ? null : errors.Result.Trim().Split('\n')[^1]);
+                return (result, process.ExitCode == 0 ? null : ReasonIn(errors.Result, process.ExitCode));
             }
             finally
             {
@@ -66,6 +72,24 @@ internal sealed record ContainerEngine(string Program, string Id)
         catch (Win32Exception error)
         {
             return (null, error.Message);
+        }
+    }
+
+    /// <summary>Docker ends its errors with a link to the details.</summary>
+    private static string ReasonIn(string errors, int exitCode) => errors
+        .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+        .LastOrDefault(static line => !line.StartsWith("View build details", StringComparison.Ordinal))
+        ?? FormattableString.Invariant($"exit code {exitCode}");
+
+    private static async Task FeedAsync(StreamWriter writer, string input)
+    {
+        try
+        {
+            await using (writer.ConfigureAwait(false)) await writer.WriteAsync(input).ConfigureAwait(false);
+        }
+        catch (IOException)
+        {
+            // It has ended without reading. Its exit code says whether that is a failure.
         }
     }
 }

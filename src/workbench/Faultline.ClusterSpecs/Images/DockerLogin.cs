@@ -1,14 +1,16 @@
 using System.Runtime.Versioning;
 using System.Text;
 using System.Text.Json;
+using Faultline.Programs;
 using OrasProject.Oras.Registry.Remote.Auth;
 
 namespace Faultline.Workbench.Images;
 
 /// <summary>Gives a registry what <c>docker login</c> or <c>podman login</c> has stored for it, if it asks.</summary>
 /// <param name="registry">The registry, as names of images have it.</param>
+/// <param name="repository">The path of an image on it. Podman can store a login for each beginning of it.</param>
 [SupportedOSPlatform("linux")]
-internal sealed class DockerLogin(string registry) : ICredentialProvider, IRealmValidator
+internal sealed class DockerLogin(string registry, string repository) : ICredentialProvider, IRealmValidator
 {
     private const string KeyOfHub = "https://index.docker.io/v1/";
 
@@ -29,9 +31,11 @@ internal sealed class DockerLogin(string registry) : ICredentialProvider, IRealm
         var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         yield return Environment.GetEnvironmentVariable("REGISTRY_AUTH_FILE");
         yield return (Environment.GetEnvironmentVariable("DOCKER_CONFIG") ?? home + "/.docker") + "/config.json";
-        if (Environment.GetEnvironmentVariable("XDG_RUNTIME_DIR") is { } runtime)
-            yield return runtime + "/containers/auth.json";
-        yield return home + "/.config/containers/auth.json";
+        yield return Environment.GetEnvironmentVariable("XDG_RUNTIME_DIR") is [_, ..] runtime
+            ? runtime + "/containers/auth.json"
+            : FormattableString.Invariant($"/run/containers/{RecordedPlace.Present.User}/auth.json");
+        yield return (Environment.GetEnvironmentVariable("XDG_CONFIG_HOME") is [_, ..] own ? own : home + "/.config")
+            + "/containers/auth.json";
     }
 
     private static Credential? FromHelper(string helper, string key)
@@ -64,8 +68,10 @@ internal sealed class DockerLogin(string registry) : ICredentialProvider, IRealm
             var json = ImageJson.Parse(ImageJson.Bytes(File.OpenRead(file!)), "login");
             var key = registry == ImageName.DockerHub ? KeyOfHub : registry;
             var helper = json.At("credHelpers").At(key).Text() ?? json.At("credsStore").Text();
+            var parts = repository.Split('/');
             return (helper is null ? null : FromHelper(helper, key))
-                ?? ((string[])[key, registry, "https://" + registry, "http://" + registry])
+                ?? parts.Select((_, less) => string.Join('/', [registry, .. parts[..^less]]))
+                .Concat([key, registry, "https://" + registry, "http://" + registry])
                 .Select(name => Stored(json.At("auths").At(name))).FirstOrDefault(static one => one is not null);
         }
         catch (InvalidDataException error)

@@ -22,12 +22,12 @@ internal sealed class ImageArchive : IDisposable
     {
         _archive = archive;
         var reader = new TarReader(archive, leaveOpen: true);
-        while (LayerTree.Next(reader) is { } entry && _entries.Count < InputLimits.ImageEntries)
+        while (StoredLayer.Next(reader) is { } entry && _entries.Count < InputLimits.ImageEntries)
             _entries[Path.GetFullPath(entry.Name, "/")] = entry;
     }
 
     /// <summary>Finds an image.</summary>
-    /// <param name="name">Its name or tag; null for the only one.</param>
+    /// <param name="name">Its name, tag or digest; null for the only one.</param>
     /// <returns>The image; null if none has that name.</returns>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
     /// <exception cref="IOException">It has no images, or several and no name is given.</exception>
@@ -36,6 +36,9 @@ internal sealed class ImageArchive : IDisposable
         var saved = Json("manifest.json")?.Items();
         var all = saved ?? Json("index.json")?.At("manifests").Items() ?? throw new IOException(
             "it has neither manifest.json nor index.json: give an OCI folder, or an archive of `docker save`");
+        if (PackedImage.IsDigest(name))
+            return all.Select(one => saved is null ? TryRead(one) : ReadSaved(one))
+                .FirstOrDefault(image => image?.Digest == name);
         string[] Names(JsonElement one) => saved is not null
             ? one.At("RepoTags").Texts()
             : [.. NameKeys.Select(key => one.At("annotations").At(key).Text()).OfType<string>()];
@@ -54,6 +57,18 @@ internal sealed class ImageArchive : IDisposable
     private static JsonElement IndexOf(JsonElement[] manifests) =>
         JsonElement.Parse(
             $$"""{"manifests":[{{string.Join(',', manifests.Select(static one => one.GetRawText()))}}]}""");
+
+    private PackedImage? TryRead(JsonElement manifest)
+    {
+        try
+        {
+            return PackedImage.Read(IndexOf([manifest]), OpenBlob);
+        }
+        catch (PlatformNotSupportedException)
+        {
+            return null;
+        }
+    }
 
     private PackedImage ReadSaved(JsonElement saved)
     {

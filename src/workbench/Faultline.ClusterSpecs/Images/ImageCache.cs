@@ -7,9 +7,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Workbench.Images;
 
-/// <summary>The unpacked images of a user, each in a folder with the name of its digest.</summary>
+/// <summary>The unpacked images and layers of a user, each in a folder with the name of its digest.</summary>
 /// <remarks>
-/// An image is unpacked under a lock and another name, and gets its own only when it is whole and on the disk. So
+/// Each is unpacked under a lock and another name, and gets its own only when it is whole and on the disk. So
 /// whatever ends the work, the cache stays usable, and the next one to unpack removes what is left.
 /// </remarks>
 /// <param name="folder">The folder of the cache, which need not exist.</param>
@@ -56,23 +56,9 @@ internal sealed partial class ImageCache(string folder)
     {
         if (Find(name, image.Digest) is { } known) return known;
         image.CheckPlatform();
-        var place = PlaceOf(image.Digest);
-        Directory.CreateDirectory(folder, Private);
-        using var held =
-            TryLock(place) ?? AwaitLock(place, () => tell($"waiting for another process to unpack {name}"));
-        if (Find(name, image.Digest) is { } meanwhile) return meanwhile;
-        RemoveUnfinished(place);
-        try
-        {
-            Unpack(image, place + Unfinished, (layer, count) => tell($"unpacking {name}: layer {layer} of {count}"));
-            _ = SyncDisk(held);
-            Directory.Move(place + Unfinished, place);
-        }
-        finally
-        {
-            if (Directory.Exists(place + Unfinished)) Directory.Delete(place + Unfinished, recursive: true);
-        }
-
+        void Waits() => tell($"waiting for another process to unpack {name}");
+        Create(PlaceOf(image.Digest), Waits, place =>
+            Unpack(image, place, Waits, (layer, count) => tell($"unpacking {name}: layer {layer} of {count}")));
         return Find(name, image.Digest)!;
     }
 
@@ -117,8 +103,28 @@ internal sealed partial class ImageCache(string folder)
         }
     }
 
-    /// <summary>Unpacks an image into a new folder.</summary>
-    private static void Unpack(PackedImage image, string place, Action<int, int> begins)
+    /// <summary>Lets a function fill a new folder, unless the cache has that folder.</summary>
+    private void Create(string place, Action waits, Action<string> fill)
+    {
+        if (Directory.Exists(place)) return;
+        Directory.CreateDirectory(folder, Private);
+        using var held = TryLock(place) ?? AwaitLock(place, waits);
+        if (Directory.Exists(place)) return;
+        RemoveUnfinished(place);
+        try
+        {
+            fill(Directory.CreateDirectory(place + Unfinished).FullName);
+            _ = SyncDisk(held);
+            Directory.Move(place + Unfinished, place);
+        }
+        finally
+        {
+            if (Directory.Exists(place + Unfinished)) Directory.Delete(place + Unfinished, recursive: true);
+        }
+    }
+
+    /// <summary>Unpacks an image into an empty folder. It opens only the layers that the cache lacks.</summary>
+    private void Unpack(PackedImage image, string place, Action waits, Action<int, int> begins)
     {
         var room = InputLimits.ImageBytes;
         var digests = image.Json.At("rootfs").At("diff_ids").Texts();
@@ -127,21 +133,25 @@ internal sealed partial class ImageCache(string folder)
         var tree = new LayerTree(Directory.CreateDirectory(place + "/root").FullName);
         foreach (var (i, open) in image.Layers.Index())
         {
-            begins(i + 1, digests.Length);
-            using var layer = new LayerStream(open(), room);
             try
             {
+                if (!PackedImage.IsDigest(digests[i])) throw new InvalidDataException("its digest is not valid");
+                var own = PlaceOf(digests[i]) + ".layer";
+                Create(own, waits, empty =>
+                {
+                    begins(i + 1, digests.Length);
+                    using var content = new LayerStream(open(), room);
+                    new StoredLayer(empty).Write(content, digests[i]);
+                });
+                var layer = new StoredLayer(own);
                 tree.Add(layer);
-                if (layer.Finish() != digests[i])
-                    throw new InvalidDataException("its content does not match its digest");
+                room -= layer.Size;
             }
             catch (Exception error) when (error is InvalidDataException or EndOfStreamException)
             {
                 throw new InvalidDataException(
                     $"layer {i + 1} of {digests.Length}: {error.Message.TrimEnd('.')}", error);
             }
-
-            room -= layer.Position;
         }
 
         File.WriteAllText(place + OwnersFile, string.Concat(tree.Finish().Select(static one =>

@@ -8,6 +8,7 @@ namespace Faultline.Workbench.Images;
 /// <remarks>
 /// A name is the path of an OCI folder or an archive, or it is looked for in given archives, in those that the variable
 /// <c>FAULTLINE_IMAGES</c> lists, in the local Docker or Podman, and in its registry.
+/// An image that was just built comes from the engine that built it.
 /// A store asks for each name once, so all its runs have the same image.
 /// </remarks>
 public sealed class ImageStore
@@ -47,6 +48,9 @@ public sealed class ImageStore
 
     /// <summary>Gets the error of each build for this store, or null, so that none runs twice.</summary>
     internal ConcurrentDictionary<string, Lazy<string?>> Builds { get; } = [];
+
+    /// <summary>Gets the engine that has built each name.</summary>
+    internal ConcurrentDictionary<string, string> Built { get; } = [];
 
     /// <summary>Gets an image.</summary>
     /// <param name="name">
@@ -98,9 +102,9 @@ public sealed class ImageStore
     }
 
     [SupportedOSPlatform("linux")]
-    private static ContainerImage? FromEngine(ImageCache cache, string name)
+    private static ContainerImage? FromEngine(ImageCache cache, string name, ContainerEngine? engine)
     {
-        if (ContainerEngine.With(name) is not { } engine) return null;
+        if (engine is null) return null;
         if (cache.Find(name, cache.Recall($"{engine}")) is { } known) return known;
         Tell($"copying {name} from {engine.Program}");
         var image = FromArchive(cache, name, new ImageArchive(engine.Save(cache)), null)
@@ -119,12 +123,12 @@ public sealed class ImageStore
         if (PackedImage.IsDigest(wanted.Version) && Pulled($"{wanted}") is { } same) return same;
         try
         {
-            var registry = new ImageRegistry(wanted);
+            using var registry = new ImageRegistry(wanted, Tell);
             var exact = PackedImage.IsDigest(wanted.Version) ? wanted : registry.Resolve();
             if (Pulled($"{exact}") is null)
             {
                 Tell($"pulling {wanted}");
-                cache.Note($"{exact}", cache.Add(name, registry.Open(exact.Version, cache, Tell), Tell).Digest);
+                cache.Note($"{exact}", cache.Add(name, registry.Open(exact.Version, cache), Tell).Digest);
             }
 
             if (exact != wanted) cache.Note($"{wanted}", $"{exact}");
@@ -137,13 +141,57 @@ public sealed class ImageStore
         }
     }
 
-    [SupportedOSPlatform("linux")]
-    private static ContainerImage? Search(ImageCache cache, string name, string folder, string[] archives, bool mayPull)
+    /// <summary>Gets the archive that a name is the path of, and the name in it; null if it is no path.</summary>
+    private static (string Path, string? Inner)? AsPath(string name, string folder)
     {
         var (path, inner) = name.Split(':', 2) is [var first, var rest] && !Path.Exists(Path.Combine(folder, name))
             ? (first, rest)
             : (name, null);
-        if (path is ['.' or '/', ..] || ArchiveEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal)))
+        return path is ['.' or '/', ..] || ArchiveEndings.Any(ending => path.EndsWith(ending, StringComparison.Ordinal))
+            ? (path, inner)
+            : null;
+    }
+
+    /// <summary>Looks for the image of a recorded run in every source, under any name.</summary>
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage Recover(
+        ImageCache cache, RecordedImage recorded, string folder, string[] archives, bool mayPull)
+    {
+        var (name, digest, own) = (recorded.Name, recorded.Digest, AsPath(recorded.Name, folder)?.Path);
+        if (cache.Find(name, digest) is { } kept) return kept;
+        if (!PackedImage.IsDigest(digest)) throw new InvalidDataException("its recorded digest is not valid");
+        var wanted = own is null ? ImageName.Parse(name) : null;
+        var origin = ImageName.Parse(recorded.Origin ?? "") ?? (mayPull ? wanted : null);
+        string[] asked = wanted is null ? [digest] : [digest, name];
+        var sources = archives.Prepend(own).OfType<string>().Select(path => Path.GetFullPath(path, folder))
+            .Where(Path.Exists).Select(path => (Func<ContainerImage?>)(() => FromFile(cache, name, path, digest)))
+            .Concat(asked.SelectMany(static one => ContainerEngine.With(one))
+                .Select(engine => (Func<ContainerImage?>)(() => FromEngine(cache, name, engine))))
+            .Append(() => origin is null ? null : FromRegistry(cache, name, origin));
+        var (found, failure) = ("no source here has that", default(string));
+        foreach (var source in sources)
+        {
+            try
+            {
+                if (source() is not { } image) continue;
+                if (image.Digest == digest) return image;
+                found = $"it is now {image.Digest}";
+            }
+            catch (Exception error)
+                when (error is IOException { HResult: not (NoSpace or NoQuota) } or InvalidDataException)
+            {
+                failure ??= $" ({error.Message.TrimEnd('.')})";
+            }
+        }
+
+        throw new IOException($"the run was recorded with {digest}, and {found}{failure}: "
+            + "`docker save` it where the run was made, and name that archive in FAULTLINE_IMAGES");
+    }
+
+    [SupportedOSPlatform("linux")]
+    private ContainerImage? Search(ImageCache cache, string name, string folder, string[] archives, bool mayPull)
+    {
+        if (AsPath(name, folder) is var (path, inner))
         {
             return FromFile(cache, name, Path.GetFullPath(path, folder), inner)
                 ?? throw new IOException($"{path} has no image {inner}".TrimEnd() + ": check the name");
@@ -151,9 +199,16 @@ public sealed class ImageStore
 
         var wanted = ImageName.Parse(name)
             ?? throw new IOException("its name is not valid: write one such as redis:7, or a path such as ./shop.tar");
+        if (Built.FirstOrDefault(one => ImageName.AreSame(name, one.Key)).Value is { } builder)
+        {
+            return FromEngine(cache, name, ContainerEngine.With(name, builder).FirstOrDefault())
+                ?? throw new IOException($"{builder} has built it, but does not have it: use its default builder");
+        }
+
         return archives.Select(archive => FromFile(cache, name, Path.GetFullPath(archive, folder), name))
             .FirstOrDefault(static image => image is not null)
-            ?? FromEngine(cache, name) ?? (mayPull ? FromRegistry(cache, name, wanted) : null);
+            ?? FromEngine(cache, name, ContainerEngine.With(name).FirstOrDefault())
+            ?? (mayPull ? FromRegistry(cache, name, wanted) : null);
     }
 
     private ContainerImage? Find(string name, string folder, IReadOnlyList<string>? archives, bool mayPull)
@@ -176,15 +231,9 @@ public sealed class ImageStore
         var cache = new ImageCache(Path.GetFullPath(Cache));
         try
         {
-            if (Recorded.FirstOrDefault(one => one?.Name == name) is not { } recorded)
-                return Search(cache, name, folder, archives, mayPull);
-            if (cache.Find(name, recorded.Digest) is { } kept) return kept with { Origin = recorded.Origin };
-            var image = ImageName.Parse(recorded.Origin ?? "") is { } origin
-                ? FromRegistry(cache, name, origin)
+            return Recorded.FirstOrDefault(one => one?.Name == name) is { } recorded
+                ? Recover(cache, recorded, folder, archives, mayPull) with { Origin = recorded.Origin }
                 : Search(cache, name, folder, archives, mayPull);
-            return image is null || image.Digest == recorded.Digest ? image : throw new IOException(
-                $"the run was recorded with {recorded.Digest}, and it is now {image.Digest}: "
-                + "load the old one, or run anew");
         }
         catch (Exception error) when (error is IOException or InvalidDataException or UnauthorizedAccessException
             or PlatformNotSupportedException)

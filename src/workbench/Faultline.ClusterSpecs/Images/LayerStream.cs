@@ -11,11 +11,11 @@ internal sealed class LayerStream : Stream
     private const int BufferSize = 128 << 10;
 
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private readonly byte[] _buffer = new byte[BufferSize];
     private readonly Stream _content;
     private readonly long _room;
+    private byte[] _buffer = new byte[BufferSize];
     private long _count;
-    private ReadOnlyMemory<byte> _unread;
+    private Memory<byte> _unread;
 
     /// <summary>Takes over a stream that can seek.</summary>
     /// <param name="packed">The bytes, with gzip, zstd or no compression.</param>
@@ -30,8 +30,8 @@ internal sealed class LayerStream : Stream
 
     public override long Length => throw new NotSupportedException();
 
-    /// <summary>Gets the number of bytes that have come out.</summary>
-    public override long Position { get => _count; set => throw new NotSupportedException(); }
+    /// <summary>Gets the number of bytes that have been read.</summary>
+    public override long Position { get => _count - _unread.Length; set => throw new NotSupportedException(); }
 
     /// <summary>Gets whether it has a compression.</summary>
     public bool IsCompressed => _content is GZipStream or ZstdSharp.DecompressionStream;
@@ -39,8 +39,17 @@ internal sealed class LayerStream : Stream
     /// <summary>Reads the rest, and gets the digest of all.</summary>
     public string Finish()
     {
-        while (Fill()) continue;
+        do _unread = default;
+        while (Fill());
         return "sha256:" + Convert.ToHexStringLower(_hash.GetHashAndReset());
+    }
+
+    /// <summary>Gets the next bytes, or fewer at the end. Changes to them do not count for the digest.</summary>
+    public Span<byte> Peek(int count)
+    {
+        if (count > _buffer.Length) _buffer = new byte[count];
+        while (_unread.Length < count && Fill()) continue;
+        return _unread.Span[..Math.Min(count, _unread.Length)];
     }
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
@@ -78,25 +87,32 @@ internal sealed class LayerStream : Stream
         return head switch
         {
             [0x1f, 0x8b, ..] => new GZipStream(new BufferedStream(packed, BufferSize), CompressionMode.Decompress),
-            [0x28, 0xb5, 0x2f, 0xfd] => new ZstdSharp.DecompressionStream(packed, leaveOpen: false),
+
+            // Zstd can begin with a frame that readers skip.
+            [0x28, 0xb5, 0x2f, 0xfd] or [>= 0x50 and <= 0x5f, 0x2a, 0x4d, 0x18] =>
+                new ZstdSharp.DecompressionStream(packed, leaveOpen: false),
             _ => packed,
         };
     }
 
+    /// <summary>Adds bytes behind the unread ones.</summary>
     private bool Fill()
     {
+        _unread.CopyTo(_buffer);
+        int count;
         try
         {
-            _unread = _buffer.AsMemory(0, _content.Read(_buffer));
+            count = _content.Read(_buffer.AsSpan(_unread.Length));
         }
         catch (ZstdSharp.ZstdException error)
         {
             throw new InvalidDataException(error.Message, error);
         }
 
-        _hash.AppendData(_unread.Span);
-        _count += _unread.Length;
-        return _count <= _room ? !_unread.IsEmpty
+        _hash.AppendData(_buffer, _unread.Length, count);
+        _unread = _buffer.AsMemory(0, _unread.Length + count);
+        _count += count;
+        return _count <= _room ? count > 0
             : throw new ImageLimitException($"more than {Figures.Bytes(InputLimits.ImageBytes)}");
     }
 }

@@ -4,7 +4,7 @@ using System.Runtime.Versioning;
 
 namespace Faultline.Workbench.Images;
 
-/// <summary>Unpacks the layers of an image, one over the other, into one folder.</summary>
+/// <summary>Lays the layers of an image one over the other in one folder, with hard links to their files.</summary>
 /// <remarks>
 /// Layers are untrusted. Their paths and links are followed in a tree in memory, so the kernel gets only paths through
 /// folders that were made here, and creates each name anew. Devices, named pipes, extended attributes and the bits
@@ -22,41 +22,24 @@ internal sealed partial class LayerTree(string root)
     private static readonly string[] KernelFolders = ["dev", "proc", "sys"];
 
     private readonly Entry _root = new(null, "") { Children = [] };
-    private readonly byte[] _buffer = new byte[128 << 10];
     private int _layer;
     private int _count;
 
-    /// <summary>Reads the next entry of an archive; null at its end, which some tools leave out.</summary>
-    /// <exception cref="InvalidDataException">The archive is damaged.</exception>
-    public static TarEntry? Next(TarReader reader)
+    /// <summary>Refuses a number of entries that is past the limit.</summary>
+    public static void CheckCount(int count)
     {
-        try
-        {
-            var entry = reader.GetNextEntry();
-            return (entry?.Name + entry?.LinkName).Contains('\0', StringComparison.Ordinal)
-                ? throw new InvalidDataException("a name has a zero byte")
-                : entry;
-        }
-        catch (EndOfStreamException)
-        {
-            return null;
-        }
-        catch (Exception error) when (error is FormatException or OverflowException or ArgumentException
-            or InvalidOperationException or NotSupportedException)
-        {
-            throw new InvalidDataException(error.Message, error);
-        }
+        if (count > InputLimits.ImageEntries)
+            throw new ImageLimitException($"more than {Figures.Count(InputLimits.ImageEntries)} files");
     }
 
-    /// <summary>Unpacks the next layer.</summary>
+    /// <summary>Adds the next layer.</summary>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
-    public void Add(Stream layer)
+    public void Add(StoredLayer layer)
     {
         _layer++;
-        using var reader = new TarReader(layer, leaveOpen: true);
-        while (Next(reader) is { } entry)
+        foreach (var (entry, content) in layer.Entries())
         {
-            if (entry.EntryType != TarEntryType.GlobalExtendedAttributes) Add(entry);
+            if (entry.Type != TarEntryType.GlobalExtendedAttributes) Add(entry, content);
         }
     }
 
@@ -99,10 +82,10 @@ internal sealed partial class LayerTree(string root)
             ? (full[..end], full[(end + 1)..])
             : ("", "");
 
-    private void Add(TarEntry tar)
+    private void Add(LayerEntry tar, string content)
     {
         var (path, name) = Split(tar.Name);
-        Count();
+        CheckCount(++_count);
         var folder = FolderAt(path);
         if (name == Opaque)
         {
@@ -113,42 +96,36 @@ internal sealed partial class LayerTree(string root)
             if (folder.Children!.GetValueOrDefault(name[Whiteout.Length..]) is { } gone && gone.Layer < _layer)
                 Remove(gone);
         }
-        else if (tar.EntryType == TarEntryType.Directory)
+        else if (tar.Type == TarEntryType.Directory)
         {
             var entry = name == "" ? _root : folder.Children!.GetValueOrDefault(name) is { Children: not null } known
                 ? known
                 : Create(folder, name, isFolder: true);
-            (entry.Layer, entry.Owner, entry.Mode, entry.Time) =
-                (_layer, (tar.Uid, tar.Gid), tar.Mode, tar.ModificationTime.UtcDateTime);
+            (entry.Layer, entry.Owner, entry.Mode, entry.Time) = (_layer, tar.Owner, tar.Mode, tar.Time);
         }
         else if (name != "")
         {
-            AddFile(tar, folder, name);
+            AddFile(tar, content, folder, name);
         }
     }
 
-    private void AddFile(TarEntry tar, Entry folder, string name)
+    private void AddFile(LayerEntry tar, string content, Entry folder, string name)
     {
-        var time = tar.ModificationTime.UtcDateTime;
-        switch (tar.EntryType)
+        switch (tar.Type)
         {
-            case TarEntryType.RegularFile or TarEntryType.V7RegularFile or TarEntryType.ContiguousFile:
+            case var _ when tar.IsFile:
                 var entry = Create(folder, name, isFolder: false);
-                using (var file =
-                    File.OpenHandle(root + entry.Path, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite))
-                {
-                    for (var at = 0L; tar.DataStream?.Read(_buffer) is > 0 and var count; at += count)
-                        RandomAccess.Write(file, _buffer.AsSpan(0, count), at);
-                    File.SetUnixFileMode(file, (tar.Mode & (UnixFileMode)0b111_111_111) | UnixFileMode.UserRead);
-                    File.SetLastWriteTimeUtc(file, time);
-                }
+                entry.Owner = tar.Owner;
+                if (Link(content, root + entry.Path) == 0) break;
 
-                entry.Owner = (tar.Uid, tar.Gid);
+                // Some file systems have no hard links.
+                File.Copy(content, root + entry.Path);
+                File.SetLastWriteTimeUtc(root + entry.Path, tar.Time);
                 break;
             case TarEntryType.SymbolicLink when tar.LinkName != "":
                 entry = Create(folder, name, isFolder: false);
-                (entry.Owner, entry.Target) = ((tar.Uid, tar.Gid), tar.LinkName);
-                File.CreateSymbolicLink(root + entry.Path, tar.LinkName).LastWriteTimeUtc = time;
+                (entry.Owner, entry.Target) = (tar.Owner, tar.LinkName);
+                File.CreateSymbolicLink(root + entry.Path, tar.LinkName).LastWriteTimeUtc = tar.Time;
                 break;
             case TarEntryType.HardLink:
                 var (path, other) = Split(tar.LinkName);
@@ -198,15 +175,9 @@ internal sealed partial class LayerTree(string root)
         if (!isFolder) return entry;
         if (entry.Path.AsSpan().Count('/') > MaxDepth)
             throw new ImageLimitException($"folders more than {MaxDepth} deep");
-        Count();
+        CheckCount(++_count);
         Check(MakeFolder(root + entry.Path, (int)OfOwner), entry.Path);
         return entry;
-    }
-
-    private void Count()
-    {
-        if (++_count > InputLimits.ImageEntries)
-            throw new ImageLimitException($"more than {Figures.Count(InputLimits.ImageEntries)} files");
     }
 
     private void Remove(Entry entry)

@@ -66,6 +66,16 @@ internal static partial class ComposeYaml
             : map.Items(name).Select(item => map.TextOf(item).Split('=', 2))
                 .Select(static parts => (parts[0], parts.ElementAtOrDefault(1)));
 
+    /// <summary>Gets an entry that gives names addresses: a mapping, or a list of <c>NAME=ADDRESS</c>.</summary>
+    public static IEnumerable<(string Name, string Address)> Hosts(this YamlMap map, string name) =>
+        (map.Given(name) is YamlMappingNode all
+            ? all.Children.Keys.Select(map.TextOf).SelectMany(
+                host => map.Within(all).Items(host).Select(address => (host, map.TextOf(address))))
+            : map.Items(name).Select(item => map.TextOf(item).Split(['=', ':'], 2) is [var host, var address]
+                ? (host, address)
+                : throw map.Error(item, "write a host as NAME=ADDRESS")))
+        .Select(static ((string Name, string Address) one) => (one.Name, one.Address.Trim('[', ']'))).Distinct();
+
     /// <summary>Gets the words of a command; null if it is missing. No shell reads a text.</summary>
     public static IReadOnlyList<string>? Command(this YamlMap map, string name)
     {

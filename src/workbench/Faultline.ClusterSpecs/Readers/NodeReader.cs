@@ -78,7 +78,7 @@ internal static class NodeReader
                     at == place && command is not null ? one with { Command = command, Later = null } : one),
             ],
             Image = full?.Template("image") is not { } name ? host.Image
-                : host.Image is { } image ? image with { Name = name, Build = null }
+                : host.Image is { } image ? image with { Name = name, MayPull = true }
                 : throw full.ErrorAt("image", "this node has no image to replace: give it one"),
         };
     }

@@ -77,6 +77,9 @@ internal sealed record ClusterSpec(
     /// <summary>The key under which the file has Faultline's keys, for advice; null if it has only those.</summary>
     public string? Section { get; init; }
 
+    /// <summary>The images that an engine builds, in that order.</summary>
+    public IReadOnlyList<BuildSpec> Builds { get; init; } = [];
+
     /// <summary>The full paths of the other files that were read.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 

@@ -128,8 +128,24 @@ internal sealed record ImageSpec(Template Name, IReadOnlyList<Template>? Entrypo
     /// <summary>The archives in which it is looked for first.</summary>
     public IReadOnlyList<string> Archives { get; init; } = [];
 
-    public BuildSpec? Build { get; init; }
+    /// <summary>Whether a registry may be asked for it.</summary>
+    public bool MayPull { get; init; } = true;
 }
 
-/// <summary>The arguments and the input of the engine that builds an image. The last word is the context.</summary>
-internal sealed record BuildSpec(Position Position, IReadOnlyList<string> Words, string Input);
+/// <summary>The build of an image.</summary>
+/// <param name="Position">Where the file describes it.</param>
+/// <param name="Names">The names that the image gets.</param>
+/// <param name="Words">The arguments of the engine.</param>
+internal sealed record BuildSpec(Position Position, IReadOnlyList<string> Names, IReadOnlyList<string> Words)
+{
+    /// <summary>The directory of its context; null if that is a URL.</summary>
+    public string? Folder { get; init; }
+
+    public bool IsMissing => Folder is not null && !Directory.Exists(Folder);
+
+    /// <summary>The standard input of the engine.</summary>
+    public string Input { get; init; } = "";
+
+    /// <summary>The variables that have its secrets.</summary>
+    public IReadOnlyList<(string Name, string Value)> Variables { get; init; } = [];
+}

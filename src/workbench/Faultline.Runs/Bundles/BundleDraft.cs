@@ -2,6 +2,7 @@ using System.Text.Json;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
@@ -33,6 +34,9 @@ public sealed class BundleDraft : IDisposable
     /// <summary>Gets the names of the variables that it holds.</summary>
     public IReadOnlyCollection<string> Variables => _manifest.Variables.Keys;
 
+    /// <summary>Gets the images that its receiver needs. Those without an origin must be sent along.</summary>
+    public IReadOnlyList<RecordedImage> Images { get; private set; } = [];
+
     private string Copy => Path.Combine(Folder.Path, BundleManifest.FilesFolder);
 
     /// <summary>Takes what a run needs, and repeats the run with only that.</summary>
@@ -45,6 +49,7 @@ public sealed class BundleDraft : IDisposable
         ArgumentNullException.ThrowIfNull(run);
         if (run.Setup.System is not ProgramSystem system) return run;
         if (system.Origin is not null) throw new BadInputException("this run is from a bundle already: hand that on");
+        Images = run.Setup.Engine.ImagesIn(run.Setup.Settings);
         var files = new BundledFiles(system, run);
         try
         {
@@ -107,8 +112,7 @@ public sealed class BundleDraft : IDisposable
     {
         try
         {
-            var images = original.Setup.Engine.ImagesIn(original.Setup.Settings);
-            var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan, images), options);
+            var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan, Images), options);
             return run.Report.Verdict == original.Report.Verdict
                 && Failures(run.Report).SequenceEqual(Failures(original.Report)) ? run : null;
         }

@@ -37,6 +37,9 @@ internal static partial class IssuePage
                 LogLine.Of(report.Faults).OrderBy(static line => line.Time).Select(static line => $"{line}")),
             Section("Log around the decisive moment", LogOf(report)),
             .. ProgramParts(report.Programs),
+            Section("Images", bundle.Images.Select(static image => image.Origin is { } origin
+                ? $"{image.Name}: pulled from {origin}"
+                : $"{image.Name}: name an archive with {image.Digest} in FAULTLINE_IMAGES")),
             Section("Repeat it", verbs.Select(verb => $"{ThisProgram.Command} {verb} {archive}")),
             $"The trace hash is `{report.TraceHash}`, with Faultline {BuildIdentity.Current}. If a machine gets another one, "
                 + "`replay` names the programs and libraries that differ.\n",

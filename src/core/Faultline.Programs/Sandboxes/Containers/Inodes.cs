@@ -56,4 +56,7 @@ internal sealed class Inode(ulong number)
     public ulong Number => number;
 
     public (int User, int Group) Owner { get; set; }
+
+    /// <summary>Gets or sets whether a program has given it another name.</summary>
+    public bool WasLinked { get; set; }
 }

@@ -35,8 +35,11 @@ internal static class OwnerCalls
     }
 
     /// <summary>Gets what programs see of the file that a <c>stat</c> in any form has just found.</summary>
-    /// <returns>Its owner, and its disk and number unless they are the kernel's.</returns>
-    public static ((int User, int Group) Owner, (DeviceNumber Device, ulong Number)? Id) Describe(
+    /// <returns>
+    /// Its owner. Unless it is the kernel's, also its disk, its number, and whether only the cache can have given it
+    /// more names.
+    /// </returns>
+    public static ((int User, int Group) Owner, (DeviceNumber Device, ulong Number, bool IsOfCache)? Id) Describe(
         ProgramThread thread, Container container, ulong realNumber)
     {
         string Given(int argument) =>
@@ -57,7 +60,9 @@ internal static class OwnerCalls
         var isInMemory = path!.StartsWith("/memfd:", StringComparison.Ordinal);
         var (inodes, inner, device) =
             container.Locate(isInMemory ? FormattableString.Invariant($"/memfd:{realNumber}") : path);
-        return (isInMemory ? caller : inodes[inner].Owner, (device, inodes[inner].Number));
+        var file = inodes[inner];
+        return (isInMemory ? caller : file.Owner,
+            (device, file.Number, !file.WasLinked && container.MountAt(path) is null));
     }
 
     /// <summary>Prepares to note what the call at which a thread stands does to names.</summary>
@@ -105,8 +110,12 @@ internal static class OwnerCalls
     }
 
     private static Action<long>? Link(Container container, string? from, string? to) =>
-        !Container.Has(from) || !Container.Has(to) ? null
-        : _ => container.Locate(to!).Inodes.Link(container.Locate(to!).Path, container.InodeAt(from!));
+        !Container.Has(from) || !Container.Has(to) ? null : _ =>
+        {
+            var (inodes, path, _) = container.Locate(to!);
+            inodes.Link(path, container.InodeAt(from!));
+            inodes[path].WasLinked = true;
+        };
 
     private static Action<long>? Remove(Container container, string? path) =>
         !Container.Has(path) ? null : _ => container.Locate(path!).Inodes.Remove(container.Locate(path!).Path);
