@@ -30,7 +30,7 @@ postgresql:
   basebackup: [{ checkpoint: fast }]
   authentication: { superuser: { username: postgres }, replication: { username: replicator, password: none } }
   pg_hba: ["host all,replication all all trust"]
-  parameters: { unix_socket_directories: "", shared_buffers: 16MB, autovacuum: "off", jit: "off", wal_retrieve_retry_interval: 200ms }
+  parameters: { unix_socket_directories: "", shared_buffers: 16MB, wal_retrieve_retry_interval: 200ms }
 END
 
 # etcd has a leader by then, and n1 becomes the first primary, so that scenarios can name it.

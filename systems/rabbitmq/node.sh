@@ -40,7 +40,7 @@ fi
 export RABBITMQ_SERVER_CODE_PATH="$PWD/modules" RABBITMQ_PLUGINS_DIR="$PWD/plugins" RABBITMQ_ENABLED_PLUGINS_FILE="$PWD/enabled"
 export HOME="$PWD" RABBITMQ_NODENAME="rabbit@$2" RABBITMQ_CONFIG_FILE="$PWD/rabbitmq.config" RABBITMQ_MNESIA_BASE="$PWD/data"
 export RABBITMQ_LOGS=- RABBITMQ_LOG_BASE="$PWD" RABBITMQ_CONF_ENV_FILE=/none
-export RABBITMQ_SERVER_ERL_ARGS="-setcookie faultline +IOs false +S 1 +SDcpu 1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none"
+export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-setcookie faultline"
 ulimit -n 1024
 
 # A new server that cannot join the first one would form a cluster of its own.
