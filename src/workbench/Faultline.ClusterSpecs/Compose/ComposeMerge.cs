@@ -72,8 +72,11 @@ internal sealed class ComposeMerge(ComposeNodes nodes)
             select (parts[0], (YamlNode)nodes.Text(item, parts.ElementAtOrDefault(1)))),
         (YamlSequenceNode list, ["services", _, "networks"]) =>
             Mapping(node, list.Select(item => ($"{item}", (YamlNode)nodes.Text(item, null)))),
-        (YamlSequenceNode list, ["services", _, "depends_on"]) => Mapping(node, list.Select(item => ($"{item}", Mapping(
-            item, [("condition", nodes.Text(item, "service_started")), ("required", nodes.Text(item, "true"))])))),
+        (YamlSequenceNode list, ["services", _, "depends_on"]) => Mapping(
+            node,
+            from item in list
+            select ($"{item}", (YamlNode)Mapping(
+                item, [("condition", nodes.Text(item, "service_started")), ("required", nodes.Text(item, "true"))]))),
         (YamlMappingNode hosts, ["services", _, "extra_hosts"] or ["services", _, "build", "extra_hosts"]) =>
             nodes.Like(node, new YamlSequenceNode(
                 from host in hosts.Children
@@ -82,7 +85,7 @@ internal sealed class ComposeMerge(ComposeNodes nodes)
         _ => node,
     };
 
-    private YamlNode Mapping(YamlNode original, IEnumerable<(string Name, YamlNode Value)> entries)
+    private YamlMappingNode Mapping(YamlNode original, IEnumerable<(string Name, YamlNode Value)> entries)
     {
         var mapping = nodes.Like(original, new YamlMappingNode());
         foreach (var (name, value) in entries) mapping.Children[nodes.Text(value, name)] = value;

@@ -17,7 +17,7 @@ namespace Faultline.Workbench.Images;
 [SupportedOSPlatform("linux")]
 internal sealed class ImageRegistry : IDisposable
 {
-    private const int MaxTries = 5, MaxAdvice = 300;
+    private const int MaxTries = 5, MaxAdvice = 300, MaxError = 64 << 10;
 
     /// <summary>For how long a registry may be silent, and how often a long download says how far it is.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30), Interval = TimeSpan.FromSeconds(5);
@@ -115,11 +115,6 @@ internal sealed class ImageRegistry : IDisposable
         }
     }
 
-    /// <summary>Gets what a registry says about its error, in parentheses.</summary>
-    private static string AdviceIn(ResponseException error) => error.Errors is [{ Message: [_, ..] text }, ..]
-        ? $" ({string.Concat(text.Take(MaxAdvice).Select(static one => char.IsControl(one) ? ' ' : one)).TrimEnd('.')})"
-        : "";
-
     private async Task<string> ResolveAsync(CancellationToken stop)
     {
         try
@@ -178,14 +173,14 @@ internal sealed class ImageRegistry : IDisposable
         (ResponseException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
             or System.Security.Authentication.AuthenticationException { InnerException: null }, var host) =>
             ($"{host} refuses it", $"check its name, build it, or run `docker login {host}`"),
-        (ResponseException { StatusCode: { } status } response, var host) =>
-            ($"{host} answers with {(int)status}{AdviceIn(response)}", "try again later"),
+        (ResponseException { StatusCode: { } status }, var host) =>
+            ($"{host} answers with {(int)status}{_responses.Advice}", "try again later"),
         (OperationCanceledException, var host) => ($"{host} does not answer", "check the network"),
         (_, var host) =>
             ($"the request to {host} has failed ({error.Message.Split('\n')[0].TrimEnd('.')})", "check the network"),
     };
 
-    /// <summary>Sees the headers of responses, which the library's errors leave out.</summary>
+    /// <summary>Sees the parts of responses that the library's errors leave out.</summary>
     private sealed class Responses : HttpClientHandler
     {
         public bool HasAny { get; private set; }
@@ -193,14 +188,33 @@ internal sealed class ImageRegistry : IDisposable
         /// <summary>Gets the pause that the last response has asked for; null for none.</summary>
         public TimeSpan? RetryAfter { get; private set; }
 
+        /// <summary>Gets what the last response has said about its error, in parentheses; empty for nothing.</summary>
+        public string Advice { get; private set; } = "";
+
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            RetryAfter = null;
+            (RetryAfter, Advice) = (null, "");
             var response = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
             var (asked, now) = (response.Headers.RetryAfter, response.Headers.Date ?? TimeProvider.System.GetUtcNow());
             (HasAny, RetryAfter) = (true, asked?.Delta ?? (asked?.Date > now ? asked.Date - now : null));
+            if (response is { StatusCode: >= HttpStatusCode.BadRequest, Content.Headers.ContentLength: < MaxError })
+                Advice = AdviceIn(await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false));
             return response;
+        }
+
+        private static string AdviceIn(byte[] body)
+        {
+            try
+            {
+                var text = ImageJson.Parse(body, "error").At("errors").Items().FirstOrDefault().At("message").Text();
+                var letters = text?.Take(MaxAdvice).Select(static one => char.IsControl(one) ? ' ' : one);
+                return letters is null ? "" : $" ({string.Concat(letters).TrimEnd('.')})";
+            }
+            catch (InvalidDataException)
+            {
+                return "";
+            }
         }
     }
 
