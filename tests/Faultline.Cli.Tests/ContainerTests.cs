@@ -91,7 +91,10 @@ public sealed class ContainerTests : IDisposable
 
         Assert.Equal(before, Files());
         Assert.False(File.Exists("/dev/shm/faultline-test"));
-        Assert.Contains($"./script {_faultline.Folder}/c\nkept\nmore\nkept\nmore\ncumoved\nnew\ninner/stays\nthrough\nprivate\n600 2\n2001-02-03\n", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "./script /simulation/4/3/2/1/project/c\n"
+                + "kept\nmore\nkept\nmore\ncumoved\nnew\ninner/stays\nthrough\nprivate\n600 2\n2001-02-03\n",
+            output, StringComparison.Ordinal);
         Assert.Equal(_faultline.RunAlone("run", "--", "sh", "-c", script).Output, output);
 
         string[] Files() =>

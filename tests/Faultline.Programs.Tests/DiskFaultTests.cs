@@ -194,14 +194,14 @@ public sealed class DiskFaultTests
             if time.time() % 60 > 1: print(open("data/file").read() if os.path.exists("data") else None, os.path.exists("/etc/group"))
             else:
                 os.mkdir("data")
-                os.remove("/etc/group") if os.getuid() == 0 else None
+                os.remove("/etc/group")
                 for second in range(10):
                     os.write(os.open("data/file", os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_SYNC), b"%d" % second)
                     time.sleep(1)
             """,
             seed: 1, new DiskLossFault { Start = 6.5 * Second, End = 8 * Second, Nodes = Struck, Age = age * Second });
 
-        Assert.Equal([Environment.IsPrivilegedProcess ? expected : expected.Replace("False", "True", StringComparison.Ordinal)], lines);
+        Assert.Equal([expected], lines);
     }
 
     [Fact]

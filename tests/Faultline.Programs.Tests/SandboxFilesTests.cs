@@ -68,10 +68,22 @@ public sealed class SandboxFilesTests
         Assert.Equal(["2026-01-01 00:01:00", "30"], Shell(program));
     }
 
-    /// <summary>The real numbers grow with each other sandbox, and a longer line once gave a program in Go another run.</summary>
+    /// <summary>A longer line in the real table once gave a program in Go another run.</summary>
     [Fact]
-    public void Mounts_have_numbers_of_their_own() =>
-        Assert.Equal(["1 2 0:1 / /", "3 1 0:2"], Shell("head -n 1 /proc/self/mountinfo | cut -d ' ' -f -5; sed -n 2p /proc/self/mountinfo | cut -d ' ' -f -3"));
+    public void Each_host_has_the_same_mounts() => Assert.Equal(
+        ["1 /", "2 /proc", "3 /dev", "4 /dev/shm", "5 /sys"], Shell("cut -d ' ' -f 1,5 /proc/self/mountinfo"));
+
+    [Fact]
+    public void The_user_is_not_root_but_can_become_another_once()
+    {
+        const string program = """
+            id; echo a > new; stat -c %U . new /usr
+            setpriv --reuid=5 --regid=6 --clear-groups sh -c 'id -u; setpriv --reuid=0 true 2>/dev/null || echo stays'
+            """;
+
+        const string own = "uid=1000(faultline) gid=1000(faultline) groups=1000(faultline)";
+        Assert.Equal([own, "faultline", "faultline", "root", "5", "stays"], Shell(program));
+    }
 
     /// <summary>RabbitMQ takes no messages while it seems to use most of the machine's memory.</summary>
     [Fact]
@@ -121,7 +133,7 @@ public sealed class SandboxFilesTests
     [Fact]
     public void Programs_cannot_reach_the_real_machine()
     {
-        const ulong rightsOverFilesAndProcesses = 0xa10465fb;
+        const ulong rightsOverFilesAndProcesses = 0xa00465fb;
         const string program = """
             grep CapEff /proc/self/status
             ls /dev

@@ -102,7 +102,7 @@ public sealed class VisitedHost
     private static string ProgramOf(ProgramProcess process)
     {
         var (sandbox, thread) = (process.Host.Sandbox, process.Threads[^1].Tracee);
-        var (link, path) = (sandbox.ProgramLink(thread), sandbox.ProgramPath(thread));
+        var (link, path) = (sandbox.ProgramLink(thread), process.Host.Paths.Origin(sandbox.ProgramPath(thread)));
         if (sandbox.Container is not null) return link;
 
         // gdb looks for files with symbols beside the program's own path.

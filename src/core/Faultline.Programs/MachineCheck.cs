@@ -2,6 +2,7 @@ using Faultline.Programs.Code;
 using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs;
@@ -30,6 +31,8 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
     /// </summary>
     public bool IsFolderReadOnly { get; init; }
 
+    private static FileTable PlainTable => FileTable.Of(FileView.Plain, place: null);
+
     private static MachineCheck Examine()
     {
         if (!OperatingSystem.IsLinux()) return new("unmodified programs run on Linux only: use a Linux machine, WSL2 or Docker", false);
@@ -42,23 +45,26 @@ public sealed record MachineCheck(string? Obstacle, bool ShowsCycleCounter)
         // The tracer finds its programs there by their numbers, which would lead to other processes.
         if (SandboxFiles.LinkTarget("/proc/self") != FormattableString.Invariant($"{Libc.Call(SystemCall.getpid)}"))
             return new("/proc shows another namespace: mount it anew, as `unshare --mount-proc` does", false);
+        if (Environment.GetEnvironmentVariable("FAULTLINE_SANDBOX") == "emulated")
+            return ExamineEmulation("unset FAULTLINE_SANDBOX");
         try
         {
-            return Try(static () => new KernelSandbox("n1", "", memory: 1, FileView.Plain, folders: []));
+            string[] folders = ["/var/tmp", Environment.CurrentDirectory];
+            return Try(() => new KernelSandbox("n1", "", memory: 1, FileView.Plain, PlainTable, folders));
         }
         catch (Exception error) when (error is ProgramException or IOException or UnauthorizedAccessException)
         {
-            return ExamineEmulation();
+            return ExamineEmulation(Permissions.RemedyForSandbox);
         }
     }
 
-    private static MachineCheck ExamineEmulation()
+    private static MachineCheck ExamineEmulation(string remedy)
     {
         try
         {
-            return Try(static () => new EmulatedSandbox("n1", "", FileView.Plain)) with
+            return Try(static () => new EmulatedSandbox("n1", "", FileView.Plain, PlainTable)) with
             {
-                RemedyForNamespaces = Permissions.RemedyForSandbox,
+                RemedyForNamespaces = remedy,
             };
         }
         catch (ProgramException error)

@@ -119,8 +119,14 @@ public sealed record ProgramCluster
     /// <summary>Gets how somebody follows the run; null if nobody does.</summary>
     public ProgramWatch? Watch { get; init; }
 
-    /// <summary>Gets where the run was recorded, so that programs see the same paths and user; null for here.</summary>
+    /// <summary>Gets where the run was recorded, so that programs find their files; null for here.</summary>
     public RecordedPlace? Place { get; init; }
+
+    /// <summary>
+    /// Gets whether the sandboxes are emulated even if this machine allows namespaces. A seed then gives the run of a
+    /// machine that does not. Default: false.
+    /// </summary>
+    public bool EmulatesSandbox { get; init; }
 
     /// <summary>Gets the moment at which the run stops for a visitor; null for none.</summary>
     public HostVisit? Visit { get; init; }

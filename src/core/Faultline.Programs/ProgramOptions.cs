@@ -17,6 +17,15 @@ public sealed record ProgramOptions(string Name)
     private static readonly string[] IncidentalFamilies =
         ["TERM", "COLORTERM", "SSH_", "XDG_SE", "DBUS_", "GPG_", "TMUX", "VTE_", "KONSOLE_", "GNOME_", "WAYLAND_", "WT_", "VSCODE_"];
 
+    /// <summary>Variables for which a host has its own values, or none.</summary>
+    private static readonly string[] OfSession =
+    [
+        "HOME", "USER", "USERNAME", "LOGNAME", "MAIL", "SHELL", "HOSTNAME", "PWD", "TMPDIR", "TMP", "TEMP",
+        "XDG_RUNTIME_DIR", "DOTNET_HOST_PATH",
+    ];
+
+    private static readonly string[] SessionFamilies = ["SUDO_", "FAULTLINE_"];
+
     /// <summary>What programs get unless they have it. It saves work of .NET that is in vain in a simulation.</summary>
     private static readonly KeyValuePair<string, string>[] Defaults =
     [
@@ -38,6 +47,15 @@ public sealed record ProgramOptions(string Name)
         System.Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Where(static entry => !IsIncidental((string)entry.Key))
             .ToDictionary(static entry => (string)entry.Key, static entry => (string)entry.Value!);
 
+    /// <summary>
+    /// Gets the <see cref="ShellVariables"/> without those that name the user, a directory of the session, or
+    /// Faultline itself. A host without an image adds its own <c>HOME</c>, <c>USER</c>, <c>LOGNAME</c> and <c>PWD</c>.
+    /// </summary>
+    public static IReadOnlyDictionary<string, string> InheritedVariables { get; } = ShellVariables
+        .Where(static one => !OfSession.Contains(one.Key)
+            && !Array.Exists(SessionFamilies, family => one.Key.StartsWith(family, StringComparison.Ordinal)))
+        .ToDictionary();
+
     /// <summary>Gets its arguments.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
 
@@ -45,9 +63,16 @@ public sealed record ProgramOptions(string Name)
     public IReadOnlyDictionary<string, string> Environment { get; init; } = new Dictionary<string, string>();
 
     /// <summary>
-    /// Gets its working folder; the present one by default. Changes to files are kept in memory, each host's own, and end with the run.
+    /// Gets its working folder; the present one by default. Without an image, it sees that folder at a fixed path.
+    /// Changes to files are kept in memory, each host's own, and end with the run.
     /// </summary>
     public string Folder { get; init; } = System.Environment.CurrentDirectory;
+
+    /// <summary>
+    /// Gets a second folder that its host sees at a fixed path, for scripts that come with the tool. It can contain
+    /// the <see cref="Folder"/>. Default: null, none.
+    /// </summary>
+    public string? ScriptFolder { get; init; }
 
     /// <summary>
     /// Gets the image whose files it sees; null for those of this machine. All programs of a host have the same, apart

@@ -1,13 +1,11 @@
 namespace Faultline.Programs;
 
-/// <summary>
-/// Lets programs run where a run was recorded, and as the same user: a path or a user's number can change a run.
-/// </summary>
-/// <remarks>This needs namespaces. Without them, programs run in the copy, as the present user.</remarks>
+/// <summary>Lets programs find copies of files at the paths that these had when a run was recorded.</summary>
+/// <remarks>This needs namespaces. Without them, only relative paths lead to the copies.</remarks>
 /// <param name="Copy">A folder of this machine that has each of the paths below it. Programs name their copies.</param>
 /// <param name="Paths">The folders and files that programs see instead of this machine's own, as full paths.</param>
-/// <param name="User">The number of the user.</param>
-/// <param name="Group">The number of the user's group.</param>
+/// <param name="User">The number of the user who recorded the run. Programs do not see it.</param>
+/// <param name="Group">The number of that user's group.</param>
 public sealed record RecordedPlace(string Copy, IReadOnlyList<string> Paths, int User, int Group)
 {
     /// <summary>Gets the user and the group of this process.</summary>

@@ -31,7 +31,6 @@ internal static class StopFaultsProgram
         File.Delete(file);
         using (var stream = new FileStream(file, FileMode.CreateNew)) stream.Write(Build(IsOnArm64));
         File.SetUnixFileMode(file, (UnixFileMode)0b101_101_101);
-        files.Count(file);
     }
 
     /// <summary>Stops the faults if a process that has ended was this program.</summary>

@@ -32,11 +32,12 @@ internal static class MachineCalls
         return Answer.Kernel;
     }
 
-    /// <summary>Answers <c>setrlimit</c> and <c>prlimit64</c>.</summary>
-    public static Answer Setrlimit(ProgramThread thread)
+    /// <summary>Answers <c>getrlimit</c>, <c>setrlimit</c> and <c>prlimit64</c>.</summary>
+    public static Answer Rlimit(ProgramThread thread)
     {
+        if (ProcessLimits.Answer(thread) is { } answer) return answer;
         var first = thread.Call == SystemCall.prlimit64 ? 1 : 0;
-        if (thread.Int(first) == RLIMIT_CPU
+        if (thread.Call != SystemCall.getrlimit && thread.Int(first) == RLIMIT_CPU
             && thread.Tracee.TryRead(thread.Arguments[first + 1], out long limit) && limit >= 0)
             thread.Differs(nameof(RLIMIT_CPU), "counts real processor time");
         return Answer.Kernel;

@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -60,7 +59,7 @@ internal static class ReadinessCalls
         var limit = isPlain ? TimeLimit.OfMilliseconds((int)timeout) : TimeLimit.Read(thread, timeout);
         if (limit.Error != 0) return -limit.Error;
         if (!isPlain && CheckMask(thread, mask, maskSize) is var error and < 0) return error;
-        if (count > UsualEntries && count > MaxDescriptors(thread)) return -EINVAL;
+        if (count > UsualEntries && count > thread.Process.Limits.OpenFiles.Soft) return -EINVAL;
         var entries = new PollEntry[count];
         var bytes = MemoryMarshal.AsBytes(entries.AsSpan());
         if (thread.Tracee.Read(fds, bytes) < bytes.Length) return -EFAULT;
@@ -169,12 +168,4 @@ internal static class ReadinessCalls
         : -EFAULT;
 
     private static int TableSize(ProgramThread thread) => thread.Tracee.ReadOwnNumber("FDSize:");
-
-    private static unsafe ulong MaxDescriptors(ProgramThread thread)
-    {
-        // Where the tracer may not ask, the kernel's usual maximum counts.
-        var limits = stackalloc ulong[2] { 1 << 20, 0 };
-        _ = Libc.Call(SystemCall.prlimit64, thread.Tracee.Id, RLIMIT_NOFILE, 0, (long)limits);
-        return limits[0];
-    }
 }

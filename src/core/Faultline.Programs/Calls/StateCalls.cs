@@ -3,7 +3,7 @@ using Faultline.Programs.Assertions;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Processors;
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 
 namespace Faultline.Programs.Calls;
 
@@ -13,6 +13,9 @@ namespace Faultline.Programs.Calls;
 internal static class StateCalls
 {
     private const int BlockSize = 4096, SectorSize = 512;
+
+    /// <summary>The time of folders and of the project's files until a program changes them: 1 January 2000.</summary>
+    private static readonly TimeValue Unchanged = new(946_684_800, 0);
 
     /// <summary>The mask with which <c>statx</c> begins if it has all that <c>stat</c> has.</summary>
     private static ReadOnlySpan<byte> BasicStats => [0xff, 0x07];
@@ -32,18 +35,17 @@ internal static class StateCalls
         }
 
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
-        At<ulong>(state, 8) = thread.Sandbox.NumberFor(At<FileNumber>(state, 0));
-        At<ulong>(state, 0) = thread.Sandbox.DeviceFor(DeviceNumber.Of(At<ulong>(state, 0))).Joined;
         var (ownerAt, linksAt) = (Processor.Own.Layout.OwnerAt, Processor.Own.Layout.LinksAt);
-        if (ShowInContainer(thread, state, ownerAt, linksAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt) is { } disk)
-            At<ulong>(state, 0) = disk.Joined;
-        if (IsFolderOnDisk(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt)))
+        var (disk, file) = Show(thread, state, ownerAt, linksAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt);
+        At<ulong>(state, 0) = disk.Joined;
+        var isFolder = IsFolderOnDisk(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt));
+        if (isFolder)
         {
             (At<long>(state, sizeAt), At<long>(state, blocksAt)) = (BlockSize, BlockSize / SectorSize);
             At<int>(state, linksAt) = 1;
         }
 
-        SetTimes(thread, state, accessedAt, changedAt, touchedAt);
+        SetTimes(thread, state, file, isFolder, (accessedAt, changedAt, touchedAt));
         thread.Tracee.Write(place, state);
         return Answer.Done;
     }
@@ -62,14 +64,12 @@ internal static class StateCalls
         if (result == -ENOENT && SdkCalls.NamesLibrary(thread, argument: 1))
             return DescribeLibrary(thread, place, [.. BasicStats, .. new byte[size]], modeAt, linksAt, sizeAt);
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
-        var real = new FileNumber(At<DeviceNumber>(state, deviceAt).Joined, At<ulong>(state, numberAt));
-        At<ulong>(state, numberAt) = thread.Sandbox.NumberFor(real);
-        At<DeviceNumber>(state, deviceAt) = thread.Sandbox.DeviceFor(At<DeviceNumber>(state, deviceAt));
-        if (ShowInContainer(thread, state, ownerAt, linksAt, numberAt, sizeAt, blockSizeAt, blocksAt) is { } disk)
-            At<DeviceNumber>(state, deviceAt) = disk;
-        if (IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt)))
+        var (disk, file) = Show(thread, state, ownerAt, linksAt, numberAt, sizeAt, blockSizeAt, blocksAt);
+        At<DeviceNumber>(state, deviceAt) = disk;
+        var isFolder = IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt));
+        if (isFolder)
             (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);
-        SetTimes(thread, state, accessedAt, changedAt, touchedAt);
+        SetTimes(thread, state, file, isFolder, (accessedAt, changedAt, touchedAt));
         At<TimeValue>(state, createdAt) = At<TimeValue>(state, changedAt);
         (At<uint>(state, 0), At<long>(state, mountAt)) = (At<uint>(state, 0) & ~hasMount, 0);
         thread.Tracee.Write(place, state);
@@ -82,15 +82,28 @@ internal static class StateCalls
     public static Answer Statfs(ProgramThread thread)
     {
         // The size of a block is followed by all, free and available blocks, and by all and free files.
-        const ulong sizesAt = 8, blocksAt = 16, idAt = 56, fragmentAt = 72;
-        const long blocks = 1 << 20;
+        const ulong sizesAt = 8, blocksAt = 16, idAt = 56, nameAt = 64;
+        const long blocks = RealLimits.DiskSize / BlockSize;
         var (tracee, place) = (thread.Tracee, thread.Arguments[1]);
         if (thread.RunInKernel() != 0) return Answer.Done;
         tracee.Write(place + idAt, 0L);
+        var path = thread.Call == SystemCall.statfs
+            ? OwnerCalls.Resolve(thread, AT_FDCWD, tracee.ReadText(thread.Arguments[0]), follows: true)
+            : OwnerCalls.Resolve(thread, thread.Int(0), "", follows: true);
+        var isGroup = SandboxFiles.IsIn(path ?? "", Sandbox.GroupFolder);
+        if (FileTable.Has(path) || isGroup)
+        {
+            // The longest name is followed by the size of a fragment, and by the flags of the mount.
+            const long longest = 255, hasFlags = 0x20;
+            var (type, isReadOnly) = MountTexts.Describe(thread.Sandbox.Table, path!);
+            tracee.Write(place, type);
+            tracee.Write(place + nameAt, (longest, (long)BlockSize, hasFlags | (isReadOnly ? 1L : 0)));
+        }
+
+        if (isGroup) tracee.Write(place + sizesAt, ((long)BlockSize, 0L, 0L, 0L, 0L, 0L));
         if (tracee.Read<long>(place + blocksAt) == 0) return Answer.Done;
         var free = Math.Min(blocks, thread.Process.Host.Host.Disk.Room / BlockSize ?? blocks);
         tracee.Write(place + sizesAt, ((long)BlockSize, blocks, free, free, blocks, blocks));
-        tracee.Write(place + fragmentAt, (long)BlockSize);
         thread.Differs("statfs", "has fixed numbers");
         return Answer.Done;
     }
@@ -105,23 +118,21 @@ internal static class StateCalls
         return thread.Tracee.Write(place, state) ? 0 : -EFAULT;
     }
 
-    /// <summary>
-    /// Gives the file of a container its owner, and replaces all that depends on the disk of the cache.
-    /// </summary>
-    /// <returns>Its disk; null if the kernel's is right.</returns>
-    private static DeviceNumber? ShowInContainer(
+    /// <summary>Gives a file its owner and number, and replaces all that depends on the real disk.</summary>
+    /// <returns>Its disk, and the file unless it is the kernel's.</returns>
+    private static (DeviceNumber, Inode?) Show(
         ProgramThread thread, Span<byte> state, int ownerAt, int linksAt, int numberAt, int sizeAt, int blockSizeAt,
         int blocksAt)
     {
-        if (thread.Sandbox.Container is not { } container) return null;
-        (At<(int, int)>(state, ownerAt), var id) = OwnerCalls.Describe(thread, container, At<ulong>(state, numberAt));
-        if (id is not var (disk, number, isOfCache)) return null;
+        (At<(int, int)>(state, ownerAt), var disk, var file) = OwnerCalls.Describe(thread, At<ulong>(state, numberAt));
+        if (file is null) return (disk, null);
 
-        // The images of a cache share the files of their layers through hard links.
-        if (isOfCache) At<int>(state, linksAt) = Math.Min(At<int>(state, linksAt), 1);
-        (At<ulong>(state, numberAt), At<int>(state, blockSizeAt)) = (number, BlockSize);
+        // The images of a cache share the files of their layers through hard links, and so do package managers.
+        if (!file.WasLinked && disk == thread.Sandbox.Table.DeviceOf("/"))
+            At<int>(state, linksAt) = Math.Min(At<int>(state, linksAt), 1);
+        (At<ulong>(state, numberAt), At<int>(state, blockSizeAt)) = (file.Number, BlockSize);
         At<long>(state, blocksAt) = (At<long>(state, sizeAt) + BlockSize - 1) / BlockSize * (BlockSize / SectorSize);
-        return disk;
+        return (disk, file);
     }
 
     /// <summary>
@@ -136,15 +147,20 @@ internal static class StateCalls
     /// memory map, becomes the start of the run. Nobody can correct <c>ctime</c>, and others read this machine's files,
     /// as they do those of images.
     /// </summary>
-    private static void SetTimes(ProgramThread thread, Span<byte> state, int accessedAt, int changedAt, int touchedAt)
+    private static void SetTimes(
+        ProgramThread thread, Span<byte> state, Inode? file, bool isFolder, (int Accessed, int Changed, int Touched) at)
     {
         var run = thread.Machine.RealPeriod;
-        ref var changed = ref At<TimeValue>(state, changedAt);
-        if (run.Contains(changed)) changed = TimeValue.Nanoseconds(thread.Machine.Epoch);
-        if (thread.Sandbox.Container is not null || !run.Contains(At<TimeValue>(state, touchedAt))
-            || run.Contains(At<TimeValue>(state, accessedAt)))
-            At<TimeValue>(state, accessedAt) = changed;
-        At<TimeValue>(state, touchedAt) = changed;
+        ref var changed = ref At<TimeValue>(state, at.Changed);
+
+        // A sandbox makes some folders anew, and which ones depends on the user and on the mounts.
+        var isHidden = changed.Seconds == file?.HiddenTime || (isFolder && file is not null && run.Contains(changed));
+        if (isHidden) changed = Unchanged;
+        else if (file is null || run.Contains(changed)) changed = TimeValue.Nanoseconds(thread.Machine.Epoch);
+        if (isHidden || thread.Sandbox.Container is not null || !run.Contains(At<TimeValue>(state, at.Touched))
+            || run.Contains(At<TimeValue>(state, at.Accessed)))
+            At<TimeValue>(state, at.Accessed) = changed;
+        At<TimeValue>(state, at.Touched) = changed;
     }
 
     private static ref T At<T>(Span<byte> state, int place)

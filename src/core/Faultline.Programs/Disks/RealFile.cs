@@ -205,9 +205,6 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         _reader = null;
     }
 
-    /// <summary>Tells the sandbox that the simulator has created this file.</summary>
-    public void Count() => host.Sandbox.Files.Count(SandboxFiles.PathOf(_place));
-
     [LibraryImport("libc", EntryPoint = "linkat", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int LinkAt(int folder, string path, int newFolder, string newPath, int flags);
 

@@ -47,7 +47,6 @@ internal sealed partial class SavedFile
         _ = SetOwner(path, _state.Owner.User, _state.Owner.Group);
         if (_target is null) _ = SetMode(path, _state.Mode & ~S_IFMT);
         file.SetDate(_date);
-        file.Count();
     }
 
     [LibraryImport("libc", EntryPoint = "lchown", StringMarshalling = StringMarshalling.Utf8)]

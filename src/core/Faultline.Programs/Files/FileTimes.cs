@@ -105,7 +105,8 @@ internal sealed class FileTimes
         _written = null;
     }
 
-    private static bool IsChangeOfOpenFile(SystemCall call) =>
+    /// <summary>Gets whether a call changes the file whose descriptor is its first argument.</summary>
+    public static bool IsChangeOfOpenFile(SystemCall call) =>
         call is SystemCall.write or SystemCall.writev or SystemCall.pwrite64 or SystemCall.pwritev
             or SystemCall.pwritev2 or SystemCall.ftruncate or SystemCall.fallocate;
 

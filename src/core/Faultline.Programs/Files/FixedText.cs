@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
@@ -21,6 +21,21 @@ internal static partial class FixedText
 
     private const string BootId = "/proc/sys/kernel/random/boot_id";
     private const string HostName = "/proc/sys/kernel/hostname";
+    private const string Limits = "/proc/PID/limits";
+    private const string AllIds = "         0          0 4294967295\n", NoId = "4294967295";
+
+    /// <summary>The files that would show the control groups, the login or the namespace of the real user.</summary>
+    private static readonly Dictionary<string, string> Constant = new()
+    {
+        ["/proc/cgroups"] = "#subsys_name\thierarchy\tnum_cgroups\tenabled\n",
+        ["/proc/PID/cgroup"] = "0::/\n",
+        ["/proc/PID/cpuset"] = "/\n",
+        ["/proc/PID/uid_map"] = AllIds,
+        ["/proc/PID/gid_map"] = AllIds,
+        ["/proc/PID/setgroups"] = "allow\n",
+        ["/proc/PID/loginuid"] = NoId,
+        ["/proc/PID/sessionid"] = NoId,
+    };
 
     /// <summary>
     /// Gets the name under which a file needs other content; null if it has settings, which are true.
@@ -29,10 +44,11 @@ internal static partial class FixedText
     /// <param name="path">Its path from the root.</param>
     public static string? NameOf(ProgramThread thread, string path)
     {
+        if (path == "/etc/mtab" && SandboxFiles.StateOf(path) is { IsLink: true }) path = "/proc/mounts";
         if (!SandboxFiles.IsKernels(path)) return null;
         var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/")
             .Replace("/PID/net/", "/net/", StringComparison.Ordinal);
-        if (thread.Sandbox.Container is not null && ContainerTexts.Has(name)) return name;
+        if (MountTexts.Has(name) || Constant.ContainsKey(name) || name == Limits) return name;
         if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.Has(name))
             return thread.Sandbox.Files.StateAt(path) is { IsFolder: true } ? null : name;
         if (OfRealMachine().Match(name) is { Success: true } real)
@@ -67,8 +83,9 @@ internal static partial class FixedText
 
     private static string Fix(ProgramProcess reader, string path, string content)
     {
-        if (reader.Host.Container is { } container && ContainerTexts.Has(path))
-            return ContainerTexts.Of(container, reader.Host.Sandbox.Files, path, content);
+        if (MountTexts.Has(path)) return MountTexts.Of(reader.Host.Sandbox, path, content);
+        if (Constant.TryGetValue(path, out var constant)) return constant;
+        if (path == Limits) return reader.Limits.Describe(content);
         if (SocketTable.Has(path)) return SocketTable.Text(reader, path, content);
         if (path == BootId) return $"{Version4(reader.Host.BootId)}\n";
         if (path == HostName) return reader.Host.Name + '\n';
@@ -78,21 +95,21 @@ internal static partial class FixedText
         if (path == "/proc/net/dev") return FixInterfaces(content);
         if (Listing().IsMatch(path))
             return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
-        if (path.Contains("/smaps", StringComparison.Ordinal)) return Pages().Replace(content, "${name} 0 kB");
+        if (path.Contains("/smaps", StringComparison.Ordinal))
+            return Pages().Replace(MountTexts.Regions(reader.Host.Sandbox, content), "${name} 0 kB");
         if (path.StartsWith("/sys/", StringComparison.Ordinal)
             || path.StartsWith("/proc/net/", StringComparison.Ordinal)
             || path == "/proc/PID/io")
             return Numbers().Replace(Columns().Replace(content, " "), "0");
         if (path == RandomId) return $"{Version4(reader.Machine.RandomBytes(16))}\n";
-        if (path.EndsWith("/mountinfo", StringComparison.Ordinal)) return Renumber(content);
-        if (path.EndsWith("/cgroup", StringComparison.Ordinal)) return Group().Replace(content, ":/");
         if (path.EndsWith("/statm", StringComparison.Ordinal)) return Numbers().Replace(content, "1000");
         if (path.EndsWith("/status", StringComparison.Ordinal))
         {
             content = Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
             content = ProcessNumbers().Replace(content, number => Own(reader.Host, number.Value));
-            var state = StateOf(FindThread(reader, OwnNumber().Match(content).Value));
-            return state is null ? content : State().Replace(content, state);
+            var thread = FindThread(reader, OwnNumber().Match(content).Value);
+            content = Rights().Replace(content, line => FixRights(thread?.Process ?? reader, line));
+            return StateOf(thread) is { } state ? State().Replace(content, state) : content;
         }
 
         if (path.EndsWith("/stat", StringComparison.Ordinal) && path != "/proc/stat") return FixProcess(reader, content);
@@ -120,10 +137,29 @@ internal static partial class FixedText
         return number + content[space..name] + string.Join(' ', fields);
     }
 
+    private static string FixRights(ProgramProcess process, Match line)
+    {
+        static string Ids(Identity.Ids ids) => Invariant($"{ids.Real}\t{ids.Effective}\t{ids.Saved}\t{ids.Effective}");
+        var (name, own) = (line.Groups["name"].Value, process.Identity);
+        return $"{name}:\t" + name switch
+        {
+            "Uid" => Ids(own.Users),
+            "Gid" => Ids(own.Groups),
+            "Groups" => string.Concat(own.Others.Select(static group => Invariant($"{group} "))),
+            "Seccomp_filters" => "1",
+
+            // With namespaces, each user's programs have the same capabilities, apart from that for chroot.
+            _ => process.Host.Sandbox is KernelSandbox
+                && Convert.ToUInt64(line.Groups["value"].Value, 16) is > 0 and var set
+                ? Invariant($"{set | (1UL << CAP_SYS_CHROOT):x16}")
+                : new string('0', 16),
+        };
+    }
+
     /// <summary>Gets whether the fixed content says nothing false about the simulated host.</summary>
     private static bool IsTrue(string path) =>
-        ProcessorFiles.Has(path) || SocketTable.Has(path) || ContainerTexts.Has(path)
-        || path is RandomId or BootId or HostName or "/proc/uptime" or "/proc/PID/cgroup";
+        ProcessorFiles.Has(path) || SocketTable.Has(path) || MountTexts.Has(path) || Constant.ContainsKey(path)
+        || path is RandomId or BootId or HostName or "/proc/uptime" or Limits;
 
     private static ProgramThread? FindThread(ProgramProcess reader, string number) =>
         reader.Machine.Threads.Find(
@@ -159,23 +195,6 @@ internal static partial class FixedText
     private static string Own(ProgramHost host, string real) =>
         int.TryParse(real, out var number) ? Invariant($"{host.Sandbox.NumberFor(number)}") : real;
 
-    /// <summary>
-    /// The kernel numbers mounts and their devices for the whole machine, so they depend on what else runs. Go, Java and .NET programs read
-    /// them to find the limits of their container.
-    /// </summary>
-    private static string Renumber(string content)
-    {
-        var (mounts, devices) = (new List<string>(), new List<string>());
-        return MountNumbers().Replace(content, line => Invariant(
-            $"{NumberOf(line.Groups[1], mounts)} {NumberOf(line.Groups[2], mounts)} 0:{NumberOf(line.Groups[3], devices)}"));
-
-        static int NumberOf(Group real, List<string> known)
-        {
-            if (!known.Contains(real.Value)) known.Add(real.Value);
-            return known.IndexOf(real.Value) + 1;
-        }
-    }
-
     private static Guid Version4(byte[] bytes)
     {
         (bytes[6], bytes[8]) = ((byte)((bytes[6] & 0x0f) | 0x40), (byte)((bytes[8] & 0x3f) | 0x80));
@@ -191,10 +210,9 @@ internal static partial class FixedText
         ^/proc/(stat|meminfo|uptime|loadavg|vmstat|diskstats|interrupts|softirqs|zoneinfo|buddyinfo|slabinfo|schedstat
             |pagetypeinfo|vmallocinfo|timer_list|key-users|locks|pressure/.*|sysvipc/(sem|msg)
             |sys/fs/(file-nr|inode-nr|inode-state|dentry-state|aio-nr)|sys/kernel/(hostname|pty/nr|random/(uuid|boot_id))
-            |PID/(stat|statm|status|sched|schedstat|mountinfo|cgroup|io|smaps|smaps_rollup|oom_score)
+            |PID/(stat|statm|status|sched|schedstat|io|smaps|smaps_rollup|oom_score)
             |net/(dev|netstat|snmp6?|sockstat6?|softnet_stat|raw6?|netlink|packet|arp|stat/.*))$
-        |^/sys/.*/(stat|inflight|statistics/.*|meminfo|numastat|vmstat|.*cur_freq|temp|.*_input|energy_uj
-            |(cpu|cpuacct|memory|io|blkio|pids)\.([^/]*(stat|current|peak|usage|events|pressure|failcnt|io_)[^/]*))$
+        |^/sys/.*/(stat|inflight|statistics/.*|meminfo|numastat|vmstat|.*cur_freq|temp|.*_input|energy_uj)$
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Changing();
 
@@ -225,13 +243,9 @@ internal static partial class FixedText
     [GeneratedRegex(@"(?m)(?<=^State:\t).*")]
     private static partial Regex State();
 
-    /// <summary>A mount, its parent and its device.</summary>
-    [GeneratedRegex("(?m)^([0-9]+) ([0-9]+) ([0-9]+:[0-9]+)")]
-    private static partial Regex MountNumbers();
-
-    /// <summary>The control group of a process, which has another name in each terminal.</summary>
-    [GeneratedRegex(":/.*")]
-    private static partial Regex Group();
+    /// <summary>Who a process is, and what it may do.</summary>
+    [GeneratedRegex(@"(?m)^(?<name>[UG]id|Groups|Cap\w+|Seccomp_filters):\t(?<value>.*)")]
+    private static partial Regex Rights();
 
     /// <summary>Spaces that put numbers of different lengths below each other.</summary>
     [GeneratedRegex(" +")]

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Ipc;
@@ -42,17 +41,7 @@ internal readonly record struct Rights(
 
     private static (uint User, uint[] Groups) IdentityOf(ProgramThread thread)
     {
-        if (thread.Process.Identity is { Owner: var (user, group), Others: var others })
-            return ((uint)user, [(uint)group, .. others.Select(static other => (uint)other)]);
-        var status = File.ReadAllLines(thread.Tracee.ProcessFile("status"));
-        uint[] Numbers(string field) =>
-        [
-            .. status.First(line => line.StartsWith(field, StringComparison.Ordinal))[field.Length..]
-                .Split(['\t', ' '], StringSplitOptions.RemoveEmptyEntries)
-                .Select(static word => uint.Parse(word, CultureInfo.InvariantCulture)),
-        ];
-
-        // The second number is the effective one.
-        return (Numbers("Uid:")[1], [Numbers("Gid:")[1], .. Numbers("Groups:")]);
+        var own = thread.Process.Identity;
+        return ((uint)own.Owner.User, [(uint)own.Owner.Group, .. own.Others.Select(static other => (uint)other)]);
     }
 }

@@ -20,6 +20,7 @@ internal static class ProcessConstants
     public const int PR_CAPBSET_DROP = 24, PR_SET_TSC = 26, PR_SET_CHILD_SUBREAPER = 36, PR_SET_NO_NEW_PRIVS = 38;
     public const int PR_TSC_ENABLE = 1, PR_TSC_SIGSEGV = 2, PR_SET_SYSCALL_USER_DISPATCH = 59;
     public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3;
+    public const int RLIMIT_CORE = 4, RLIMIT_NPROC = 6, RLIMIT_SIGPENDING = 11;
     public const int PR_SET_PDEATHSIG = 1, PR_GET_PDEATHSIG = 2, PR_SET_MM = 35, PR_SET_MM_MAP = 14;
 
     // membarrier(2), getpriority(2)
@@ -29,7 +30,7 @@ internal static class ProcessConstants
     // capabilities(7)
     public const int CAP_CHOWN = 0, CAP_DAC_OVERRIDE = 1, CAP_FOWNER = 3, CAP_FSETID = 4, CAP_KILL = 5, CAP_SETGID = 6;
     public const int CAP_SETUID = 7, CAP_SETPCAP = 8, CAP_NET_BIND_SERVICE = 10, CAP_NET_RAW = 13, CAP_IPC_LOCK = 14;
-    public const int CAP_SYS_CHROOT = 18, CAP_SYS_RESOURCE = 24, CAP_AUDIT_WRITE = 29, CAP_SETFCAP = 31;
+    public const int CAP_SYS_CHROOT = 18, CAP_AUDIT_WRITE = 29, CAP_SETFCAP = 31;
 
     // getauxval(3), elf(5)
     public const int AT_PHDR = 3, AT_BASE = 7, AT_ENTRY = 9, AT_PLATFORM = 15, AT_RANDOM = 25, AT_EXECFN = 31;

@@ -61,6 +61,12 @@ internal sealed class Machine(World world, CallLog log)
 
     public RealPeriod RealPeriod { get; } = new();
 
+    /// <summary>Gets how many processes this machine had killed for lack of memory when the run began.</summary>
+    public long RealKills { get; } = RealLimits.CountKills();
+
+    /// <summary>Gets whether its hosts have sandboxes that the kernel keeps.</summary>
+    public required bool HasNamespaces { get; init; }
+
     /// <summary>Gets the folder for the results of the run, which programs do not see; null for none.</summary>
     public string? Results { get; init; }
 

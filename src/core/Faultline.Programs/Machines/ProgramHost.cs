@@ -4,6 +4,7 @@ using Faultline.Programs.Ipc;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
@@ -14,6 +15,9 @@ namespace Faultline.Programs.Machines;
 /// <summary>A simulated computer on which programs run.</summary>
 internal sealed class ProgramHost : IDisposable
 {
+    /// <summary>The variable with the Unix time at which the run begins.</summary>
+    private const string StartVariable = "FAULTLINE_START";
+
     private readonly Func<Sandbox> _createSandbox;
     private string _names;
 
@@ -34,17 +38,15 @@ internal sealed class ProgramHost : IDisposable
         Container = program.Image is null ? null : new Container(machine, program);
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
-        var view = Container is not null ? FileView.Plain
-            : Place is null ? FileView.Of(program, program.FindFile(), machine.Results)
-            : FileView.Of(Place.AsSeen(program), AsSeen(program.FindFile()), results: null) with { Hidden = [] };
-        var (folders, place) = Container is null ? (program.LikelyFolders.Select(AsSeen), Place) : ([], null);
-        var stopsAtReads = HostDisk.MayFailReads(machine.World.Plan, id);
-        _createSandbox = () => MachineCheck.Result.RemedyForNamespaces is null
-            ? new KernelSandbox(Name, _names, fileSpace, view, folders, place, Container)
-            {
-                StopsAtReads = stopsAtReads,
-            }
-            : new EmulatedSandbox(Name, _names, view, Container) { StopsAtReads = stopsAtReads };
+        var place = Container is null ? Place : null;
+        var view = Container is null ? FileView.Of(program, place, machine.Results) : FileView.Plain;
+        var table = Container ?? FileTable.Of(view, place);
+        string[] folders =
+            Container is null ? [.. program.LikelyFolders.Select(AsRecorded), view.Paths.RealHome ?? ""] : [];
+        (Paths, var stopsAtReads) = (view.Paths, HostDisk.MayFailReads(machine.World.Plan, id));
+        _createSandbox = () => machine.HasNamespaces
+            ? new KernelSandbox(Name, _names, fileSpace, view, table, folders, place) { StopsAtReads = stopsAtReads }
+            : new EmulatedSandbox(Name, _names, view, table) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
         Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
@@ -75,7 +77,10 @@ internal sealed class ProgramHost : IDisposable
     public Container? Container { get; }
 
     /// <summary>Gets the folder in which its programs start, as they see it.</summary>
-    public string Folder => AsSeen(Program.Folder);
+    public string Folder => Paths.Seen(AsRecorded(Program.Folder));
+
+    /// <summary>Gets where its programs see their own files.</summary>
+    public FixedPaths Paths { get; }
 
     /// <inheritdoc cref="Machine.Place"/>
     public RecordedPlace? Place => Machine.Place;
@@ -118,36 +123,49 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets whether a fault keeps its threads from running.</summary>
     public bool IsPaused => Host.PausedUntil > Machine.Now / Machine.Tick;
 
-    /// <summary>Gets a path of this machine as its programs see it.</summary>
-    public string AsSeen(string path) => Place?.AsSeen(path) ?? path;
+    /// <summary>Gets the path that a copy in the <see cref="Place"/> stands for.</summary>
+    public string AsRecorded(string path) => Place?.AsSeen(path) ?? path;
 
     /// <summary>Gets whether faults of its disk strike an open file.</summary>
     /// <param name="real">Its path, as the kernel names it to the tracer.</param>
     public bool IsOnDisk(string real) =>
         Sandbox.Files.IsOnDisk(real) && Container?.IsOnDisk(Sandbox.Files.PathOf(real)) != false;
 
-    /// <summary>Finds the file of a program that is about to start. In a container, it gets what Docker adds.</summary>
-    /// <returns>The program, its file, and who it believes to be, unless the kernel knows.</returns>
+    /// <summary>Gives a program that is about to start its paths and the variables of its host.</summary>
+    /// <returns>The program, its file as it sees it, and who it believes to be.</returns>
     /// <exception cref="ProgramException">There is no such program or user.</exception>
-    public (ProgramOptions Program, string File, Identity? Identity) Prepare(ProgramOptions program)
+    public (ProgramOptions Program, string File, Identity Identity) Prepare(ProgramOptions program)
     {
-        if (Container is not { Image: var image, Program: var main }) return (program, program.FindFile(), null);
+        var variables = program.Environment.ToDictionary();
+        variables[StartVariable] = FormattableString.Invariant($"{Machine.Epoch / Machine.Second}");
+        program = program with { Environment = variables };
+        if (Container is not { Image: var image, Program: var main })
+        {
+            var file = AsRecorded(program.FindFile());
+            variables.TryAdd("HOME", FixedPaths.Home);
+            variables.TryAdd("USER", Identity.UsualName);
+            variables.TryAdd("LOGNAME", Identity.UsualName);
+            variables["PWD"] = Paths.Seen(AsRecorded(program.Folder));
+            program = Paths.Apply(Place?.AsSeen(program) ?? program, path => Path.Exists(Place?.Find(path) ?? path));
+            var isAbove = program.Name.StartsWith("../", StringComparison.Ordinal);
+            return (program, isAbove ? Path.Combine(program.Folder, program.Name) : Paths.Seen(file), Identity.Usual);
+        }
+
         var (identity, home) =
             Accounts.Find(program.User ?? main.User ?? image.User ?? "0", image, Sandbox.Files.RealPath);
-        var variables = program.Environment.ToDictionary();
         variables.TryAdd("HOME", home);
         variables.TryAdd("HOSTNAME", Name);
-        program = program with { Image = image, Environment = variables };
+        program = program with { Image = image };
         if (Sandbox.Files.StateAt(program.Folder) is null) Sandbox.MakeFolders(program.Folder);
         return (program, ProgramFile.Find(program, Sandbox.Files.RealPath), identity);
     }
 
-    /// <summary>Prepares its container for a start, if it has one. None of its programs runs.</summary>
+    /// <summary>Prepares its files for a start. None of its programs runs.</summary>
     /// <param name="version">The first program.</param>
     /// <param name="isNew">Whether it is a new container, which keeps only the volumes.</param>
     public void BeginContainer(ProgramOptions version, bool isNew)
     {
-        Container?.Restart(hasDiskFaults: Disk is not null);
+        Sandbox.Table.Restart(hasDiskFaults: Disk is not null);
         if (!isNew || Container is null) return;
         Disk?.Dispose();
         Container.Renew(version);

@@ -22,8 +22,11 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public int Id { get; set; } = id;
 
-    /// <summary>Gets or sets who it believes to be; null if the kernel knows.</summary>
-    public Sandboxes.Identity? Identity { get; set; }
+    /// <summary>Gets or sets who it believes to be.</summary>
+    public required Sandboxes.Identity Identity { get; set; }
+
+    /// <summary>Gets or sets the resource limits that it believes to have.</summary>
+    public ProcessLimits Limits { get; set; } = ProcessLimits.Usual;
 
     /// <summary>Gets or sets its number as programs see it.</summary>
     public int OwnId { get; set; }

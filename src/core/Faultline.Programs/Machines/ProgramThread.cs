@@ -273,8 +273,11 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     public void Resume()
     {
         Invariant.Holds(IsReady, $"a thread runs only when its call has been answered: {this}");
+
+        // Such a call stops earlier if it succeeds.
+        var creates = State == RunState.AwaitsKernel && Call is SystemCall.clone or SystemCall.fork or SystemCall.vfork;
         MoveTo(RunState.Ready);
-        Tracee.Resume(Signal, Machine.Debugger?.Steps(this) == true);
+        Tracee.Resume(Signal, Machine.Debugger?.Steps(this) == true, toResult: creates);
         (Signal, IsSignalled) = (0, false);
     }
 

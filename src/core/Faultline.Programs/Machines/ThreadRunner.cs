@@ -81,6 +81,7 @@ internal sealed class ThreadRunner : IDisposable
         thread.Process.Host.Running = thread;
         _times.BeforeTurn(thread);
         _machine.Log.Text?.BeforeTurn(thread);
+        RealLimits.BeforeTurn(thread);
         thread.Sandbox.BeforeTurn(thread);
         var (now, clock, process) = (_machine.Now, thread.Clock, thread.Process);
         process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
@@ -149,6 +150,14 @@ internal sealed class ThreadRunner : IDisposable
             {
                 ThreadEnds.End([(thread, status)]);
                 return;
+            }
+
+            if (status.IsAtCall)
+            {
+                thread.Tracee.ReadRegisters();
+                RealLimits.AfterClone(thread.Tracee.Registers.Result);
+                GoOn(thread);
+                continue;
             }
 
             ReadClock(thread);
@@ -233,6 +242,7 @@ internal sealed class ThreadRunner : IDisposable
         }
 
         thread.Spin = null;
+        if (status.Signal == SIGBUS) RealLimits.CheckRoom(thread);
         if (status.Signal is SIGILL or SIGSEGV && _machine.Readings.TryAnswer(thread.Tracee)) return true;
         Interruptions.Receive(thread, status.Signal);
         return true;
@@ -272,6 +282,7 @@ internal sealed class ThreadRunner : IDisposable
             }
             else if (status.HasEnded)
             {
+                if (status.FatalSignal == SIGKILL) RealLimits.AfterKill(_machine);
                 ended.Add((found, status));
                 if (!ThreadEnds.IsOver(thread, ended)) continue;
                 ThreadEnds.End(ended);

@@ -21,7 +21,7 @@ internal static class ThreadStarts
         program = SdkCalls.WithVariables(program);
         if (program.Environment.GetValueOrDefault(StopFaultsProgram.Variable) == StopFaultsProgram.Path)
             StopFaultsProgram.AddTo(host.Sandbox.Files);
-        var tracee = host.Sandbox.Start(host.AsSeen(file), host.Place?.AsSeen(program) ?? program);
+        var tracee = host.Sandbox.Start(file, program);
         var process = new ProgramProcess(machine, host, tracee.Id, null, files)
         {
             Name = Path.GetFileName(file),
@@ -35,7 +35,7 @@ internal static class ThreadStarts
             && Path.TrimEndingDirectorySeparator(host.Program.Folder) == FileView.TemporaryFolder)
             process.Leader.Differs(FileView.TemporaryFolder, "is the working folder, and its files can change the run");
         Begin(process.Leader);
-        machine.Used.Add(host, host.AsSeen(file));
+        machine.Used.Add(host, file);
         machine.Used.Name(process);
         return process;
     }
@@ -57,6 +57,7 @@ internal static class ThreadStarts
             {
                 Name = process.Name,
                 Identity = process.Identity,
+                Limits = process.Limits,
                 Program = process.Program,
                 Start = process.Start,
                 ClockPage = process.ClockPage,
@@ -89,7 +90,7 @@ internal static class ThreadStarts
         var (machine, process) = (thread.Machine, thread.Process);
         FutexOwners.AfterEnd(thread);
         (process.Memory, process.Name) = (machine.CountMemory(), process.NextName ?? process.Name);
-        thread.OwnId = process.OwnId;
+        (thread.OwnId, process.Identity) = (process.OwnId, process.Identity.In(process.Name));
         TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
         machine.Readings.Begin(thread);

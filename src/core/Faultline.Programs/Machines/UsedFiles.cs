@@ -15,9 +15,7 @@ internal sealed partial class UsedFiles
     private readonly List<StartedProgram> _programs = [];
     private readonly List<ConfigurationFile> _configurations = [];
 
-    public ProgramInputs Inputs => new(
-        _programs, _configurations,
-        [.. _paths.Select(static path => Path.GetFullPath(path)).Distinct().Order(StringComparer.Ordinal)]);
+    public ProgramInputs Inputs => new(_programs, _configurations, [.. _paths.Order(StringComparer.Ordinal)]);
 
     /// <summary>A program uses a file, whose path begins at the root of the sandbox.</summary>
     /// <remarks>Of a container, only the sources of its bind mounts are files of this machine.</remarks>
@@ -28,10 +26,11 @@ internal sealed partial class UsedFiles
             if (path is not ['/', ..]
                 || container.MountAt(Path.GetFullPath(path)) is not { Volume.Mount.Kind: MountKind.Bind } bind)
                 return;
-            path = host.AsSeen(bind.Volume.Mount.Source!) + Path.GetFullPath(path)[bind.Target.Length..];
+            path = host.AsRecorded(bind.Volume.Mount.Source!) + Path.GetFullPath(path)[bind.Target.Length..];
         }
 
-        if (_paths.Count < MaxPaths && path is ['/', ..] && !SandboxFiles.IsKernels(path)) _paths.Add(path);
+        if (_paths.Count < MaxPaths && path is ['/', ..] && !SandboxFiles.IsKernels(path))
+            _paths.Add(host.Paths.Origin(Path.GetFullPath(path)));
     }
 
     /// <summary>A program opens a file that exists.</summary>
@@ -42,8 +41,8 @@ internal sealed partial class UsedFiles
             || _configurations.Count >= MaxConfigurations || host.RealFiles.MayHaveLeases
             || !Configuration.IsMatch(path))
             return;
-        path = Path.GetFullPath(path);
-        if (_configurations.Exists(one => one.Host == host.Host.Id && one.Path == path)) return;
+        var real = host.Paths.Origin(Path.GetFullPath(path));
+        if (_configurations.Exists(one => one.Host == host.Host.Id && one.Path == real)) return;
         host.RealFiles.Watcher.Hide(() =>
         {
             using var file = host.Sandbox.Files.Open(path, O_RDONLY | O_NONBLOCK);
@@ -51,14 +50,14 @@ internal sealed partial class UsedFiles
             if (file is not null && RandomAccess.Read(file, bytes, 0) is var length
                 && !bytes.AsSpan(0, length).Contains((byte)0))
                 _configurations.Add(
-                    new ConfigurationFile(host.Host.Id, path, Encoding.UTF8.GetString(bytes, 0, length)));
+                    new ConfigurationFile(host.Host.Id, real, Encoding.UTF8.GetString(bytes, 0, length)));
         });
     }
 
     /// <summary>A program has begun. Many overwrite their command line later.</summary>
     public static StartedProgram Describe(ProgramThread thread, StartVector start) => new(
         thread.Process.Host.Host.Id,
-        thread.Sandbox.ProgramPath(thread.Tracee),
+        thread.Process.Host.Paths.Origin(thread.Sandbox.ProgramPath(thread.Tracee)),
         [.. start.Arguments.Take(MaxWords).Select(word => thread.Tracee.ReadText(word))])
     {
         Image = thread.Sandbox.Container?.Image,

@@ -12,6 +12,9 @@ namespace Faultline.Programs.Sandboxes;
 /// <param name="Others">Its supplementary groups.</param>
 internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] Others)
 {
+    /// <summary>The name of the <see cref="Usual"/> user and group.</summary>
+    public const string UsualName = "faultline";
+
     private const int MaxGroups = 65_536;
 
     public Identity(int user, int group, int[] others)
@@ -19,16 +22,25 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
     {
     }
 
-    /// <summary>Gets that of this process.</summary>
-    public static Identity Present { get; } = new(RecordedPlace.Present.User, RecordedPlace.Present.Group, []);
+    /// <summary>Gets the user of a host without an image. Some servers refuse root, and some scripts need it.</summary>
+    public static Identity Usual { get; } = new(1000, 1000, [1000]) { MaySwitch = true };
+
+    /// <summary>Gets whether it can once become any other user, although it is not root.</summary>
+    public bool MaySwitch { get; private init; }
 
     /// <summary>Gets its effective user and group, which own the files that it creates.</summary>
     public (int User, int Group) Owner => (Users.Effective, Groups.Effective);
 
+    /// <summary>Gets whether it may do what only root may, such as changing its user.</summary>
+    public bool IsPrivileged => Users.Effective == 0 || MaySwitch;
+
+    /// <summary>Gets it after the start of a program. Those that change the user ask for no password.</summary>
+    public Identity In(string program) => MaySwitch && program is "su" or "runuser" or "sudo" ? new(0, 0, [0]) : this;
+
     /// <summary>Answers a call that asks for it or changes it; null for any other.</summary>
     public static long? Answer(KernelCall call)
     {
-        var (own, process) = (call.Thread.Process.Identity!, call.Thread.Process);
+        var (own, process) = (call.Thread.Process.Identity, call.Thread.Process);
         switch (call.Name)
         {
             case SystemCall.getuid or SystemCall.geteuid:
@@ -47,14 +59,14 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
                         : -EFAULT;
             case SystemCall.setuid or SystemCall.setreuid or SystemCall.setresuid:
                 // Programs that have given up root check that they cannot get it back.
-                var users = own.Users.After(call, own.Users.Effective == 0);
-                if (own.Users.Effective != 0 && users.All.Except(own.Users.All).Any()) return -EPERM;
-                process.Identity = own with { Users = users };
+                var users = own.Users.After(call, own.IsPrivileged);
+                if (!own.IsPrivileged && users.All.Except(own.Users.All).Any()) return -EPERM;
+                process.Identity = own with { Users = users, MaySwitch = false };
                 return 0;
 
             // The right to change groups can outlast root, as in setpriv.
             case SystemCall.setgid or SystemCall.setregid or SystemCall.setresgid:
-                process.Identity = own with { Groups = own.Groups.After(call, own.Users.Effective == 0) };
+                process.Identity = own with { Groups = own.Groups.After(call, own.IsPrivileged) };
                 return 0;
             case SystemCall.setgroups:
                 if (call.Int(0) is < 0 or > MaxGroups) return -EINVAL;

@@ -9,18 +9,6 @@ internal sealed partial class KernelSandbox
 {
     private const string LastNumberFile = "sys/kernel/ns_last_pid";
 
-    /// <summary>A new file gets a number that is so much higher if an older one is seen to have its own.</summary>
-    private const ulong NumberShift = 1 << 24;
-
-    /// <summary>The numbers that programs see for the files that a snapshot has made again.</summary>
-    private readonly Dictionary<FileNumber, ulong> _numbers = [];
-
-    /// <summary>The same, with their disks.</summary>
-    private readonly HashSet<FileNumber> _taken = [];
-
-    /// <summary>The number of disks that are mounted. Others of <see cref="_devices"/> belong to the kernel.</summary>
-    private readonly int _mounted;
-
     /// <summary>The keeper's descriptor for <see cref="LastNumberFile"/>, while threads are made again.</summary>
     private long _numbering = -1;
 
@@ -35,6 +23,8 @@ internal sealed partial class KernelSandbox
             if (_places is not [{ Place: "/" }, ..]) yield return new(Outside(Root), Outside(Root), mounts);
             if (Directory.Exists(Outside(Temporary)))
                 yield return new(Outside(Temporary), Outside(Root + FileView.TemporaryFolder), mounts);
+            if (Container is null)
+                yield return new(Outside(Root + FixedPaths.Top), Outside(Root + FixedPaths.Top), mounts);
             yield return new(Outside(Root + "/dev/shm"), Outside(Root + "/dev/shm"));
         }
     }
@@ -73,24 +63,6 @@ internal sealed partial class KernelSandbox
     public override string KeeperPath(string outside) => Files.PathOf(outside) is [_, ..] path ? path : "/";
 
     public override Sandbox Renew(Func<Sandbox> create, Relocation moves) => create();
-
-    public override void Renumber(Sandbox former, Dictionary<FileNumber, FileNumber> files)
-    {
-        // An overlay can give its files disks that are not mounted. A container numbers its files by itself.
-        var disks = files.DistinctBy(static one => one.Key.Device).ToDictionary(
-            static one => DeviceNumber.Of(one.Key.Device), static one => DeviceNumber.Of(one.Value.Device));
-        var kernel = (KernelSandbox)former;
-        _devices.AddRange(kernel._devices.Skip(kernel._mounted).Select(disk => disks.GetValueOrDefault(disk, disk)));
-        foreach (var (before, file) in files.Where(_ => Container is null))
-            _taken.Add(file with { Number = _numbers[file] = former.NumberFor(before) });
-    }
-
-    public override ulong NumberFor(FileNumber real)
-    {
-        if (_numbers.TryGetValue(real, out var kept)) return kept;
-        while (_taken.Contains(real)) real = real with { Number = real.Number + NumberShift };
-        return real.Number;
-    }
 
     public override Launcher Recreate(int number, Launcher creator, int flags)
     {

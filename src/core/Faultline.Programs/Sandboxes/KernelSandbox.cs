@@ -1,7 +1,7 @@
-using System.Globalization;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
@@ -13,6 +13,8 @@ internal sealed partial class KernelSandbox : Sandbox
 {
     /// <summary>Reading leaves no trace: the kernel would write the real time.</summary>
     private const int NoAccessTimes = MS_NOATIME;
+
+    private const int MaxForeignFolders = 300;
 
     /// <summary>The new file system is put together where the old one has its processes, which the sandbox replaces anyway.</summary>
     private const string Workshop = "/proc";
@@ -39,16 +41,16 @@ internal sealed partial class KernelSandbox : Sandbox
     private static readonly string[] KernelSettings = ["/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus", "/proc/fs"];
 
     /// <summary>
-    /// The rights of root (<c>capabilities(7)</c>) that programs keep: for files, users, processes, ports and limits. None of them reaches
-    /// further than the sandbox.
+    /// The rights of root (<c>capabilities(7)</c>) that programs keep: for files, users, processes and ports.
+    /// None of them reaches further than the sandbox.
     /// </summary>
     private static readonly int[] KeptRights =
     [
         CAP_CHOWN, CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID, CAP_KILL, CAP_SETGID, CAP_SETUID, CAP_SETPCAP,
-        CAP_NET_BIND_SERVICE, CAP_NET_RAW, CAP_IPC_LOCK, CAP_SYS_CHROOT, CAP_SYS_RESOURCE, CAP_AUDIT_WRITE, CAP_SETFCAP,
+        CAP_NET_BIND_SERVICE, CAP_NET_RAW, CAP_IPC_LOCK, CAP_SYS_CHROOT, CAP_AUDIT_WRITE, CAP_SETFCAP,
     ];
 
-    private static readonly byte[] ContainerFilter = CallFilter.Create(ContainerCalls.Stops);
+    private static readonly byte[] OwnFilter = CallFilter.Create(TableCalls.Stops);
 
     private readonly Launcher _outer = new();
     private readonly Launcher _first;
@@ -58,39 +60,41 @@ internal sealed partial class KernelSandbox : Sandbox
     /// </summary>
     private readonly List<(string Place, bool HasLayer)> _places = [];
 
-    /// <summary>The disks in the order of their mounts. The kernel numbers them for the whole machine.</summary>
-    private readonly List<DeviceNumber> _devices;
+    private readonly FixedPaths _paths;
 
     /// <summary>Creates the sandbox.</summary>
     /// <param name="hostName">The name of its machine.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
     /// <param name="memory">The space for changed files in MiB.</param>
     /// <param name="view">Which files its programs see.</param>
+    /// <param name="table">What they see of these files, or the container that it shows instead.</param>
     /// <param name="folders">Where programs are likely to write.</param>
     /// <param name="place">Where the run was recorded; null for here.</param>
-    /// <param name="container">What it shows instead of this machine's files; null for none.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
     public KernelSandbox(
-        string hostName, string names, int memory, FileView view, IEnumerable<string> folders,
-        RecordedPlace? place = null, Container? container = null) : base(container)
+        string hostName, string names, int memory, FileView view, FileTable table, IEnumerable<string> folders,
+        RecordedPlace? place = null) : base(table)
     {
-        var (user, group) =
-            container is not null ? (0, 0) : place is null ? RecordedPlace.Present : (place.User, place.Group);
-        var asRoot = user == 0 && RecordedPlace.Present.User == 0;
+        _paths = view.Paths;
+        var asRoot = RecordedPlace.Present.User == 0;
         var parts = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET
             | (asRoot ? 0 : CLONE_NEWUSER);
         LauncherFiles.CheckPermission(_outer.Call(SystemCall.personality, ADDR_NO_RANDOMIZE));
         LauncherFiles.CheckPermission(_outer.Call(SystemCall.unshare, parts));
-        if (!asRoot) MapUser(_outer.Process, user, group);
+        if (!asRoot) MapUser(_outer.Process);
         _first = _outer.Fork();
 
         // The root of a user namespace has no more rights to this machine's files and mounts than an ordinary user.
         var ownsMachine = asRoot && !IsInUserNamespace();
-        string[] ways = ownsMachine ? [] : [.. folders.SelectMany(WayTo), .. PlaceMounts.WaysTo(place)];
+        string[] ways = ownsMachine ? [] :
+        [
+            .. folders.Concat(FoldersOfOthers(_paths)).SelectMany(WayTo).Union(PlaceMounts.WaysTo(place))
+                .Where(way => !Array.Exists(view.Hidden, hidden => SandboxFiles.IsIn(way, hidden))),
+        ];
         _first.Mount("/", null, null, MS_PRIVATE | MS_REC, null);
         _first.Mount(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
         _first.MakeFolder(Root);
-        var image = container is null ? null : new ImageMounts(_first, container, LayerOf(0));
+        var image = Container is null ? null : new ImageMounts(_first, Container, LayerOf(0));
         if (image is null) SetUpFiles(memory, view, names, ownsMachine, ways);
         else _places.Add(("/", true));
         AddKernelFolders();
@@ -98,22 +102,20 @@ internal sealed partial class KernelSandbox : Sandbox
         Launcher.Check(_first.Call(SystemCall.chroot, _first.Text(Root)), "the root folder cannot be changed");
         _first.Call(SystemCall.chdir, _first.Text("/"));
         image?.Finish(hostName, names);
-        copies?.Mount(Outside(Workshop), Outside(Temporary));
-        if (user == 0) DropRights();
+        copies?.Mount();
+        if (image is null) AddFixedPaths(memory);
+        DropRights(mayChangeRoot: asRoot || Container is not null);
         _first.Call(SystemCall.sethostname, _first.Text(hostName), hostName.Length);
         _first.IgnoreChildren();
-        Files = new MountedFiles(_first.Process);
-        _devices = [.. File.ReadLines(_first.Process.ProcessFile("mountinfo"))
-            .Select(static line => Array.ConvertAll(line.Split(' ')[2].Split(':'), uint.Parse))
-            .Select(static halves => new DeviceNumber(halves[0], halves[1])).Distinct()];
-        _mounted = _devices.Count;
+        Files = new MountedFiles(_first.Process, _paths);
+        if (image is null) _paths.AddLinks(this);
     }
 
     public override SandboxFiles Files { get; }
 
     public override Launcher Keeper => _first;
 
-    protected override byte[] UsualFilter => Container is null ? CallFilter.Code : ContainerFilter;
+    protected override byte[] UsualFilter => OwnFilter;
 
     public override Tracee Start(string path, ProgramOptions program) => _first.Start(path, program, Filter);
 
@@ -121,7 +123,7 @@ internal sealed partial class KernelSandbox : Sandbox
 
     public override bool TryFinishAlone(ProgramThread thread)
     {
-        if (Container is null || CallFilter.Selects(thread.Tracee.Registers)) return false;
+        if (CallFilter.Selects(thread.Tracee.Registers)) return false;
         TryFinish(thread);
         return true;
     }
@@ -132,13 +134,6 @@ internal sealed partial class KernelSandbox : Sandbox
     public bool IsReadOnly(string folder) =>
         _places.FindLast(one => (folder + "/").StartsWith(one.Place.TrimEnd('/') + "/", StringComparison.Ordinal))
             is { Place: not null, HasLayer: false };
-
-    /// <summary>Numbers disks as <c>/proc/self/mountinfo</c> does for programs.</summary>
-    public override DeviceNumber DeviceFor(DeviceNumber real)
-    {
-        if (!_devices.Contains(real)) _devices.Add(real);
-        return new DeviceNumber(0, (uint)_devices.IndexOf(real) + 1);
-    }
 
     public override void WriteNames(string names) => _first.WriteFile(NamesFile, OwnNames + names);
 
@@ -155,7 +150,7 @@ internal sealed partial class KernelSandbox : Sandbox
             ChangedFiles.Below(Outside(one.Layer))
                 .Where(path => one.Layer != Temporary
                     || SandboxFiles.StateOf(Outside(Temporary + path))?.Device == disk)
-                .Select(path => one.Place + path));
+                .Select(path => _paths.Seen(one.Place + path)));
     }
 
     public override void Dispose()
@@ -176,10 +171,7 @@ internal sealed partial class KernelSandbox : Sandbox
     }
 
     protected override bool? TryFinish(ProgramThread thread) =>
-        Container is not null && new KernelCall(thread) is var call
-            && ContainerCalls.Answer(call, Container) is { } result
-            ? call.Return(result)
-            : null;
+        new KernelCall(thread) is var call && TableCalls.Answer(call, Table) is { } result ? call.Return(result) : null;
 
     private static string LayerOf(int place) => FormattableString.Invariant($"{Workshop}/{place}");
 
@@ -191,27 +183,28 @@ internal sealed partial class KernelSandbox : Sandbox
         && File.ReadAllText("/proc/self/uid_map").Split(' ', StringSplitOptions.RemoveEmptyEntries)
             is not ["0", "0", "4294967295\n"];
 
-    /// <summary>Lets an ordinary user set up a sandbox. Inside, the user has a number that programs see.</summary>
-    private static void MapUser(Tracee process, int seenUser, int seenGroup)
+    /// <summary>Lets an ordinary user set up a sandbox. Inside, the kernel takes that user for root.</summary>
+    private static void MapUser(Tracee process)
     {
         File.WriteAllText(process.ProcessFile("setgroups"), "deny");
         var (user, group) = RecordedPlace.Present;
-        File.WriteAllText(
-            process.ProcessFile("uid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenUser} {user} 1"));
-        File.WriteAllText(
-            process.ProcessFile("gid_map"), string.Create(CultureInfo.InvariantCulture, $"{seenGroup} {group} 1"));
+        File.WriteAllText(process.ProcessFile("uid_map"), FormattableString.Invariant($"0 {user} 1"));
+        File.WriteAllText(process.ProcessFile("gid_map"), FormattableString.Invariant($"0 {group} 1"));
     }
 
     /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
     private void SetUpFiles(int memory, FileView view, string names, bool asRoot, string[] ways)
     {
         var places = Disks();
-        if (!asRoot) places = MakeFolders(places);
-        var masked = AddMasks(view.Hidden, places);
+        var masks = view.Hidden.ToDictionary(static path => path, static string? (_) => null);
+        foreach (var (path, text) in AccountFiles()) masks[path] = text;
+        if (!asRoot) places = new RootFrame(_first, ways, view.Temporary, masks).Make(places);
+        var masked = AddMasks(masks, places);
         for (var i = 0; i < places.Count; i++)
         {
             var (place, layer) = (places[i], LayerOf(i));
-            foreach (var folder in (string[])[layer, layer + "/changes"]) _first.MakeFolder(folder);
+            _first.MakeFolder(layer);
+            _first.MakeFolder(layer + "/changes", SandboxFiles.StateOf(place)?.Mode ?? ~0);
 
             // The kernel cannot copy a folder of another user into the layer, which it would before any change below it (EOVERFLOW).
             foreach (var way in ways.Where(way => way.StartsWith(place + "/", StringComparison.Ordinal)))
@@ -221,7 +214,9 @@ internal sealed partial class KernelSandbox : Sandbox
             _places.Add((place, _first.TryLayer(Root + place, lower, layer) >= 0));
             if (!_places[^1].HasLayer)
             {
-                _first.Mount(Root + place, place, null, MS_BIND | MS_REC, null);
+                // A mount below /tmp has no place if its entry is hidden.
+                if (_first.TryMount(Root + place, place, null, MS_BIND | MS_REC, null) is var result and not -ENOENT)
+                    LauncherFiles.CheckPermission(result);
                 _first.TryMount(Root + place, null, null, MS_BIND | MS_REMOUNT | MS_RDONLY, null);
             }
         }
@@ -235,11 +230,24 @@ internal sealed partial class KernelSandbox : Sandbox
                 Root + (file is null ? ResolverFile : SandboxFiles.PathOf(file)), Resolver, null, MS_BIND, null);
     }
 
+    /// <summary>Mounts folders a second time. The first process has its new root by now.</summary>
+    private void AddFixedPaths(int memory)
+    {
+        _first.MakeFolder(FixedPaths.Top);
+        _first.Mount(FixedPaths.Top, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=755");
+        foreach (var (real, seen) in _paths.Mounts)
+        {
+            _first.MakeFolders(seen);
+            Launcher.Check(_first.TryMount(seen, real, null, MS_BIND | MS_REC, null), $"{real} cannot be mounted");
+        }
+    }
+
     private void AddKernelFolders()
     {
         AddDevices();
         _first.Mount(Root + "/proc", "proc", "proc", 0, null);
         _first.TryMount(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);
+        _first.TryMount(Root + GroupFolder, "tmpfs", "tmpfs", 0, "mode=755");
         _first.Protect(Root + "/sys");
         foreach (var file in KernelSettings)
         {
@@ -248,16 +256,13 @@ internal sealed partial class KernelSandbox : Sandbox
         }
     }
 
-    /// <summary>
-    /// Makes layers that cover files. They have a disk of their own, so that no other file gets another number.
-    /// </summary>
+    /// <summary>Makes layers that give files another text, or hide them if there is none.</summary>
     /// <returns>Which places have one.</returns>
-    private HashSet<int> AddMasks(string[] hidden, List<string> places)
+    private HashSet<int> AddMasks(Dictionary<string, string?> files, List<string> places)
     {
         var (masked, made) = (new HashSet<int>(), new HashSet<string>());
         _first.MakeFolder(Masks);
-        _first.Mount(Masks, "tmpfs", "tmpfs", 0, null);
-        foreach (var path in hidden)
+        foreach (var (path, text) in files)
         {
             var i = places.FindLastIndex(place => path.StartsWith(place.TrimEnd('/') + "/", StringComparison.Ordinal));
             if (i < 0 || SandboxFiles.IsKernels(path)) continue;
@@ -273,7 +278,8 @@ internal sealed partial class KernelSandbox : Sandbox
             }
 
             // For an overlay, the device 0 means that the layers below have no such file.
-            _first.Call(SystemCall.mknodat, AT_FDCWD, _first.Text(layer + path[start..]), S_IFCHR, 0);
+            if (text is null) _first.Call(SystemCall.mknodat, AT_FDCWD, _first.Text(layer + path[start..]), S_IFCHR, 0);
+            else _first.WriteFile(layer + path[start..], text);
         }
 
         return masked;
@@ -318,38 +324,21 @@ internal sealed partial class KernelSandbox : Sandbox
     }
 
     /// <summary>Takes away what would let programs of root change the real machine, such as its clock. They cannot get it back.</summary>
-    private void DropRights()
+    /// <param name="mayChangeRoot">Whether they keep <c>chroot</c>, with which a hostile one can leave.</param>
+    private void DropRights(bool mayChangeRoot)
     {
         const int count = 64;
         for (var right = 0; right < count; right++)
         {
-            if (!KeptRights.Contains(right)) _first.Call(SystemCall.prctl, PR_CAPBSET_DROP, right);
+            if (!KeptRights.Contains(right) || (right == CAP_SYS_CHROOT && !mayChangeRoot))
+                _first.Call(SystemCall.prctl, PR_CAPBSET_DROP, right);
         }
     }
 
-    /// <summary>
-    /// Makes the folders of the root. An ordinary user gets a layer for changes for each of them, but none for all together, because some
-    /// are the kernel's.
-    /// </summary>
-    /// <returns>Where files of users begin, parents first.</returns>
-    private List<string> MakeFolders(List<string> disks)
-    {
-        var places = disks.ToHashSet();
-        places.Remove("/");
-        foreach (var entry in new DirectoryInfo("/").EnumerateDirectories().OrderBy(static entry => entry.Name, StringComparer.Ordinal))
-        {
-            if (entry.LinkTarget is { } target)
-            {
-                _first.MakeLink(Root + entry.FullName, target);
-                continue;
-            }
-
-            _first.MakeFolder(Root + entry.FullName);
-            if (!KernelFolders.Contains(entry.FullName)) places.Add(entry.FullName);
-        }
-
-        return [.. places.Order(StringComparer.Ordinal)];
-    }
+    /// <summary>Gets the folders of a project that belongs to another user. Programs take them for their own.</summary>
+    private static IEnumerable<string> FoldersOfOthers(FixedPaths paths) => paths.Mounts
+        .Where(static one => SandboxFiles.StateOf(one.Real)?.Owner.User != RecordedPlace.Present.User)
+        .SelectMany(static one => FileView.FoldersIn(one.Real, depth: 3).Take(MaxForeignFolders));
 
     /// <summary>Gets the folders that lead to a folder, without links, from the root down to itself. None if it does not exist.</summary>
     private static IEnumerable<string> WayTo(string folder)

@@ -36,6 +36,8 @@ internal sealed class Launcher
         }
 
         Process.Blocked = 0;
+        Call(SystemCall.umask, 0);
+        ProcessLimits.SetUsual(Process);
     }
 
     private Launcher(Tracee process, ulong area) => (Process, _area, _free) = (process, area, area);
@@ -86,7 +88,9 @@ internal sealed class Launcher
     public Launcher Fork(int flags = SIGCHLD)
     {
         // Without an address for its stack, a clone is a fork.
-        Check(Call(SystemCall.clone, flags), "no further process can be created");
+        var result = Call(SystemCall.clone, flags);
+        RealLimits.AfterClone(result);
+        Check(result, "no further process can be created");
         var child = new Tracee(Process.Created);
         child.WaitOut();
         return new Launcher(child, _area);
@@ -196,6 +200,7 @@ internal sealed class Launcher
     private void Become(string path, ProgramOptions program, byte[] filter)
     {
         Call(SystemCall.setsid);
+        Call(SystemCall.umask, 0b000_010_010);
 
         // Its parent may hold descriptors for other programs.
         Call(SystemCall.close_range, 3, uint.MaxValue, 0);

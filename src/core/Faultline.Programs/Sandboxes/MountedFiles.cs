@@ -9,12 +9,14 @@ namespace Faultline.Programs.Sandboxes;
 /// A path is never just put behind that of the sandbox's root: a link to an absolute path would then lead to a file of this machine.
 /// </remarks>
 /// <param name="process">A process whose root is that of the sandbox.</param>
-internal sealed unsafe class MountedFiles(Tracee process) : SandboxFiles
+/// <param name="paths">The folders that it has mounted a second time.</param>
+internal sealed unsafe class MountedFiles(Tracee process, FixedPaths paths) : SandboxFiles
 {
     private readonly SafeFileHandle _root = OpenLink(process.ProcessFile("root"), O_PATH)
         ?? throw new ProgramException("the files of a sandbox cannot be opened");
 
-    public override string PathOf(string outside) => IsIn(outside, KernelSandbox.Root) ? outside[KernelSandbox.Root.Length..] : outside;
+    public override string PathOf(string outside) =>
+        IsIn(outside, KernelSandbox.Root) ? paths.Seen(outside[KernelSandbox.Root.Length..]) : outside;
 
     public override string? Resolve(ProgramThread thread, string path, bool followsLink)
     {
@@ -29,8 +31,11 @@ internal sealed unsafe class MountedFiles(Tracee process) : SandboxFiles
             _ => null,
         };
         var flags = O_PATH | (followsLink ? 0 : O_NOFOLLOW);
-        using var file = own is null ? Open(path, flags) : OpenLink(thread.Tracee.ProcessFile(own), flags);
-        return file is null ? null : PathOf(PathOf(file));
+        using var file = own is not null ? OpenLink(thread.Tracee.ProcessFile(own), flags)
+            : path.Split('/') is ["", "proc", _, "exe" or "cwd"] or ["", "proc", _, "fd", _]
+                ? OpenLink(process.ProcessFile("root") + path, flags)
+            : Open(path, flags);
+        return file is null ? null : PathOf(PathOf(file)) is [_, ..] found ? found : "/";
     }
 
     public override string? RealPath(string path)

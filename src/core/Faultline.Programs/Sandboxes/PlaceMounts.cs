@@ -5,9 +5,6 @@ namespace Faultline.Programs.Sandboxes;
 /// <summary>Shows the copies of a <see cref="RecordedPlace"/> at their own paths, in a sandbox with mounts.</summary>
 internal sealed class PlaceMounts
 {
-    /// <summary>The number of the first file that programs create, however many the mounts have needed.</summary>
-    private const ulong FirstNumber = 1_000;
-
     private readonly Launcher _launcher;
     private readonly RecordedPlace _place;
     private readonly long _copy;
@@ -32,8 +29,7 @@ internal sealed class PlaceMounts
             Enumerable.Range(2, names.Length - 2).Select(count => string.Join('/', names[..count])));
 
     /// <summary>Mounts them. The launcher has its new root by now, so no link leads out of the sandbox.</summary>
-    /// <param name="disks">Folders of this machine on the disks of the sandbox.</param>
-    public void Mount(params string[] disks)
+    public void Mount()
     {
         foreach (var way in WaysTo(_place)) _launcher.MakeFolder(way);
         foreach (var path in _place.Paths)
@@ -45,15 +41,5 @@ internal sealed class PlaceMounts
         }
 
         _launcher.Call(SystemCall.close, _copy);
-        foreach (var disk in disks)
-        {
-            while (NextNumber(disk) < FirstNumber - 1) continue;
-        }
-    }
-
-    private static ulong? NextNumber(string folder)
-    {
-        using var file = SandboxFiles.OpenLink(folder, O_TMPFILE | O_RDWR);
-        return file is null ? null : SandboxFiles.StateOf(file)?.Number;
     }
 }

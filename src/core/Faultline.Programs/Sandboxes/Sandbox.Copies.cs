@@ -23,11 +23,6 @@ internal abstract partial class Sandbox
     /// <param name="moves">Takes its temporary folders.</param>
     public abstract Sandbox Renew(Func<Sandbox> create, Relocation moves);
 
-    /// <summary>Lets the files that have been made again keep the numbers that programs have seen.</summary>
-    /// <param name="former">The sandbox that this one replaces.</param>
-    /// <param name="files">The number of each of its files, by the former one.</param>
-    public abstract void Renumber(Sandbox former, Dictionary<FileNumber, FileNumber> files);
-
     /// <summary>Creates a thread or a process with the number of one in the sandbox that this one replaces.</summary>
     /// <param name="number">The number as programs see it.</param>
     /// <param name="creator">Who creates it.</param>

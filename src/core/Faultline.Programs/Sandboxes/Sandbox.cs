@@ -1,5 +1,6 @@
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
@@ -10,12 +11,15 @@ namespace Faultline.Programs.Sandboxes;
 /// of this machine or of an image, whose changes end with the sandbox.
 /// </summary>
 /// <remarks>The virtual methods have something to do only where the sandbox is emulated.</remarks>
-/// <param name="container">The container that it shows; null for the files of this machine.</param>
-internal abstract partial class Sandbox(Container? container) : IDisposable
+/// <param name="table">What programs see of its files.</param>
+internal abstract partial class Sandbox(FileTable table) : IDisposable
 {
     public const string NamesFile = "/etc/hosts";
     protected const string ResolverFile = "/etc/resolv.conf";
     protected const string OwnNames = "127.0.0.1 localhost\n::1 localhost\n";
+
+    /// <summary>Is empty for programs: they are in no control group, and have none of its limits.</summary>
+    public const string GroupFolder = "/sys/fs/cgroup";
 
     /// <summary>Folders that the kernel fills.</summary>
     public static readonly string[] KernelFolders = ["/dev", "/proc", "/sys"];
@@ -24,7 +28,9 @@ internal abstract partial class Sandbox(Container? container) : IDisposable
     public static readonly string[] Devices = ["null", "zero", "full", "random", "urandom", "tty"];
 
     /// <summary>Gets the container that it shows; null for the files of this machine.</summary>
-    public Container? Container => container;
+    public Container? Container => table as Container;
+
+    public FileTable Table => table;
 
     /// <summary>Gets the files that its programs see.</summary>
     public abstract SandboxFiles Files { get; }
@@ -44,6 +50,25 @@ internal abstract partial class Sandbox(Container? container) : IDisposable
     /// <summary>Gets the files that each container has in place of its image's.</summary>
     public static (string Path, string Text)[] FilesOfHost(string hostName, string names) =>
         [(NamesFile, OwnNames + names), (ResolverFile, NameServer.Settings), ("/etc/hostname", hostName + "\n")];
+
+    /// <summary>Gets the lists of users and groups of this machine, each with a line for the host's user.</summary>
+    protected static (string Path, string Text)[] AccountFiles()
+    {
+        var (name, (user, group)) = (Identity.UsualName, Identity.Usual.Owner);
+        static (string, string) With(string path, FormattableString own)
+        {
+            // Root stays first, and the new line comes before any other with its number.
+            var lines = File.Exists(path) ? File.ReadAllLines(path) : [];
+            var line = FormattableString.Invariant(own);
+            return (path, string.Join('\n', [.. lines.Take(1), line, .. lines.Skip(1), ""]));
+        }
+
+        return
+        [
+            With("/etc/passwd", $"{name}:x:{user}:{group}::{FixedPaths.Home}:/bin/sh"),
+            With("/etc/group", $"{name}:x:{group}:"),
+        ];
+    }
 
     /// <summary>Creates a folder and those above it, as far as that is possible.</summary>
     public abstract void MakeFolders(string path);
@@ -66,12 +91,6 @@ internal abstract partial class Sandbox(Container? container) : IDisposable
 
     /// <summary>Gets the number that programs see for one that the kernel tells the threads in the sandbox.</summary>
     public virtual int NumberFor(int real) => real;
-
-    /// <summary>Gets the number that programs see for a disk.</summary>
-    public virtual DeviceNumber DeviceFor(DeviceNumber real) => real;
-
-    /// <summary>Gets the number that programs see for a file: a snapshot has given some files other ones.</summary>
-    public virtual ulong NumberFor(FileNumber real) => real.Number;
 
     /// <summary>Gets a path by which the tracer can open the program of a thread.</summary>
     public virtual string ProgramLink(Tracee thread) => thread.ProcessFile("exe");
@@ -110,10 +129,12 @@ internal abstract partial class Sandbox(Container? container) : IDisposable
     /// <inheritdoc cref="Tracee.FinishCall"/>
     public bool FinishCall(ProgramThread thread)
     {
-        var note = container is null ? null : OwnerCalls.Follow(thread, container);
+        var note = OwnerCalls.Follow(thread, table);
         var isAtEnd = TryFinish(thread) ?? thread.Tracee.FinishCall();
-        if (isAtEnd && thread.Tracee.Registers.Result is >= 0 and var result) note?.Invoke(result);
-        return isAtEnd;
+        if (!isAtEnd) return false;
+        RealLimits.AfterCall(thread);
+        if (thread.Tracee.Registers.Result is >= 0 and var result) note?.Invoke(result);
+        return true;
     }
 
     /// <summary>Finishes the call at which a thread stands, if the sandbox has to change it.</summary>

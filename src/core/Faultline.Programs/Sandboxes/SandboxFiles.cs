@@ -70,12 +70,6 @@ internal abstract unsafe class SandboxFiles : IDisposable
     public virtual SafeFileHandle? OpenOwn(string path, bool follows = false) =>
         Open(path, O_PATH | (follows ? 0 : O_NOFOLLOW));
 
-    /// <summary>Numbers a file that has been created, where the kernel's numbers would not repeat.</summary>
-    /// <param name="real">Its path, as the kernel names it to the tracer.</param>
-    public virtual void Count(string real)
-    {
-    }
-
     /// <summary>Gets the path of a file that this process has open, without links.</summary>
     public static string PathOf(SafeFileHandle file) =>
         LinkTarget(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}"))!;

@@ -11,6 +11,9 @@ internal static class ScratchFolders
     private static readonly Lazy<string> Parent = new(CreateParent);
     private static int _count;
 
+    /// <summary>Gets whether their disk has next to no room. A file system keeps some for itself.</summary>
+    public static bool IsFull => Parent.IsValueCreated && new DriveInfo(Parent.Value).AvailableFreeSpace < 1 << 20;
+
     /// <summary>Creates a folder. All have paths of the same length, without links.</summary>
     /// <exception cref="ProgramException">There is no place for temporary files.</exception>
     public static string Create() =>

@@ -29,6 +29,7 @@ internal static unsafe class Shell
         var error = Libc.Spawn(out var process, "/bin/sh", files, null, arguments, &none);
         _ = Libc.DestroyFiles(files);
         for (var i = 0; i < words.Length; i++) Marshal.FreeCoTaskMem((nint)arguments[i]);
+        Machines.RealLimits.AfterClone(-error);
         return error == 0 ? process : throw new ProgramException($"/bin/sh cannot be started: {Marshal.GetPInvokeErrorMessage(error)}");
     }
 }

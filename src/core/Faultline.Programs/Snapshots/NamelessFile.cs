@@ -1,5 +1,5 @@
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 
 namespace Faultline.Programs.Snapshots;
 

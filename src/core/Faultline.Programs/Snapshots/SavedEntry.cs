@@ -24,7 +24,7 @@ internal sealed unsafe class SavedEntry
     /// <summary>Whether something else is mounted in its place.</summary>
     private readonly bool _isCovered;
 
-    /// <summary>The entries of a folder, in the order of its listing.</summary>
+    /// <summary>The entries of a folder.</summary>
     private readonly List<(string Name, SavedEntry Entry)> _entries = [];
 
     /// <summary>Reads a file or folder.</summary>
@@ -76,15 +76,14 @@ internal sealed unsafe class SavedEntry
         if (IsRemoved) return;
         if (!_isCovered && !made.TryAdd(Number, path) && !_state.IsFolder) Call(SystemCall.link, made[Number], path);
         else if (!_isCovered && (present is null || !stays)) CreateNew(path);
-        foreach (var (name, entry) in Enumerable.Reverse(_entries)) entry.Create($"{path}/{name}", made);
+        foreach (var (name, entry) in _entries) entry.Create($"{path}/{name}", made);
     }
 
-    /// <summary>Gives what has been made again its order, owner, rights and times.</summary>
+    /// <summary>Gives what has been made again its owner, rights and times.</summary>
     /// <exception cref="IOException">It cannot be changed.</exception>
     public void Finish(string path)
     {
         if (IsRemoved) return;
-        Order(path);
         foreach (var (name, entry) in _entries) entry.Finish($"{path}/{name}");
         if (_isCovered) return;
         var (present, times) = (StateOf(path), _state.Times);
@@ -141,29 +140,5 @@ internal sealed unsafe class SavedEntry
             ?? throw new IOException($"{Path.GetFileName(path)} cannot be written");
         RandomAccess.SetLength(file, _state.Size);
         _content.WriteTo(file);
-    }
-
-    /// <summary>Some file systems list the newest entry first, and others the oldest. A rename makes one new.</summary>
-    private void Order(string path)
-    {
-        var names = _entries.Where(static one => !one.Entry.IsRemoved && !one.Entry._isCovered)
-            .Select(static one => one.Name).ToList();
-        for (var tries = 0; tries < 2 && names.Count > 1; tries++)
-        {
-            if (NamesIn(path).Intersect(names).SequenceEqual(names)) return;
-            foreach (var name in tries == 0 ? Enumerable.Reverse(names) : names) Renew(path, name);
-        }
-    }
-
-    private static void Renew(string folder, string name)
-    {
-        try
-        {
-            WithoutEntry(folder, name, static () => { });
-        }
-        catch (IOException) when (SandboxFiles.StateOf($"{folder}/{name}") is { IsFolder: true })
-        {
-            // An overlay renames no folder of this machine.
-        }
     }
 }

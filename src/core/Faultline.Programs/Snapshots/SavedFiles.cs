@@ -1,5 +1,5 @@
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Snapshots;
@@ -57,11 +57,10 @@ internal sealed class SavedFiles
 
     /// <summary>Makes everything again.</summary>
     /// <param name="sandbox">A sandbox without changes.</param>
-    /// <param name="former">The one that it replaces.</param>
     /// <param name="moves">Has the numbers of the files in volumes, and takes those of all others.</param>
     /// <param name="firstFree">The lowest descriptor that the keeper may use.</param>
     /// <exception cref="IOException">A file cannot be written.</exception>
-    public RestoredFiles Restore(Sandbox sandbox, Sandbox former, Relocation moves, int firstFree)
+    public RestoredFiles Restore(Sandbox sandbox, Relocation moves, int firstFree)
     {
         var (restored, keeper) = (new RestoredFiles(sandbox, moves, firstFree), sandbox.Keeper);
         var (made, numbers) = (new Dictionary<FileNumber, string>(), new Dictionary<FileNumber, FileNumber>());
@@ -72,7 +71,6 @@ internal sealed class SavedFiles
             restored.Nameless[file] = restored.Keep(file.Create(sandbox, made, numbers));
         foreach (var (tree, view) in trees) tree.Finish(view);
         foreach (var (number, file) in numbers) moves.Files[number] = file;
-        sandbox.Renumber(former, sandbox.Container is null ? numbers : moves.Files);
         foreach (var (number, state, content) in _segments)
         {
             var own = restored.Segments[number] = sandbox.Recreate(number, state);

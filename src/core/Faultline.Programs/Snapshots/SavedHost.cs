@@ -54,11 +54,10 @@ internal sealed class SavedHost
     /// <param name="moves">Takes what has other names now.</param>
     public void Restore(ProgramHost host, IEnumerable<(RealFile File, SafeFileHandle Former)> held, Relocation moves)
     {
-        var former = host.Sandbox;
         host.Renew(moves);
-        if (host.Container is null && former is KernelSandbox) host.WriteNames();
+        if (host.Container is null && host.Sandbox is KernelSandbox) host.WriteNames();
         var (sandbox, processes) = (host.Sandbox, ProcessFamily.Of(host));
-        var files = _files.Restore(sandbox, former, moves, _descriptors.FirstFree);
+        var files = _files.Restore(sandbox, moves, _descriptors.FirstFree);
         foreach (var (file, handle) in held)
         {
             if (!_held.TryGetValue(handle, out var reference)) continue;

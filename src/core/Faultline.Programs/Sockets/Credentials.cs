@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 
 namespace Faultline.Programs.Sockets;
@@ -16,15 +15,13 @@ internal readonly record struct Credentials(int Process, int User, int Group)
     /// <summary>Gets those of a message that was sent before anybody asked for them.</summary>
     public static Credentials Unknown => new(0, 65_534, 65_534);
 
-    /// <summary>Gets those of a thread that stands at the beginning of a call.</summary>
+    /// <summary>Gets those of a thread.</summary>
     /// <param name="thread">The thread.</param>
     /// <param name="isEffective">Whether the effective user and group count, and not the real ones.</param>
     public static Credentials Of(ProgramThread thread, bool isEffective)
     {
         var own = thread.Process.Identity;
-        var (user, group) = own is not null ? (isEffective ? own.Owner : (own.Users.Real, own.Groups.Real)) : (
-            (int)thread.Ask(isEffective ? SystemCall.geteuid : SystemCall.getuid),
-            (int)thread.Ask(isEffective ? SystemCall.getegid : SystemCall.getgid));
+        var (user, group) = isEffective ? own.Owner : (own.Users.Real, own.Groups.Real);
         return new Credentials(thread.Process.OwnId, user, group);
     }
 

@@ -76,7 +76,9 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
         found = null;
         if (address is not { Family: AF_UNIX, Path: { } name }) return -EINVAL;
         if (name[0] == '\0') return (found = FindAbstract(name)) is null ? -ECONNREFUSED : 0;
-        if (StateOf(thread, name) is not { Mode: var mode, Owner: var (user, group) } state) return -ENOENT;
+        if (StateOf(thread, name) is not { Mode: var mode } state) return -ENOENT;
+        var path = thread.Sandbox.Files.Resolve(thread, PathOf(thread, name), followsLink: true);
+        var (user, group) = thread.Sandbox.Table.InodeAt(path ?? "").Owner;
         var rights = new Rights(0, (uint)user, (uint)group, (uint)user, (uint)group, mode);
         if (!rights.Allow(thread, Rights.Write)) return -EACCES;
         if ((mode & S_IFMT) == S_IFSOCK) found = Others.FirstOrDefault(other => other._file == state.Id);
@@ -175,8 +177,11 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
         return passes ? PassedFiles.Take(thread, [.. descriptors], out files) : 0;
     }
 
-    private static FileState? StateOf(ProgramThread thread, string name) => thread.Sandbox.Files.StateAt(
-        thread.Sandbox.Files.FullPath(thread.Tracee, Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(name))));
+    private static FileState? StateOf(ProgramThread thread, string name) =>
+        thread.Sandbox.Files.StateAt(PathOf(thread, name));
+
+    private static string PathOf(ProgramThread thread, string name) =>
+        thread.Sandbox.Files.FullPath(thread.Tracee, Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(name)));
 
     /// <summary>Ends the present call in the kernel, which creates the file by which others find the socket.</summary>
     private long CreateFile(ProgramThread thread, string name)

@@ -56,7 +56,7 @@ internal sealed class ClusterRun : IDisposable
         _roles = new Roles(_world, cluster.Nodes);
         _hosts = new ProgramHosts(
             _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch,
-            place: cluster.Place);
+            place: cluster.Place, emulates: cluster.EmulatesSandbox);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
         if (cluster.Visit is { } visit) Expect(visit);
         if (cluster.Observer is { } observer) _world.Observe(observer);

@@ -14,7 +14,7 @@ namespace Faultline.Programs.Supervision;
 /// </remarks>
 internal sealed class ProgramHosts : WorldObserver, IDisposable
 {
-    /// <summary>The first date of programs that are by themselves. Hashes and scripts of clients rely on it.</summary>
+    /// <summary>The first date of programs that are by themselves. Hashes and older clients rely on it.</summary>
     private static readonly DateTimeOffset OwnEpoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly SortedDictionary<NodeId, Supervisor> _programs = [];
@@ -29,16 +29,19 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="epoch">The date on which the run begins, if other code in the world has one.</param>
     /// <param name="watch">How somebody follows the run; null if nobody does.</param>
     /// <param name="place">Where the run was recorded; null for here.</param>
+    /// <param name="emulates">Whether to do without namespaces even if this machine allows them.</param>
     public ProgramHosts(
         World world, Action<ProgramOutput> output, TextWriter? calls, CancellationToken cancellation,
-        DateTimeOffset? epoch = null, ProgramWatch? watch = null, RecordedPlace? place = null)
+        DateTimeOffset? epoch = null, ProgramWatch? watch = null, RecordedPlace? place = null, bool emulates = false)
     {
         _output = output;
+        var hasNamespaces = !emulates && MachineCheck.Result.RemedyForNamespaces is null;
         Machine = new Machine(world, new CallLog(calls))
         {
             Epoch = ((epoch ?? OwnEpoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
             Results = watch?.Results,
-            Place = MachineCheck.Result.RemedyForNamespaces is null ? place : null,
+            HasNamespaces = hasNamespaces,
+            Place = hasNamespaces ? place : null,
         };
         Machine.Assertions.Log = output;
         Runner = Do(() => new ThreadRunner(Machine, cancellation, watch?.Survey));

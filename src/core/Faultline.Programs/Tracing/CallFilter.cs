@@ -17,9 +17,6 @@ internal static class CallFilter
     /// <summary>Where <c>seccomp_data</c> has these. For memory, the third argument is the protection.</summary>
     private const uint CallNumber = 0, Architecture = 4, ThirdArgument = 32, FourthArgument = 40;
 
-    /// <summary>Gets the instructions of the filter that the simulation needs.</summary>
-    public static byte[] Code { get; } = Create(static _ => false);
-
     /// <summary>Gets whether a call at which a thread has stopped is one that the simulation has to answer.</summary>
     public static bool Selects(in Registers call) => call.Call == SystemCall.mmap
         ? (call.Arguments[2] & PROT_EXEC) != 0
@@ -28,7 +25,7 @@ internal static class CallFilter
         : call.Call is SystemCall.pread64 or SystemCall.preadv ? true
         : SystemCallTable.Of(call.Call) is var row && (AlwaysStops(row) || row.Emulated == Emulated.Refused);
 
-    /// <summary>Gets the instructions of a filter with further calls.</summary>
+    /// <summary>Gets the instructions of a filter for the calls that the simulation needs, and others.</summary>
     /// <param name="stops">Selects those at which a program stops too.</param>
     public static byte[] Create(Func<SystemCallRow, bool> stops)
     {

@@ -3,7 +3,8 @@ namespace Faultline.Programs.Tracing;
 /// <summary>Says what to change on a machine that does not allow what programs need.</summary>
 internal static class Permissions
 {
-    private static readonly string[] ContainerMarks = ["/.dockerenv", "/run/.containerenv"];
+    /// <summary>The files that engines add to a container.</summary>
+    public static readonly string[] ContainerMarks = ["/.dockerenv", "/run/.containerenv"];
 
     /// <summary>Settings that can keep ordinary users from creating namespaces, with the value that does and one that does not.</summary>
     private static readonly (string Name, string Refuses, string Allows)[] Settings =

@@ -107,8 +107,9 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>Lets the thread run until the next event.</summary>
     /// <param name="signal">A signal for it; 0 for none.</param>
     /// <param name="isStep">Whether it also stops after one instruction.</param>
-    public void Resume(int signal = 0, bool isStep = false) =>
-        Order(isStep ? PTRACE_SINGLESTEP : PTRACE_CONT, null, (void*)signal);
+    /// <param name="toResult">Whether it also stops at the end of its present call.</param>
+    public void Resume(int signal = 0, bool isStep = false, bool toResult = false) =>
+        Order(isStep ? PTRACE_SINGLESTEP : toResult ? PTRACE_SYSCALL : PTRACE_CONT, null, (void*)signal);
 
     /// <summary>Executes one instruction. <see cref="Registers"/> must be those of the thread, and are so afterwards.</summary>
     /// <returns>How it ended.</returns>

@@ -77,7 +77,7 @@ internal sealed class TracerThread : IDisposable
             }
             catch (Exception exception)
             {
-                _error = ExceptionDispatchInfo.Capture(exception);
+                _error = ExceptionDispatchInfo.Capture(Machines.RealLimits.Explain(exception) ?? exception);
             }
 
             _done.Release();

@@ -1,4 +1,5 @@
 using System.Runtime.Versioning;
+using Faultline.Programs.Sandboxes.Tables;
 
 namespace Faultline.Programs.Sandboxes.Containers;
 

@@ -19,6 +19,7 @@ internal sealed class CopiedFiles : SandboxFiles
 
     private readonly KernelFiles _kernel;
     private readonly string[] _hidden;
+    private readonly FixedPaths _paths;
     private readonly Container? _container;
 
     /// <summary>The folder of the originals; empty for those of this machine.</summary>
@@ -30,11 +31,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>The paths that have been copied or replaced. What is new in such a folder belongs to the sandbox too.</summary>
     private readonly HashSet<string> _copied = [];
     private readonly HashSet<string> _standIns = [];
-
-    /// <summary>The disk and number that programs see for each file of the sandbox. The real ones depend on what else happens.</summary>
-    private Dictionary<FileNumber, FileNumber> _numbers = [];
     private string _root = ScratchFolders.Create();
-    private ulong _created = 1UL << 31;
 
     /// <summary>Creates the files.</summary>
     /// <param name="processes">The processes that <c>/proc</c> has.</param>
@@ -43,7 +40,7 @@ internal sealed class CopiedFiles : SandboxFiles
     public CopiedFiles(ProcessNumbers processes, FileView view, Container? container)
     {
         (_container, _lower) = (container, container?.Image.Root ?? "");
-        (_kernel, _hidden) = (new KernelFiles(processes), view.Hidden);
+        (_kernel, _hidden, _paths) = (new KernelFiles(processes), view.Hidden, view.Paths);
         foreach (var folder in view.Temporary is null || container is not null
             ? [MemoryFiles]
             : (string[])[MemoryFiles, FileView.TemporaryFolder])
@@ -53,12 +50,12 @@ internal sealed class CopiedFiles : SandboxFiles
         }
 
         foreach (var entry in view.Temporary ?? []) AddStandIn(entry);
+        if (container is not null) return;
+        Directory.CreateDirectory(_root + FixedPaths.Top);
+        Adopt(FixedPaths.Top);
+        foreach (var (_, seen) in _paths.Mounts) AddStandIn(seen);
         foreach (var folder in _hidden.Select(Path.GetDirectoryName).Distinct())
-        {
-            // The real time of the folder would show when a hidden entry was added.
-            if (Copy(Find(null, folder!, followsLink: false)) is { IsOwn: true } own)
-                Directory.SetLastWriteTimeUtc(own.Real, DateTime.UnixEpoch);
-        }
+            Copy(Find(null, folder!, followsLink: false));
     }
 
     /// <summary>Gets the temporary folder with the copies.</summary>
@@ -141,10 +138,6 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Takes an empty folder, because its own belongs to the run of which this is a copy.</summary>
     public void Renew(Relocation moves) => _root = moves.Renew(_root);
 
-    /// <summary>Lets the files of a snapshot keep the numbers that programs have seen.</summary>
-    public void Renumber(Dictionary<FileNumber, FileNumber> files) => _numbers = _numbers
-        .Where(one => files.ContainsKey(one.Key)).ToDictionary(one => files[one.Key], static one => one.Value);
-
     /// <summary>Gets the paths of all that belongs to the sandbox.</summary>
     public IEnumerable<string> OwnPaths() =>
         ChangedFiles.Below(_root).Where(path => !_standIns.Contains(path) && !IsIn(path, "/proc"));
@@ -174,7 +167,8 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <param name="followsLink">Whether a link at its end is followed.</param>
     public FoundFile Find(ProgramThread? thread, string path, bool followsLink)
     {
-        var names = new Stack<string>(Enumerable.Reverse(WithoutRoot(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        if (HasImage || IsIn(path, _root)) path = WithoutRoot(path);
+        var names = new Stack<string>(Enumerable.Reverse(path.Split('/', StringSplitOptions.RemoveEmptyEntries)));
         var (way, links) = (new Stack<FoundFile>([At("", _copied.Contains(""))]), 0);
         while (names.TryPop(out var name))
         {
@@ -201,7 +195,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Reads a link as programs see it.</summary>
     public string? Read(ProgramThread thread, FoundFile link) =>
         KernelFiles.Read(thread, link.Path) ?? ProgramAt(link)
-        ?? (LinkTarget(link.Real) is { } target ? PathOf(target) : null);
+        ?? (LinkTarget(link.Real) is not { } target ? null : IsIn(link.Path, "/proc") ? PathOf(target) : target);
 
     /// <summary>Gets what to open for reading. A folder of the kernel that shows too much gets a stand-in.</summary>
     public FoundFile ForListing(FoundFile found)
@@ -229,16 +223,15 @@ internal sealed class CopiedFiles : SandboxFiles
             else if (!state.IsFolder) File.Create(copy).Dispose();
             if (state.IsFolder) Directory.SetLastWriteTimeUtc(copy, Directory.GetLastWriteTimeUtc(found.Real));
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException && RealLimits.Explain(error) is null)
         {
-            return new FoundFile(error is IOException ? ENOSPC : EACCES);
+            return new FoundFile(error is IOException ? EIO : EACCES);
         }
 
         _standIns.Remove(found.Path);
         _copied.Add(found.Path);
-        var own = At(found.Path, isOwn: true);
-        _numbers[own.State!.Value.Id] = state.Id;
-        return own;
+        return At(found.Path, isOwn: true);
     }
 
     /// <summary>Makes a name the sandbox's own, with its folder and what it means, so that it can be created or removed.</summary>
@@ -252,14 +245,6 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Gets whether a folder has entries that belong to their paths, so that it cannot get another name.</summary>
     public bool IsCopiedFolder(FoundFile found) => found.State is { IsFolder: true } && (!found.IsOwn || _copied.Contains(found.Path));
 
-    public override void Count(string real)
-    {
-        if (StateOf(real) is { } state) _numbers[state.Id] = state.Id with { Number = ++_created };
-    }
-
-    /// <summary>Gets the disk and number of a file as programs see them; null if it is not the sandbox's own.</summary>
-    public FileNumber? NumberOf(FileNumber real) => _numbers.TryGetValue(real, out var own) ? own : null;
-
     private MountedVolume? MountAt(string path) =>
         _mounts.Count == 0 ? null : _mounts.FindLast(mount => IsIn(path, mount.Target));
 
@@ -271,7 +256,7 @@ internal sealed class CopiedFiles : SandboxFiles
         }
 
         var root = IsIn(path, _root) ? _root : _lower;
-        return root == "" || !IsIn(path, root) ? path : path == root ? "/" : path[root.Length..];
+        return root == "" || !IsIn(path, root) ? _paths.Seen(path) : path == root ? "/" : path[root.Length..];
     }
 
     /// <summary>Gets the program that a link such as <c>/proc/7/exe</c> means; null if the kernel knows.</summary>
@@ -282,6 +267,7 @@ internal sealed class CopiedFiles : SandboxFiles
     {
         if (_kernel.RealName(thread, folder.Path, name, followsLink) is not { } real) return new FoundFile(ENOENT);
         var path = $"{folder.Path}/{real}";
+        if (_paths.Seen(path) is var seen && seen != path) return At(seen, _copied.Contains(seen));
         return At(path, _copied.Contains(path) || (folder.IsOwn && !_standIns.Contains(path)));
     }
 
@@ -299,12 +285,12 @@ internal sealed class CopiedFiles : SandboxFiles
         return new FoundFile(0, path, real, isOwn, StateOf(real));
     }
 
-    private string Original(string path) => IsKernels(path) ? path : _lower + path is [_, ..] real ? real : "/";
+    private string Original(string path) =>
+        IsKernels(path) ? path : _lower + _paths.Real(path) is [_, ..] real ? real : "/";
 
     private void Adopt(string path)
     {
-        File.SetLastWriteTimeUtc(_root + path, DateTime.UnixEpoch);
-        if (_copied.Add(path)) Count(_root + path);
+        _copied.Add(path);
         _standIns.Remove(path);
     }
 
@@ -322,7 +308,6 @@ internal sealed class CopiedFiles : SandboxFiles
         if (state.IsFolder) Directory.CreateDirectory(_root + entry);
         else if (state.IsLink) File.CreateSymbolicLink(_root + entry, "stand-in");
         else File.Create(_root + entry).Dispose();
-        _numbers[StateOf(_root + entry)!.Value.Id] = state.Id;
     }
 }
 

@@ -29,8 +29,6 @@ internal sealed partial class EmulatedSandbox
         return this;
     }
 
-    public override void Renumber(Sandbox former, Dictionary<FileNumber, FileNumber> files) => _files.Renumber(files);
-
     public override Launcher Recreate(int number, Launcher creator, int flags)
     {
         var created = creator.Fork(flags);

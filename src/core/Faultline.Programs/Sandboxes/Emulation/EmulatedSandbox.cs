@@ -2,7 +2,7 @@ using System.Text;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
-using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
 using Faultline.Programs.Tracing;
 
@@ -18,12 +18,8 @@ internal sealed partial class EmulatedSandbox : Sandbox
     /// <summary>Where <c>uname</c> has the name of the host, and the room for it.</summary>
     private const int NameSize = 65;
 
-    /// <summary>Only root can change who it is.</summary>
-    private static readonly byte[] PlainFilter = CallFilter.Create(static row =>
-        row.Emulated != Emulated.Unchanged && (row.Emulated != Emulated.Identity || Identity.Present.Owner.User == 0));
-
-    private static readonly byte[] ContainerFilter =
-        CallFilter.Create(static row => row.Emulated != Emulated.Unchanged || ContainerCalls.Stops(row));
+    private static readonly byte[] OwnFilter =
+        CallFilter.Create(static row => row.Emulated != Emulated.Unchanged || TableCalls.Stops(row));
 
     private readonly byte[] _hostName;
     private readonly ProcessNumbers _numbers = new();
@@ -37,16 +33,16 @@ internal sealed partial class EmulatedSandbox : Sandbox
     /// <param name="hostName">The name of its machine.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
     /// <param name="view">Which files its programs see.</param>
-    /// <param name="container">What it shows instead of this machine's files; null for none.</param>
+    /// <param name="table">What they see of these files, or the container that it shows instead.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
-    public EmulatedSandbox(string hostName, string names, FileView view, Container? container = null) : base(container)
+    public EmulatedSandbox(string hostName, string names, FileView view, FileTable table) : base(table)
     {
         _hostName = Encoding.UTF8.GetBytes(hostName.PadRight(NameSize, '\0'));
         _launcher = CreateLauncher();
         _numbers.Add(_launcher.Process);
-        _files = new CopiedFiles(_numbers, view, container);
+        _files = new CopiedFiles(_numbers, view, Container);
         _paths = new PathCalls(_files);
-        if (container is not null)
+        if (Container is not null)
         {
             foreach (var (path, text) in FilesOfHost(hostName, names)) _files.Write(path, text);
             _files.AddMounts();
@@ -55,17 +51,19 @@ internal sealed partial class EmulatedSandbox : Sandbox
 
         WriteNames(names);
         _files.Write(ResolverFile, NameServer.Settings);
+        foreach (var (path, text) in AccountFiles()) _files.Write(path, text);
+        view.Paths.AddLinks(this);
     }
 
     public override SandboxFiles Files => _files;
 
     public override Launcher Keeper => _launcher;
 
-    protected override byte[] UsualFilter => Container is null ? PlainFilter : ContainerFilter;
+    protected override byte[] UsualFilter => OwnFilter;
 
     public override Tracee Start(string path, ProgramOptions program)
     {
-        if (Container is not null) (path, program) = _paths.Starts.PrepareFirst(path, program);
+        (path, program) = _paths.Starts.PrepareFirst(path, program);
         var thread = _launcher.Start(path, program, Filter);
         _numbers.Add(thread);
         return thread;
@@ -75,7 +73,8 @@ internal sealed partial class EmulatedSandbox : Sandbox
 
     public override void WriteNames(string names) => _files.Write(NamesFile, OwnNames + names);
 
-    public override IEnumerable<string> ChangedPaths() => _files.OwnPaths().Except([NamesFile, ResolverFile]);
+    public override IEnumerable<string> ChangedPaths() => _files.OwnPaths()
+        .Except([NamesFile, ResolverFile, .. Container is null ? AccountFiles().Select(static one => one.Path) : []]);
 
     public override void Dispose()
     {
@@ -102,7 +101,6 @@ internal sealed partial class EmulatedSandbox : Sandbox
     public override void OnProgram(ProgramThread thread)
     {
         _paths.Starts.Finish(thread.Tracee);
-        thread.Process.Identity ??= Identity.Present;
         _addresses[thread.Process] = new AddressSpace();
     }
 
@@ -129,15 +127,13 @@ internal sealed partial class EmulatedSandbox : Sandbox
     /// <returns>Whether the thread is at the end of the call; null if the call needs no change.</returns>
     private bool? TryFinish(KernelCall call)
     {
-        if (Container is not null && (ContainerCalls.Answer(call, Container) ?? DropRights(call)) is { } answer)
-            return call.Return(answer);
-        var (addresses, identity) = (_addresses[call.Thread.Process], call.Thread.Process.Identity!);
+        if ((TableCalls.Answer(call, Table) ?? DropRights(call)) is { } answer) return call.Return(answer);
+        var (addresses, identity) = (_addresses[call.Thread.Process], call.Thread.Process.Identity);
         var result = SystemCallTable.Of(call.Name).Emulated switch
         {
-            Emulated.Paths => _paths.Answer(call, identity),
+            Emulated.Paths => _paths.Answer(call),
             Emulated.Numbers => _numbers.Answer(call),
             Emulated.Addresses => addresses.Answer(call),
-            Emulated.Identity => ChangeIdentity(call),
             Emulated.Segments when call.Name == SystemCall.shmget => _segments.Shmget(call),
             Emulated.Segments when call.Name == SystemCall.shmat => _segments.Shmat(call, addresses),
             Emulated.Segments => _segments.Shmctl(call, identity),
@@ -156,18 +152,7 @@ internal sealed partial class EmulatedSandbox : Sandbox
         return launcher;
     }
 
-    private static long? ChangeIdentity(KernelCall call)
-    {
-        var before = call.Thread.Process.Identity;
-        var result = Identity.Answer(call);
-        if (!ReferenceEquals(before, call.Thread.Process.Identity))
-            call.Thread.Differs($"{call.Name}", "leaves the rights of root");
-        return result;
-    }
-
-    /// <summary>
-    /// The root of a container gives up rights that an ordinary user does not have, and may not give up.
-    /// </summary>
+    /// <summary>Programs give up rights of root that an ordinary user does not have, and may not give up.</summary>
     private static long? DropRights(KernelCall call) => call.Name == SystemCall.capset
         || (call.Name == SystemCall.prctl && call.Int(0) is PR_CAPBSET_DROP or PR_SET_SECUREBITS) ? 0 : null;
 

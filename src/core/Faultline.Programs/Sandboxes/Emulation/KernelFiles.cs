@@ -31,6 +31,7 @@ internal sealed class KernelFiles(ProcessNumbers processes)
     public string? RealName(ProgramThread? thread, string folder, string name, bool followsLink) => folder switch
     {
         Devices => DeviceNames.Contains(name) ? name : null,
+        Sandbox.GroupFolder => null,
         Processes when thread is null => null,
         Processes when followsLink && name is "self" or "thread-self" => Text(name == "self" ? thread.Process.Id : thread.Tracee.Id),
         _ when HasNumbers(folder) && int.TryParse(name, out var own) => processes.Find(own) is { } real ? Text(real) : null,
@@ -49,6 +50,7 @@ internal sealed class KernelFiles(ProcessNumbers processes)
 
     /// <summary>Gets the entries that programs see in a real folder; null if they see those that it has.</summary>
     public string[]? Entries(string folder) => folder == Devices ? DeviceNames
+        : folder == Sandbox.GroupFolder ? []
         : HasNumbers(folder) ? [.. Directory.GetDirectories(folder).Select(OwnNumber).OfType<int>().Order().Select(Text)]
         : null;
 

@@ -1,4 +1,3 @@
-using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -25,7 +24,6 @@ internal sealed class PathCalls(CopiedFiles files)
         [SystemCall.lgetxattr] = [new(Use.Read, 0, Follows: false)],
         [SystemCall.listxattr] = [new(Use.Read, 0)],
         [SystemCall.llistxattr] = [new(Use.Read, 0, Follows: false)],
-        [SystemCall.fstat] = [],
 
         [SystemCall.inotify_add_watch] = [new(Use.Change, 1)],
         [SystemCall.truncate] = [new(Use.Change, 0)],
@@ -73,7 +71,7 @@ internal sealed class PathCalls(CopiedFiles files)
 
     public ProgramStarts Starts { get; } = new(files);
 
-    public long? Answer(KernelCall call, Identity identity) => call.Name switch
+    public long? Answer(KernelCall call) => call.Name switch
     {
         SystemCall.open => Open(call, new(Use.Read, 0), call.Int(1)),
         SystemCall.openat => Open(call, new(Use.Read, 1, Folder: 0), call.Int(2)),
@@ -84,16 +82,12 @@ internal sealed class PathCalls(CopiedFiles files)
             new(Use.Create, 3, Folder: 2)),
         SystemCall.readlink => ReadLink(call, new(Use.Read, 0, Follows: false)),
         SystemCall.readlinkat => ReadLink(call, new(Use.Read, 1, Folder: 0, Follows: false)),
-        SystemCall.getdents64 => FileStates.HideEntries(call, call.Run(), files),
         SystemCall.getcwd => Getcwd(call),
         SystemCall.execve => Execve(call),
 
-        // All files are the user's, and none has to reach the real disk.
-        SystemCall.fsync or SystemCall.fdatasync or SystemCall.syncfs => ContainerCalls.SkipSync(call),
+        // No file has to reach the real disk.
         SystemCall.sync => 0,
-        var name when ContainerCalls.IsChown(name) => OwnerCalls.Chown(call),
-        var name when Paths.TryGetValue(name, out var paths) =>
-            FileStates.Hide(call, Run(call, paths), files, identity),
+        var name when Paths.TryGetValue(name, out var paths) => Run(call, paths),
         var name when Changes.Contains(name) => IsOwn(call, call.Int(0)) ? call.Run() : -EROFS,
         _ => null,
     };
@@ -108,15 +102,12 @@ internal sealed class PathCalls(CopiedFiles files)
             : (flags & Writes) != 0 ? Use.Write
             : Use.Read;
         if (use == Use.Read) found = files.ForListing(found);
-        if (Prepare(call, path.Path, use, text, ref found) is var error and not 0) return -error;
-        var result = call.Run();
-        if (result >= 0 && use == Use.Create) files.Count(found.Real);
-        return result;
+        return Prepare(call, path.Path, use, text, found) is var error and not 0 ? -error : call.Run();
     }
 
     private long Run(KernelCall call, params ReadOnlySpan<PathArgument> paths)
     {
-        var (found, first) = (default(FoundFile), (string?)null);
+        string? first = null;
         foreach (var path in paths)
         {
             // Without a path, a call means the open file itself.
@@ -124,15 +115,13 @@ internal sealed class PathCalls(CopiedFiles files)
             if (text.Length == 0 && path is { Use: Use.Change, Folder: { } open } && !IsOwn(call, call.Int(open)))
                 return -EROFS;
             if (text.Length == 0) continue;
-            found = Find(call, path, text);
+            var found = Find(call, path, text);
             if (first is { } from && found.Error == 0 && !files.AreOnOneDisk(from, found.Path)) return -EXDEV;
             first = found.Path;
-            if (Prepare(call, path.Path, path.Use, text, ref found) is var error and not 0) return -error;
+            if (Prepare(call, path.Path, path.Use, text, found) is var error and not 0) return -error;
         }
 
-        var result = call.Run();
-        if (result == 0 && paths is [{ Use: Use.Create }]) files.Count(found.Real);
-        return result;
+        return call.Run();
     }
 
     private long Execve(KernelCall call)
@@ -152,7 +141,7 @@ internal sealed class PathCalls(CopiedFiles files)
 
     /// <summary>Copies what a call will change, and gives it the real path.</summary>
     /// <returns>The number of an error; 0 for none.</returns>
-    private int Prepare(KernelCall call, int argument, Use use, string text, ref FoundFile found)
+    private int Prepare(KernelCall call, int argument, Use use, string text, FoundFile found)
     {
         if (found.Error != 0) return found.Error;
         if (AsksToWrite(call) && files.IsReadOnly(found) && found.State is not null) return EROFS;

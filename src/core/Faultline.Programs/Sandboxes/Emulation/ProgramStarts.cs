@@ -14,11 +14,14 @@ internal sealed class ProgramStarts(CopiedFiles files)
     private (string Real, string Given) _name = ("", "");
     private ImageStart.Program? _loaded;
 
-    /// <summary>Gets the path and the program with which a launcher starts one of an image.</summary>
+    /// <summary>Gets the path and the program with which a launcher starts a program.</summary>
     /// <exception cref="ProgramException">It cannot start.</exception>
     public (string Path, ProgramOptions Program) PrepareFirst(string path, ProgramOptions program)
     {
-        var start = ImageStart.Of(files, null, program.Folder, files.Find(null, path, followsLink: true), path);
+        var found = files.Find(null, path, followsLink: true);
+        var start = files.HasImage
+            ? ImageStart.Of(files, null, program.Folder, found, path)
+            : new ImageStart(found.Error, found.Real);
         if (start.Error != 0)
             throw new ProgramException($"{path} cannot be started: {Marshal.GetPInvokeErrorMessage(start.Error)}");
         var folder = files.RealPath(program.Folder)
@@ -51,7 +54,6 @@ internal sealed class ProgramStarts(CopiedFiles files)
         ProgramMover.Move(program, _name, _loaded);
         if (_loaded is null) files.Programs.Remove(program.Id);
         else files.Programs[program.Id] = _loaded.File;
-        if (!files.HasImage) return;
         program.Write(AddressSpace.Paths, PathText.BytesOf(Path.GetFileName(_name.Given) + "\0").AsSpan());
         program.Inject(SystemCall.prctl, PR_SET_NAME, (long)AddressSpace.Paths);
     }

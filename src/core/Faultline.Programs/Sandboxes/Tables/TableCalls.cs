@@ -1,31 +1,29 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Sandboxes.Emulation;
 
-namespace Faultline.Programs.Sandboxes.Containers;
+namespace Faultline.Programs.Sandboxes.Tables;
 
-/// <summary>
-/// The calls that both kinds of sandbox answer for a container, where the kernel would show the real machine.
-/// </summary>
-internal static class ContainerCalls
+/// <summary>The calls that both kinds of sandbox answer, where the kernel would show the real machine.</summary>
+internal static class TableCalls
 {
     /// <summary>Gets whether a program has to stop at a call for this.</summary>
     public static bool Stops(SystemCallRow row) => row.Emulated == Emulated.Identity || IsChown(row.Call)
         || row.Call is SystemCall.getgroups or SystemCall.getdents64;
 
     /// <returns>The result; null if the call is none of these.</returns>
-    public static long? Answer(KernelCall call, Container container) => call.Name switch
+    public static long? Answer(KernelCall call, FileTable table) => call.Name switch
     {
-        SystemCall.getdents64 => FolderListing.Answer(call, container),
+        SystemCall.getdents64 => FolderListing.Answer(call, table),
         SystemCall.fsync or SystemCall.fdatasync or SystemCall.syncfs => SkipSync(call),
         var name when IsChown(name) => OwnerCalls.Chown(call),
         _ => Identity.Answer(call),
     };
 
-    public static bool IsChown(SystemCall call) =>
+    private static bool IsChown(SystemCall call) =>
         call is SystemCall.chown or SystemCall.lchown or SystemCall.fchown or SystemCall.fchownat;
 
     /// <summary>No temporary file has to reach the real disk. For anything else the kernel knows the error.</summary>
-    public static long? SkipSync(KernelCall call) =>
+    private static long? SkipSync(KernelCall call) =>
         SandboxFiles.StateOf(call.Tracee.DescriptorLink(call.Int(0)), follows: true)
             is { IsFile: true } or { IsFolder: true }
             ? 0

@@ -3,9 +3,9 @@ using Faultline.Programs.Files;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Tracing;
 
-namespace Faultline.Programs.Sandboxes.Containers;
+namespace Faultline.Programs.Sandboxes.Tables;
 
-/// <summary>Lists the folders of a container in an order that does not depend on the disk of the cache.</summary>
+/// <summary>Lists folders in an order that does not depend on the disks of this machine.</summary>
 /// <remarks>
 /// As in ext4, the order is that of a hash of the names, and the position of an open folder is the last hash that was
 /// given out. So programs can remove entries while they read, and nothing has to be remembered.
@@ -19,18 +19,20 @@ internal static class FolderListing
     private const long End = int.MaxValue;
 
     /// <summary>Answers <c>getdents64</c>; null if the kernel should.</summary>
-    public static long? Answer(KernelCall call, Container container)
+    public static long? Answer(KernelCall call, FileTable table)
     {
         var (thread, descriptor, room) = (call.Thread, call.Int(0), (uint)call.Int(2));
         var link = call.Tracee.DescriptorLink(descriptor);
         if (SandboxFiles.LinkTarget(link) is not { } real
-            || thread.Sandbox.Files.PathOf(real) is var path && !Container.Has(path)
+            || thread.Sandbox.Files.PathOf(real) is var path && !FileTable.Has(path)
             || FileInformation.Of(thread, descriptor) is not { CanRead: true, Position: var position })
             return null;
         if (position == End) return 0;
         List<byte[]>? all = null;
         thread.Process.Host.RealFiles.Watcher.Hide(() => all = Read(link));
         if (all is null) return null;
+        if (path == FileView.TemporaryFolder)
+            all.RemoveAll(entry => table.Unlisted.Contains($"{path}/{PathText.Of(NameOf(entry))}"));
         var output = new List<byte>();
         var last = End;
         foreach (var same in all.GroupBy(HashOf).Where(same => same.Key > position).OrderBy(static same => same.Key))
@@ -49,7 +51,7 @@ internal static class FolderListing
                 var whole = name == "." ? path
                     : name == ".." ? Path.GetDirectoryName(path) ?? "/"
                     : $"{path.TrimEnd('/')}/{name}";
-                BitConverter.TryWriteBytes(entry, container.InodeAt(whole).Number);
+                BitConverter.TryWriteBytes(entry, table.InodeAt(whole).Number);
                 BitConverter.TryWriteBytes(entry.AsSpan(PositionAt), position);
                 output.AddRange(entry);
             }
