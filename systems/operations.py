@@ -1,4 +1,5 @@
 """Says when clients begin their operations, and prints them as `faultline check` reads them."""
+import collections
 import itertools
 import json
 import math
@@ -12,13 +13,17 @@ import time
 CLIENT = os.environ.get("CLIENT") or socket.gethostname()
 SCRIPT = os.environ.get("SCRIPT", "random")
 UNTIL = float(os.environ.get("UNTIL", "inf"))  # From this second on, no fault strikes.
-START = time.monotonic() - (time.time() - 1767225600)  # Each run begins on 1 January 2026.
+START = time.monotonic() - (time.time() - float(os.environ.get("FAULTLINE_START") or time.time()))
 
 # A last check begins a little before the last fault ends: a run goes on only for an operation that is overdue.
 END = UNTIL - 2.5
 
 # A member applies a change a moment after another. A difference counts if it is seen so often in a row.
 MAX_DIFFERENCES = 10
+
+# The seed of a step ends with the number of the step, which is below this.
+NUMBERS = 100_000_000
+current = threading.local()  # Has the seed of a thread's step, until its first operation has printed it.
 
 
 class Refused(Exception):
@@ -56,26 +61,39 @@ def turns(kinds, pause, until=math.inf, others=(), burst=1):
 
     Kinds and pauses are random, until a moment. A script such as "5s c1 put, 7.5s c2 get" names the operations instead.
     It may also name `others`, which another thread of the client does. About `burst` operations come without a pause.
+
+    Each step seeds `random`. A script that has the seed as a fourth word repeats the step with its details and number.
     """
-    numbers = itertools.count(int(CLIENT[1:]) * 1_000_000)
+    own = random.Random()
+    base = own.randrange(1000) * NUMBERS
+    all_steps = [] if SCRIPT in ("random", "none") else [step.split() for step in SCRIPT.split(",")]
+    taken = collections.Counter(int(seed) % NUMBERS for step in all_steps for seed in step[3:])
+    numbers = (number for number in itertools.count(int(CLIENT[1:]) * 1_000_000) if number not in taken)
+
+    def begin(kind, seed=None):
+        current.seed = base + next(numbers) if seed is None else int(seed)
+        random.seed(current.seed)
+        number = current.seed % NUMBERS
+        return kind, number if number > 0 and taken[number] < 2 else next(numbers)
+
     if SCRIPT == "random":
         while now() < until:
-            yield random.choice(kinds), next(numbers)
+            yield begin(own.choice(kinds))
             if burst == 1:
-                time.sleep(random.uniform(0, pause))
-            elif random.randrange(burst) == 0:
-                sleep_until(min(until, now() + random.uniform(0, pause * burst)))
+                time.sleep(own.uniform(0, pause))
+            elif own.randrange(burst) == 0:
+                sleep_until(min(until, now() + own.uniform(0, pause * burst)))
         return
-    steps = [step for step in map(str.split, SCRIPT.split(",") if SCRIPT != "none" else []) if step[1] == CLIENT]
+    steps = [step for step in all_steps if step[1] == CLIENT]
     known = [*kinds, *others]
     for step in steps:
         if step[2] not in known:
             print(f'the script has "{" ".join(step)}": with these options, write {" or ".join(dict.fromkeys(known))}', file=sys.stderr)
             sys.exit(os.EX_USAGE)
-    for moment, _, kind in steps:
+    for moment, _, kind, *seed in steps:
         if kind in kinds:
             sleep_until(float(moment.removesuffix("s")))
-            yield kind, next(numbers)
+            yield begin(kind, *seed)
     if until < math.inf:
         sleep_until(until)
 
@@ -90,6 +108,9 @@ def mixed_turns(always, optional, until=UNTIL):
 
 def record(**line):
     """Prints a line of the history in one piece, so that threads can do it at the same time."""
+    if line.get("type") == "invoke":
+        line |= vars(current)
+        vars(current).clear()
     sys.stdout.write(json.dumps(line) + "\n")
     sys.stdout.flush()
 
@@ -136,7 +157,7 @@ def in_background(work, *arguments):
 
 def operate(f, value, act, **more):
     """Prints an operation before and after it. Returns its result, or None if there is none."""
-    print(json.dumps({"type": "invoke", "f": f, "value": value, **more}), flush=True)
+    record(type="invoke", f=f, value=value, **more)
     try:
         result, type = act(), "ok"
     except (Refused, OSError) as error:  # Unless it was refused, a write may still take effect.

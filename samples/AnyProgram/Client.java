@@ -4,7 +4,7 @@ import java.net.URI;
 
 /** Writes and reads the value, and prints what happened: javac Client.java, then java Client http://n1:8000 c1 random */
 public class Client {
-    static final long START = 1767225600_000L; // Each run begins on 1 January 2026.
+    static final long START = 1000 * Long.parseLong(System.getenv("FAULTLINE_START")); // The start of the run.
 
     /** Values are JSON. */
     static void print(String type, String f, String value) {

@@ -8,13 +8,15 @@ import (
 	"math/rand"
 	"net/http"
 	"os"
+	"strconv"
 	"strings"
 	"time"
 )
 
 var (
 	server, client, script = os.Args[1], os.Args[2], os.Args[3]
-	start                  = time.Unix(1767225600, 0) // Each run begins on 1 January 2026.
+	second, _              = strconv.ParseInt(os.Getenv("FAULTLINE_START"), 10, 64)
+	start                  = time.Unix(second, 0) // The time at which the run begins.
 	web                    = http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
 	history                = json.NewEncoder(os.Stdout)
 )

@@ -1,6 +1,6 @@
 // Writes and reads the value, and prints what happened: node client.js http://n1:8000 c1 random
 const [server, client, script] = process.argv.slice(2);
-const start = 1767225600_000; // Each run begins on 1 January 2026.
+const start = 1000 * process.env.FAULTLINE_START; // The time at which the run begins.
 const print = line => require("fs").writeSync(1, JSON.stringify(line) + "\n");
 const sleep = milliseconds => new Promise(done => setTimeout(done, Math.max(0, milliseconds)));
 

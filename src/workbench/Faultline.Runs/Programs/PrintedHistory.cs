@@ -94,7 +94,8 @@ internal sealed partial class PrintedHistory(int clients, Liveness liveness)
         if (type == "invoke")
         {
             invoked.Add(process);
-            _invocations.Add(ClientScript.Step(time, client, $"{operation["step"] ?? operation["f"]}"));
+            _invocations.Add(
+                ClientScript.Step(time, client, $"{operation["step"] ?? operation["f"]}", $"{operation["seed"]}"));
         }
         else if (invoked.Contains(process))
         {
