@@ -208,7 +208,8 @@ public sealed class BadInputTests : IDisposable
         _faultline.Write("plan.yaml", "faults:\n  - {kind: crash, start: 5s, end: 9s, nodes: [n1]}\n");
         _faultline.Write("scenario.yaml", "system: kv-paxos\nfaults: {profile: plan.yaml}\n");
 
-        _faultline.Run("run", "kv-paxos", "--faults", "plan.yaml", "--seeds", "1..3").IsBadInput("--seeds draws new faults for each seed and cannot use a list");
+        _faultline.Run("run", "kv-paxos", "--faults", "plan.yaml", "--seeds", "1..3", "--vary")
+            .IsBadInput("--vary can change the hosts that a list of faults names");
         _faultline.Run("run", "kv-paxos", "--faults", "plan.yaml", "--swarm").IsBadInput("--swarm needs kinds of fault to choose from, not a list");
         _faultline.Run("run", "scenario.yaml").IsBadInput("scenario.yaml, line 2, column 19: plan.yaml is a list of faults, not a profile");
     }

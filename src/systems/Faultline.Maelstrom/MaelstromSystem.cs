@@ -162,7 +162,7 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
         return new ProgramOptions(words[0])
         {
             Arguments = [.. words.Skip(1)],
-            Environment = ProgramOptions.ShellVariables,
+            Environment = RunsInRealTime(cluster) ? ProgramOptions.ShellVariables : ProgramOptions.InheritedVariables,
             Folder = folder.Length == 0 ? Environment.CurrentDirectory : folder,
             Memory = cluster.Options.Number(Memory),
         };

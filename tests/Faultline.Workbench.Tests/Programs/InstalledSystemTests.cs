@@ -49,7 +49,8 @@ public sealed class InstalledSystemTests : IDisposable
     [Fact]
     public void No_installed_system_gets_a_variable_of_the_shell()
     {
-        var ofShell = ProgramOptions.ShellVariables.Keys.Except(["PATH", "HOME", "PYTHONPATH", "PYTHONUNBUFFERED"]).ToList();
+        var ofShell =
+            ProgramOptions.InheritedVariables.Keys.Except(["PATH", "PYTHONPATH", "PYTHONUNBUFFERED"]).ToList();
 
         var programs = InstalledSystems.Names.Select(static name => InstalledSystems.Find(name)!)
             .SelectMany(static system => system.Usual.Hosts);

@@ -7,8 +7,6 @@ namespace Faultline.Testing;
 /// <summary>Hosts that run Linux programs as they are.</summary>
 public sealed partial class Simulation
 {
-    private static readonly string[] Variables = ["PATH", "HOME"];
-
     private LinuxHosts? _linux;
     private bool _hasPrograms;
 
@@ -20,8 +18,8 @@ public sealed partial class Simulation
     /// with the files that it has written. Its output is in <see cref="Log"/>.
     /// </para>
     /// <para>
-    /// It sees the files of this machine. What it changes there is its own, and gone after the run. Of the environment it gets <c>PATH</c>
-    /// and <c>HOME</c>. If it ends with an exit code other than 0, the test fails.
+    /// It sees the files of this machine. What it changes there is its own, and gone after the run.
+    /// Of the environment it gets <c>PATH</c>. If it ends with an exit code other than 0, the test fails.
     /// </para>
     /// </remarks>
     /// <param name="name">Host name in the network.</param>
@@ -44,7 +42,7 @@ public sealed partial class Simulation
         return AddProgram(name, new ProgramOptions(words[0])
         {
             Arguments = [.. words.Skip(1)],
-            Environment = ProgramOptions.ShellVariables.Where(static pair => Variables.Contains(pair.Key)).ToDictionary(),
+            Environment = ProgramOptions.ShellVariables.Where(static pair => pair.Key == "PATH").ToDictionary(),
         });
     }
 

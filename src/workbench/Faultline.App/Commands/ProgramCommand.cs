@@ -39,7 +39,7 @@ internal static class ProgramCommand
             var program = new ProgramOptions(words[0])
             {
                 Arguments = words[1..],
-                Environment = ProgramOptions.ShellVariables,
+                Environment = ProgramOptions.InheritedVariables,
                 Processors = Processors(parsed.GetValue(processors) ?? "1"),
                 Input = Console.IsInputRedirected && !asked.Twice ? Console.OpenStandardInput() : Stream.Null,
             };

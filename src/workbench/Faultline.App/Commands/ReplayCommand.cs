@@ -35,6 +35,10 @@ internal static class ReplayCommand
         if (futures is not null) OptionValues.Number(futures.Value, 1, DecisionSearch.MaxFutures, "--futures");
         using var opened = OpenedRun.Open(path);
         if (futures is not null) DecisionSearch.Check(opened.Setup);
+        if (opened.GivesUpNamespaces)
+            Words.Note(
+                "this bundle was recorded without namespaces, so it runs without them, with less isolation; "
+                + "FAULTLINE_SANDBOX=namespaces prevents that");
         var result = Replay(opened, cancellation);
         if (futures is { } count)
         {

@@ -110,6 +110,8 @@ internal sealed class RunArguments
         {
             if (parsed.GetValue<string?>("--seed") is not null)
                 throw new BadInputException("--seed and --seeds cannot be combined: use one of them");
+            if (plan is not null && parsed.GetValue(_vary))
+                throw new BadInputException("--vary can change the hosts that a list of faults names: leave it out");
             seeds = CampaignSeeds.Parse(range);
             if (parsed.GetValue(_threads) is { } threads)
                 seeds = seeds with { Threads = OptionValues.InRange(threads, 1, 1_000, "--threads") };
@@ -232,6 +234,10 @@ internal sealed record RunRequest(
     /// <summary>Gets the folder for the result of a run.</summary>
     public RunFolder Folder(CompletedRun run) =>
         ResultFolder.Of(Out, FolderName(run.Report.Settings.Seed), run.Report.IsReal ? null : run.Report.TraceHash);
+
+    /// <summary>Waits until no other run uses the folder of the result, whose usual name has an ending.</summary>
+    public Task<IDisposable?> ReserveAsync(string ending, CancellationToken cancellation) =>
+        ResultFolder.ReserveAsync(ResultFolder.PathOf(Out, FolderName(ending)), cancellation);
 
     /// <summary>Gets the name of the usual folder for the run of a seed.</summary>
     public string FolderName(ulong seed) => FolderName($"{seed}");

@@ -84,6 +84,7 @@ internal static class RunCommand
     private static async Task<int> RunOnce(RunRequest request, RunSetup setup, CancellationToken cancellation)
     {
         Rehearsal.Begin(setup);
+        using var reserved = await request.ReserveAsync($"{setup.Settings.Seed}", cancellation).ConfigureAwait(false);
         using var draft = new HistoryDraft();
         var (run, repetition) = setup.Settings.HasPrograms
             ? SimulatePrograms(request, setup, cancellation)
@@ -175,14 +176,9 @@ internal static class RunCommand
 
     private static async Task<int> RunSeeds(RunRequest request, CampaignSeeds seeds, FarmChoice? farm, CancellationToken cancellation)
     {
-        if (request.Plan is not null)
-        {
-            throw new BadInputException(
-                "--seeds draws new faults for each seed and cannot use a list: use --faults with kinds or a profile, or --seed");
-        }
-
+        using var reserved = await request.ReserveAsync("campaign", cancellation).ConfigureAwait(false);
         using var line = new ProgressLine();
-        seeds = seeds with { Objectives = request.Objectives, Notice = line.Note };
+        seeds = seeds with { Plan = request.Plan, Objectives = request.Objectives, Notice = line.Note };
         var system = SystemRegistry.Of(request.Settings);
         var source = new SeedSource(system, request.Settings, seeds, seed => line.Show(seed, seeds.Count));
         await CampaignOutput.RunAsync(request, source, farm, line, cancellation).ConfigureAwait(false);
@@ -195,7 +191,7 @@ internal static class RunCommand
             {
                 // The finding is worth a report of its own: run that seed once more, and keep everything.
                 using var draft = new HistoryDraft();
-                var setup = RunSetup.Create(seeds.SettingsOf(system, request.Settings, found.Seed));
+                var setup = RunSetup.Create(seeds.SettingsOf(system, request.Settings, found.Seed), request.Plan);
                 var run = Simulate(request, setup, draft, cancellation);
                 if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
                 var folder = request.Folder(run);

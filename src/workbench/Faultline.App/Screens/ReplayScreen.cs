@@ -35,6 +35,7 @@ internal static class ReplayScreen
             Terminal.Error(
                 $"note: Faultline or the system has changed since build {recorded.Build} recorded this run; its "
                 + "settings and faults were repeated, but traces of different builds cannot be compared");
+            foreach (var difference in result.IsSame ? [] : result.Differences) Terminal.Error($"  {difference}");
             return;
         }
 
@@ -58,9 +59,12 @@ internal static class ReplayScreen
         if (now.Settings.HasPrograms)
         {
             // Their trace.bin has no events.
+            var differences = result.Differences;
+            foreach (var difference in differences) Terminal.Error($"  {difference}");
+            if (differences.Count > 0) return;
             Terminal.Error(result.Run.Warning is not null
                 ? "the note below may be the reason; `run` with --twice names the first call that differs"
-                : "a program, a file that it reads or an environment variable may have changed; if not, `run` with "
+                : "a file or library that programs read, the kernel or the CPU may differ; if not, `run` with "
                     + "--twice names the first call that differs");
             return;
         }

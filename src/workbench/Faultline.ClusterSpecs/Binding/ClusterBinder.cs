@@ -26,9 +26,11 @@ internal sealed class ClusterBinder
     /// <param name="spec">The cluster.</param>
     /// <param name="images">Where its images come from.</param>
     /// <param name="origin">The bundle that has its file; null for none.</param>
+    /// <param name="isInstalled">Whether it is one of the systems that come with the tool.</param>
     /// <exception cref="BadInputException">An image is missing, or the file's own values do not fit.</exception>
-    public ClusterBinder(ClusterSpec spec, ImageStore images, RunOrigin? origin)
+    public ClusterBinder(ClusterSpec spec, ImageStore images, RunOrigin? origin, bool isInstalled)
     {
+        ScriptFolder = isInstalled ? Path.GetDirectoryName(spec.Folder) : null;
         (Spec, Images, Origin) = (spec, new ImageBuilder(images, spec), origin);
         var usual = spec.Options.ToDictionary(static one => one.Option.Name, static one => one.Option.Default);
         var nodes = HostSpec.Expand(spec.RunsTemplates ? spec.Nodes : [], NodeId.Node);
@@ -47,6 +49,9 @@ internal sealed class ClusterBinder
 
     public RunOrigin? Origin { get; }
 
+    /// <summary>Gets the folder of all installed systems, if it is one of them; else null.</summary>
+    public string? ScriptFolder { get; }
+
     /// <summary>Gets the cluster with the file's own numbers of hosts and the defaults of its options.</summary>
     public BoundCluster Usual { get; }
 
@@ -55,7 +60,7 @@ internal sealed class ClusterBinder
 
     /// <summary>Gets the variables that programs without an image inherit.</summary>
     public IReadOnlyDictionary<string, string> Variables =>
-        Origin?.Variables ?? (Spec.UsesShellVariables ? ProgramOptions.ShellVariables : FixedVariables);
+        Origin?.Variables ?? (Spec.UsesShellVariables ? ProgramOptions.InheritedVariables : FixedVariables);
 
     /// <summary>Gets the faults of a file that names none. Antithesis kills no container by default.</summary>
     public string UsualFaults => _awaitsSetUp ? "partition,slow-links,pause" : Spec.UsualFaults;

@@ -1,4 +1,5 @@
 using Faultline.Programs;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Binding;
@@ -6,9 +7,6 @@ namespace Faultline.Workbench.Binding;
 /// <summary>Gives the commands of one host their values, their variables and their image.</summary>
 internal sealed class HostBinder
 {
-    /// <summary>The folder with the built-in client and the check of URLs.</summary>
-    private static readonly string Scripts = Path.Combine(AppContext.BaseDirectory, "systems");
-
     private readonly HostSpec _spec;
     private readonly Placeholders _values;
 
@@ -21,7 +19,12 @@ internal sealed class HostBinder
         var folder = cluster.Spec.Folder;
         if (spec.Image is not { } own)
         {
-            Command = new("") { Folder = folder, Environment = With(cluster.Variables, spec.Environment) };
+            Command = new("")
+            {
+                Folder = folder,
+                ScriptFolder = cluster.ScriptFolder,
+                Environment = With(cluster.Variables, spec.Environment),
+            };
             return;
         }
 
@@ -129,8 +132,12 @@ internal sealed class HostBinder
         return Command with { Environment = variables };
     }
 
-    private static ProgramOptions Script(ProgramOptions start, string name, string argument) =>
-        start with { Name = "python3", Arguments = ["-S", Path.Combine(Scripts, name), argument] };
+    private static ProgramOptions Script(ProgramOptions start, string name, string argument)
+    {
+        var folder = start.ScriptFolder ?? ToolFiles.Systems;
+        string[] words = ["-S", Path.Combine(folder, name), argument];
+        return start with { Name = "python3", Arguments = words, ScriptFolder = folder };
+    }
 
     private Dictionary<string, string> With(
         IReadOnlyDictionary<string, string> inherited, IReadOnlyList<(string, Template?)> own)

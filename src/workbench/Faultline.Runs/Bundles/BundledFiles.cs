@@ -77,7 +77,7 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
             Paths = [.. folders, .. others],
             User = RecordedPlace.Present.User,
             Group = RecordedPlace.Present.Group,
-            HadNamespaces = MachineCheck.Result.RemedyForNamespaces is null,
+            HadNamespaces = system.HasNamespaces,
             Variables = Variables(),
         };
     }

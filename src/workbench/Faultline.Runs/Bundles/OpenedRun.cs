@@ -32,6 +32,10 @@ public sealed class OpenedRun : IDisposable
     /// <summary>Gets whether it is a bundle that has the files of programs.</summary>
     public bool HasOwnFiles => _manifest?.System is not null;
 
+    /// <summary>Gets whether it is a bundle whose programs run without the namespaces that this machine has.</summary>
+    public bool GivesUpNamespaces => _manifest is { System: not null, HadNamespaces: false }
+        && MachineCheck.Result.RemedyForNamespaces is null && Setup.System is ProgramSystem { HasNamespaces: false };
+
     /// <summary>Gets the run to repeat.</summary>
     /// <exception cref="BadInputException">The run is not possible here.</exception>
     public RunSetup Setup => field ??= HasOwnFiles
@@ -73,11 +77,8 @@ public sealed class OpenedRun : IDisposable
             files = [.. files[..MaxNamed], $"and {Figures.Count(files.Count - MaxNamed, "more file")}"];
         if (bundle.Build != BuildIdentity.Current)
             files.Add($"Faultline was {bundle.Build}, and is {BuildIdentity.Current} here");
-        if (MachineCheck.Result.RemedyForNamespaces is not null)
-            files.Add("this machine allows no namespaces, so programs see another folder and user");
-        else if (!bundle.HadNamespaces) files.Add("the run was recorded without namespaces, as in a container");
-        else if (bundle.User == 0 && RecordedPlace.Present.User != 0)
-            files.Add("root has recorded the run, and here programs cannot become another user");
+        if (bundle.HadNamespaces && MachineCheck.Result.RemedyForNamespaces is not null)
+            files.Add(RunMachine.LackOfNamespaces);
         return files;
     }
 
@@ -101,7 +102,9 @@ public sealed class OpenedRun : IDisposable
         var origin = new RunOrigin(new RecordedPlace(copy, bundle.Paths, bundle.User, bundle.Group), bundle.Variables);
         var store = new ImageStore { Recorded = images ?? [] };
         var files = ComposePaths.Map(bundle.System!, path => copy + path);
-        return RunSetup.Create(ProgramSystem.Read(files, settings.System, store, origin), settings, plan);
+        var system = ProgramSystem.Read(files, settings.System, store, origin);
+        system.RepeatsEmulation = !bundle.HadNamespaces;
+        return RunSetup.Create(system, settings, plan);
     }
 
     private static bool IsCode(string path) => path.Contains("bin/", StringComparison.Ordinal)

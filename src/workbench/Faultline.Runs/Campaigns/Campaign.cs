@@ -54,6 +54,9 @@ public sealed record CampaignSeeds(ulong First, ulong Last)
     /// <summary>The number of threads. Default: one per core.</summary>
     public int Threads { get; init; } = Environment.ProcessorCount;
 
+    /// <summary>The faults of every seed, so only the schedule varies. Default: null, each draws its own.</summary>
+    public FaultPlan? Plan { get; init; }
+
     /// <summary>Whether each seed also varies the load and the system's options (<see cref="Variation"/>). Default: false.</summary>
     public bool Vary { get; init; }
 
@@ -75,7 +78,8 @@ public sealed record CampaignSeeds(ulong First, ulong Last)
 
     /// <summary>Sets up the run with a number, counted from 0.</summary>
     internal RunSetup SetupOf(RunSetup campaign, int number, FaultPlan? plan = null) =>
-        RunSetup.Create(campaign.System, SettingsOf(campaign.System, campaign.Settings, First + (ulong)number), plan);
+        RunSetup.Create(
+            campaign.System, SettingsOf(campaign.System, campaign.Settings, First + (ulong)number), plan ?? Plan);
 
     /// <summary>The number of seeds.</summary>
     public int Count => checked((int)(Last - First + 1));

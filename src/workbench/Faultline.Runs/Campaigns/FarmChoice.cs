@@ -33,7 +33,7 @@ public sealed record FarmChoice(string Host, string Title)
             foreach (var (name, value) in order.Variables) Environment.SetEnvironmentVariable(name, value);
         }
 
-        var setup = RunSetup.Create(order.Settings);
+        var setup = RunSetup.Create(order.Settings, order.Plan);
         return order.IsSearch
             ? new FarmSearch.Runner(setup.System, order, new SeedCodec(setup))
             : new FarmSeeds.Runner(setup, order, new SeedCodec(setup));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
@@ -12,6 +13,9 @@ namespace Faultline.Workbench.Campaigns;
 internal sealed record FarmOrder(RunSettings Settings, ulong Seed, IReadOnlyList<string> Objectives)
 {
     public bool Vary { get; init; }
+
+    /// <inheritdoc cref="CampaignSeeds.Plan"/>
+    public FaultPlan? Plan { get; init; }
 
     public bool IsSearch { get; init; }
 

@@ -24,7 +24,7 @@ public static class FarmSeeds
 
     internal sealed class Runner(RunSetup setup, FarmOrder order, SeedCodec codec) : IJobRunner
     {
-        private readonly CampaignSeeds _seeds = new(order.Seed, order.Seed) { Vary = order.Vary };
+        private readonly CampaignSeeds _seeds = new(order.Seed, order.Seed) { Vary = order.Vary, Plan = order.Plan };
         private readonly ObjectiveChoice _objectives = ObjectiveChoice.Read(order.Objectives);
 
         public string Build => FarmChoice.BuildOf(setup.System, order.Settings);

@@ -15,7 +15,7 @@ namespace Faultline.Workbench.Campaigns;
 /// <exception cref="BadInputException">The settings are invalid.</exception>
 public sealed class SeedSource(
     SystemDefinition system, RunSettings settings, CampaignSeeds seeds, Action<SeedReport>? progress)
-    : CampaignSource(RunSetup.Create(system, settings), CampaignTally.For(settings, seeds))
+    : CampaignSource(RunSetup.Create(system, settings, seeds.Plan), CampaignTally.For(settings, seeds))
 {
     private readonly List<SeedReport> _runs = [];
     private readonly SortedList<int, (SeedReport Run, int[] Behaviors)> _uncounted = [];
@@ -32,7 +32,7 @@ public sealed class SeedSource(
     internal override (int, TimeSpan?, bool, int) Limits => (seeds.Count, null, seeds.KeepGoing, seeds.Threads);
 
     internal override FarmOrder Order =>
-        new(Setup.Settings, seeds.First, seeds.Objectives.Words) { Vary = seeds.Vary };
+        new(Setup.Settings, seeds.First, seeds.Objectives.Words) { Vary = seeds.Vary, Plan = seeds.Plan };
 
     /// <summary>Runs all seeds for a caller that has no use for a part of them.</summary>
     internal CampaignReport RunAll(FarmChoice? farm, CancellationToken cancellation)

@@ -50,6 +50,10 @@ public sealed record RunFile
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<RecordedImage>? Images { get; init; }
 
+    /// <summary>The sandbox and the programs of its machine; null without Linux programs, and before 0.5.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunMachine? Machine { get; init; }
+
     /// <summary>The number of events in the trace.</summary>
     public required long Events { get; init; }
 
@@ -72,6 +76,7 @@ public sealed record RunFile
         Operations = run.Setup.Script?.Operations,
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings) is [_, ..] images ? images : null,
+        Machine = RunMachine.Of(run),
         Events = run.Report.Events,
         Result = RunSummary.From(run.Report),
     };
@@ -122,7 +127,12 @@ public sealed record RunFile
         return file;
     }
 
-    private SystemDefinition FindSystem() => Systems.GetValue(this, static file => file.ReadSystem());
+    private SystemDefinition FindSystem() => Systems.GetValue(this, static file =>
+    {
+        var system = file.ReadSystem();
+        (system as ProgramSystem)?.RepeatsEmulation = file.Machine?.Sandbox == RunMachine.Emulated;
+        return system;
+    });
 
     private SystemDefinition ReadSystem()
     {
@@ -135,6 +145,7 @@ public sealed record RunFile
         for (var folder = Folder; folder is not null; folder = Path.GetDirectoryName(folder))
             if (File.Exists(Path.Combine(folder, first)))
                 return ProgramSystem.Read(ComposePaths.Map(name, path => Path.Combine(folder, path)), name, images);
+        if (ToolFiles.Find(name) != name) return ProgramSystem.Read(name, name, images);
         throw new BadInputException($"there is no file {first}: repeat the run in the folder in which it was started");
     }
 

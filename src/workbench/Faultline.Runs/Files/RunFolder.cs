@@ -116,7 +116,7 @@ public sealed class RunFolder(string path)
     private string Write(string name, Action<Stream> write)
     {
         var place = System.IO.Path.Combine(Path, name);
-        var beside = place + ".tmp";
+        var beside = $"{place}.{Environment.ProcessId}.tmp";
         try
         {
             Directory.CreateDirectory(Path);

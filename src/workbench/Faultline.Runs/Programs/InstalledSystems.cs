@@ -1,3 +1,5 @@
+using Faultline.Workbench.Files;
+
 namespace Faultline.Workbench.Programs;
 
 /// <summary>
@@ -6,7 +8,7 @@ namespace Faultline.Workbench.Programs;
 /// </summary>
 internal static class InstalledSystems
 {
-    private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "systems");
+    private static readonly string Folder = ToolFiles.Systems;
 
     /// <summary>The names, in alphabetical order.</summary>
     public static IReadOnlyList<string> Names { get; } = Directory.Exists(Folder)

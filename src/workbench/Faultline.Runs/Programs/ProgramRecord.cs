@@ -51,6 +51,7 @@ internal sealed class ProgramRecord
         return cluster.Programs with
         {
             ReadyBy = future.ReadyBy,
+            EmulatesSandbox = !_system.HasNamespaces,
             IsUnsettled = state =>
             {
                 var checking =

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Faultline.Programs;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
@@ -35,7 +36,9 @@ internal sealed class ProgramSystem : SystemDefinition
         var (spec, settings) =
             ClusterReader.Read(documents, origin?.Variables ?? ProgramOptions.ShellVariables, origin?.Place);
         _ = ClientGuarantee.Of(spec, new SystemOptions([.. spec.Options.Select(static one => one.Option)]));
-        (Name, _cluster) = (name, new ClusterBinder(spec, images ?? new(), origin));
+        var isInstalled =
+            InstalledSystems.Names.Contains(name) || System.IO.Path.GetDirectoryName(spec.Folder) == ToolFiles.Systems;
+        (Name, _cluster) = (name, new ClusterBinder(spec, images ?? new(), origin, isInstalled));
         FullName = ComposePaths.Join(documents.Select(static one => System.IO.Path.GetFullPath(one.Path)).Distinct());
         Workloads = [.. spec.Workloads.Select(workload => new SearchedWorkload(workload, Declared))];
         _digest = new(() => ProgramFiles.DigestOf(Usual));
@@ -90,6 +93,16 @@ internal sealed class ProgramSystem : SystemDefinition
     /// <summary>The bundle that has its file; null for none.</summary>
     public RunOrigin? Origin => _cluster.Origin;
 
+    /// <summary>Whether its runs repeat one that was recorded without namespaces. Set it before the first.</summary>
+    public bool RepeatsEmulation { get; set; }
+
+    /// <summary>Whether the kernel keeps the sandboxes of its runs. A user can insist on that.</summary>
+    public bool HasNamespaces => MachineCheck.Result.RemedyForNamespaces is null
+        && (!RepeatsEmulation || Environment.GetEnvironmentVariable("FAULTLINE_SANDBOX") == RunMachine.Namespaces);
+
+    /// <inheritdoc cref="ClusterBinder.Variables"/>
+    public IReadOnlyDictionary<string, string> Variables => _cluster.Variables;
+
     /// <summary>The times without faults.</summary>
     public FaultFreeTimes Times => new(Spec.Calm, Spec.Quiet);
 
@@ -113,7 +126,7 @@ internal sealed class ProgramSystem : SystemDefinition
         string path, string? name = null, ImageStore? images = null, RunOrigin? origin = null)
     {
         const string form = "a system of programs: it must be one mapping, with `nodes` and `clients`";
-        return new(ClusterReader.Open(path, form), name ?? path, images, origin);
+        return new(ClusterReader.Open(ToolFiles.Find(path), form), name ?? path, images, origin);
     }
 
     /// <summary>Gets the programs of a run, with the values of its options in their commands.</summary>

@@ -46,6 +46,10 @@ public sealed record ReplayResult(RunFile Recorded, CompletedRun Run, bool HasFi
     /// </summary>
     public bool IsOfThisBuild => Recorded.Build == Run.Report.Build;
 
+    /// <summary>A sentence for each known difference between the machines that can change a run of programs.</summary>
+    public IReadOnlyList<string> Differences =>
+        RunMachine.Of(Run) is { } now ? [.. Recorded.Machine?.Differences(now) ?? []] : [];
+
     /// <summary>Whether both runs are identical.</summary>
     public bool IsSame => Run.Report.TraceHash == Recorded.Result.TraceHash && Run.Divergence is null;
 }

@@ -83,7 +83,8 @@ public sealed record FaultChoice(string Name, FaultProfile? Profile = null, Faul
     private static FaultChoice ReadFile(string path, HostNaming hosts)
     {
         var map = YamlMap.Parse(
-            path, InputFile.ReadText(path), "a profile or a plan: it must be one mapping, with `kinds` or with `faults`");
+            path, InputFile.ReadText(ToolFiles.Find(path)),
+            "a profile or a plan: it must be one mapping, with `kinds` or with `faults`");
         if (map.Find("faults") is not { } faults)
         {
             map.AllowOnly("summary", "calm", "quiet", "kinds");

@@ -44,13 +44,13 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     public static bool IsFile(string name) =>
         name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase) || name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Reads a scenario file.</summary>
+    /// <summary>Reads a scenario file, or one that comes with the tool, such as those in <c>scenarios</c>.</summary>
     /// <param name="path">The file.</param>
     /// <returns>The scenario.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
     public static Scenario Read(string path) => ComposePaths.Split(path).Count > 1
         ? ProgramSystem.Read(path).Scenario
-        : Parse(InputFile.ReadText(Find(path)), path);
+        : Parse(InputFile.ReadText(ToolFiles.Find(path)), path);
 
     /// <summary>Parses a scenario.</summary>
     /// <param name="text">The scenario as YAML or JSON.</param>
@@ -71,7 +71,13 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         ArgumentNullException.ThrowIfNull(path);
         var documents =
             ClusterReader.Parse(path, text, "a scenario: it must be one mapping, such as `system: kv-paxos`");
-        if (ClusterReader.HasPrograms(documents)) return new ProgramSystem(documents, path, images).Scenario;
+        if (ClusterReader.HasPrograms(documents))
+        {
+            // Programs start in the folder of their file.
+            var isOfTool = ToolFiles.Find(path) != path;
+            return (isOfTool ? ProgramSystem.Read(path, images: images) : new(documents, path, images)).Scenario;
+        }
+
         var map = documents[0];
         string[] keys = [.. RunSettingTable.All.Select(static setting => setting.Entry).OfType<string>()];
         map.AllowOnly(["summary", "expect", "slo", "system", .. keys]);
@@ -127,11 +133,4 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
         YamlSequenceNode list => YamlEntries.ReadLinks(map, list),
         { } other => throw map.Error(other, "links must be a list of links, each with from and to"),
     };
-
-    /// <summary>The scenarios that the documentation names lie beside the tool, for those who have no checkout.</summary>
-    private static string Find(string path)
-    {
-        var own = System.IO.Path.Combine(AppContext.BaseDirectory, path);
-        return !File.Exists(path) && System.IO.Path.GetDirectoryName(path) == "scenarios" && File.Exists(own) ? own : path;
-    }
 }
