@@ -63,6 +63,12 @@ if (args is [BugsBenchmark.Name, .. var more])
     return new BugsBenchmark(more.FirstOrDefault("artifacts/bugs"), limit).Run([.. more.Skip(2)]) ? Met : Missed;
 }
 
+if (args is [ScenarioRecorder.Name, .. var parts])
+{
+    var tries = parts is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 200;
+    return new ScenarioRecorder(tries).Run([.. parts.Skip(1)]) ? Met : Missed;
+}
+
 if (args is [BranchesBenchmark.Name, .. var chosen])
 {
     Console.WriteLine($"{BranchesBenchmark.Name}: {Machine.Description}, {Machine.Load}");
@@ -120,6 +126,7 @@ Console.Error.WriteLine(
     + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, "
     + "programs, images, all; or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
     + "or bugs [FOLDER [MINUTES [SYSTEM...]]], which keeps its results in FOLDER; "
+    + "or record [RUNS [PATH-PART...]], which finds new seeds for scenarios that no longer break; "
     + "or branches [SECONDS [PART...]]; "
     + "or stores MEGABYTES VALUE-BYTES; or speed FOLDER [--only-build], which keeps its two builds in FOLDER");
 return BadInput;

@@ -8,7 +8,8 @@ options:
   operations: snapshot
   persistence: snapshots
   save-changes: 1
-  script: 1.9s c1 add, 2.3s c1 add, 2.4s c1 add
+  script: >-
+    1.9s c1 add 1000000, 2.3s c1 add 1000001, 2.4s c1 add 1000002
 faults:
   - { kind: disk-full, start: 2s, end: 2.1s, free: 0, oneCall: true, nodes: [n1],
       when: { event: rename, type: dump.rdb }, lasts: 100ms }

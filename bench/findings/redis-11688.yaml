@@ -6,8 +6,10 @@ options:
   program: /opt/faultline-bugs/redis-server-7.0.0/bin/redis-server
   check: set-elements
   operations: block
-  script: 0s c1 hash, 0s c1 block
+  script: >-
+    0s c1 hash 1701000000, 0s c1 block 1701000001
 faults: none
 latency: 900us
 for: 1.4s
+seed: 17
 expect: broken

@@ -5,10 +5,11 @@ options:
   program: /opt/faultline-bugs/redis-server-7.0.0/bin/redis-server
   check: set-elements
   operations: block
-  script: 0.2s c3 sorted-set, 2s c3 string, 2s c3 stream
+  script: >-
+    0.2s c3 sorted-set 603000000, 2s c3 string 603000001, 2s c3 stream 603000002
 faults:
   - { kind: power-loss, start: 4.9s, end: 4.9166667s, atWrite: false, nodes: [n1] }
 latency: 5.5ms
 for: 8.1s
-seed: 432803701
+seed: 6
 expect: broken

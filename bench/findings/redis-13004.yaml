@@ -9,5 +9,5 @@ options:
 faults: none
 latency: 900us
 for: 1.7s
-seed: 430129369
+seed: 34
 expect: broken

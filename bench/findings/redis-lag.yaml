@@ -5,9 +5,12 @@ options:
   program: /opt/faultline-bugs/redis-server-7.0.0/bin/redis-server
   check: set-elements
   operations: block
-  script: 0s c3 hash, 0.4s c3 block, 0.4s c3 stream, 0.8s c3 stream, 1.3s c3 list, 1.7s c3 hash, 1.7s c3 stream
+  script: >-
+    0s c3 hash 203000000, 0.4s c3 block 203000001, 0.4s c3 stream 203000002,
+    0.8s c3 stream 203000003, 1.3s c3 list 203000004, 1.7s c3 hash 203000005,
+    1.7s c3 stream 203000006
 faults: none
 latency: 900us
 for: 2.1s
-seed: 10097401
+seed: 2
 expect: broken
