@@ -72,7 +72,9 @@ internal sealed class OperationWords(string? model, bool isKeyed)
             RegisterRead => new RegisterResult(true, value!.ToString()),
             KvGet => new KvResult(true, value!.ToString()),
             SetContains => new Answer(value is { Kind: FormKind.Boolean, Text: "true" }),
-            SetRead => new Elements([.. value!.Items.Select(static item => item.ToString()).Distinct()]),
+            SetRead when model == "broadcast" =>
+                new Elements([.. value!.Items.Select(static item => $"{item}").Distinct()]),
+            SetRead => new Elements([.. value!.Items.Select(static item => item.ToString())]),
             CounterRead => new CounterValue(Number(call)),
             BankRead => new Balances(AccountsOf(call)),
             _ => Done.Instance,

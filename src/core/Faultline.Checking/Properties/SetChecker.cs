@@ -14,7 +14,9 @@ public enum SetReads : byte
     Last,
 }
 
-/// <summary>Checks a set: no known element is lost, and no element appears before someone tried to add it.</summary>
+/// <summary>
+/// Checks a set: no known element is lost, and none appears before someone tried to add it, or more often.
+/// </summary>
 /// <remarks>
 /// As in Jepsen's set-full workload, an element is <em>known</em> once its addition was acknowledged or a read found it. It is
 /// <em>lost</em> if the last later read does not contain it, <em>stale</em> if an earlier one does not, and <em>never read</em> if
@@ -58,6 +60,11 @@ public static class SetChecker
                 }
 
                 element.Finders.Add(number);
+                if (element.Finders.Count > element.Tries && element.Finders[^(element.Tries + 1)] == number)
+                {
+                    var tries = element.Tries == 1 ? "once" : $"{element.Tries} times";
+                    return Broken($"{value} was added {tries}, but {Named(read)} found it more often", tried, read);
+                }
             }
         }
 
@@ -146,6 +153,9 @@ public static class SetChecker
         /// <summary>The first addition that did not fail.</summary>
         public HistoryEntry? Tried { get; private set; }
 
+        /// <summary>The number of additions that did not fail.</summary>
+        public int Tries { get; private set; }
+
         /// <summary>The acknowledged additions.</summary>
         public List<HistoryEntry> Added { get; } = [];
 
@@ -155,6 +165,7 @@ public static class SetChecker
         public void Add(HistoryEntry entry)
         {
             Tried ??= entry;
+            Tries++;
             if (entry.Outcome == OperationOutcome.Ok) Added.Add(entry);
         }
 

@@ -11,6 +11,9 @@ namespace Faultline.Model.Histories;
 /// </remarks>
 public sealed class HistoryAssembler
 {
+    /// <summary>The reason of a read whose result is not in the history.</summary>
+    internal const string Untold = "the history does not say what it read";
+
     /// <summary>The index of the first operation that may have been invoked at any time.</summary>
     private const long BeforeAll = -1L << 40;
 
@@ -126,7 +129,7 @@ public sealed class HistoryAssembler
     public void CompleteUntold(int process, HistoryMoment at)
     {
         _open.Remove(process, out var entry);
-        (entry!.Completed, entry.IsUntold, entry.Reason) = (at, true, "the history does not say what it read");
+        (entry!.Completed, entry.IsUntold, entry.Reason) = (at, true, Untold);
     }
 
     /// <summary>Adds a transaction of which only the completion is known.</summary>

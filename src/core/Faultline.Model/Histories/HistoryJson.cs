@@ -13,6 +13,8 @@ namespace Faultline.Model.Histories;
 /// {"index":1,"time":0.7,"process":0,"type":"ok","result":{"f":"kv","applied":true}}
 /// </code>
 /// Times are seconds since the start. <c>type</c> is <c>invoke</c>, <c>ok</c>, <c>fail</c> or <c>info</c> (unknown).
+/// The lines of a client may lack <c>index</c> and <c>time</c>. If <c>process</c> is a name or missing, it may go on
+/// after <c>info</c>.
 /// </remarks>
 public static class HistoryJson
 {
@@ -55,27 +57,40 @@ public static class HistoryJson
         var lines = (JsonTypeInfo<HistoryLine>)OperationTypes.Extend(ReadingOptions()).GetTypeInfo(typeof(HistoryLine));
         var operations = new Recent<Operation>();
         var results = new Recent<OperationResult>();
+        var (last, restarts) = (new HistoryMoment(-1, TimeSpan.Zero), new Dictionary<string, int>());
         for (var number = 1; input.TryReadLine(out var text); number++)
         {
             if (text.IsWhiteSpace()) continue;
             var line = Parse(text, number, lines);
-            var moment = assembler.Pass(number, line.Index, FromSeconds(line.Time, number));
+            var time = line.Time is { } written ? FromSeconds(written, number) : last.Time;
+            var moment = last = assembler.Pass(number, line.Index ?? last.Index + 1, time);
+            var process = line.Process?.Number ?? NumberOf(line.Process?.Name ?? "client", isOver: line.Type == "info");
             if (line.Type == "invoke")
             {
                 if (line.Op is null) throw new HistoryFormatException(number, "an invocation needs \"op\"");
                 TimeSpan? scheduled = line.Scheduled is { } seconds ? FromSeconds(seconds, number) : null;
-                assembler.Invoke(number, line.Process, moment, operations.Get(line.Op), scheduled);
+                assembler.Invoke(number, process, moment, operations.Get(line.Op), scheduled);
                 continue;
             }
 
             var outcome = OutcomeOf(line.Type, number);
-            assembler.Complete(
-                number, line.Process, moment, outcome, line.Result is null ? null : results.Get(line.Result), line.Reason);
+            if (line is { Type: "info", Reason: HistoryAssembler.Untold } && assembler.OpenOf(process) is not null)
+                assembler.CompleteUntold(process, moment);
+            else
+                assembler.Complete(
+                    number, process, moment, outcome, line.Result is { } own ? results.Get(own) : null, line.Reason);
             if (outcome == OperationOutcome.Ok && line.Result is null)
                 throw new HistoryFormatException(number, "a completion of type ok needs \"result\"");
         }
 
         return assembler.Build();
+
+        int NumberOf(string name, bool isOver)
+        {
+            var count = restarts.GetValueOrDefault(name);
+            if (isOver) restarts[name] = count + 1;
+            return assembler.NumberOf(count == 0 ? name : $"{name} ({count + 1})");
+        }
     }
 
     private static HistoryLine Parse(ReadOnlySpan<char> text, int number, JsonTypeInfo<HistoryLine> lines)
@@ -172,28 +187,32 @@ internal sealed class WholeNumberConverter : JsonConverter<long>
     public override void Write(Utf8JsonWriter writer, long value, JsonSerializerOptions options) => writer.WriteNumberValue(value);
 }
 
-/// <summary>The same for the number of a process.</summary>
-internal sealed class ProcessNumberConverter : JsonConverter<int>
+/// <summary>Reads the number of a process in the same way, or its name.</summary>
+internal sealed class ProcessConverter : JsonConverter<LineProcess>
 {
     private static readonly WholeNumberConverter Whole = new();
 
-    public override int Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        Whole.Read(ref reader, typeToConvert, options) is >= int.MinValue and <= int.MaxValue and var number
-            ? (int)number
+    public override LineProcess Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.TokenType == JsonTokenType.String ? new(null, reader.GetString())
+        : Whole.Read(ref reader, typeToConvert, options) is >= int.MinValue and <= int.MaxValue and var number
+            ? new((int)number, null)
             : throw new JsonException("the number of a process is too large");
 
-    public override void Write(Utf8JsonWriter writer, int value, JsonSerializerOptions options) => writer.WriteNumberValue(value);
+    public override void Write(Utf8JsonWriter writer, LineProcess value, JsonSerializerOptions options) =>
+        throw new NotSupportedException($"{nameof(HistoryLines)} writes histories");
 }
+
+[JsonConverter(typeof(ProcessConverter))]
+internal readonly record struct LineProcess(int? Number, string? Name);
 
 internal sealed record HistoryLine
 {
     [JsonConverter(typeof(WholeNumberConverter))]
-    public required long Index { get; init; }
+    public long? Index { get; init; }
 
-    public required decimal Time { get; init; }
+    public decimal? Time { get; init; }
 
-    [JsonConverter(typeof(ProcessNumberConverter))]
-    public required int Process { get; init; }
+    public LineProcess? Process { get; init; }
 
     public required string Type { get; init; }
 

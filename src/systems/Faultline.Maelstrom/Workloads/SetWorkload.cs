@@ -32,7 +32,7 @@ internal sealed class SetWorkload(bool isBroadcast) : MaelstromWorkload
 
     protected internal override OperationResult Read(Operation operation, JsonObject body) => operation is SetAdd
         ? Done.Instance
-        : new Elements([.. List(body, isBroadcast ? "messages" : "value").Select(Json.Plain)]);
+        : new Elements([.. List(body, isBroadcast ? "messages" : "value").Select(Json.Plain).Distinct()]);
 
     /// <summary>Each late read must have everything. The original looks only at the very last one.</summary>
     private static CheckResult Check(History history, IReadOnlyList<HistoryEntry> reads)
