@@ -50,6 +50,23 @@ public sealed class FaultChoiceTests : IDisposable
         Assert.Contains(run.Plan.Faults, static fault => fault.Kind == "crash");
     }
 
+    /// <summary>The generated JSON reader overwrites the initializer of a property that a file leaves out.</summary>
+    [Fact]
+    public void Each_default_of_a_fault_holds_in_a_file_too()
+    {
+        var withDefaults = FaultJson.Default.Fault.PolymorphismOptions!.DerivedTypes.Where(static kind =>
+            FaultJson.Default.GetTypeInfo(kind.DerivedType)!.Properties
+                .Where(static one => one is { Set: not null, IsRequired: false, PropertyType.IsValueType: true })
+                .Any(one => !Equals(
+                    one.Get!(Activator.CreateInstance(kind.DerivedType)!),
+                    Activator.CreateInstance(one.PropertyType))));
+        var plan = Write("plan.yaml", "faults: [{ kind: connection-reset, start: 1s, end: 2s, nodes: [n1] }]");
+
+        Assert.Equal([ConnectionResetFault.Name], withDefaults.Select(static kind => $"{kind.TypeDiscriminator}"));
+        Assert.Equal(
+            Model.Randomness.Chance.Always, ((ConnectionResetFault)FaultChoice.Parse(plan).Plan!.Faults[0]).Chance);
+    }
+
     [Fact]
     public void A_fault_that_waits_for_an_election_strikes_then_and_replays()
     {

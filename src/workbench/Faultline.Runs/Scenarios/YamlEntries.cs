@@ -54,6 +54,9 @@ internal static class YamlEntries
 
         // A fault that never heals has no end, so its start is used instead.
         if (map.Text("forever") == "true" && map.Find("end") is null && map.Find("start") is { } start) map.Node.Add("end", start);
+
+        // The JSON reader would overwrite the default of this property with zero.
+        if (kind == ConnectionResetFault.Name && map.Find("chance") is null) map.Node.Add("chance", $"{Chance.Always}");
         return entries.FirstOrDefault(known => known.IsRequired && map.Find(known.Name) is null).Name is { } missing
             ? throw map.Error(entry, $"this {kind} needs an entry {missing}")
             : Read(file, entry, "fault", FaultJson.Default.Fault);
