@@ -56,8 +56,10 @@ def run(command, timeout):
         try:
             output, errors = process.communicate(timeout=timeout)
         except TimeoutExpired:
-            os.killpg(process.pid, signal.SIGKILL)
             raise TimeoutError("timed out") from None
+        finally:
+            if process.returncode is None:
+                os.killpg(process.pid, signal.SIGKILL)
     return process.returncode, output, errors
 
 

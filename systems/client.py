@@ -1,13 +1,15 @@
-"""The built-in client. Its argument describes the requests for a register, a set or a counter, as JSON."""
+"""The built-in client. Its argument describes the requests for a register, a set or a counter, as JSON.
+
+With `targets` it reads once at each of them, as the end of a run. Otherwise it works until it gets SIGTERM.
+"""
 import json
 import os
 import re
 import signal
 import sys
-import time
 
 FILE = json.loads(sys.argv[1])
-os.environ.update(SCRIPT=FILE["script"], CLIENT=FILE["client"])
+os.environ.update(SCRIPT=FILE.get("script", "none"), CLIENT=FILE.get("client", ""))
 
 import calls
 import operations
@@ -21,10 +23,10 @@ ERROR = re.compile(
     r"^\W*(?i:err|error|fatal|false)\b|^(MOVED|ASK|READONLY|LOADING|CLUSTERDOWN|MASTERDOWN|NOREPLICAS|NOAUTH|NOPERM"
     r"|MISCONF|OOM|TRYAGAIN|BUSY|WRONGTYPE) ", re.MULTILINE)
 
-is_asked_to_end = False
+MAX_TRIAL_READS = 10
 
 
-def ask(request, value=None):
+def ask(request, value=None, is_optional=False):
     """Returns the text of the answer, which is empty if there is no value. An OSError leaves the outcome unknown."""
     def fill(text):
         return text.replace("{value}", str(value))
@@ -41,7 +43,7 @@ def ask(request, value=None):
                 FILE["timeout"])
         except calls.NotSent as error:
             raise operations.Refused(error) from error
-        if status == 404 and value is None:
+        if status == 404 and value is None and not is_optional:
             return ""
         if status >= 300:
             raise OSError(f"HTTP {status}: {shorten(text)}")
@@ -69,9 +71,9 @@ def follow(found, path):
         raise ValueError(f"it has no {path[0]}")
 
 
-def read():
-    text = answer = ask(FILE["read"]).strip()
-    kind, _, place = (FILE["read"]["answer"] or "").partition(" ")
+def read(request, is_optional=False):
+    text = answer = ask(request, is_optional=is_optional).strip()
+    kind, _, place = (request["answer"] or "").partition(" ")
     try:
         if kind == "json" and text:
             text = json.dumps(list(follow(json.loads(text), place.strip().split("."))))
@@ -89,16 +91,12 @@ def change(value):
     text = ask(FILE["change"], value)
     if FILE["change"]["answer"] and not re.search(FILE["change"]["answer"].partition(" ")[2].strip(), text):
         raise OSError(f"the answer does not match: {shorten(text)}")
-
-
-def ask_to_end(*_):
-    global is_asked_to_end
-    is_asked_to_end = True
+    return True
 
 
 def perform(step, number):
     if step == "read":
-        return operations.operate("read", None, read)
+        return operations.operate("read", None, lambda: read(FILE["read"]))
     value = 1 if step == "increment" else number
     return operations.operate("write" if step == "write" else "add", value, lambda: change(value), step=step)
 
@@ -110,21 +108,25 @@ def main():
         except re.error as error:
             print(f'"{request["answer"]}" has no regular expression: {error}', file=sys.stderr)
             sys.exit(os.EX_USAGE)
-    signal.signal(signal.SIGTERM, ask_to_end)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
 
     # A set grows, so it is read only at the end, unless a script says so.
     steps = [FILE["step"]] if IS_SET and FILE["script"] == "random" else [FILE["step"], "read"]
+    trial_reads = MAX_TRIAL_READS if IS_SET else 0
     for step, number in operations.turns(steps, 2 * FILE["pause"]):
-        if is_asked_to_end:
-            break
-        perform(step, number)
-    while not is_asked_to_end:
-        time.sleep(0.5)
-
-    # The last changes of other clients need time to reach every node.
-    time.sleep(FILE["timeout"])
-    while perform("read", None) is None:
-        time.sleep(1)
+        # A first read shows that reading works. If the final one fails, the server is to blame, and not the request.
+        if perform(step, number) is True and trial_reads:
+            found = operations.operate("read", None, lambda: read(FILE["read"]), builtInRead="trial")
+            trial_reads = 0 if found else trial_reads - 1
+    signal.pause()
 
 
-main()
+def read_targets():
+    for place, target in enumerate(FILE["targets"]):
+        operations.operate("read", None, lambda: read(target["read"], target["optional"]), builtInRead=place)
+
+
+if "targets" in FILE:
+    read_targets()
+else:
+    main()

@@ -52,5 +52,7 @@ calm: 10s
 quiet: 60s
 
 # A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+undecided: [no-recovery, endless-clients]
+
 # Galera aborts on purpose if it cannot join.
-allow: [no-recovery, endless-clients, signals, disk-crashes]
+allow: [signals, disk-crashes]

@@ -41,5 +41,7 @@ calm: 10s
 quiet: 35s
 
 # A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+undecided: [no-recovery, endless-clients]
+
 # PostgreSQL aborts on purpose after a failed sync.
-allow: [no-recovery, endless-clients, disk-crashes]
+allow: disk-crashes

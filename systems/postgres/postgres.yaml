@@ -79,8 +79,10 @@ calm: 4s
 quiet: 40s
 
 # A script of ours takes part in the recovery, so a cluster that stays down is undecided.
+undecided: [no-recovery, endless-clients]
+
 # PostgreSQL aborts on purpose after a failed sync.
-allow: [no-recovery, endless-clients, disk-crashes]
+allow: disk-crashes
 
 search:
   - weight: 5 # Isolation is a matter of many transactions at once, and a failed server has none.

@@ -65,7 +65,7 @@ calm: 14s
 quiet: 45s
 
 # A script of ours takes part in the recovery, so a cluster that stays down is undecided.
-allow: [no-recovery, endless-clients]
+undecided: [no-recovery, endless-clients]
 
 search:
   faults: crash,power-loss,pause,partition,slow-disk

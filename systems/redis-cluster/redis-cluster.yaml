@@ -37,4 +37,4 @@ for: 60s
 quiet: 30s
 
 # A script of ours takes part in the recovery, so a cluster that stays down is undecided.
-allow: [no-recovery, endless-clients]
+undecided: [no-recovery, endless-clients]

@@ -37,6 +37,9 @@ public sealed record ContainerOptions(string Name)
     /// <summary>Gets the number of the signal that asks it to end. Default: <c>SIGTERM</c>.</summary>
     public int StopSignal { get; init; } = SIGTERM;
 
+    /// <summary>Gets the time from that signal until it is killed. Default: null, 10 s as in Docker.</summary>
+    public TimeSpan? StopGrace { get; init; }
+
     /// <summary>Gets how often its rule for restarts applies. Default: without end.</summary>
     public int MaxRestarts { get; init; } = int.MaxValue;
 
@@ -47,7 +50,10 @@ public sealed record ContainerOptions(string Name)
     public bool EndsWithProgram { get; init; } = true;
 
     /// <summary>Gets the exit codes that are no failure. Default: 0, 137 and 143.</summary>
-    /// <remarks>Without 0, only a program that has never served may exit with it, as a job does.</remarks>
+    /// <remarks>
+    /// Without 0, only a program that has never served may exit with it, as a job does. If 0 is the only one, a program
+    /// that has served may do so until the first fault.
+    /// </remarks>
     public IReadOnlyList<int> AcceptedExitCodes { get; init; } = [0, 128 + SIGKILL, 128 + SIGTERM];
 
     /// <summary>Gets the options that go with <see cref="ProgramOptions.Upgrade"/>; null for the same.</summary>

@@ -29,6 +29,9 @@ public sealed record ProgramCluster
     /// </summary>
     public ProgramOptions? Finally { get; init; }
 
+    /// <summary>Gets the command that reads the data before <see cref="Finally"/>; null for none.</summary>
+    public FinalRead? FinalRead { get; init; }
+
     /// <summary>Gets how each node is supervised. Default: <see cref="ContainerOptions.Plain"/>.</summary>
     public IReadOnlyDictionary<NodeId, ContainerOptions> Containers { get; init; } =
         new Dictionary<NodeId, ContainerOptions>();
@@ -45,7 +48,10 @@ public sealed record ProgramCluster
     /// <summary>Gets the time for the start and the set-up, if that is more than the <see cref="Limit"/>.</summary>
     public TimeSpan StartLimit { get; init; }
 
-    /// <summary>Gets whether nodes must be healthy and stop restarting within the <see cref="Overtime"/>.</summary>
+    /// <summary>
+    /// Gets whether the run waits at its end until the nodes have recovered. They have the <see cref="Overtime"/>, and
+    /// the time that their grace periods, health checks and first starts ask for.
+    /// </summary>
     public bool ChecksHealth { get; init; }
 
     /// <summary>Gets whether the clients get <c>SIGTERM</c> at the limit, and then time to end.</summary>
@@ -57,7 +63,7 @@ public sealed record ProgramCluster
     /// </summary>
     public TimeSpan? ReadyBy { get; init; }
 
-    /// <summary>Gets the crashes at which the run ends. Default: none.</summary>
+    /// <summary>Gets the crashes at which the run ends, if nobody handles them. Default: none.</summary>
     public CrashKinds EndsAt { get; init; }
 
     /// <summary>Gets whether the run goes on after a node has ended with an exit code other than 0.</summary>
@@ -68,7 +74,8 @@ public sealed record ProgramCluster
 
     /// <summary>
     /// Gets the function that says whether a verdict needs more time. It is asked when the clients have ended, or else
-    /// from the limit on, for at most twice the <see cref="Overtime"/>.
+    /// from the limit on, for at most twice the <see cref="Overtime"/>, and 20 minutes more with
+    /// <see cref="ChecksHealth"/>.
     /// </summary>
     public Func<ClusterState, bool> IsUnsettled { get; init; } = static _ => false;
 
@@ -141,6 +148,9 @@ public readonly record struct ProgramOutput(TimeSpan Time, NodeId Host, bool IsE
 {
     /// <summary>Gets which of the programs and commands that were started on the host has written it.</summary>
     public int Start { get; init; }
+
+    /// <summary>Gets whether the output has been closed in the middle of a line. It then has no content.</summary>
+    public bool IsEnd { get; init; }
 }
 
 /// <summary>A cluster at the end of its run, or in its overtime.</summary>
@@ -148,4 +158,14 @@ public readonly record struct ProgramOutput(TimeSpan Time, NodeId Host, bool IsE
 /// <param name="Limit">The limit of the run, after any delay.</param>
 /// <param name="Plan">The faults, after any delay.</param>
 /// <param name="Running">The clients that have not ended.</param>
-public sealed record ClusterState(TimeSpan Now, TimeSpan Limit, FaultPlan Plan, IReadOnlyList<NodeId> Running);
+public sealed record ClusterState(TimeSpan Now, TimeSpan Limit, FaultPlan Plan, IReadOnlyList<NodeId> Running)
+{
+    /// <inheritdoc cref="ProgramResult.Nodes"/>
+    public IReadOnlyList<NodeState> Nodes { get; init; } = [];
+
+    /// <inheritdoc cref="ProgramResult.Healed"/>
+    public TimeSpan Healed { get; init; }
+
+    /// <summary>Gets when the nodes were ready again after that, or should have been by their own account.</summary>
+    public TimeSpan Recovered { get; init; }
+}

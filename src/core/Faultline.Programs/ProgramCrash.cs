@@ -13,6 +13,31 @@ public sealed record ProgramCrash(NodeId Host, string Program, CrashKinds Kind, 
 
     /// <summary>Gets the exit code of the process, or 128 and the number of its signal.</summary>
     public int ExitCode { get; init; }
+
+    /// <summary>Gets whether it has used a bad address, or a sanitizer has stopped it. No program means that.</summary>
+    public bool IsMemoryError { get; init; }
+}
+
+/// <summary>Crashes of one program in one way, in spite of which a run went on.</summary>
+/// <param name="First">The first one.</param>
+/// <param name="Handler">Who has handled them.</param>
+/// <param name="Count">Their number.</param>
+public sealed record SurvivedCrash(ProgramCrash First, CrashHandler Handler, int Count);
+
+/// <summary>Says who has dealt with the end of a process.</summary>
+public enum CrashHandler
+{
+    /// <summary>Nobody has. The run ends, if its cluster says so.</summary>
+    Nobody,
+
+    /// <summary>Its parent has gone on, or whoever ran it as a command.</summary>
+    Parent,
+
+    /// <summary>Its restart policy has started it again.</summary>
+    RestartPolicy,
+
+    /// <summary>It has started again because its disk had reported an error.</summary>
+    DiskRestart,
 }
 
 /// <summary>Ways in which a process can end without being asked to.</summary>
@@ -23,11 +48,11 @@ public enum CrashKinds
     None = 0,
 
     /// <summary>
-    /// Any process dies of a signal for a mistake of its own, such as <c>SIGSEGV</c> or <c>SIGABRT</c>.
+    /// A process dies of a signal for a mistake of its own, such as <c>SIGSEGV</c> or <c>SIGABRT</c>.
     /// </summary>
     Signal = 1,
 
-    /// <summary>Any process fails with a panic, an uncaught exception or the report of a sanitizer.</summary>
+    /// <summary>A process fails with a panic, an uncaught exception or the report of a sanitizer.</summary>
     Panic = 2,
 
     /// <summary>A program of a node that was ready ends with exit code 0, and leaves no process behind.</summary>

@@ -14,7 +14,7 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     public IReadOnlyList<ProgramExit> Exits { get; init; } = [];
 
     /// <summary>
-    /// Gets the nodes for which the clients have waited in vain, or the containers that are not healthy at the end.
+    /// Gets the nodes for which the clients have waited in vain, or those that have not recovered at the end.
     /// </summary>
     public IReadOnlyList<NodeId> NotReady { get; init; } = [];
 
@@ -35,6 +35,24 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
 
     /// <summary>Gets the crash at which the run ended; null for none.</summary>
     public ProgramCrash? Crash { get; init; }
+
+    /// <summary>Gets the other crashes, and the exits after which a program has started again.</summary>
+    public IReadOnlyList<SurvivedCrash> Survived { get; init; } = [];
+
+    /// <summary>Gets each node after the last fault; none if their recovery was not checked.</summary>
+    public IReadOnlyList<NodeState> Nodes { get; init; } = [];
+
+    /// <summary>Gets the end of the last fault that has begun; zero for none.</summary>
+    public TimeSpan Healed { get; init; }
+
+    /// <summary>Gets the command that should have ended the test, if no such command has run; otherwise null.</summary>
+    public TestCommand? MissedEnding { get; init; }
+
+    /// <summary>Gets whether any program has created, renamed, removed or written a file.</summary>
+    public bool HasChangedFiles { get; init; }
+
+    /// <summary>Gets the volumes that two running hosts have written, so that faults of a disk spare them.</summary>
+    public IReadOnlyList<Mount> SharedVolumes { get; init; } = [];
 
     /// <summary>Gets the effect of each fault, in the order of the plan.</summary>
     public IReadOnlyList<FaultEffect> Effects { get; init; } = [];

@@ -21,7 +21,7 @@ public sealed class BothFormatsTests : IDisposable
         ["looping"] = ("exit 3", "restart: always", 1, "app still fails and restarts"),
         ["healthy"] = ("sleep 999", "healthcheck: { test: '! cat /ill', interval: 1s }", 0, "HELD"),
         ["ill"] =
-            ("echo >/ill; sleep 999", "healthcheck: { test: '! cat /ill', interval: 1s }", 1, "app is not healthy 30"),
+            ("echo >/ill; sleep 999", "healthcheck: { test: '! cat /ill', interval: 1s }", 1, "app is not healthy at"),
         ["never healthy"] = ("sleep 999", "healthcheck: { test: echo no way; false }", 2, "its check says \"no way\""),
     };
 

@@ -35,7 +35,8 @@ public sealed class AimTests : IDisposable
         var planted = Settings($"{program} {bug}", kinds);
         var system = SystemRegistry.Find(planted.System);
         for (var seed = 1UL; seed <= 4; seed++)
-            Assert.Equal(Verdict.Held, Run(RunSetup.Create(planted with { Seed = seed })).Report.Verdict);
+            Assert.True(Run(RunSetup.Create(planted with { Seed = seed })).Report
+                is { Verdict: Verdict.Held } or { IsUntested: true });
 
         var finding = Assert.Single(Search(planted, MaxRuns).Findings);
         var run = Run(RunSetup.Create(system, finding.Trial.Settings, finding.Trial.Plan));

@@ -3,7 +3,7 @@ using static Faultline.Workbench.Tests.Programs.ClusterFile;
 
 namespace Faultline.Workbench.Tests.Programs;
 
-/// <summary>Each trouble keeps a run from holding, unless its file allows it.</summary>
+/// <summary>Each problem keeps a run from holding, unless its file allows it.</summary>
 [Slow]
 public sealed class HeldTests : IDisposable
 {
@@ -17,8 +17,10 @@ public sealed class HeldTests : IDisposable
 
     [Theory]
     [InlineData("sh -c 'sleep 1; kill -SEGV $$' & echo up; sleep 100", "signals", "sh on db died of SIGSEGV at 1")]
-    [InlineData("echo up; sleep 1; python3 -c '1 / 0'; sleep 100", "panics", "uncaught exception at 1.* ZeroDivisionError")]
-    [InlineData("echo up; sleep 1; sh -c 'echo panic: no >&2; echo at main >&2; exit 2'; sleep 100", "panics", "panicked at 1.*: panic: no")]
+    [InlineData(
+        "echo up; sleep 1; python3 -c '1 / 0' & sleep 100", "panics", "uncaught exception at 1.* ZeroDivisionError")]
+    [InlineData("echo up; sleep 1; sh -c 'echo panic: no >&2; echo at main >&2; exit 2' & sleep 100", "panics",
+        "panicked at 1.*: panic: no")]
     [InlineData("echo up; sleep 1", "exits", "ended by itself at 1")]
     [InlineData("echo up; sleep 1; echo cannot read; echo bye; exit 3", "exits", "with exit code 3: cannot read")]
     [InlineData("echo up; sleep 1; echo Caused by: no file; echo ERROR; exit 1", "exits", "code 1: Caused by: no file")]

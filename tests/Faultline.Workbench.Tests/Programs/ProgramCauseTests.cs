@@ -43,7 +43,7 @@ public sealed class ProgramCauseTests : IDisposable
         Assert.Equal(FaultRole.NotNeeded, TraceRecorder.Explain(Run(" old", Slow), Options).Report.Cause?.Role);
 
     [Theory]
-    [InlineData("echo up; sleep 99", null)]
+    [InlineData("echo up; sleep 99", FaultRole.Cause)]
     [InlineData("echo up; sleep 5; exit 1", FaultRole.NotNeeded)]
     public void A_failure_needs_no_fault_only_if_an_empty_plan_shows_it(string first, FaultRole? expected)
     {

@@ -60,7 +60,12 @@ public sealed class RecordedProgramTests : IDisposable
         }, cancellation: Stop);
 
         Assert.Equal([SituationKind.NoFault, SituationKind.Chosen], report.Situations);
-        Assert.Equal([Verdict.Held, Verdict.Broken], report.Systems.Select(static system => system[SituationKind.Chosen].Verdict));
+        Assert.Equal(Verdict.Held, report.Systems[0][SituationKind.NoFault].Verdict);
+
+        // The clients end before the first fault.
+        Assert.Equal(
+            [Verdict.Undecided, Verdict.Broken],
+            report.Systems.Select(static system => system[SituationKind.Chosen].Verdict));
         Assert.Equal($"{path} reads=old", report.Systems[1].Name);
         Assert.NotEmpty(report.Systems[0][SituationKind.Chosen].Runs[0].Faults);
         Assert.Equal(report.Systems[0][SituationKind.Chosen].Runs[0].Faults, report.Systems[1][SituationKind.Chosen].Runs[0].Faults);

@@ -167,8 +167,10 @@ public sealed class SearchedWorkloadTests : IDisposable
     public void A_run_counts_only_for_what_it_has_checked()
     {
         _file.Write("client.sh", """
+            echo '{"type": "invoke", "f": "write", "value": 1}'
+            echo '{"type": "ok", "f": "write", "value": 1}'
             echo '{"type": "invoke", "f": "read"}'
-            echo '{"type": "ok", "f": "read", "value": []}'
+            echo '{"type": "ok", "f": "read", "value": 1}'
             """);
         var setup = _file.Run($$"""
             options: { check: { default: linearizable, values: [linearizable, set-elements], summary: The check } }
@@ -186,7 +188,7 @@ public sealed class SearchedWorkloadTests : IDisposable
         Assert.All([CampaignTally.Of(search, ""), CampaignTally.Of(seeds)], static tally =>
         {
             var sets = Assert.Single(tally.Findings);
-            Assert.Equal("the clients have only read, so there is nothing to check", sets.Detail);
+            Assert.StartsWith("check cannot be \"set-elements\" for a register", sets.Detail, StringComparison.Ordinal);
             Assert.Equal(sets.Count, tally.UndecidedRuns);
             Assert.Equal(
                 [("invariants", 8, 0), ("linearizable", 8 - sets.Count, 0), ("set-elements", 0, sets.Count)],

@@ -20,7 +20,12 @@ internal sealed class MessageLines(bool hasOtherLines)
         foreach (var range in content.Split((byte)'\n'))
         {
             var part = content[range];
-            if (_begun.Count == 0 && !MayBegin(part)) continue;
+            if (_begun.Count == 0 && !MayBegin(part))
+            {
+                if (IsAstray(part)) (found ??= []).Add(SdkMessage.Astray(part));
+                continue;
+            }
+
             _begun.AddRange(part);
             var line = CollectionsMarshal.AsSpan(_begun).TrimStart(Blanks).TrimEnd(" \t\r"u8);
             var isOver = range.End.Value < content.Length || _begun.Count > InputLimits.PrintedLineBytes;
@@ -31,6 +36,10 @@ internal sealed class MessageLines(bool hasOtherLines)
                 if (messages is not null || !hasOtherLines || line.IndexOf(SdkMessage.KeyStart) > 0)
                     (found ??= []).AddRange(messages ?? [SdkMessage.OfOther(line)]);
             }
+            else if (IsAstray(line))
+            {
+                (found ??= []).Add(SdkMessage.Astray(line));
+            }
 
             _begun.Clear();
         }
@@ -40,6 +49,12 @@ internal sealed class MessageLines(bool hasOtherLines)
 
     /// <summary>Gets what may stand before a message, with the bytes of a byte order mark.</summary>
     private static ReadOnlySpan<byte> Blanks => " \t\r\ufeff"u8;
+
+    /// <summary>
+    /// Finds an assertion after other text, or in an object of several lines. <c>set -x</c> sends none.
+    /// </summary>
+    private static bool IsAstray(ReadOnlySpan<byte> text) =>
+        text.IndexOf("\"antithesis_assert\":"u8) >= 0 && text[0] != '+';
 
     private bool MayBegin(ReadOnlySpan<byte> text)
     {

@@ -57,6 +57,12 @@ internal abstract partial record SdkMessage
             : new Event(Cut(text));
     }
 
+    /// <summary>
+    /// Refuses an assertion that is not a line by itself. Without a word, its failure would be missed.
+    /// </summary>
+    public static SdkMessage Astray(ReadOnlySpan<byte> bytes) =>
+        new Bad("is not one line of JSON by itself", Cut(Encoding.UTF8.GetString(bytes).Trim()));
+
     private static SdkMessage? Read(JsonProperty entry) => entry.Name switch
     {
         AssertKey => ReadAssertion(entry.Value),

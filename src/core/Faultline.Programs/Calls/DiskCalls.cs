@@ -83,6 +83,7 @@ internal static class DiskCalls
     {
         var (disk, files) = (thread.Process.Host.Disk, thread.Sandbox.Files);
         var path = thread.ReadPath(0, null);
+        FileWriters.Observe(thread);
         disk?.Sweep();
         return LockCalls.AwaitLease(thread, path, O_WRONLY)
             ?? (disk?.Find(files.OpenOwn(path, follows: true)) is { } file ? Resize(thread, file) : Pass(thread));

@@ -15,7 +15,9 @@ internal static class NameCalls
     public static Answer Open(ProgramThread thread)
     {
         var flags = FileTimes.FlagsOfOpen(thread);
-        if ((flags & (O_CREAT | O_TRUNC)) == 0 || Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
+        var mayCreate = (flags & (O_CREAT | O_TRUNC)) != 0;
+        if (!mayCreate && (flags & O_ACCMODE) != O_RDONLY) FileWriters.Observe(thread);
+        if (!mayCreate || Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
         var (files, path) = (thread.Sandbox.Files, FileTimes.PathsOf(thread)[0]);
         if (files.StateAt(path) is not { } state)
         {
@@ -76,6 +78,7 @@ internal static class NameCalls
 
     private static HostDisk? Begin(ProgramThread thread)
     {
+        FileWriters.Observe(thread);
         thread.Process.Host.Disk?.Sweep();
         return thread.Process.Host.Disk;
     }

@@ -62,8 +62,9 @@ internal static class ProcessCalls
 
     public static Answer Wait4(ProgramThread thread)
     {
-        (_, _, int options, ulong usage) = thread.Arguments;
+        (int id, _, int options, ulong usage) = thread.Arguments;
         var child = Look(thread, thread.Arguments, optionsArgument: 2);
+        if (child > 0 && id > 0) thread.Process.ActedAt = thread.Machine.Now;
         return child == 0 ? AwaitChild(thread, options) : Found(thread, child, options, usage);
     }
 
@@ -76,6 +77,7 @@ internal static class ProcessCalls
         if (information == 0) arguments[2] = thread.Tracee.Registers.Stack - FreeStack;
         if (Look(thread, arguments, optionsArgument: 3) < 0) return Answer.Done;
         var child = thread.Tracee.Read<SignalInformation>(arguments[2]).Sender;
+        if (child != 0 && kind is P_PID or P_PIDFD) thread.Process.ActedAt = thread.Machine.Now;
         if (child != 0) return Found(thread, child, options, usage);
         var refusesToWait = kind == P_PIDFD && thread.Process.Files[id] is { IsNonblocking: true };
         return refusesToWait && (options & WNOHANG) == 0 ? -EAGAIN : AwaitChild(thread, options);

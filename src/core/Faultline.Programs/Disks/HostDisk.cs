@@ -135,7 +135,7 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     {
         if (!Device.IsImpaired || (operation == DiskOperation.Read && !_paths.Has(file?.Path))) return false;
         if (Device.Fails(operation) is not { } fault) return false;
-        NoteFailure(fault, WordsOf(operation, file));
+        NoteFailure(fault, operation, file);
         return true;
     }
 
@@ -145,7 +145,7 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         if (_syncs is not [.., { File: RealFile file } sync]) return;
         _failing.Add(sync);
         fault.Add(EffectUnit.RequestsFailed, 1);
-        NoteFailure(fault, WordsOf(DiskOperation.Sync, file));
+        NoteFailure(fault, DiskOperation.Sync, file);
     }
 
     /// <summary>A fault lets a request fail, such as "a write of `log`".</summary>
@@ -322,6 +322,16 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         foreach (var file in _files.Values) file.Dispose();
         _files.Clear();
         (_maxFiles, _awaited) = (MaxIdle, null);
+    }
+
+    private void NoteFailure(FaultEffect fault, DiskOperation operation, RealFile? file)
+    {
+        NoteFailure(fault, WordsOf(operation, file));
+        if (operation == DiskOperation.Sync && file is { State.IsFolder: true })
+        {
+            fault.Describe($"{_host.Host.Id}: this assumes that the file system stays writable. After a failed sync "
+                + "of a directory, real ext4 can stay read-only");
+        }
     }
 
     private static string WordsOf(DiskOperation operation, RealFile? file) =>

@@ -32,11 +32,14 @@ internal sealed class StandardInput(Machine machine, Stream input) : OpenFile(ma
 /// <summary>What a program writes to its standard output or its standard error.</summary>
 /// <param name="machine">The machine on which the program runs.</param>
 /// <param name="write">Takes what the program writes.</param>
-internal sealed class StandardOutput(Machine machine, Action<ReadOnlyMemory<byte>> write) : OpenFile(machine)
+/// <param name="cut">Is called if it is closed in the middle of a line; null for nothing.</param>
+internal sealed class StandardOutput(Machine machine, Action<ReadOnlyMemory<byte>> write, Action? cut = null)
+    : OpenFile(machine)
 {
     private const int MaxAtOnce = 1 << 20;
 
     private readonly MessageLines _messages = new(hasOtherLines: true);
+    private bool _isInLine;
 
     public override Readiness Readiness => POLLOUT;
 
@@ -50,7 +53,13 @@ internal sealed class StandardOutput(Machine machine, Action<ReadOnlyMemory<byte
         if (thread.Tracee.Gather(memory, content) < 0) return -EFAULT;
         Machine.Log.Add(content);
         write(content);
+        if (content is [.., var last]) _isInLine = last != '\n';
         SdkCalls.Take(thread, _messages.Add(content));
         return content.Length;
+    }
+
+    protected override void Close()
+    {
+        if (_isInLine) cut?.Invoke();
     }
 }

@@ -14,7 +14,7 @@ internal static class ProcessConstants
 
     // wait(2), getrusage(2)
     public const int WNOHANG = 1, WUNTRACED = 2, WNOWAIT = 0x1000000, __WNOTHREAD = 0x20000000, __WALL = 0x40000000;
-    public const int P_PIDFD = 3, RUSAGE_SELF = 0, RUSAGE_CHILDREN = -1, RUSAGE_THREAD = 1;
+    public const int P_PID = 1, P_PIDFD = 3, RUSAGE_SELF = 0, RUSAGE_CHILDREN = -1, RUSAGE_THREAD = 1;
 
     // prctl(2), personality(2), setrlimit(2)
     public const int PR_CAPBSET_DROP = 24, PR_SET_TSC = 26, PR_SET_CHILD_SUBREAPER = 36, PR_SET_NO_NEW_PRIVS = 38;

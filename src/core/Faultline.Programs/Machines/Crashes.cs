@@ -10,6 +10,8 @@ internal sealed class Crashes
     /// <summary>Go turns <c>SIGSEGV</c> into a panic.</summary>
     private const string NilPointer = "panicked at a nil pointer";
 
+    private const string Sanitizer = "was stopped by a sanitizer";
+
     /// <summary>What runtimes write to the standard error before they give up.</summary>
     private static readonly (byte[] Mark, bool IsAtStart, string What)[] Panics =
     [
@@ -20,7 +22,7 @@ internal sealed class Crashes
         Panic("Exception in thread \"", isAtStart: true, "had an uncaught exception"),
         Panic("Unhandled exception.", isAtStart: true, "had an unhandled exception"),
         Panic("Traceback (most recent call last):", isAtStart: true, "had an uncaught exception"),
-        Panic("Sanitizer: ", isAtStart: false, "was stopped by a sanitizer"),
+        Panic("Sanitizer: ", isAtStart: false, Sanitizer),
     ];
 
     private readonly Dictionary<ProgramProcess, (string What, long Time)> _panicking = [];
@@ -55,8 +57,24 @@ internal sealed class Crashes
         {
             Stack = process.LastStack,
             ExitCode = process.ExitCode,
+            IsMemoryError = process.FatalSignal is SIGSEGV or SIGBUS || what == Sanitizer,
         };
     }
+
+    /// <summary>Describes the end of a process that has not crashed.</summary>
+    public static ProgramCrash ExitOf(ProgramProcess process) => new(
+        process.Host.Host.Id, process.Name, CrashKinds.Exit, $"exited with code {process.ExitCode}",
+        TimeSpan.FromTicks(process.EndedAt / Machine.Tick))
+    {
+        ExitCode = process.ExitCode,
+    };
+
+    /// <summary>
+    /// Gets whether a crash is a correct response to an error of the disk: in many languages, an uncaught exception is
+    /// the way to exit.
+    /// </summary>
+    public static bool MayFollowDiskError(ProgramCrash crash) =>
+        crash.Kind == (CrashKinds.Panic | CrashKinds.AfterDiskError);
 
     /// <summary>Gets whether a signal comes from a mistake of the process that gets it.</summary>
     public static bool IsMistake(int signal) => NameOf(signal, isFirst: false) is not null;

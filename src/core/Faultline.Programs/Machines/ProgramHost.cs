@@ -114,6 +114,15 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets or sets what is called when any of its processes has ended.</summary>
     public Action<ProgramProcess>? ProcessEnded { get; set; }
 
+    /// <summary>
+    /// Gets or sets what is called when a process begins to listen at a TCP port of its choice that other hosts can
+    /// reach, and when that socket is closed.
+    /// </summary>
+    public Action<int, ProgramProcess, bool>? PortChanged { get; set; }
+
+    /// <summary>Gets or sets whether a program has created, renamed, removed or written a file.</summary>
+    public bool HasChangedFiles { get; set; }
+
     /// <summary>Gets its files as faults see them; null if none is planned for its disk.</summary>
     public HostDisk? Disk { get; }
 

@@ -92,6 +92,11 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets the processor time of each child that has ended and not been waited for, by its number.</summary>
     public Dictionary<int, long> EndedChildren { get; } = [];
 
+    /// <summary>
+    /// Gets or sets when it last started a process or a program, or collected a child for which it had asked by number.
+    /// </summary>
+    public long ActedAt { get; set; } = -1;
+
     /// <summary>Gets the timers of <c>setitimer</c>, by their kind; null for one that has never been used.</summary>
     public IntervalTimer?[] Alarms { get; } = new IntervalTimer?[ITIMER_PROF + 1];
 

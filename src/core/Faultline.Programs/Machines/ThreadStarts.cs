@@ -53,6 +53,7 @@ internal static class ThreadStarts
         {
             var files = (flags & CLONE_FILES) != 0 ? process.Files.Share() : process.Files.Copy();
             var parent = (flags & CLONE_PARENT) != 0 ? process.Parent : process;
+            process.ActedAt = machine.Now;
             process = new ProgramProcess(machine, process.Host, tracee.Id, parent, files)
             {
                 Name = process.Name,
@@ -91,6 +92,7 @@ internal static class ThreadStarts
         FutexOwners.AfterEnd(thread);
         (process.Memory, process.Name) = (machine.CountMemory(), process.NextName ?? process.Name);
         (thread.OwnId, process.Identity) = (process.OwnId, process.Identity.In(process.Name));
+        process.ActedAt = machine.Now;
         TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
         machine.Readings.Begin(thread);

@@ -12,6 +12,10 @@ internal sealed class InternetStream : SimulatedSocket
 {
     private UrgentByte? _urgent;
     private bool _asksNameServer;
+    private bool _hasChosenPort;
+
+    /// <summary>The process that has opened it as a port for other hosts; null if it is none.</summary>
+    private ProgramProcess? _server;
 
     public InternetStream(Machine machine, ProgramHost host, AddressFamily family)
         : this(machine, host, family, new TcpSocket(host.Stack, new TcpOptions()))
@@ -69,15 +73,21 @@ internal sealed class InternetStream : SimulatedSocket
     {
         if (CheckOwn(address) is < 0 and var error) return error;
         Host.CatchUp();
-        return -(long)Tcp.Bind(address.Endpoint);
+        var result = Tcp.Bind(address.Endpoint);
+        if (result == TcpError.None) _hasChosenPort = address.Port != 0;
+        return -(long)result;
     }
 
     public override long Listen(ProgramThread thread, int backlog)
     {
         if (Tcp.Local.Port == 0 && Bind(thread, SocketAddress.Any(Family)) is < 0 and var error) return error;
         var result = Tcp.Listen(backlog);
-        if (result == TcpError.None) Machine.Network.Add(this);
-        return -(long)result;
+        if (result != TcpError.None) return -(long)result;
+        Machine.Network.Add(this);
+        if (!_hasChosenPort || Tcp.Local.IsLoopback()) return 0;
+        _server = thread.Process;
+        Host.PortChanged?.Invoke(Own.Port, _server, true);
+        return 0;
     }
 
     public override long CheckAccept() => !IsListening ? -EINVAL : Tcp.Waiting == 0 ? -EAGAIN : 0;
@@ -194,6 +204,7 @@ internal sealed class InternetStream : SimulatedSocket
     {
         Host.CatchUp();
         Machine.Network.Remove(this);
+        if (_server is not null) Host.PortChanged?.Invoke(Own.Port, _server, false);
         Cork.Push();
         Tcp.Close();
         Host.Stack.Flush();

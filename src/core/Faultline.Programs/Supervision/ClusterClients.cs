@@ -38,10 +38,14 @@ internal sealed class ClusterClients(Supervisor[] all)
     public void CheckEnds() => FailedCommand ??= all.Select(static client => client.Exit)
         .FirstOrDefault(static exit => exit is { ExitCode: not (0 or 128 + SIGTERM) });
 
-    /// <summary>Runs a command on the first client.</summary>
-    public void Run(ProgramOptions command, Action succeeded) => all[0].Run(command, exitCode =>
+    /// <summary>Runs a command on a client, by default the first.</summary>
+    public void Run(ProgramOptions command, Action succeeded, NodeId? id = null)
     {
-        if (exitCode == 0) succeeded();
-        else FailedCommand = new ProgramExit(all[0].Id, exitCode, all[0].Host.Machine.World.Now);
-    });
+        var client = Array.Find(all, one => one.Id == id) ?? all[0];
+        client.Run(command, exitCode =>
+        {
+            if (exitCode == 0) succeeded();
+            else FailedCommand = new ProgramExit(client.Id, exitCode, client.Host.Machine.World.Now);
+        });
+    }
 }

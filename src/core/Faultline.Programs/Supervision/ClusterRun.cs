@@ -20,10 +20,14 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>The time for the command that ends a test. Many of them wait until the system has recovered.</summary>
     private static readonly TimeSpan EndingLimit = TimeSpan.FromMinutes(5);
 
+    /// <summary>The time that slow clients may need, besides the overtime, to show whether they are served.</summary>
+    private static readonly TimeSpan SettlingLimit = TimeSpan.FromMinutes(20);
+
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
     private readonly TestTimeline? _test;
+    private readonly OrderedDictionary<(NodeId, string, string, CrashHandler), SurvivedCrash> _survived = [];
 
     private ProgramCluster _cluster;
     private Visitor? _visitor;
@@ -32,6 +36,7 @@ internal sealed class ClusterRun : IDisposable
     private ClusterClients _clients = new([]);
     private RunPhase _phase;
     private ProgramCrash? _crash;
+    private NodeState[] _states = [];
     private TimeSpan _served;
     private TimeSpan _delay;
     private TimeSpan _nextProgress;
@@ -44,7 +49,9 @@ internal sealed class ClusterRun : IDisposable
         {
             Seed = cluster.Seed,
             Cluster = cluster.Hosts,
-            CreateNode = id => new ProgramNode(() => Soon(() => Boot(id)), () => Soon(() => ShutDown(id))),
+            CreateNode = id => new ProgramNode(
+                () => Soon(() => Boot(id)), () => Soon(() => ShutDown(id)),
+                _cluster.Containers.GetValueOrDefault(id)?.StopGrace),
             Kernel = ProgramNode.Kernel,
             HoldsPlan = cluster.ReadyBy is not null,
             Codec = IpPacket.Codec,
@@ -74,8 +81,8 @@ internal sealed class ClusterRun : IDisposable
     {
         (_nodes, var clients) = ClusterHosts.Add(_hosts, _cluster);
         (_order, _clients) = (new StartOrder(_nodes, Boot), new ClusterClients(clients));
-        if (_cluster.EndsAt == CrashKinds.None) return;
-        foreach (var programs in _nodes.Concat(clients)) programs.Crashed = OnCrash;
+        if (_cluster is { EndsAt: CrashKinds.None, ChecksHealth: false }) return;
+        foreach (var programs in _nodes.Concat(clients)) programs.Crashes.Report = OnCrash;
     }
 
     /// <summary>Runs the programs up to the first moment between two turns that is not before a time.</summary>
@@ -124,13 +131,23 @@ internal sealed class ClusterRun : IDisposable
         if (end == ProgramEnd.Deadlock && _clients.All.Count == 0
             && Array.Exists(_nodes, static node => node.Policy.AcceptedExitCodes.Contains(0)))
             end = ProgramEnd.Exited;
-        if (_phase == RunPhase.Serving && !HasFailed) end = Settle(end);
+
+        // Test commands may take nodes down until the test is over.
+        var healed = Healed();
+        var recovered = _test is null ? AwaitNodes(healed) : healed;
+        if (_phase == RunPhase.Serving && !HasFailed) end = Settle(end, healed, recovered);
         if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock)
             end = Conclude();
         if (_phase >= RunPhase.Serving && _test is not null)
+        {
             Run(Now + _cluster.Overtime + EndingLimit, () => HasFailed || _test.IsOver);
-        var unwell = _phase >= RunPhase.Serving && _cluster.ChecksHealth ? AwaitHealth() : [];
-        Supervisor[] late = _phase == RunPhase.Starting ? [.. _order.Late] : unwell;
+            AwaitNodes(healed);
+        }
+
+        foreach (var host in _nodes.Concat(_clients.All)) host.Crashes.Excuse();
+        Supervisor[] late = _phase == RunPhase.Starting
+            ? [.. _order.Late]
+            : [.. _nodes.Where((_, place) => _states.ElementAtOrDefault(place)?.Trouble is not null)];
         _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Id);
         _world.Outages.CountPresent();
         return new ProgramResult(end, _hosts.Machine.Hash, Now)
@@ -146,7 +163,18 @@ internal sealed class ClusterRun : IDisposable
             Delay = _delay,
             Running = _clients.Running(),
             Commands = _test?.Runs ?? [],
+            MissedEnding = _test?.MissedEnding,
             Crash = _crash,
+            Survived = [.. _survived.Values],
+            Nodes = _states,
+            Healed = healed,
+            HasChangedFiles = _hosts.Machine.Hosts.Exists(static host => host.HasChangedFiles),
+            SharedVolumes =
+            [
+                .. _hosts.Machine.Hosts.SelectMany(static host => host.Container?.Mounts ?? [])
+                    .Where(static mount => mount.Volume.IsShared).DistinctBy(static mount => mount.Volume)
+                    .Select(static mount => mount.Volume.Mount),
+            ],
             Effects = _world.Effects,
             Network = _world.NetworkCounters,
             Events = _world.Trace.Events,
@@ -203,7 +231,7 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>A host has been switched on, or its programs have to start again after a fault.</summary>
     private void Boot(NodeId id)
     {
-        // A fault can strike in the moment between: the program would then run on a host that is down, and twice after it.
+        // A fault can come in between: the program would then run on a host that is down, and twice after it.
         var (host, programs) = (_world.Hosts[id], _hosts.Programs[id]);
         if (!host.IsUp || (id.IsClient && _phase != RunPhase.Serving) || _order.Holds(programs)) return;
         var reason = host.LeftFor;
@@ -218,12 +246,18 @@ internal sealed class ClusterRun : IDisposable
         if (host.IsUp) programs.Stop(() => _world.End(id), host.LeftFor is AbsentFault ? programs.Version.Leave : null);
     }
 
-    /// <summary>A program with a rule for restarts may fail until those that it needs are there.</summary>
-    private void OnCrash(ProgramCrash crash)
+    private void OnCrash(ProgramCrash crash, CrashHandler handler)
     {
-        var mayFail = _phase == RunPhase.Starting && crash.Kind == CrashKinds.Panic
-            && _hosts.Programs[crash.Host].Version.WithOthers.Any(static one => one.Restart != RestartRule.Never);
-        if (!mayFail && _cluster.EndsAt.HasFlag(crash.Kind)) _crash ??= crash;
+        if (handler == CrashHandler.Nobody && _cluster.EndsAt.HasFlag(crash.Kind))
+        {
+            _crash ??= crash;
+            return;
+        }
+
+        var key = (crash.Host, crash.Program, crash.What, handler);
+        _survived[key] = _survived.TryGetValue(key, out var same)
+            ? same with { Count = same.Count + 1 }
+            : new SurvivedCrash(crash, handler, 1);
     }
 
     /// <summary>Does what is due between two turns of programs.</summary>
@@ -240,43 +274,79 @@ internal sealed class ClusterRun : IDisposable
         if (!HasFailed || _visitor is not null) GoOnStarting();
     }
 
-    /// <summary>Gets the nodes that do not recover, although the faults have ended.</summary>
-    private Supervisor[] AwaitHealth()
+    /// <summary>Gets the end of the last fault that has begun; now if it still lasts.</summary>
+    private TimeSpan Healed() => _world.Plan.Postponed(_delay).Faults
+        .Zip(_world.Effects, static (fault, effect) => fault.When is null ? fault : effect.Struck).OfType<Fault>()
+        .Where(fault => fault.Start <= Now).Select(fault => fault.End < Now ? fault.End : Now).DefaultIfEmpty().Max();
+
+    /// <summary>Ends the faults, and gives the nodes their time to recover.</summary>
+    /// <returns>The time from which clients can expect to be served.</returns>
+    private TimeSpan AwaitNodes(TimeSpan healed)
     {
-        if (HasFailed || _cluster.Plan.Faults.Any(static fault => fault.Forever)
-            || Array.TrueForAll(_nodes, static node => node is { Policy.HealthCheck: null, IsWell: true }))
-            return [];
+        if (_phase < RunPhase.Serving || !_cluster.ChecksHealth || HasFailed
+            || _cluster.Plan.Faults.Any(static fault => fault.Forever))
+            return healed;
         _hosts.Do(() =>
         {
             _world.StopFaults(TimeSpan.MaxValue);
-            foreach (var node in _nodes) node.Health.CheckAgain();
+            foreach (var node in _nodes) node.CheckAgain();
         });
-        Run(Now + _cluster.Overtime, () => HasFailed || Array.TrueForAll(_nodes, static node => node.IsWell));
-        return HasFailed ? [] : Array.FindAll(_nodes, static node => !node.IsWell);
+        var recovery = new NodeRecovery(_nodes, healed);
+        var (deadline, latest) = (Now + recovery.Allowance + _cluster.Overtime, healed + recovery.Allowance);
+        Await(deadline, () => recovery.IsComplete);
+        Await(deadline + (2 * NodeRecovery.ShortLife), () => !recovery.IsOnProbation(deadline));
+        if (!HasFailed) _states = recovery.StatesAt(Now);
+        return healed == TimeSpan.Zero ? healed : Now < latest ? Now : latest;
     }
 
-    /// <summary>Goes on while it is open whether the cluster and its clients have recovered.</summary>
-    private ProgramEnd Settle(ProgramEnd end)
+    /// <summary>Lets time pass until a condition holds, even if all programs wait for nothing.</summary>
+    private void Await(TimeSpan limit, Func<bool> isDone)
     {
-        var plan = _cluster.Plan.Postponed(_delay);
-        while (_cluster.IsUnsettled(new ClusterState(Now, Limit, plan, _clients.Running()))
-            && end == ProgramEnd.TimeLimit && Now - Limit < 2 * _cluster.Overtime)
+        while (Run(Now, () => HasFailed || isDone()) != ProgramEnd.Exited && Now < limit)
+        {
+            _hosts.Do(() => _hosts.Machine.After(OvertimeStep.Ticks * Machine.Tick, static () => { }));
+            Run(Now + OvertimeStep, () => HasFailed || isDone());
+        }
+    }
+
+    /// <summary>Goes on while it is open whether the clients are served again.</summary>
+    private ProgramEnd Settle(ProgramEnd end, TimeSpan healed, TimeSpan recovered)
+    {
+        var (plan, last) = (_cluster.Plan.Postponed(_delay), Now + (2 * _cluster.Overtime));
+        if (_cluster.ChecksHealth) last += SettlingLimit;
+        if (end == ProgramEnd.TimeLimit && IsOver) end = ProgramEnd.Exited;
+        ClusterState State() =>
+            new(Now, Limit, plan, _clients.Running()) { Nodes = _states, Healed = healed, Recovered = recovered };
+        while (_cluster.IsUnsettled(State()) && end == ProgramEnd.TimeLimit && Now < last)
             end = Run(Now + OvertimeStep, () => IsOver);
         return end;
     }
 
-    /// <summary>Ends the clients, and runs the last command.</summary>
+    /// <summary>Ends the clients, and runs the final read and the last command.</summary>
     private ProgramEnd Conclude()
     {
         _phase = RunPhase.Stopping;
         _hosts.Do(_clients.Stop);
         var end = Run(Now + _cluster.Overtime, () => IsOver || _clients.Ending == 0);
         _clients.CheckEnds();
+        if (_clients.Ending == 0 && _cluster.FinalRead is { } read) ReadUntilDecided(read);
         if (_clients.Ending > 0 || HasFailed) return end;
         _phase = _cluster.Finally is null ? RunPhase.Finished : RunPhase.Finishing;
         if (_cluster.Finally is not { } last) return end;
         _hosts.Do(() => _clients.Run(last, () => _phase = RunPhase.Finished));
         return Run(Now + _cluster.Overtime, () => IsOver);
+    }
+
+    private void ReadUntilDecided(FinalRead read)
+    {
+        var isDone = _world.Hosts[read.Client].IsUp;
+        while (isDone && !HasFailed && read.NextPause(Now) is { } pause)
+        {
+            isDone = false;
+            _hosts.Do(() => _hosts.Machine.After(
+                pause.Ticks * Machine.Tick, () => _clients.Run(read.Command, () => isDone = true, read.Client)));
+            Run(Now + pause + TimeSpan.FromHours(12), () => HasFailed || isDone);
+        }
     }
 
     private void GoOnStarting()

@@ -13,7 +13,8 @@ internal sealed class HealthMonitor(Supervisor host)
 
     public bool IsHealthy { get; private set; }
 
-    public bool HasPassed { get; private set; }
+    /// <summary>Gets when the check first passed; null if it never has.</summary>
+    public long? PassedAt { get; private set; }
 
     /// <summary>Gets whether the check has failed too often in a row.</summary>
     public bool IsUnhealthy => _failures >= host.Policy.HealthCheck?.Retries;
@@ -44,7 +45,8 @@ internal sealed class HealthMonitor(Supervisor host)
         {
             if (turn.AreCancelled) return;
             if (exitCode is null) host.Commands.LastProbe = $"no answer within {Duration.Format(health.Timeout)}";
-            HasPassed |= IsHealthy = exitCode == 0;
+            IsHealthy = exitCode == 0;
+            if (IsHealthy) PassedAt ??= host.Host.Machine.Now;
             _failures = IsHealthy ? 0 : _failures + (counts ? 1 : 0);
             if (!IsHealthy) Plan(health);
         }));

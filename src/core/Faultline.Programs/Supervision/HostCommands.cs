@@ -22,7 +22,11 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
     {
         var number = _starts++;
         hear += (content, isError) => Write(content, isError, number);
-        return Start(program, null, content => hear(content, false), content => hear(content, true));
+        return Start(program, null, Output(isError: false), Output(isError: true));
+
+        StandardOutput Output(bool isError) => new(
+            host.Machine, content => hear(content, isError),
+            () => log(OutputOf(default, isError, number) with { IsEnd = true }));
     }
 
     /// <summary>Starts a command whose output goes to <see cref="LastProbe"/>.</summary>
@@ -40,12 +44,7 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
     public ProgramProcess Start(
         ProgramOptions program, OpenFile? input, Action<ReadOnlyMemory<byte>> output,
         Action<ReadOnlyMemory<byte>> error) =>
-        ThreadStarts.Start(host.Machine, host, program, new DescriptorTable
-        {
-            [0] = input ?? new StandardInput(host.Machine, program.Input),
-            [1] = new StandardOutput(host.Machine, output),
-            [2] = new StandardOutput(host.Machine, error),
-        });
+        Start(program, input, new StandardOutput(host.Machine, output), new StandardOutput(host.Machine, error));
 
     /// <summary>Sends <c>SIGKILL</c> to a process and its descendants; for null, to all processes.</summary>
     public void Kill(ProgramProcess? root)
@@ -57,8 +56,19 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
 
     /// <summary>Adds to the log.</summary>
     public void Write(ReadOnlyMemory<byte> content, bool isError, int start = 0) =>
-        log(new(TimeSpan.FromTicks(host.Machine.Now / Machine.Tick), host.Host.Id, isError, content) { Start = start });
+        log(OutputOf(content, isError, start));
 
     /// <summary>Adds a line of Faultline to the log.</summary>
     public void Say(string words) => Write(Encoding.UTF8.GetBytes($"faultline: {words}\n"), isError: true);
+
+    private ProgramProcess Start(ProgramOptions program, OpenFile? input, OpenFile output, OpenFile error) =>
+        ThreadStarts.Start(host.Machine, host, program, new DescriptorTable
+        {
+            [0] = input ?? new StandardInput(host.Machine, program.Input),
+            [1] = output,
+            [2] = error,
+        });
+
+    private ProgramOutput OutputOf(ReadOnlyMemory<byte> content, bool isError, int start) =>
+        new(TimeSpan.FromTicks(host.Machine.Now / Machine.Tick), host.Host.Id, isError, content) { Start = start };
 }

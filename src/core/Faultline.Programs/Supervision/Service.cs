@@ -8,7 +8,7 @@ namespace Faultline.Programs.Supervision;
 internal sealed class Service(ProgramOptions options)
 {
     private readonly byte[] _readyText = Encoding.UTF8.GetBytes(options.ReadyText ?? "");
-    private long _readyAt;
+    private long? _readyAt;
 
     public ProgramOptions Options { get; } = options;
 
@@ -17,21 +17,26 @@ internal sealed class Service(ProgramOptions options)
     /// </summary>
     public ProgramProcess? Process { get; set; }
 
-    /// <summary>Gets or sets whether it has ever been ready.</summary>
+    /// <summary>Gets what is called when it is ready for the first time.</summary>
+    public Action? BecameReady { get; init; }
+
+    /// <summary>Gets or sets whether it has been ready, since it started or was last asked.</summary>
     public bool WasReady
     {
         get;
         set
         {
-            if (value && !field) _readyAt = Process?.Machine.Now ?? 0;
             field = value;
+            if (!value || _readyAt is not null) return;
+            _readyAt = Process?.Machine.Now ?? 0;
+            BecameReady?.Invoke();
         }
     }
 
     /// <summary>
     /// Gets whether it has served for a while. A job that says that it is ready and then ends has not.
     /// </summary>
-    public bool HasServed => WasReady && Process?.Machine.Now - _readyAt > Machine.Second / 10;
+    public bool HasServed => Process?.Machine.Now - _readyAt > Machine.Second / 10;
 
     /// <summary>Gets the end of its first process; null while that runs.</summary>
     public ProgramExit? Exit => Process is { HasEnded: true } ended

@@ -17,12 +17,8 @@ internal sealed class Supervisor
     /// <summary>The time between two looks at whether a program is ready.</summary>
     private const long Glance = Machine.Second / 4;
 
-    /// <summary>A program that has failed, and then runs for so long, has left its loop of restarts.</summary>
-    private static readonly TimeSpan Steady = TimeSpan.FromSeconds(5);
-
     private readonly Machine _machine;
     private readonly ThreadRunner _runner;
-    private readonly Crashes _crashes = new();
     private readonly List<Service> _services = [];
 
     /// <summary>The places of the programs that have served before a fault ended them.</summary>
@@ -35,10 +31,10 @@ internal sealed class Supervisor
     private Action? _stopped;
     private long _startedAt;
     private int _restarts;
-    private bool _hadFailure;
+    private long? _firstStartedAt, _firstReadyAt;
 
-    /// <summary>The exit code with which it has finished; null if it has not. A fault does not change it.</summary>
-    private int? _result;
+    /// <summary>The program that has ended last, who handles that, and whether it had to go on.</summary>
+    private (ProgramProcess Process, CrashHandler Handler, bool MustServe)? _ended;
 
     /// <summary>Whether all its programs take their commands for later starts, even if they never ran.</summary>
     private bool _isLate;
@@ -51,7 +47,7 @@ internal sealed class Supervisor
     {
         (_machine, _runner, Host, Version) = (host.Machine, runner, host, host.Program);
         (Commands, Health, _life, Turn) = (new(host, log), new(this), new(_machine), new(_machine));
-        host.ProcessEnded = OnProcessEnded;
+        (Crashes, Ports, host.ProcessEnded) = (new(_machine), new(host), OnProcessEnded);
     }
 
     public ProgramHost Host { get; }
@@ -62,6 +58,10 @@ internal sealed class Supervisor
 
     public HealthMonitor Health { get; }
 
+    public CrashWatch Crashes { get; }
+
+    public PortWatch Ports { get; }
+
     /// <summary>Gets what is planned until the next start or end of a program.</summary>
     public Timers Turn { get; private set; }
 
@@ -70,8 +70,17 @@ internal sealed class Supervisor
 
     public ContainerOptions Policy { get; set; } = ContainerOptions.Plain;
 
-    /// <summary>Gets or sets what is told of each crash.</summary>
-    public Action<ProgramCrash>? Crashed { get; set; }
+    /// <summary>Gets the exit code with which it has finished; null if it has not. No fault changes it.</summary>
+    public int? Result { get; private set; }
+
+    /// <summary>Gets the start and the end of the program that has restarted last, if it had failed.</summary>
+    public (TimeSpan From, TimeSpan To)? LastFailure { get; private set; }
+
+    /// <summary>
+    /// Gets the time from its first start until it was ready, healthy and listening, as far as it was.
+    /// </summary>
+    public TimeSpan FirstStart => new(
+        (new[] { _firstReadyAt, Health.PassedAt, Ports.FirstOpened }.Max() - _firstStartedAt ?? 0) / Machine.Tick);
 
     public bool IsUp => _state is HostState.Running or HostState.Stopping;
 
@@ -100,13 +109,22 @@ internal sealed class Supervisor
     /// <summary>Gets the end of a command after its start that has failed; null for none.</summary>
     public ProgramExit? FailedHook { get; private set; }
 
-    /// <summary>Gets whether it has finished, or is healthy and does not fail again and again.</summary>
-    public bool IsWell => _result is not null
-        || ((Health.IsHealthy || Policy.HealthCheck is null) && (!_hadFailure || (IsUp && Uptime >= Steady)));
+    /// <summary>Gets whether its programs run again, and are ready if others wait for that.</summary>
+    public bool IsReadyAgain => _state is HostState.Running or HostState.Restarting && HasAll
+        && (Policy.Needed != ContainerState.Ready || _services.TrueForAll(IsReadyOrExcused));
 
     private bool HasAll => _services.Count > Version.Beside.Count;
 
     private bool HasProcesses => _services.Exists(static service => service.Processes.Any());
+
+    /// <summary>Forgets that it was healthy and ready, and asks again.</summary>
+    public void CheckAgain()
+    {
+        Health.CheckAgain();
+        foreach (var service in _services)
+            if (service is { WasReady: true, Options.ReadyCommand: not null } && service.Processes.Any())
+                AskWhetherReady(service, Machine.Second);
+    }
 
     /// <summary>Gets whether it has reached a state for which others wait.</summary>
     public bool Is(ContainerState state) => state switch
@@ -114,7 +132,7 @@ internal sealed class Supervisor
         ContainerState.Started => _everStarted > 0,
         ContainerState.Ready => HasAll && _services.TrueForAll(static service => service.IsReady),
         ContainerState.Healthy => Health.IsHealthy,
-        _ => _result == 0,
+        _ => Result == 0,
     };
 
     /// <summary>
@@ -124,7 +142,7 @@ internal sealed class Supervisor
     /// <param name="started">Is called when the first one has started.</param>
     public void Boot(Fault? reason, Action started)
     {
-        if (Policy.EndsWithProgram && _result is not null) return;
+        if (Policy.EndsWithProgram && Result is not null) return;
         if (reason is DeployFault && Version.Upgrade is { } upgrade)
         {
             (Version, Policy) = (upgrade, Policy.Upgrade ?? Policy);
@@ -230,6 +248,7 @@ internal sealed class Supervisor
     public void Kill()
     {
         (_stopped, _life) = (null, _life.Renew());
+        Crashes.Excuse();
         Enter(HostState.Down);
         foreach (var (place, service) in _services.Index())
             if (service is { HasServed: true, Exit: null })
@@ -249,7 +268,7 @@ internal sealed class Supervisor
     private void Reset()
     {
         Enter(HostState.Running);
-        (Host.DiskError, _result) = (null, null);
+        (Host.DiskError, Result) = (null, null);
         _services.Clear();
     }
 
@@ -268,26 +287,43 @@ internal sealed class Supervisor
 
     private Service StartService(ProgramOptions options, bool isLate)
     {
-        var service = new Service(options);
+        var service = new Service(options) { BecameReady = () => OnReady(options) };
         var process = service.Process = Commands.Start(isLate ? options.Later ?? options : options, Hear);
         process.Ended = () =>
         {
             if (Policy.EndsWithProgram || process.ExitCode != 0) OnProgramEnded(service, process);
         };
         Enter(HostState.Running);
-        _startedAt = _machine.Now;
+        (_startedAt, _firstStartedAt) = (_machine.Now, _firstStartedAt ?? _machine.Now);
         RunHooks(0);
         Health.OnStarted();
-        if (options.ReadyCommand is { } ready)
-            Poll(ready, Glance, isReady => !(service.WasReady = isReady) && service.Processes.Any());
+        if (options.ReadyCommand is not null) AskWhetherReady(service, Glance);
         return service;
 
         void Hear(ReadOnlyMemory<byte> content, bool isError)
         {
             service.Hear(content.Span);
-            if (isError && Crashed is not null && Host.Running is { } writer)
-                _crashes.Hear(writer.Process, content.Span);
+            if (isError && Host.Running is { } writer) Crashes.Hear(writer.Process, content.Span);
         }
+    }
+
+    /// <summary>
+    /// The end of the set-up is announced only once. A command for later starts need not print the text of the first,
+    /// if it has joined or listens again.
+    /// </summary>
+    private bool IsReadyOrExcused(Service service) => service.IsReady || (service.Process is not null
+        && (service.Options.IsReadyAtSetup
+            || (service.Options is { ReadyText: not null, Later: not null } && (_isLate || Ports.Open.Any()))));
+
+    private void AskWhetherReady(Service service, long pause)
+    {
+        service.WasReady = false;
+        Poll(service.Options.ReadyCommand!, pause, isReady => !(service.WasReady = isReady) && service.Processes.Any());
+    }
+
+    private void OnReady(ProgramOptions options)
+    {
+        if (options == (Version.Beside is [.., var last] ? last : Version)) _firstReadyAt ??= _machine.Now;
     }
 
     private void RunHooks(int next)
@@ -308,14 +344,17 @@ internal sealed class Supervisor
 
     private void OnProcessEnded(ProgramProcess process)
     {
-        if (_crashes.Of(process) is { } crash) Crashed?.Invoke(crash);
-        StopFaultsProgram.Obey(process);
-        NoticeStop();
-
         // A program that has forked a daemon ends with its last process.
         if (!Policy.EndsWithProgram && _services.Find(one => one.Process == process.Root) is { Exit.ExitCode: 0 } own
             && !own.Processes.Any())
             OnProgramEnded(own, process);
+
+        // The exit code of a probe or another command is for whoever has run it. A daemon has nobody.
+        var isCommand = process.Root == process && !_services.Exists(one => one.Process == process);
+        if (_ended is var (last, handler, mustServe) && last == process) Crashes.OnEnded(process, handler, mustServe);
+        else Crashes.OnEnded(process, isCommand ? CrashHandler.Parent : CrashHandler.Nobody, mustServe: false);
+        StopFaultsProgram.Obey(process);
+        NoticeStop();
     }
 
     /// <summary>Applies the restart policy.</summary>
@@ -323,36 +362,50 @@ internal sealed class Supervisor
     {
         if (_services.IndexOf(service) is not (>= 0 and var place)) return;
         var (exitCode, rule) = (service.Process!.ExitCode, service.Options.Restart);
+        var applies = (rule == RestartRule.Always || (rule == RestartRule.OnFailure && exitCode != 0))
+            && _restarts < Policy.MaxRestarts;
+        var (handler, mustServe) = (CrashHandler.Nobody, false);
         if (IsToEnd)
         {
             Enter(HostState.Stopped);
+            if (applies) handler = CrashHandler.Parent;
         }
         else if (exitCode != 0 && Host.DiskError is { } error)
         {
             RestartAll(error);
+            handler = applies ? CrashHandler.RestartPolicy : CrashHandler.DiskRestart;
         }
-        else if ((rule == RestartRule.Always || (rule == RestartRule.OnFailure && exitCode != 0))
-            && _restarts++ < Policy.MaxRestarts)
+        else if (applies)
         {
             Restart(service);
+            handler = CrashHandler.RestartPolicy;
         }
         else
         {
             if (exitCode != 0 || Policy.EndsWithProgram || (Exit is not null && !HasProcesses))
             {
-                _result = exitCode;
+                Result = exitCode;
                 Enter(HostState.Finished);
             }
 
-            if (exitCode != 0 || Policy.AcceptedExitCodes.Contains(0) || Id.IsClient) return;
-            var time = TimeSpan.FromTicks(last.EndedAt / Machine.Tick);
-
-            // A host that is ready by its health check, or at once, serves through its last program.
-            if (service.HasServed || _servers.Contains(place)
-                || (place == Version.Beside.Count && (Health.HasPassed || Policy.Needed == ContainerState.Started)))
-                Crashed?.Invoke(new ProgramCrash(Id, last.Name, CrashKinds.Exit, "ended by itself", time));
+            mustServe = exitCode == 0 && MustServe(service, place);
         }
+
+        _ended = (last, handler, mustServe);
     }
+
+    /// <summary>Gets whether a program is a server, which must not exit even with 0, and no job.</summary>
+    private bool MustServe(Service service, int place) => !Id.IsClient && Policy.AcceptedExitCodes switch
+    {
+        [0] => _machine.World.HaveFaultsBegun && Policy.Needed != ContainerState.Completed
+            && (Health.PassedAt ?? Ports.FirstOpened) is not null,
+        var accepted when accepted.Contains(0) => false,
+
+        // A host that is ready by its health check, or at once, serves through its last program.
+        _ => service.HasServed || _servers.Contains(place)
+            || (place == Version.Beside.Count
+                && (Health.PassedAt is not null || Policy.Needed == ContainerState.Started)),
+    };
 
     private void NoticeStop()
     {
@@ -366,7 +419,9 @@ internal sealed class Supervisor
         Enter(HostState.Restarting);
         var first = service.Process!;
         Commands.Say($"{first.Name} ended with exit code {first.ExitCode}, and starts again in 1 s");
-        (service.Process, _hadFailure) = (null, first.ExitCode != 0);
+        var now = TimeSpan.FromTicks(_machine.Now / Machine.Tick);
+        (service.Process, LastFailure) = (null, first.ExitCode == 0 ? null : (now - Uptime, now));
+        _restarts++;
         _life.After(Machine.Second, () =>
         {
             if (IsToEnd || _services.IndexOf(service) is not (>= 0 and var place)) return;

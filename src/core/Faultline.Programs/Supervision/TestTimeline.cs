@@ -78,6 +78,10 @@ internal sealed class TestTimeline
     /// <summary>Gets whether the ending has run, or none will.</summary>
     public bool IsOver => _stage == Stage.Over;
 
+    /// <summary>Gets the ending that could not run, if no other one did; otherwise null.</summary>
+    public TestCommand? MissedEnding =>
+        _runs.Exists(static run => run.Command.IsEnding) ? null : _endings.FirstOrDefault();
+
     /// <summary>Runs the first command, if there is one.</summary>
     public void Prepare(Action succeeded)
     {

@@ -353,6 +353,10 @@ public sealed class World
         Schedule(turns, delay, fault => !HasBegun(fault));
     }
 
+    /// <summary>Whether a fault of the plan has begun. A node that joins late is none.</summary>
+    internal bool HaveFaultsBegun => _released is var (_, delay)
+        && Plan.Faults.Any(fault => fault.NotYetThere.Count == 0 && fault.Start + delay <= Now);
+
     /// <summary>Heals the faults of the plan, and leaves out those that would begin before a time.</summary>
     /// <remarks>A clock that has jumped stays as it is: to set it back would be another fault.</remarks>
     internal void StopFaults(TimeSpan until)

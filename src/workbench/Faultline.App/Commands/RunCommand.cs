@@ -90,19 +90,38 @@ internal static class RunCommand
             ? SimulatePrograms(request, setup, cancellation)
             : (Simulate(request, setup, draft, cancellation), null);
         run = Waited.For(run);
-        var folder = request.Folder(run);
-        run = Waited.For(await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false));
+        if (!request.Json) ScreenOf(request, run, folder: null).ShowVerdict();
         var tally = new CampaignTally(
             $"{setup.Settings.System}, seed {setup.Settings.Seed}")
         { WallTime = run.Report.WallTime };
         tally.Add($"seed {setup.Settings.Seed}", run.Report);
-        CampaignOutput.WriteJUnit(request, tally);
+        (run, var folder) = await SaveAsync(request, run, draft, tally, cancellation).ConfigureAwait(false);
         var screen = ScreenOf(request, run, folder);
-        if (!request.Json) screen.Show();
+        if (!request.Json) screen.ShowRest();
         var shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(RunSummary.From(run.Report) with { Shrunk = shrunk, Expected = request.Scenario?.Expect });
         var code = request.ExitCodeOf(run.Report.Verdict, RunObjectives.AreMet(run.Report));
         return repetition?.Show(code) ?? code;
+    }
+
+    /// <summary>
+    /// Writes the files of a run, and explains it. Its JSON is printed even if they cannot be written.
+    /// </summary>
+    private static async Task<(CompletedRun, RunFolder)> SaveAsync(
+        RunRequest request, CompletedRun run, HistoryDraft draft, CampaignTally tally, CancellationToken cancellation)
+    {
+        try
+        {
+            var folder = request.Folder(run);
+            CampaignOutput.WriteJUnit(request, tally);
+            var explained = await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false);
+            return (Waited.For(explained), folder);
+        }
+        catch (BadInputException) when (request.Json && run.Setup.HasPrograms)
+        {
+            JsonOutput.Write(RunSummary.From(run.Report));
+            throw;
+        }
     }
 
     /// <summary>Runs programs, whose logs are written meanwhile. They stay if the run has no result.</summary>
@@ -150,7 +169,7 @@ internal static class RunCommand
             cancellation);
     }
 
-    private static RunScreen ScreenOf(RunRequest request, CompletedRun run, RunFolder folder) =>
+    private static RunScreen ScreenOf(RunRequest request, CompletedRun run, RunFolder? folder) =>
         new(run, folder, request.Verbose, request.Scenario)
         {
             IsShrunkNext = request.Shrink && run.Report.Verdict is Verdict.Broken or Verdict.Exceeded,
@@ -190,10 +209,12 @@ internal static class RunCommand
             if (!source.Tally.IsStopped && (report.FirstBroken ?? report.FirstExceeded) is { } found)
             {
                 // The finding is worth a report of its own: run that seed once more, and keep everything.
+                if (!request.Json) campaign.ShowHeadline();
                 using var draft = new HistoryDraft();
                 var setup = RunSetup.Create(seeds.SettingsOf(system, request.Settings, found.Seed), request.Plan);
                 var run = Simulate(request, setup, draft, cancellation);
                 if (farm is not null && run.Report.TraceHash != found.TraceHash) FarmOptions.NoteDifference(found.Seed);
+                if (!request.Json) ScreenOf(request, run, folder: null).ShowFindings();
                 var folder = request.Folder(run);
                 run = await RunFiles.WriteAsync(run, draft, folder, cancellation).ConfigureAwait(false);
                 var screen = ScreenOf(request, run, folder);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Faultline.App.Screens;
+using Faultline.Checking.Verdicts;
 using Faultline.Reports;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -43,17 +44,30 @@ internal static class RunFiles
     public static async Task<CompletedRun> WriteReportAsync(
         CompletedRun run, RunFolder folder, CancellationToken cancellation)
     {
-        using var html = new StringWriter();
-        var explained = Explain(run, cancellation);
-        await HtmlReport.RenderAsync(explained.Report, html, cancellation).ConfigureAwait(false);
-        folder.WriteText(ReportName, output => output.Write(html.ToString()));
-        return explained with { Report = explained.Report with { WallTime = run.Report.WallTime } };
-    }
-
-    private static CompletedRun Explain(CompletedRun run, CancellationToken cancellation)
-    {
         var watch = Stopwatch.StartNew();
-        var explained = ProgressLine.DuringRun(options => TraceRecorder.Explain(run, options), cancellation);
-        return explained with { Report = explained.Report with { WallTime = run.Report.WallTime + watch.Elapsed } };
+        async Task<CompletedRun> Write(Func<RunOptions, CompletedRun> explain)
+        {
+            using var html = new StringWriter();
+            var explained = ProgressLine.DuringRun(explain, cancellation);
+            var report = explained.Report with { WallTime = run.Report.WallTime + watch.Elapsed };
+            await HtmlReport.RenderAsync(report, html, cancellation).ConfigureAwait(false);
+            folder.WriteText(ReportName, output => output.Write(html.ToString()));
+            return explained;
+        }
+
+        if (run is not { Setup.Settings.HasPrograms: true, Report.Verdict: Verdict.Broken })
+            return await Write(options => TraceRecorder.Explain(run, options)).ConfigureAwait(false);
+
+        // The cause takes several more runs. Whoever does not wait for it has a report already.
+        run = await Write(options => TraceRecorder.Describe(run, options)).ConfigureAwait(false);
+        try
+        {
+            return await Write(options => TraceRecorder.AddCause(run, options)).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            Words.Note("stopped while looking for the cause");
+            return run;
+        }
     }
 }

@@ -18,6 +18,8 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
 
     private readonly CampaignTally _tally = CampaignTally.Of(report);
 
+    private bool _hasHeadline;
+
     /// <summary>Gets whether the result has been printed.</summary>
     public bool IsShown { get; private set; }
 
@@ -26,7 +28,8 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
     /// <summary>Prints a campaign without the report of a seed.</summary>
     public void Show()
     {
-        ShowHeadline();
+        if (!_hasHeadline) ShowHeadline();
+        IsShown = true;
         Terminal.Line();
         ShowSeeds(_notHeld);
         RunFacts.ShowFaultKinds(request.Verbose ? report.FaultKinds : [], kind =>
@@ -36,6 +39,7 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
         {
             RunFacts.AddClients(facts, report.Operations, report.Verdict);
             RunFacts.AddFaults(facts, report.FaultKinds, request.Verbose);
+            RunFacts.AddNotes(facts, _tally.Notes, report.Verdict, request.Verbose);
         });
         if (report.FaultKinds.Count == 0 && !HasStopped && report.Settings.Faults != "none")
             Words.Note("no fault came with any seed: try longer runs");
@@ -45,15 +49,37 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
             : $"try other seeds, with --seeds {next}..{next + (ulong)report.Seeds.Count - 1}");
     }
 
-    /// <summary>Prints a campaign with its first failure.</summary>
+    /// <summary>Prints the rest of a campaign with its first failure, after the findings of that run.</summary>
     public void Show(SeedReport found, RunScreen run)
     {
-        ShowHeadline();
-        run.ShowFindings();
+        IsShown = true;
+        run.ShowReasons();
         SeedReport[] others = [.. _notHeld.Where(other => other.Seed != found.Seed)];
         if (others.Length > 0) Terminal.Line("Other seeds that did not hold:");
         ShowSeeds(others);
         ShowFacts(HasStopped ? SeedWords() : $"{SeedWords()}; the rest is about seed {found.Seed}", run.AddFacts);
+    }
+
+    /// <summary>Prints the verdict.</summary>
+    public void ShowHeadline()
+    {
+        _hasHeadline = true;
+        var count = _tally.RunsWith(report.Verdict);
+        var seeds = $"{Figures.Count(count)} of {Figures.Count(report.Runs.Count, "seed")}";
+        Screen.Headline(report.Verdict, report.Verdict switch
+        {
+            Verdict.Held when count < report.Runs.Count =>
+                $"every guarantee held with {seeds}; the others missed their faults or their last check",
+            Verdict.Held =>
+                $"every guarantee held with {(count == 1 ? "1 seed" : $"all {Figures.Count(count)} seeds")}",
+            Verdict.Broken when HasStopped && count == 1 => $"a guarantee failed with seed {report.FirstBroken!.Seed}",
+            Verdict.Broken => $"a guarantee failed with {seeds}",
+            Verdict.Exceeded => $"a guarantee failed with {seeds}, under more faults than the system tolerates",
+            _ when _tally.Unfinished is { } reason => reason,
+            _ when count == 0 => $"{AssertionWords.Missed(report.Assertions)} in "
+                + Figures.Count(report.Runs.Count, "seed"),
+            _ => $"some checks were inconclusive with {seeds}",
+        });
     }
 
     private static void ShowSeeds(SeedReport[] runs)
@@ -69,25 +95,6 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
 
         table.Write();
         Screen.EndOfRows(runs.Length, MaxFindings);
-    }
-
-    private void ShowHeadline()
-    {
-        IsShown = true;
-        var count = _tally.RunsWith(report.Verdict);
-        var seeds = $"{Figures.Count(count)} of {Figures.Count(report.Runs.Count, "seed")}";
-        Screen.Headline(report.Verdict, report.Verdict switch
-        {
-            Verdict.Held =>
-                $"every guarantee held with {(count == 1 ? "1 seed" : $"all {Figures.Count(count)} seeds")}",
-            Verdict.Broken when HasStopped && count == 1 => $"a guarantee failed with seed {report.FirstBroken!.Seed}",
-            Verdict.Broken => $"a guarantee failed with {seeds}",
-            Verdict.Exceeded => $"a guarantee failed with {seeds}, under more faults than the system tolerates",
-            _ when _tally.Unfinished is { } reason => reason,
-            _ when count == 0 => $"{AssertionWords.Missed(report.Assertions)} in "
-                + Figures.Count(report.Runs.Count, "seed"),
-            _ => $"some checks were inconclusive with {seeds}",
-        });
     }
 
     private void ShowFacts(string seeds, Action<PlainTable> addRuns)

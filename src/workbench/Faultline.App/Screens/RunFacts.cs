@@ -8,6 +8,8 @@ namespace Faultline.App.Screens;
 /// <summary>The facts that one run and many seeds report alike.</summary>
 internal static class RunFacts
 {
+    private const int MaxNotes = 8;
+
     /// <summary>Adds what the clients got, and why their failures do not contradict the verdict.</summary>
     public static void AddClients(PlainTable facts, OperationCounts operations, Verdict verdict)
     {
@@ -37,6 +39,22 @@ internal static class RunFacts
             text += $", so {string.Join(", ", untested)} {(untested.Length == 1 ? "was" : "were")} not tested";
         if (!isVerbose) text += " (details: --verbose)";
         facts.Add("faults", new Cell(text, untested.Length > 0 ? Terminal.Warning : null));
+    }
+
+    /// <summary>
+    /// Adds what was checked, what was not, and what else has happened. A failure needs only the last.
+    /// </summary>
+    public static void AddNotes(PlainTable facts, IReadOnlyList<RunNote> notes, Verdict verdict, bool isVerbose)
+    {
+        var most = isVerbose ? int.MaxValue : MaxNotes;
+        foreach (var kind in notes.GroupBy(static note => note.Kind).OrderBy(static kind => kind.Key))
+        {
+            if (verdict == Verdict.Broken && kind.Key != NoteKind.Happened && !isVerbose) continue;
+            var more = kind.Count() > most ? $"; and {Figures.Count(kind.Count() - most)} more (--verbose)" : "";
+            var text = string.Join("; ", kind.Take(most).Select(static note => Printable.Line(note.Text))) + more;
+            facts.Add(
+                RunNote.LabelOf(kind.Key), new Cell(text, kind.Key == NoteKind.Checked ? null : Terminal.Warning));
+        }
     }
 
     /// <summary>Adds whether the verdict is the one that a scenario names, if it names one.</summary>

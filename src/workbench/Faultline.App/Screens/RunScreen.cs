@@ -53,6 +53,13 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
     /// <summary>Prints the verdict and the reasons for it.</summary>
     public void Show()
     {
+        ShowVerdict();
+        ShowRest();
+    }
+
+    /// <summary>Prints the verdict, which needs no explanation of the run.</summary>
+    public void ShowVerdict()
+    {
         Screen.Headline(Report.Verdict, Report.Verdict switch
         {
             Verdict.Held => "every guarantee held",
@@ -61,6 +68,12 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
             _ => VerdictWords.Sentence(Report),
         });
         ShowFindings();
+    }
+
+    /// <summary>Prints what follows the verdict: the reasons for it, and the facts.</summary>
+    public void ShowRest()
+    {
+        ShowReasons();
         ObjectiveScreen.Show(Report.Objectives);
         var facts = new PlainTable();
         AddFacts(facts);
@@ -76,6 +89,11 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         ShowGuarantees();
         if (Report.NotCovered is { } notCovered) ShowReason(TimeWords.Rounded(notCovered));
         if (Report.Attack is { } attack) ShowReason($"attack: {attack}");
+    }
+
+    /// <summary>Prints the cause of a failure, and its evidence.</summary>
+    public void ShowReasons()
+    {
         if (!IsShrunkNext || isVerbose)
         {
             if (Report.Cause is { } cause) ShowReason(run.Setup.Naming.Rename(FailureCause.Sentence(cause)));
@@ -108,6 +126,7 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         if (Report.Clocks.MaxBy(static clock => clock.Largest.Error.Duration()) is { } worst)
             facts.Add("clocks", $"largest error {ErrorOf(worst)}, on {worst.Node}");
         RunFacts.AddFaults(facts, Report.FaultKinds, isVerbose);
+        RunFacts.AddNotes(facts, Report.Notes, Report.Verdict, isVerbose);
         if (Report.Assertions.Count > 0) facts.Add("assertions", AssertionWords.Results(Report.Assertions));
         var differences = ProgramDifferences.Describe(
             Report.Differences, isVerbose ? int.MaxValue : ProgramDifferences.OnScreen);

@@ -40,6 +40,7 @@ internal static class SearchScreen
                 $"{Figures.Count(tally.RunsWith(verdict), "run")}; mostly {usual.Guarantee}: {usual.Detail}");
         }
 
+        RunFacts.AddNotes(facts, tally.Notes, tally.Verdict, request.Verbose);
         foreach (var refusal in tally.Refusals) facts.Add("no result", $"{refusal}");
         if (progress.Futures > 0)
             facts.Add("futures", $"{Figures.Count(progress.Futures)} more, which showed nothing new and ended early");

@@ -12,6 +12,9 @@ namespace Faultline.Workbench.Binding;
 internal sealed record BoundCluster(
     ClusterSpec Spec, ProgramCluster Programs, HostNaming Naming, IReadOnlySet<(NodeId Host, string Group)> Excluded)
 {
+    /// <summary>Gets what the built-in client reads after the run; nothing without one.</summary>
+    public IReadOnlyList<ReadTarget> ReadTargets { get; init; } = [];
+
     /// <summary>Gets the programs of its nodes and clients.</summary>
     public IEnumerable<ProgramOptions> Hosts => Programs.Nodes.Concat(Programs.Clients);
 

@@ -12,7 +12,6 @@ internal static class ClientBinder
 
     public static string Describe(ClientSpec client, Placeholders values)
     {
-        values = values.With(("value", Value));
         var (name, change) = (client.Object.Change, Describe(client.Change, values));
         if (name is "write" or "add" && !change.ToJsonString().Contains(Value, StringComparison.Ordinal))
             throw client.Change.Position.Error($"`{name}` must send the number of its operation: put {Value} into it");
@@ -29,8 +28,18 @@ internal static class ClientBinder
         }.ToJsonString();
     }
 
-    private static JsonObject Describe(RequestSpec request, Placeholders values)
+    /// <summary>Describes a client that reads once at each target, and then exits.</summary>
+    public static string Describe(ClientSpec client, IEnumerable<ReadTarget> targets) => new JsonObject
     {
+        ["model"] = client.Object.Model,
+        ["timeout"] = client.Timeout.TotalSeconds,
+        ["targets"] = new JsonArray([.. targets.Select(static target =>
+            new JsonObject { ["read"] = JsonNode.Parse(target.Request), ["optional"] = target.IsOptional })]),
+    }.ToJsonString();
+
+    public static JsonObject Describe(RequestSpec request, Placeholders values)
+    {
+        values = values.With(("value", Value));
         var json = new JsonObject { ["answer"] = request.Answer };
         if (request.Http is var (method, url, body, headers))
         {

@@ -69,7 +69,7 @@ internal sealed class ClusterBinder
     public IEnumerable<string> Notes => Spec.Notes.Concat(_templates.Notes).Concat(
         _awaitsSetUp || _templates.Commands.Count > 0 || Spec.Clients.Count > 0
             ? []
-            : [$"{Spec.Path} has no clients, so only exits, health and assertions count: see `faultline init`"]);
+            : [$"{Spec.Path} has no clients, so only exits, ports, health and assertions count: see `faultline init`"]);
 
     /// <summary>Gets the programs of a run.</summary>
     /// <param name="options">The value of each option of the file.</param>
@@ -82,7 +82,8 @@ internal sealed class ClusterBinder
         IReadOnlyDictionary<string, string> options, string until, int? nodes, int? clients,
         IReadOnlyList<ScriptedOperation>? testScript)
     {
-        var servers = HostSpec.Expand(Spec.Nodes, NodeId.Node, Spec.Workloads.Count > 0 ? nodes : null);
+        var servers =
+            HostSpec.Expand(Spec.Nodes, NodeId.Node, Spec.Workloads.Count > 0 || Spec.HasAnySize ? nodes : null);
         var users = HostSpec.Expand(Spec.Clients, NodeId.Client, clients);
         var named = servers.Concat(users).Where(static host => host.Name is not null).ToList();
         if (named.GroupBy(static host => host.Name).FirstOrDefault(static same => same.Count() > 1) is { } twice)
@@ -92,6 +93,11 @@ internal sealed class ClusterBinder
         var binders = users.Select((client, place) => (Client: client, Node: servers[place % servers.Count]))
             .Select(one => Binder(one.Client, values.With(("node", one.Node.Name ?? $"{one.Node.Id}")))).ToList();
         var excluded = servers.SelectMany(static one => one.Spec.Exclude.Select(group => (one.Id, group)));
+        var readers = users.Index().Where(static client => client.Item.Spec.Programs[0].Client is not null).ToList();
+        var targets = ReadTarget.AllOf(
+            readers.ConvertAll(
+                one => (one.Item.Spec.Programs[0].Client!, binders[one.Index].Values, one.Index % servers.Count)),
+            [.. servers.Zip(bound, static (node, own) => (node.Name ?? $"{node.Id}", own.Programs))]);
         var programs = new ProgramCluster
         {
             Nodes = [.. bound.Select(static node => node.Programs)],
@@ -102,21 +108,21 @@ internal sealed class ClusterBinder
             Clients = [.. binders.Zip(users, static (binder, client) => binder.Programs(client.Name))],
             Setup = binders.FirstOrDefault()?.Bind(Spec.Setup),
             Finally = binders.FirstOrDefault()?.Bind(Spec.Finally),
-            StopsClients =
-                Spec.Finally is not null || Spec.Clients.Any(static one => one.Programs[0].Client is not null),
+            FinalRead = readers is [var (first, reader), ..] ? new(reader.Id, binders[first].Reader(targets)) : null,
+            StopsClients = Spec.Finally is not null || readers.Count > 0,
             TestCommands = _templates.Commands,
             TestScript = testScript is null ? null : _templates.StepsOf(testScript),
             AwaitsSetUp = _awaitsSetUp,
             StartLimit = Spec.StartLimit,
             Overtime = Spec.Recovery,
-            ChecksHealth = !Spec.Allowed.Has(Allowances.NoRecovery),
+            ChecksHealth = true,
             EndsAt = Spec.Allowed.Forbidden,
             OutlastsNodes = Spec.Allowed.Has(Allowances.Exits),
             Place = Origin?.Place,
         };
         var naming =
             new HostNaming(named.ToDictionary(static host => host.Id, static host => host.Name!), servers.Count);
-        return new BoundCluster(Spec, programs, naming, excluded.ToHashSet());
+        return new BoundCluster(Spec, programs, naming, excluded.ToHashSet()) { ReadTargets = targets };
 
         // A node is ready for others when it is ready for the clients.
         (NodeId, ContainerState) Awaited(HostSpec node, (NodeId Host, ContainerState State) other) =>
@@ -137,7 +143,7 @@ internal sealed class ClusterBinder
         foreach (var name in Spec.Options.Select(static one => one.Option.Name)) texts[name] = options[name];
         var versions = texts.GetValueOrDefault(ClusterSpec.ProgramOption, "").Split(',');
         if (versions.Length > 1) texts[ClusterSpec.ProgramOption] = versions[0];
-        if (Spec.Workloads.Count > 0) texts.TryAdd("nodes", FormattableString.Invariant($"{nodes}"));
+        texts.TryAdd("nodes", FormattableString.Invariant($"{nodes}"));
         return (new Placeholders(texts), versions[1..]);
     }
 

@@ -8,14 +8,13 @@ namespace Faultline.Workbench.Binding;
 internal sealed class HostBinder
 {
     private readonly HostSpec _spec;
-    private readonly Placeholders _values;
 
     /// <param name="spec">The host.</param>
     /// <param name="values">Its placeholders.</param>
     /// <param name="cluster">Its cluster.</param>
     public HostBinder(HostSpec spec, Placeholders values, ClusterBinder cluster)
     {
-        (_spec, _values) = (spec, values);
+        (_spec, Values) = (spec, values);
         var folder = cluster.Spec.Folder;
         if (spec.Image is not { } own)
         {
@@ -39,6 +38,9 @@ internal sealed class HostBinder
         };
     }
 
+    /// <summary>Gets its placeholders.</summary>
+    public Placeholders Values { get; }
+
     /// <summary>Gets what each command on the host begins with: all but its words.</summary>
     public ProgramOptions Command { get; }
 
@@ -54,7 +56,7 @@ internal sealed class HostBinder
             Beside = programs[1..],
             Join = Bind(_spec.Join),
             Leave = Bind(_spec.Leave),
-            LeaderText = _spec.Leader is (ProbeKind.Output, var text) ? _values.Fill(text) : null,
+            LeaderText = _spec.Leader is (ProbeKind.Output, var text) ? Values.Fill(text) : null,
             LeaderCommand = _spec.Leader is (ProbeKind.Command, var line) ? Bind(new CommandSpec([line], true)) : null,
         };
     }
@@ -62,7 +64,7 @@ internal sealed class HostBinder
     /// <summary>Gets how it is supervised.</summary>
     public ContainerOptions Policy()
     {
-        var health = _spec.Health is { } check ? ImageDefaults.HealthOf(check, _values, Command) : null;
+        var health = _spec.Health is { } check ? ImageDefaults.HealthOf(check, Values, Command) : null;
         var probes = _spec.Programs.Select(static program => program.Ready?.Kind).ToList();
         return _spec.Policy with
         {
@@ -74,7 +76,7 @@ internal sealed class HostBinder
                 : _spec.Policy.Needed,
             PostStart =
             [
-                .. _spec.PostStart.Select(hook => _values.Fill(hook.Command, Command with
+                .. _spec.PostStart.Select(hook => Values.Fill(hook.Command, Command with
                 {
                     Environment = With(Command.Environment, hook.Environment),
                     Folder = hook.Folder ?? Command.Folder,
@@ -85,14 +87,18 @@ internal sealed class HostBinder
         };
     }
 
+    /// <summary>Gets the command with which its built-in client reads after the run.</summary>
+    public ProgramOptions Reader(IEnumerable<ReadTarget> targets) =>
+        Script(Start([]), "client.py", ClientBinder.Describe(_spec.Programs[0].Client!, targets));
+
     /// <summary>Gets a command of the host; null for none.</summary>
-    public ProgramOptions? Bind(CommandSpec? command) => command is null ? null : _values.Fill(command, Start([]));
+    public ProgramOptions? Bind(CommandSpec? command) => command is null ? null : Values.Fill(command, Start([]));
 
     private ProgramOptions Bind(ProgramSpec program)
     {
         var start = Start(program.Environment);
         var main = program.Client is { } client
-            ? Script(start, "client.py", ClientBinder.Describe(client, _values))
+            ? Script(start, "client.py", ClientBinder.Describe(client, Values))
             : AsMain(program.Position, program.Command, start);
         main = main with
         {
@@ -101,13 +107,13 @@ internal sealed class HostBinder
         };
         return program.Ready switch
         {
-            (ProbeKind.Port, var text) => Parsers.Whole(1, ushort.MaxValue)(_values.Fill(text), out var port)
+            (ProbeKind.Port, var text) => Parsers.Whole(1, ushort.MaxValue)(Values.Fill(text), out var port)
                 ? main with { ReadyPort = port }
                 : throw text.Position.Error($"ready cannot be \"port {text.Text}\": write a port such as `port 8080`"),
-            (ProbeKind.Url, var url) => main with { ReadyCommand = Script(start, "calls.py", _values.Fill(url)) },
-            (ProbeKind.Output, var text) => main with { ReadyText = _values.Fill(text) },
+            (ProbeKind.Url, var url) => main with { ReadyCommand = Script(start, "calls.py", Values.Fill(url)) },
+            (ProbeKind.Output, var text) => main with { ReadyText = Values.Fill(text) },
             (ProbeKind.Command, var line) =>
-                main with { ReadyCommand = _values.Fill(new([line], IsLine: true), start) },
+                main with { ReadyCommand = Values.Fill(new([line], IsLine: true), start) },
             (ProbeKind.SetUpMessage, _) => main with { IsReadyAtSetup = true },
             _ => main,
         };
@@ -116,10 +122,10 @@ internal sealed class HostBinder
     /// <summary>Puts a command behind the entrypoint of the image. Without a command, it gets the image's.</summary>
     private ProgramOptions AsMain(Position position, CommandSpec? command, ProgramOptions start)
     {
-        var own = command is { Words: [_, ..] } ? _values.Fill(command, start) : null;
+        var own = command is { Words: [_, ..] } ? Values.Fill(command, start) : null;
         if (start.Image is not { } image) return own!;
         string[]? words = command is null ? null : own is null ? [] : [own.Name, .. own.Arguments];
-        var entrypoint = _spec.Image!.Entrypoint?.Select(_values.Fill).ToList();
+        var entrypoint = _spec.Image!.Entrypoint?.Select(Values.Fill).ToList();
         var whole = position.At(() => image.Run(words, entrypoint));
         return (own ?? start) with { Name = whole.Name, Arguments = whole.Arguments };
     }
@@ -146,7 +152,7 @@ internal sealed class HostBinder
         foreach (var (name, value) in own)
         {
             if (value is null) variables.Remove(name);
-            else variables[name] = _values.Fill(value);
+            else variables[name] = Values.Fill(value);
         }
 
         return variables;

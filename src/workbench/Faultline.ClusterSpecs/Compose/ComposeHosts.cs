@@ -105,6 +105,7 @@ internal static class ComposeHosts
                     : service.HasTcpPorts ? ContainerState.Ready
                     : ContainerState.Started,
                 MaxRestarts = service.MaxRestarts,
+                StopGrace = NodeReader.ReadGrace(map),
                 AcceptedExitCodes = [0],
             },
         });

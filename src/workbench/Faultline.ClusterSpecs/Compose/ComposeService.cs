@@ -17,7 +17,7 @@ internal sealed partial class ComposeService
         "image", "build", "command", "entrypoint", "environment", "env_file", "user", "working_dir", "hostname",
         "container_name", "networks", "network_mode", "links", "depends_on", "healthcheck", "restart", "volumes",
         "tmpfs", "secrets", "configs", "post_start", "stop_signal", "profiles", "init", "labels", "ports", "expose",
-        "deploy",
+        "deploy", "stop_grace_period",
     ];
 
     private readonly ComposeFile _file;
@@ -38,7 +38,7 @@ internal sealed partial class ComposeService
         Ports = [.. ComposePorts.Read(map)];
         Networks = [.. map.Named("networks")];
         Address = Networks.Select(static network => AddressIn(network.Settings)).OfType<IPAddress>().FirstOrDefault();
-        (Restart, MaxRestarts) = NodeReader.ReadRestart(map);
+        (Restart, MaxRestarts) = ReadRestart();
     }
 
     public string Name { get; }
@@ -90,7 +90,8 @@ internal sealed partial class ComposeService
         .Distinct().Select(CheckName);
 
     /// <summary>The keys that have no effect.</summary>
-    public IEnumerable<string> Ignored => Map.OtherKeys("", Known).Concat(Map.Part("deploy").OtherKeys("deploy."))
+    public IEnumerable<string> Ignored => Map.OtherKeys("", Known)
+        .Concat(Map.Part("deploy").OtherKeys("deploy.", "restart_policy"))
         .Except(Map.Word("pull_policy") is "never" or "build" or "missing" or "if_not_present" ? ["pull_policy"] : [])
         .Concat(
             Networks.SelectMany(static network => network.Settings.OtherKeys("networks.", "ipv4_address", "aliases")))
@@ -117,6 +118,22 @@ internal sealed partial class ComposeService
             && address.ToString() == text && IsOfHost(address)
             ? address
             : throw network.Refusal("ipv4_address", "the address of a host, such as 10.0.1.5");
+
+    /// <summary>Compose prefers <c>deploy.restart_policy</c>, and ignores its <c>delay</c> and <c>window</c>.</summary>
+    private (RestartRule, int) ReadRestart()
+    {
+        var (plain, policy) = (NodeReader.ReadRestart(Map), Map.Part("deploy").Part("restart_policy"));
+        if (Map.Part("deploy").Given("restart_policy") is null) return plain;
+        policy.AllowOnly("condition", "max_attempts", "delay", "window");
+        var most = policy.Value("max_attempts", 0, Parsers.Whole(), "a number such as 3");
+        return policy.Word("condition") switch
+        {
+            "none" or "no" => (RestartRule.Never, int.MaxValue),
+            "on-failure" => (RestartRule.OnFailure, most > 0 ? most : int.MaxValue),
+            null or "any" or "always" or "unless-stopped" => (RestartRule.Always, int.MaxValue),
+            _ => throw policy.Refusal("condition", "none, on-failure or any"),
+        };
+    }
 
     private string CheckName(string name) => HostName.IsMatch(name)
         ? name

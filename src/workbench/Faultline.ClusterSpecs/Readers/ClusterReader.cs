@@ -17,7 +17,7 @@ internal static class ClusterReader
     public static readonly string[] Keys =
     [
         "summary", "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install",
-        "variables", "calm", "quiet", "recovery", "mayLose", "allow", "search", .. OfScenario,
+        "variables", "calm", "quiet", "recovery", "mayLose", "allow", "undecided", "search", .. OfScenario,
     ];
 
     /// <summary>The time for nodes with health checks to start. Each check can take half a minute.</summary>
@@ -78,6 +78,8 @@ internal static class ClusterReader
         return (Complete(new ClusterSpec(file.Path, "programs of this machine", nodes, HostReader.ReadClients(file))
         {
             Start = isSlow ? FaultStart.AfterSetUp : FaultStart.DrawnAfterSetUp,
+            HasAnySize = file.Find("search") is null && file.Part("options").Find("nodes") is null
+                && Mention(file, "{nodes}") is not null,
             StartLimit = isSlow ? SlowStart : TimeSpan.Zero,
         }, file), file);
     }
@@ -112,20 +114,24 @@ internal static class ClusterReader
             MayLoseMinority = file.Value("mayLose", "none", Parsers.OneOf("none", "minority"), "minority or none")
                 == "minority",
             Allowed = new Allowances(file.Choices("allow", Allowances.All)),
+            Undecided = new Allowances(file.Choices("undecided", Allowances.Findings)),
         };
     }
 
     /// <summary>A file that names <c>calm</c> or <c>{until}</c> relies on times from the start of the run.</summary>
     private static FaultStart StartOf(YamlMap file, FaultStart usual)
     {
-        var until = file.Node.AllNodes.OfType<YamlScalarNode>()
-            .FirstOrDefault(static text => text.Value?.Contains("{until}", StringComparison.Ordinal) == true);
+        var until = Mention(file, "{until}");
         if (until is not null && (file.Find("setup") ?? file.Find("finally")) is not null)
             throw file.Error(until, "{until} is not known before the set-up: move the last operations to `finally`");
         return until is not null || (file.Find("calm") is not null && usual != FaultStart.AfterSetUp)
             ? FaultStart.OnTime
             : usual;
     }
+
+    private static YamlScalarNode? Mention(YamlMap file, string placeholder) => file.Node.AllNodes
+        .OfType<YamlScalarNode>()
+        .FirstOrDefault(text => text.Value?.Contains(placeholder, StringComparison.Ordinal) == true);
 
     private static Template[] ReadChecks(YamlMap file) => file.Templates("check") is [_, ..] names
         ? names

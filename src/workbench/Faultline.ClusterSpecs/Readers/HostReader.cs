@@ -14,7 +14,8 @@ internal static partial class HostReader
     /// <summary>The keys of a node.</summary>
     public static readonly string[] OfNode =
     [
-        "name", "count", .. NodeReader.OfProgram.Union(NodeReader.Keys), "programs", "after", "healthcheck", .. OfImage,
+        "name", "count", .. NodeReader.OfProgram.Union(NodeReader.Keys), "programs", "after", "healthcheck",
+        "stop_grace_period", .. OfImage,
     ];
 
     /// <summary>The keys of a client.</summary>
@@ -46,6 +47,7 @@ internal static partial class HostReader
             Policy = ContainerOptions.Plain with
             {
                 DependsOn = [.. after.Select(static other => (other.Id, ContainerState.Ready))],
+                StopGrace = NodeReader.ReadGrace(map),
                 MaxRestarts = restarts.Min(static restart => restart.Most),
             },
         });

@@ -61,6 +61,10 @@ internal static class NodeReader
         _ => throw map.Refusal("restart", "no, always, unless-stopped, on-failure or on-failure:3"),
     };
 
+    /// <summary>Reads the time that a node has to stop; null for the usual one.</summary>
+    public static TimeSpan? ReadGrace(YamlMap map) =>
+        map.Given("stop_grace_period") is null ? null : map.Time("stop_grace_period") ?? TimeSpan.Zero;
+
     /// <summary>Applies the key <c>upgrade</c> of a program: a command, or a mapping with an image.</summary>
     private static HostSpec Upgraded(HostSpec host, (int Place, YamlMap Map) program)
     {

@@ -3,7 +3,7 @@ using Faultline.Programs;
 namespace Faultline.Workbench.Specs;
 
 /// <summary>
-/// The troubles that the entry <c>allow</c> of a file accepts. Otherwise each keeps a run from holding.
+/// The problems that the key <c>allow</c> of a file accepts, or that <c>undecided</c> does not blame on the system.
 /// </summary>
 /// <param name="names">Their names.</param>
 internal sealed class Allowances(IReadOnlyList<string> names)
@@ -11,14 +11,14 @@ internal sealed class Allowances(IReadOnlyList<string> names)
     public const string Signals = "signals", Panics = "panics", Exits = "exits", DiskCrashes = "disk-crashes";
     public const string EndlessClients = "endless-clients", NoRecovery = "no-recovery", NoSuccess = "no-success";
     public const string BadLines = "bad-lines", FailedStart = "failed-start", IdleFaults = "idle-faults";
-    public const string Unreached = "unreached";
+    public const string Unreached = "unreached", Duplicates = "duplicates";
+
+    /// <summary>The names of the problems that break a run.</summary>
+    public static readonly string[] Findings = [Signals, Panics, Exits, DiskCrashes, EndlessClients, NoRecovery];
 
     /// <summary>All names.</summary>
     public static readonly string[] All =
-    [
-        Signals, Panics, Exits, DiskCrashes, EndlessClients, NoRecovery, NoSuccess, BadLines, FailedStart, IdleFaults,
-        Unreached,
-    ];
+        [.. Findings, Duplicates, NoSuccess, BadLines, FailedStart, IdleFaults, Unreached];
 
     /// <summary>Gets the crashes that are findings.</summary>
     public CrashKinds Forbidden => (Has(Signals) ? 0 : CrashKinds.Signal) | (Has(Panics) ? 0 : CrashKinds.Panic)
@@ -34,5 +34,5 @@ internal sealed class Allowances(IReadOnlyList<string> names)
         : crash == CrashKinds.Panic ? Panics
         : Exits;
 
-    public bool Has(string name) => names.Contains(name);
+    public bool Has(string? name) => names.Contains(name);
 }

@@ -68,6 +68,12 @@ internal sealed record ClusterSpec(
 
     public Allowances Allowed { get; init; } = new([]);
 
+    /// <summary>The findings that only leave a run undecided, because the test itself may have caused them.</summary>
+    public Allowances Undecided { get; init; } = new([]);
+
+    /// <summary>Whether it runs with any number of nodes, which its commands get as <c>{nodes}</c>.</summary>
+    public bool HasAnySize { get; init; }
+
     /// <summary>Whether the test templates in the images of its nodes run.</summary>
     public bool RunsTemplates { get; init; }
 

@@ -27,6 +27,8 @@ public static class CampaignFiles
                 (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken),
                     Figures.Count(one.Undecided)])),
         ];
+        parts.AddRange(tally.Notes.OrderBy(static note => note.Kind).Take(MaxFindings)
+            .Select(static note => $"{Markdown.Code($"{RunNote.LabelOf(note.Kind)}: {note.Text}")}\n"));
         if (tally.Findings.Count > 0)
         {
             parts.Add(Markdown.Table(

@@ -35,6 +35,9 @@ public sealed record SeedReport(
     /// <summary>The assertions inside programs. Default: none.</summary>
     public IReadOnlyList<AssertionCount> Assertions { get; init; } = [];
 
+    /// <inheritdoc cref="RunReport.Notes"/>
+    internal IReadOnlyList<RunNote> Notes { get; init; } = [];
+
     /// <summary>The guarantees that the run has checked. The options of programs can choose them.</summary>
     internal IReadOnlyList<(string Name, string Statement)> Checked { get; init; } = [];
 
@@ -57,6 +60,7 @@ public sealed record SeedReport(
     {
         NotCovered = report.NotCovered,
         Checked = [.. report.Promises.Select(static guarantee => (guarantee.Name, guarantee.Statement))],
+        Notes = report.Notes,
         Swarm = report.Swarm,
         Assertions = report.Assertions,
         Objectives = SeedObjective.Measure(report, objectives),

@@ -14,9 +14,12 @@ public sealed class CampaignTally(string title)
     /// <summary>If so many trials are refused before one has run, the mistake is not in what they vary.</summary>
     private const int MaxRefusals = 20;
 
+    private const int MaxNotes = 200;
+
     private readonly OrderedDictionary<string, GuaranteeTally> _guarantees = [];
-    private readonly OrderedDictionary<(Verdict, FindingId), FindingGroup> _findings = [];
+    private readonly OrderedDictionary<(Verdict Verdict, FindingId Id), FindingGroup> _findings = [];
     private readonly OrderedDictionary<string, RefusedTrials> _refusals = [];
+    private readonly OrderedDictionary<(NoteKind, string), (RunNote First, int Runs)> _notes = [];
     private readonly Dictionary<Verdict, int> _verdicts = [];
     private readonly FaultSums _sums = new();
     private readonly List<(int Run, int Behaviors)> _growth = [];
@@ -44,10 +47,13 @@ public sealed class CampaignTally(string title)
     public IReadOnlyList<RefusedTrials> Refusals => [.. _refusals.Values];
 
     /// <summary>
-    /// Gets the worst verdict. A search can hold in spite of undecided and exceeded runs, if another run has held. A
-    /// campaign that is unfinished, or has missed an assertion, is at best undecided.
+    /// Gets the worst verdict. If another run has held, a campaign can hold in spite of runs that missed their faults,
+    /// and a search in spite of all undecided and exceeded runs. A campaign that is unfinished, or has missed an
+    /// assertion, is at best undecided.
     /// </summary>
-    public Verdict Verdict => Verdicts.Worst(_findings.Values.Select(static group => group.Verdict).Where(Counts)
+    public Verdict Verdict => Verdicts.Worst(_findings.Keys
+        .Where(key => Counts(key.Verdict) && (key.Id.Kind != FindingKind.Untested || RunsWith(Verdict.Held) == 0))
+        .Select(static key => key.Verdict)
         .Append((Unfinished ?? AssertionWords.Missed(Assertions)) is null ? Verdict.Held : Verdict.Undecided));
 
     /// <summary>Gets the assertions inside programs. They are not among the <see cref="Guarantees"/>.</summary>
@@ -61,6 +67,15 @@ public sealed class CampaignTally(string title)
     /// </summary>
     public IReadOnlyList<FindingGroup> Findings =>
         [.. _findings.Values.OrderBy(static group => group.Verdict != Verdict.Broken)];
+
+    /// <summary>Gets the notes of its runs. Those that differ only in numbers count as the first of them.</summary>
+    public IReadOnlyList<RunNote> Notes =>
+    [
+        .. _notes.Values.Select(same => Runs == 1 ? same.First : same.First with
+        {
+            Text = $"{same.First.Text} [{(same.Runs == Runs ? "all runs" : Figures.Count(same.Runs, "run"))}]",
+        }),
+    ];
 
     /// <summary>Gets the faults by kind, with how many had no effect.</summary>
     public IReadOnlyList<FaultKindReport> Faults => [.. _sums.Reports()];
@@ -155,8 +170,7 @@ public sealed class CampaignTally(string title)
     {
         if (run.Refusal is { } reason)
         {
-            // Times, hosts and logs differ from trial to trial.
-            var key = string.Concat(reason.TakeWhile(static c => c != '\n').Where(static c => !char.IsDigit(c)));
+            var key = KeyOf(reason);
             var same = _refusals.GetValueOrDefault(key) ?? new(reason, 0);
             _refusals[key] = same with { Count = same.Count + 1 };
             return;
@@ -167,12 +181,26 @@ public sealed class CampaignTally(string title)
         foreach (var kind in run.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
         Assertions = AssertionCount.Sum(Assertions.Concat(run.Assertions));
         if (behaviors > _growth.LastOrDefault().Behaviors) _growth.Add((Runs, behaviors));
+        AddNotes(run);
         AddGuarantees(run);
         AddFindings(run, name ?? $"seed {run.Seed}");
     }
 
     /// <summary>A search ends runs early and gives up hard checks on purpose, so some always decide nothing.</summary>
     private bool Counts(Verdict verdict) => verdict == Verdict.Broken || !IsSearch || RunsWith(Verdict.Held) == 0;
+
+    /// <summary>Times, hosts and logs differ from trial to trial.</summary>
+    private static string KeyOf(string text) =>
+        string.Concat(text.TakeWhile(static c => c != '\n').Where(static c => !char.IsDigit(c) && c != '.'));
+
+    private void AddNotes(SeedReport run)
+    {
+        foreach (var same in run.Notes.GroupBy(static note => (note.Kind, KeyOf(note.Text))))
+        {
+            if (_notes.TryGetValue(same.Key, out var known)) _notes[same.Key] = known with { Runs = known.Runs + 1 };
+            else if (_notes.Count < MaxNotes) _notes[same.Key] = (same.First(), 1);
+        }
+    }
 
     private void AddGuarantees(SeedReport run)
     {

@@ -57,6 +57,11 @@ internal sealed class SeedCodec(RunSetup campaign)
             writer.Write(one.Name);
             writer.Write(one.Statement);
         });
+        Each(report.Notes, note =>
+        {
+            Numbers((int)note.Kind);
+            writer.Write(note.Text);
+        });
         Each(report.Swarm, writer.Write);
         Each(report.Objectives, objective =>
         {
@@ -109,6 +114,7 @@ internal sealed class SeedCodec(RunSetup campaign)
             NotCovered = reader.ReadString() is { Length: > 0 } faults ? faults : null,
             Refusal = reader.ReadString() is { Length: > 0 } reason ? reason : null,
             Checked = Each(() => (reader.ReadString(), reader.ReadString())) ?? _usual,
+            Notes = Each(() => new RunNote((NoteKind)Int(), reader.ReadString()))!,
             Swarm = Each(reader.ReadString),
             Objectives = Each(Objective)!,
             Assertions = Each(Assertion)!,

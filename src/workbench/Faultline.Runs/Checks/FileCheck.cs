@@ -25,10 +25,19 @@ public static class FileCheck
     public static CheckReport Run(CheckRequest request, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(request);
-        return InputFile.WithinMemory(request.File, () => Check(request, cancellation));
+        CheckReport Guarded(CheckRequest one, bool isOfPrograms) =>
+            InputFile.WithinMemory(one.File, () => Check(one, isOfPrograms, cancellation));
+
+        if (ProgramHistory.RunOf(request.File) is not { } run) return Guarded(request, isOfPrograms: false);
+        var reports =
+            Array.ConvertAll(ProgramHistory.RequestsFor(request, run), one => Guarded(one, isOfPrograms: true));
+        var verdict = Verdicts.Worst(reports.Select(static one => one.Result.Verdict));
+        var worst = reports.First(one => one.Result.Verdict == verdict);
+        var detail = worst.Result.Detail + ProgramHistory.Remark(run, verdict);
+        return worst with { Result = worst.Result with { Detail = detail } };
     }
 
-    private static CheckReport Check(CheckRequest request, CancellationToken cancellation)
+    private static CheckReport Check(CheckRequest request, bool isOfPrograms, CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
         var named = request.Model is null ? null : CheckedModel.Named(request.Model);
@@ -77,9 +86,9 @@ public static class FileCheck
                 Failed = file.History.Entries.Count(static entry => entry.Outcome == OperationOutcome.Fail),
                 Unknown = file.History.Entries.Count(static entry => entry.Outcome == OperationOutcome.Info),
             };
+            var untold = file.History.Entries.Count(static entry => entry is { IsAnswered: true, Result: null });
             if (!file.History.Entries.Any(static entry => entry.Outcome == OperationOutcome.Ok))
             {
-                var untold = file.History.Entries.Count(static entry => entry.IsAnswered);
                 return report with
                 {
                     Result = new CheckResult(Verdict.Undecided, "there is nothing to check: " + (untold == 0
@@ -92,7 +101,9 @@ public static class FileCheck
 
             request.Progress?.Invoke($"checking {Figures.Count(report.Operations)} operations");
             IReadOnlyList<(string? Key, string Value)> starts = [];
-            var history = file.IsStartUnknown && request.Initial is null && model is { MayStart: true, IsOfTransactions: false }
+            var isStartUnknown = isOfPrograms ? ProgramHistory.IsStartUnknown(file.History) : file.IsStartUnknown;
+            var history = isStartUnknown && request.Initial is null
+                && model is { MayStart: true, IsOfTransactions: false }
                 ? StartValues.Add(file.History, out starts)
                 : file.History;
 
@@ -109,9 +120,16 @@ public static class FileCheck
                 ? $"; {(isStopped ? "the check was stopped" : "the time limit was reached")} before it was finished, so that a smaller "
                     + "counterexample may exist"
                 : "";
+            var dropped = answer.Result.Verdict != Verdict.Broken && untold > 0
+                ? $"; {Figures.Count(untold, "read of null was", "reads of null were")} left out"
+                : "";
+            var result = answer.Result with
+            {
+                Detail = answer.Result.Detail + StartValues.Words(starts) + hint + unfinished + dropped,
+            };
             return report with
             {
-                Result = answer.Result with { Detail = answer.Result.Detail + StartValues.Words(starts) + hint + unfinished },
+                Result = isOfPrograms ? WrittenAndRead.Demand(result, file.History) : result,
                 Parts = answer.Parts,
                 Order = answer.Order,
                 Isolation = answer.Isolation,

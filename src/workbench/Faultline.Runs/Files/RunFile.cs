@@ -54,6 +54,15 @@ public sealed record RunFile
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RunMachine? Machine { get; init; }
 
+    /// <summary>The data model that a file of programs names for its history; null for none.</summary>
+    public string? Model { get; init; }
+
+    /// <summary>The initial value of registers that such a file names; null for none.</summary>
+    public string? Initial { get; init; }
+
+    /// <summary>Whether its system is one of Linux programs. That does not read the system's file.</summary>
+    internal bool HasPrograms => Scenario.IsFile(Settings.System) || InstalledSystems.Names.Contains(Settings.System);
+
     /// <summary>The number of events in the trace.</summary>
     public required long Events { get; init; }
 
@@ -77,6 +86,8 @@ public sealed record RunFile
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings) is [_, ..] images ? images : null,
         Machine = RunMachine.Of(run),
+        Model = run.Report.Settings.Programs?.Spec.Model?.Text,
+        Initial = run.Report.Settings.Programs?.Spec.Initial,
         Events = run.Report.Events,
         Result = RunSummary.From(run.Report),
     };
@@ -90,10 +101,14 @@ public sealed record RunFile
     /// <param name="system">The system. It need not be the one in the <see cref="SystemRegistry"/>.</param>
     /// <returns>The run.</returns>
     /// <exception cref="BadInputException">The run is not possible.</exception>
-    public RunSetup Setup(SystemDefinition system) => RunSetup.Create(
-        system,
-        Spares == 0 ? RunSetup.WithFixedMembers(system, Settings) : Settings, Plan,
-        Operations is { } operations ? new WorkloadScript(operations) : null);
+    public RunSetup Setup(SystemDefinition system)
+    {
+        var setup = RunSetup.Create(
+            system, Spares == 0 ? RunSetup.WithFixedMembers(system, Settings) : Settings, Plan,
+            Operations is { } operations ? new WorkloadScript(operations) : null);
+        setup.AsksForFaults = Result.Missing is not null;
+        return setup;
+    }
 
     /// <summary>Serializes the content.</summary>
     /// <returns>Indented JSON with a final line break.</returns>

@@ -16,7 +16,7 @@ public sealed class RunFolder(string path)
     /// <summary>The name of the file with evidence against lying nodes. It exists only if there is evidence.</summary>
     public const string EvidenceName = "evidence.jsonl";
 
-    private const string HistoryName = "history.jsonl";
+    internal const string HistoryName = "history.jsonl";
     private const string TraceName = "trace.bin";
 
     /// <summary>The path of the folder.</summary>

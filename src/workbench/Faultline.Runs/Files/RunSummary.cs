@@ -45,6 +45,15 @@ public sealed record RunSummary
     /// <summary>The results of the guarantees.</summary>
     public required IReadOnlyList<PromiseSummary> Promises { get; init; }
 
+    /// <summary>For Linux programs: the evidence besides the guarantees, a phrase each; absent for none.</summary>
+    public IReadOnlyList<string>? Checked { get; init; }
+
+    /// <summary>What the verdict says nothing about; absent for nothing.</summary>
+    public IReadOnlyList<string>? NotChecked { get; init; }
+
+    /// <summary>The problems that were cured, or that the file allows; absent for none.</summary>
+    public IReadOnlyList<string>? Happened { get; init; }
+
     /// <summary>The assertions inside programs; absent if there are none.</summary>
     public IReadOnlyList<AssertionCount>? Assertions { get; init; }
 
@@ -116,6 +125,9 @@ public sealed record RunSummary
         Missing = report.MissingFaults,
         Differences = report.Differences.Count > 0 ? report.Differences : null,
         Promises = [.. report.Promises.Select(PromiseSummary.From)],
+        Checked = RunNote.TextsOf(report.Notes, NoteKind.Checked),
+        NotChecked = RunNote.TextsOf(report.Notes, NoteKind.NotChecked),
+        Happened = RunNote.TextsOf(report.Notes, NoteKind.Happened),
         Assertions = report.Assertions is [_, ..] assertions ? assertions : null,
         TraceHash = report.TraceHash,
         VirtualSeconds = report.VirtualTime.TotalSeconds,
@@ -202,6 +214,15 @@ public sealed record CampaignSummary
     /// <summary>The seeds for which a guarantee did not hold.</summary>
     public required IReadOnlyList<SeedSummary> NotHeld { get; init; }
 
+    /// <summary>For Linux programs: the evidence besides the guarantees, with its runs; absent for none.</summary>
+    public IReadOnlyList<string>? Checked { get; init; }
+
+    /// <inheritdoc cref="RunSummary.NotChecked"/>
+    public IReadOnlyList<string>? NotChecked { get; init; }
+
+    /// <inheritdoc cref="RunSummary.Happened"/>
+    public IReadOnlyList<string>? Happened { get; init; }
+
     /// <summary>The assertions inside programs over all seeds; absent if there are none.</summary>
     public IReadOnlyList<AssertionCount>? Assertions { get; init; }
 
@@ -239,6 +260,9 @@ public sealed record CampaignSummary
         Runs = report.Runs.Count,
         Verdict = RunSummary.NameOf(report.Verdict),
         Stopped = report.Tally.IsStopped ? true : null,
+        Checked = RunNote.TextsOf(report.Tally.Notes, NoteKind.Checked),
+        NotChecked = RunNote.TextsOf(report.Tally.Notes, NoteKind.NotChecked),
+        Happened = RunNote.TextsOf(report.Tally.Notes, NoteKind.Happened),
         NotHeld =
         [
             .. report.Runs.Where(static run => run.NotHeld.Count > 0).Select(static run => new SeedSummary(

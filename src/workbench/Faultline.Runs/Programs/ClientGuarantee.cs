@@ -62,16 +62,15 @@ internal static class ClientGuarantee
         }
 
         IReadOnlyList<(string? Key, string Value)> starts = [];
-        if (initial is null && model is { MayStart: true, IsOfTransactions: false } && !history.Entries.Any(SaysNothing))
+        var printed = history;
+        if (initial is null && model is { MayStart: true, IsOfTransactions: false }
+            && ProgramHistory.IsStartUnknown(history))
             history = StartValues.Add(history, out starts);
         var result = consistency.Run(history, model, new CheckTerms(SearchLimits.Default, CancellationToken.None, initial)).Result;
         var remedy = result.Verdict == Verdict.Undecided && history.Entries.Any(static entry => entry.Operation is SetAdd)
             ? ". If the run ends too early for that, give it a longer --for, and its file a longer `quiet`"
             : "";
-        return result with { Detail = result.Detail + StartValues.Words(starts) + remedy };
+        return WrittenAndRead.Demand(
+            result with { Detail = result.Detail + StartValues.Words(starts) + remedy }, printed);
     }
-
-    /// <summary>Whether a client has read that there is no value.</summary>
-    private static bool SaysNothing(HistoryEntry entry) => entry.Operation is KvGet or RegisterRead
-        && entry is { Outcome: OperationOutcome.Ok, Result: KvResult { Value: null } or RegisterResult { Value: null } };
 }

@@ -21,9 +21,15 @@ internal sealed class ClientLog(PrintedHistory? history, Action<NodeId, TimeSpan
         var invoked = new HashSet<int>();
         foreach (var line in _lines.Add(output))
         {
-            if (mayBeHistory && history!.IsOperation(line)) history.Add(output, line, invoked);
+            if (mayBeHistory && history!.IsOperation(line, output.IsEnd)) history.Add(output, line, invoked);
             else Logs.Add(output.Host, output.Time, line);
         }
+    }
+
+    /// <summary>Takes the lines that programs have not finished when a run is over.</summary>
+    public void End(TimeSpan time)
+    {
+        foreach (var end in _lines.Ends(time)) Add(end);
     }
 
     private void Count(ProgramOutput output)

@@ -67,7 +67,7 @@ public static class CrashPoints
         {
             var one = RunSetup.Create(settings, new FaultPlan([fault]));
             var run = Runner.Run(one, options);
-            var isFirstFailure = run.Report.Verdict != Verdict.Held && notHeld.Count == 0;
+            var isFirstFailure = run.Report is { Verdict: not Verdict.Held, IsUntested: false } && notHeld.Count == 0;
             return (isFirstFailure ? options.Snapshots.Confirm(run, one, options) : run).Report;
         }
 
@@ -129,7 +129,7 @@ public static class CrashPoints
                 + "for --crash-points: give the clients fewer operations, or skip the start with the entry `calm`");
         }
 
-        if (report.Verdict != Verdict.Held)
+        if (report.Verdict != Verdict.Held && !report.IsUntested)
             throw new BadInputException($"--crash-points needs a run that holds without faults: {ReasonOf(report)}");
     }
 

@@ -47,10 +47,18 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     /// </summary>
     /// <param name="host">The host.</param>
     /// <param name="since">The time before which lines do not count.</param>
-    public string Reason(NodeId host, TimeSpan since = default)
+    /// <param name="until">The time after which they do not; null for none.</param>
+    public string Reason(NodeId host, TimeSpan since = default, TimeSpan? until = null)
     {
-        var lines = LastLines(host, since);
+        var lines = LastLines(host, since, until);
         return Cause(lines) ?? lines.TakeLast(ShownLines).LastOrDefault(Complaint.IsMatch) ?? lines.LastOrDefault("");
+    }
+
+    /// <summary>Gets such a line only if it names a problem in a program's own words; otherwise null.</summary>
+    public string? LastComplaint(NodeId host)
+    {
+        var lines = LastLines(host).FindAll(static line => !line.StartsWith("faultline: ", StringComparison.Ordinal));
+        return Cause(lines) ?? lines.TakeLast(ShownLines).LastOrDefault(Complaint.IsMatch);
     }
 
     /// <summary>Gets that line of the output of one command.</summary>
@@ -75,11 +83,11 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         ?? lines.FindLast(static line => line.StartsWith("Caused by: ", StringComparison.Ordinal));
 
     /// <summary>Gets the lines of the last second in which a host has printed, without stacks.</summary>
-    private List<string> LastLines(NodeId host, TimeSpan since = default)
+    private List<string> LastLines(NodeId host, TimeSpan since = default, TimeSpan? until = null)
     {
         const int most = 10_000;
         var lines = LinesOf(_logs.GetValueOrDefault(host.ToString())?.ToString() ?? "").TakeLast(most)
-            .Where(static line => line.Text.Length > 0 && !Frame.IsMatch(line.Text)).ToList();
+            .Where(line => line.Text.Length > 0 && !(line.Time > until) && !Frame.IsMatch(line.Text)).ToList();
         return
         [
             .. lines.Where(line => line.Time >= since && line.Time >= lines[^1].Time - TimeSpan.FromSeconds(1))

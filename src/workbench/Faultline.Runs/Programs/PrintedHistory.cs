@@ -2,53 +2,99 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Faultline.Checking.Formats;
+using Faultline.Model.Operations;
 using Faultline.Programs;
 using Faultline.Simulation.Clients;
+using Faultline.Workbench.Binding;
+using Faultline.Workbench.Checks;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
 /// <summary>Joins the operations that client programs print into one history.</summary>
-/// <param name="clients">The number of clients.</param>
-/// <param name="liveness">Is told of each operation.</param>
-internal sealed partial class PrintedHistory(int clients, Liveness liveness)
+/// <param name="cluster">The programs.</param>
+/// <param name="liveness">Is told of each operation of the workload.</param>
+/// <param name="finalReads">Is told of each read.</param>
+internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness liveness, FinalReads finalReads)
 {
     private const int MaxShown = 200;
+
+    /// <summary>
+    /// The field with which the built-in client marks a read outside its workload: with the place of its target if it
+    /// is a final one. The others only show that reading works, and are no part of the history.
+    /// </summary>
+    private const string Mark = "builtInRead";
 
     private static readonly JsonDocumentOptions Limited =
         new() { AllowDuplicateProperties = false, MaxDepth = InputLimits.ValueDepth };
 
-    private readonly StringBuilder _history = new();
+    /// <summary>The lines. Those of a final read have its target, because a later one replaces them.</summary>
+    private readonly List<(string Text, int? Target)> _history = [];
+
     private readonly List<ScriptedOperation> _invocations = [];
 
     /// <summary>The number of each process. Modulo the number of clients, it is that of its client, less one.</summary>
     private readonly Dictionary<(NodeId Host, int Start, string? Process), int> _processes = [];
 
-    private readonly int[] _nextProcess = [.. Enumerable.Range(0, clients)];
+    private readonly int[] _nextProcess = [.. Enumerable.Range(0, cluster.Programs.Clients.Count)];
 
     private long _lines;
+    private string _error = "";
 
-    /// <summary>The operations of all clients, one per line, in the order in which they happened.</summary>
-    public string Text => _history.ToString();
+    /// <summary>Faultline's own format if the first operation has an object <c>op</c>; else null.</summary>
+    private string? _format;
 
     /// <summary>
-    /// The format of <see cref="Text"/>: Faultline's own if the first operation has an object <c>op</c>; else null.
+    /// Whether a read has come with a value, even with null. Otherwise clients leave their values out.
     /// </summary>
-    public string? Format { get; private set; }
+    private bool _tellsValues;
 
-    /// <summary>The same as steps of a <see cref="ClientScript"/>, named by <c>step</c> or <c>f</c>.</summary>
+    /// <summary>
+    /// The operations of the workload as steps of a <see cref="ClientScript"/>, named by <c>step</c> or <c>f</c>.
+    /// </summary>
     public IReadOnlyList<ScriptedOperation> Invocations => _invocations;
 
-    public Liveness Liveness => liveness;
+    /// <summary>The number of lines that only look like operations, and went to the log as the file allows.</summary>
+    public int SkippedLines { get; private set; }
 
-    /// <summary>Whether a line that only looks like an operation goes to the log.</summary>
-    public bool SkipsBadLines { get; init; }
+    /// <summary>An element that a read has returned twice, as the file allows; null for none.</summary>
+    public string? Duplicate { get; private set; }
 
     /// <summary>The end of a sentence that quotes the last error of an operation; empty if there is none.</summary>
-    public string LastError { get; private set; } = "";
+    public string LastError => Quote(_error);
+
+    /// <summary>Gets the end of a sentence that quotes an error; empty if that is empty.</summary>
+    public static string Quote(string error) =>
+        error is "" ? "" : $"; the last error is \"{Printable.Line(Shown(error))}\"";
+
+    /// <summary>Reads the operations so far.</summary>
+    /// <param name="system">The name of the system, for messages.</param>
+    /// <param name="withFinalReads">Whether the last final read of each target is among them.</param>
+    /// <exception cref="BadInputException">Clients print what is no history.</exception>
+    public History Read(string system, bool withFinalReads = true)
+    {
+        var lines = _history.FindAll(line => withFinalReads || line.Target is null);
+        if (lines.Count == 0) return History.Empty;
+        try
+        {
+            using var text = new StringReader(string.Concat(lines.Select(static line => line.Text + '\n')));
+            return new History(
+                [.. HistoryFile.Read(text, _format, cluster.Spec.Model?.Text).History.Entries.Select(Settle)]);
+        }
+        catch (HistoryFormatException error)
+        {
+            var line = error.Line > 0 ? lines[error.Line - 1].Text : "";
+            throw new BadInputException(
+                $"the clients of {system} print what is no history: {error.Message}: {line}", error);
+        }
+    }
 
     /// <summary>Gets whether a line is meant as an operation.</summary>
-    public bool IsOperation(string line)
+    /// <param name="line">The line.</param>
+    /// <param name="isUnfinished">Whether it has no line end. Its program may have been killed in the middle.</param>
+    public bool IsOperation(string line, bool isUnfinished)
     {
         if (!line.AsSpan().TrimStart().StartsWith('{')) return false;
 
@@ -67,10 +113,10 @@ internal sealed partial class PrintedHistory(int clients, Liveness liveness)
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            if (!MayBeCut(line)) return !SkipsBadLines && Type().IsMatch(line);
+            if (!MayBeCut(line)) return !isUnfinished && Type().IsMatch(line) && IsRefused();
         }
 
-        return hasType && (hasFunction || (!SkipsBadLines && Invocation().IsMatch(line)));
+        return hasType && (hasFunction || (Invocation().IsMatch(line) && IsRefused()));
     }
 
     /// <summary>Adds an operation.</summary>
@@ -87,15 +133,18 @@ internal sealed partial class PrintedHistory(int clients, Liveness liveness)
         {
             ref var next = ref _nextProcess[-client.Number - 1];
             _processes[key] = process = next;
-            next += clients;
+            next += _nextProcess.Length;
         }
 
-        var type = operation["type"]!.ToString();
-        if (type == "invoke")
+        var step = new OperationLine(client, process, time, $"{operation["type"]}", $"{operation["f"]}")
+        {
+            Key = $"{operation["key"]}",
+            HasValue = operation["value"] is not null,
+            Error = $"{operation["error"]}",
+        };
+        if (step.Type == "invoke")
         {
             invoked.Add(process);
-            _invocations.Add(
-                ClientScript.Step(time, client, $"{operation["step"] ?? operation["f"]}", $"{operation["seed"]}"));
         }
         else if (invoked.Contains(process))
         {
@@ -104,16 +153,80 @@ internal sealed partial class PrintedHistory(int clients, Liveness liveness)
                 + "as with `fflush(stdout)` or `print(..., flush=True)`");
         }
 
-        liveness.Add(client, process, time, type, $"{operation["f"]}");
-        if (operation["error"] is { } error) LastError = $"; the last error is \"{Printable.Line(Shown($"{error}"))}\"";
-
         // What has no answer may still take effect, so its process must not go on.
-        if (type == "info") _processes.Remove(key);
+        if (step.Type == "info") _processes.Remove(key);
         operation["process"] = process;
-        if (_history.Length == 0 && operation["op"] is JsonObject) Format = "faultline";
-        operation["time"] = Format is null ? time.Ticks * 100 : (decimal)time.Ticks / TimeSpan.TicksPerSecond;
-        if (Format is not null) (operation["index"], operation["reason"]) = (_lines++, operation["error"]?.ToString());
-        _history.Append(operation.ToJsonString()).Append('\n');
+        Add(step, operation);
+    }
+
+    private void Add(OperationLine step, JsonObject operation)
+    {
+        var (mark, time) = (cluster.ReadTargets.Count > 0 ? operation[Mark] : null, step.Time);
+        int? target = mark is JsonValue place && place.TryGetValue(out int number) ? number : null;
+        if (step is { Function: "read", Type: not "invoke" })
+        {
+            _tellsValues |= step.Type == "ok" && operation.ContainsKey("value");
+            var value =
+                operation["value"] is JsonArray all ? Figures.Count(all.Count, "element") : $"{operation["value"]}";
+            finalReads.Add(step, step.Type == "ok" ? value : null, target);
+        }
+
+        if (mark is null)
+        {
+            liveness.Add(step);
+            var (name, seed) = ($"{operation["step"] ?? operation["f"]}", $"{operation["seed"]}");
+            if (step.Type == "invoke") _invocations.Add(ClientScript.Step(time, step.Client, name, seed));
+        }
+
+        if (mark is not null && target is null) return;
+        if (step.Error is not "") _error = step.Error;
+        if (_history.Count == 0 && operation["op"] is JsonObject) _format = "faultline";
+        operation["time"] = _format is null ? time.Ticks * 100 : (decimal)time.Ticks / TimeSpan.TicksPerSecond;
+        if (_format is not null) (operation["index"], operation["reason"]) = (_lines++, operation["error"]?.ToString());
+        _history.Add((operation.ToJsonString(), target));
+
+        // The reader does one thing at a time, so the last two lines of the target are this read.
+        if (target is null || step.Type != "ok") return;
+        var own = _history.FindAll(line => line.Target == target)[^2..];
+        _history.RemoveAll(line => line.Target == target && !own.Contains(line));
+    }
+
+    /// <summary>Names the client of an operation, and gives its result the meaning that it has in a run.</summary>
+    private HistoryEntry Settle(HistoryEntry entry)
+    {
+        entry = entry.Named(cluster.NameOf(NodeId.Client((entry.Process % _nextProcess.Length) + 1)));
+        var operation = CheckedModel.WithoutKey(entry.Operation);
+
+        // In a recorded history, a read of null may be one whose value is missing. A running client has found nothing.
+        if (_tellsValues && entry is { IsAnswered: true, Result: null } && NothingFor(operation) is { } nothing)
+            (entry.Outcome, entry.Result, entry.Reason) = (OperationOutcome.Ok, nothing, null);
+        if (operation is SetRead && entry.Result is Elements { Values: var all }
+            && cluster.Spec.Allowed.Has(Allowances.Duplicates))
+        {
+            Duplicate ??= all.CountBy(static one => one).FirstOrDefault(static same => same.Value > 1).Key;
+            entry.Result = new Elements([.. all.Distinct()]);
+        }
+
+        return entry;
+    }
+
+    private static OperationResult? NothingFor(Operation read) => read switch
+    {
+        RegisterRead => new RegisterResult(true, null),
+        KvGet => new KvResult(true, null),
+        SetRead => new Elements([]),
+        CounterRead => new CounterValue(0),
+        _ => null,
+    };
+
+    /// <summary>
+    /// Gets whether a line that only looks like an operation is bad input. Otherwise it counts the line.
+    /// </summary>
+    private bool IsRefused()
+    {
+        var isAllowed = cluster.Spec.Allowed.Has(Allowances.BadLines);
+        if (isAllowed) SkippedLines++;
+        return !isAllowed;
     }
 
     private static JsonObject ReadOperation(NodeId client, string line)

@@ -1,12 +1,12 @@
-using Faultline.Checking.Formats;
+using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Points;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Binding;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -22,11 +22,8 @@ internal sealed class ProgramRecord
     public ProgramRecord(ProgramSystem system, BoundCluster cluster, RunOptions options)
     {
         (_system, _cluster) = (system, cluster);
-        var liveness = new Liveness(system.Spec.Recovery, system.Spec.Allowed);
-        Printed = new PrintedHistory(cluster.Programs.Clients.Count, liveness)
-        {
-            SkipsBadLines = system.Spec.Allowed.Has(Allowances.BadLines),
-        };
+        (Liveness, FinalReads) = (new Liveness(cluster), new FinalReads(cluster));
+        Printed = new PrintedHistory(cluster, Liveness, FinalReads);
         Log = new ClientLog(Printed, (host, time, line) => Steps.OnTrace(new TraceEntry(
             Steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: ProgramRun.Printed + line))));
@@ -41,8 +38,9 @@ internal sealed class ProgramRecord
 
     public PointSurvey Survey { get; }
 
-    /// <summary>Gets the finding of <see cref="Liveness"/>; null for none.</summary>
-    public RunFinding? Stall { get; private set; }
+    public Liveness Liveness { get; }
+
+    public FinalReads FinalReads { get; }
 
     /// <summary>Gets the programs of the run, which report to this record.</summary>
     public ProgramCluster ClusterOf(RunSetup setup, RunOptions options, Future future)
@@ -52,14 +50,10 @@ internal sealed class ProgramRecord
         {
             ReadyBy = future.ReadyBy,
             EmulatesSandbox = !_system.HasNamespaces,
-            IsUnsettled = state =>
-            {
-                var checking =
-                    setup.Promises.Count == 0 && !cluster.Programs.StopsClients ? state.Limit : (TimeSpan?)null;
-                (var isOpen, Stall) =
-                    Printed.Liveness.Judge(state.Now, state.Plan, state.Running, checking, cluster.NameOf);
-                return isOpen;
-            },
+            IsUnsettled = state => Liveness.IsOpen(state, setup.Promises.Count == 0 && !cluster.Programs.StopsClients),
+            FinalRead = cluster.Programs.FinalRead is { } read
+                ? read with { NextPause = now => PauseBeforeRead(setup, now) }
+                : null,
             Seed = setup.Settings.Seed,
             Limit = setup.Settings.Duration,
             Plan = future.Plan,
@@ -82,21 +76,16 @@ internal sealed class ProgramRecord
 
     /// <summary>Reads the operations so far.</summary>
     /// <exception cref="BadInputException">Clients print what is no history.</exception>
-    public History ReadHistory()
+    public History ReadHistory() => Printed.Read(_system.Name);
+
+    /// <summary>Data on a node that has not recovered would seem lost, so such a run has no final read.</summary>
+    private TimeSpan? PauseBeforeRead(RunSetup setup, TimeSpan now) =>
+        Liveness.HasFailed ? null : FinalReads.NextPause(now, withFinalReads => IsBroken(setup, withFinalReads));
+
+    private bool IsBroken(RunSetup setup, bool withFinalReads)
     {
-        var (system, text, format) = (_system, Printed.Text, Printed.Format);
-        if (text.Length == 0) return History.Empty;
-        try
-        {
-            var entries = HistoryFile.Read(new StringReader(text), format, system.Spec.Model?.Text).History.Entries;
-            return new History([.. entries.Select(entry =>
-                entry.Named(_cluster.NameOf(NodeId.Client((entry.Process % _cluster.Programs.Clients.Count) + 1))))]);
-        }
-        catch (HistoryFormatException error)
-        {
-            var line = error.Line > 0 ? text.Split('\n')[error.Line - 1] : "";
-            throw new BadInputException(
-                $"the clients of {system.Name} print what is no history: {error.Message}: {line}", error);
-        }
+        var history = Printed.Read(_system.Name, withFinalReads);
+        return setup.Promises.OfType<CheckedPromise>()
+            .Any(guarantee => guarantee.Start().Conclude(history).Verdict == Verdict.Broken);
     }
 }

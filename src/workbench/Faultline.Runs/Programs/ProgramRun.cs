@@ -6,6 +6,7 @@ using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Snapshots;
 using Faultline.Workbench.Specs;
@@ -126,11 +127,13 @@ internal sealed class ProgramRun : IDisposable
     }
 
     /// <summary>Gets whether the operations so far look like a failure. Only the whole run can tell.</summary>
-    public bool LooksBroken() => Assertions.Any(static one => one.Failure is not null) || GuaranteeChecks
-        .Check(
-            _setup, new RunEnd(null, null, IsStopped: true), _record.ReadHistory(), new RunWatch(_setup), excess: null,
-            static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation))
-        .Any(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
+    public bool LooksBroken() => Assertions.Any(static one => one.Failure is not null)
+        || CheckSoFar().Any(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
+
+    /// <summary>Checks the operations so far.</summary>
+    public IReadOnlyList<PromiseReport> CheckSoFar() => GuaranteeChecks.Check(
+        _setup, new RunEnd(null, null, IsStopped: true), _record.ReadHistory(), new RunWatch(_setup), excess: null,
+        static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation));
 
     /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
     public void Visit(HostVisit visit) => Guard(() =>
@@ -146,6 +149,7 @@ internal sealed class ProgramRun : IDisposable
         var (system, setup, options, watch) = (_system, _setup, _options, _watch);
         var result = Guard(_run.Finish);
         _run.Dispose();
+        _record.Log.End(result.VirtualTime);
         RunPoints.CheckFunctions(system, setup.Plan, _record.Survey);
         (options.Observer as RunFeatures)?.Reach(_record.Survey.Moments(result.VirtualTime));
         if (options.Observer is { } observer)
@@ -157,7 +161,7 @@ internal sealed class ProgramRun : IDisposable
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = new ProgramEnding(_cluster, setup, result, _record.Printed, _record.Log.Logs).Judge(_record.Stall),
+            End = ProgramVerdict.Of(new EndedRun(_cluster, setup, result, _record, history)),
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),

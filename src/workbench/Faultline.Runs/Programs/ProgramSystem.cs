@@ -87,8 +87,9 @@ internal sealed class ProgramSystem : SystemDefinition
     public IReadOnlyList<SearchedWorkload> Workloads { get; }
 
     /// <summary>The numbers of nodes with which it runs.</summary>
-    public IEnumerable<int> NodeCounts =>
-        Spec.Workloads.SelectMany(static workload => workload.Nodes).Append(DefaultNodes).Distinct().Order();
+    public IEnumerable<int> NodeCounts => Spec.HasAnySize
+        ? Enumerable.Range(1, ClusterSpec.MaxHosts)
+        : Spec.Workloads.SelectMany(static workload => workload.Nodes).Append(DefaultNodes).Distinct().Order();
 
     /// <summary>The bundle that has its file; null for none.</summary>
     public RunOrigin? Origin => _cluster.Origin;

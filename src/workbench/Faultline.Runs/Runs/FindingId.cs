@@ -52,6 +52,9 @@ internal enum FindingKind
     NotStarted,
     NotEnded,
     NoSuccess,
+
+    /// <summary>The run has missed what it was to test, as other seeds need not.</summary>
+    Untested,
     NoRecovery,
     Unhealthy,
     Deadlock,

@@ -55,6 +55,7 @@ internal sealed record FinishedRun
             Attack = Watch.AttackIn(Setup),
             Swarm = settings.Swarm ? [.. Setup.Kinds.Select(static kind => kind.Name)] : null,
             Promises = guarantees,
+            Notes = End.Notes,
             Asserted = End.Assertions,
             History = History,
             Wanted = Wanted,

@@ -22,6 +22,8 @@ internal static class GuaranteeChecks
             var result = end.Obstacle is not null ? new CheckResult(Verdict.Undecided, "no client has started")
                 : isProgress && (end.Finding is not null || end.IsStopped) ? new CheckResult(Verdict.Undecided, "the run stopped early")
                 : checker?.Conclude(history) ?? Guarantees.Check(guarantee, setup, history, terms);
+            if (setup.HasPrograms && end.Finding is not null && result.Verdict == Verdict.Undecided)
+                result = new CheckResult(Verdict.Undecided, "the run failed before it could show this");
             result = excess?.Excuse(result, found: null, isProgress) ?? result;
             var id = setup.HasPrograms ? FindingId.OfWitness(guarantee.Name, result) : new(guarantee.Name);
             reports.Add(new PromiseReport(guarantee.Name, guarantee.Statement, result) { Id = id });
@@ -31,7 +33,8 @@ internal static class GuaranteeChecks
             one with { Result = excess?.Excuse(one.Result, one.Result.ShownAt, isProgress: false) ?? one.Result }));
         var invariants = end.Finding is { Text: var found } ? new(Verdict.Broken, found) { ShownAt = end.FoundAt }
             : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle.Text)
-            : new CheckResult(Verdict.Held, "none was broken");
+            : new CheckResult(Verdict.Held, string.Join(
+                "; ", (RunNote.TextsOf(end.Notes, NoteKind.Checked) ?? []).Prepend("none was broken")));
         invariants = excess?.Excuse(invariants, end.FoundAt, isProgress: false) ?? invariants;
         reports.Add(new PromiseReport(Invariants, setup.Engine.Invariants, invariants)
         {
@@ -60,6 +63,9 @@ internal sealed record RunEnd(RunFinding? Finding, TimeSpan? FoundAt, bool IsSto
     /// Why the run has tested too little to hold, although its clients have started; null if it has not.
     /// </summary>
     public RunFinding? Doubt { get; init; }
+
+    /// <inheritdoc cref="RunReport.Notes"/>
+    public IReadOnlyList<RunNote> Notes { get; init; } = [];
 
     /// <summary>The assertions inside programs.</summary>
     public RunAssertions Assertions { get; init; } = RunAssertions.None;

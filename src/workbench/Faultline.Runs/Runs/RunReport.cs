@@ -48,6 +48,17 @@ public sealed record RunReport
     /// <summary>The results of the guarantees.</summary>
     public required IReadOnlyList<PromiseReport> Promises { get; init; }
 
+    /// <summary>
+    /// For Linux programs: what was checked, what was not, and what else has happened. Default: nothing.
+    /// </summary>
+    public IReadOnlyList<RunNote> Notes { get; init; } = [];
+
+    /// <summary>
+    /// Whether it is undecided only because it has missed what it was to test, such as all its faults.
+    /// </summary>
+    public bool IsUntested => Verdict == Verdict.Undecided
+        && Promises.All(static one => one.Result.Verdict == Verdict.Held || one.Id.Kind == FindingKind.Untested);
+
     /// <summary>The assertions inside Linux programs. Those that failed are among the guarantees too.</summary>
     public IReadOnlyList<AssertionCount> Assertions => Asserted.Counts;
 

@@ -89,6 +89,9 @@ public sealed class RunSetup
     /// <summary>Whether the plan was generated from the profile and seed, so that the settings alone repeat the run.</summary>
     public bool HasDrawnPlan { get; }
 
+    /// <summary>Whether faults were asked for, even if the plan has none.</summary>
+    internal bool AsksForFaults { get => field || Plan.Faults.Count > 0 || (HasDrawnPlan && Kinds.Count > 0); set; }
+
     /// <summary>The scripted operations; null if they are generated from the rate and seed.</summary>
     public WorkloadScript? Script { get; }
 

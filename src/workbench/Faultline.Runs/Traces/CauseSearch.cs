@@ -69,6 +69,15 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
         return !_isOver;
     }
 
+    /// <summary>Gets the faults that had an effect, and began before the wrong answer.</summary>
+    protected List<Fault> Begun() =>
+    [
+        .. run.Plan.Faults.Where((_, place) => run.Report.Faults[place] is { IsInert: false } one && one.Start < Time),
+    ];
+
+    protected FaultCause Cause(FaultRole role, List<Fault> faults) =>
+        new(role, [.. run.Report.Faults.Where((_, place) => faults.Contains(run.Plan.Faults[place]))]);
+
     /// <summary>Finds the fewest faults that must all be missing for a right answer.</summary>
     private FaultCause? FindTogether(List<Fault> begun)
     {
@@ -77,12 +86,4 @@ internal abstract class CauseSearch(CompletedRun run, TimeSpan time)
         var fewest = DeltaDebugging.Shrink(begun, without => OneMore(Time) && IsRightWithout(without));
         return _isOver ? null : Cause(FaultRole.EachEnough, fewest);
     }
-
-    private List<Fault> Begun() =>
-    [
-        .. run.Plan.Faults.Where((_, place) => run.Report.Faults[place] is { IsInert: false } one && one.Start < Time),
-    ];
-
-    private FaultCause Cause(FaultRole role, List<Fault> faults) =>
-        new(role, [.. run.Report.Faults.Where((_, place) => faults.Contains(run.Plan.Faults[place]))]);
 }

@@ -13,15 +13,30 @@ public static class TraceRecorder
     /// <returns>The run with <see cref="RunReport.Trace"/> and <see cref="RunReport.Cause"/>.</returns>
     /// <exception cref="InvariantViolationException">The repeated run differs, which is a bug in determinism.</exception>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public static CompletedRun Explain(CompletedRun run, RunOptions options)
+    public static CompletedRun Explain(CompletedRun run, RunOptions options) =>
+        AddCause(Describe(run, options), options);
+
+    /// <summary>Adds to a run's report the decisive moments, its log, and the facts of its programs.</summary>
+    /// <inheritdoc cref="Explain" path="/param|/exception"/>
+    /// <returns>The run with <see cref="RunReport.Trace"/>.</returns>
+    public static CompletedRun Describe(CompletedRun run, RunOptions options)
     {
         ArgumentNullException.ThrowIfNull(run);
         ArgumentNullException.ThrowIfNull(options);
         var trace = Record(run, options);
-        var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
         var focus = run.Report.Decision?.FindStep()?.Before.Time ?? trace.Window.Focus.From;
         var (log, facts) = (RunLog.Around(run, focus), ProgramFacts.Of(run, options.Cancellation));
-        run = run with { Report = run.Report with { Trace = trace, Cause = cause, Log = log, Programs = facts } };
+        return run with { Report = run.Report with { Trace = trace, Log = log, Programs = facts } };
+    }
+
+    /// <summary>Repeats a run with other faults, and adds the cause of its failure to its report.</summary>
+    /// <inheritdoc cref="Explain" path="/param|/exception"/>
+    /// <returns>The run with <see cref="RunReport.Cause"/>.</returns>
+    public static CompletedRun AddCause(CompletedRun run, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
+        run = run with { Report = run.Report with { Cause = cause } };
         return run with { Report = run.Report with { NeededDiskModel = DiskCause.NeededModel(run, options) } };
     }
 

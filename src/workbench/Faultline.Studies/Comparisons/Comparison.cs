@@ -139,6 +139,7 @@ public static class Comparison
         {
             Seed = report.Settings.Seed,
             Verdict = report.Verdict,
+            IsUntested = report.IsUntested,
             NotHeld =
             [
                 .. report.Promises.Where(static guarantee => guarantee.Result.Verdict != Verdict.Held)

@@ -85,7 +85,8 @@ public sealed record SituationReport(SituationKind Kind, string? NotPossible, IR
     private const double Standstill = 0.05;
 
     /// <summary>The worst verdict of all seeds.</summary>
-    public Verdict Verdict => Verdicts.Worst(Runs.Select(static run => run.Verdict));
+    public Verdict Verdict => Verdicts.Worst(Runs
+        .Where(run => !run.IsUntested || Runs.All(static other => other.IsUntested)).Select(static run => run.Verdict));
 
     /// <summary>The first run with the worst verdict; null without runs.</summary>
     public SituationRun? Worst => Runs.FirstOrDefault(run => run.Verdict == Verdict);
@@ -122,6 +123,9 @@ public sealed record SituationRun
 
     /// <summary>The verdict.</summary>
     public required Verdict Verdict { get; init; }
+
+    /// <summary>Whether it has missed its faults. Such a run counts only if all others have too.</summary>
+    internal bool IsUntested { get; init; }
 
     /// <summary>The names of the guarantees that did not hold.</summary>
     public required IReadOnlyList<string> NotHeld { get; init; }

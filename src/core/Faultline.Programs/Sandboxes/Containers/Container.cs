@@ -25,11 +25,12 @@ internal sealed class Container : FileTable, IDisposable
 
     /// <summary>
     /// Gets whether faults of the disk strike a path. They strike what only this host writes to its mounts, and its
-    /// other files if it has no such volume.
+    /// other files if it has no volume that only it may write.
     /// </summary>
     public bool IsOnDisk(string path) => MountAt(path) is { } mount
         ? mount.Volume.IsOnDiskOf(this)
-        : !Mounts.Exists(one => one.Volume.Mount.Kind == MountKind.Volume && one.Volume.IsOnDiskOf(this));
+        : !Mounts.Exists(static one =>
+            one is { IsReadOnly: false, Volume: { Mount.Kind: MountKind.Volume, HasSeveralWriters: false } });
 
     /// <summary>Gets whether another container can lock or change files of this one.</summary>
     public bool SharesWith(Container other) =>

@@ -43,9 +43,19 @@ internal sealed class Volume
     /// <summary>Gets the containers that have it, each with whether it may write.</summary>
     public List<(Container Container, bool Writes)> Users { get; } = [];
 
+    /// <summary>Gets whether several containers may write to it.</summary>
+    public bool HasSeveralWriters =>
+        Users.Where(static user => user.Writes).DistinctBy(static user => user.Container).Skip(1).Any();
+
+    /// <summary>Gets or sets which of those has written last; null for none.</summary>
+    public Container? Writer { get; set; }
+
+    /// <summary>Gets or sets whether two of them have written while both were running.</summary>
+    public bool IsShared { get; set; }
+
     /// <summary>Gets whether it is on the disk of a container's host: nobody else writes to it.</summary>
-    public bool IsOnDiskOf(Container container) => Mount.Kind != MountKind.Tmpfs
-        && Users.Contains((container, true)) && Users.TrueForAll(user => user.Container == container || !user.Writes);
+    public bool IsOnDiskOf(Container container) => Mount.Kind != MountKind.Tmpfs && !IsShared
+        && (HasSeveralWriters ? Writer == container : Users.Contains((container, true)));
 
     /// <summary>Puts the files back to their beginning. The top one stays the same, because it is mounted.</summary>
     /// <param name="kept">The paths in it at which others are mounted. To remove one would unmount it.</param>
