@@ -1,0 +1,3 @@
+# One node is stopped gracefully, and started again.
+faults:
+  - {kind: deploy, start: 8s, end: 10s, nodes: [n2]}
