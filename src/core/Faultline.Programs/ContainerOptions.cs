@@ -22,6 +22,12 @@ public sealed record ContainerOptions(string Name)
     /// <summary>Gets its IPv4 address; null for the usual one of its host.</summary>
     public IPAddress? Address { get; init; }
 
+    /// <summary>Gets its place in the networks of an engine; null if it reaches all hosts.</summary>
+    public NetworkOptions? Network { get; init; }
+
+    /// <summary>Gets those of <see cref="DependsOn"/> without which it starts if they fail or are unhealthy.</summary>
+    public IReadOnlyList<NodeId> Optional { get; init; } = [];
+
     /// <summary>Gets the containers for which its first start waits, and their states.</summary>
     public IReadOnlyList<(NodeId Host, ContainerState State)> DependsOn { get; init; } = [];
 

@@ -23,7 +23,10 @@ public static class OwnFiles
     private static readonly string[] MarksOfRuns = ["run.json", "trace.bin"];
     private static readonly string[] FilesOfCampaigns = ["campaign.html", "campaign.md"];
     private static readonly string[] FilesOfRuns =
-        [.. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk", "log.txt", "bundle.tar.gz"];
+    [
+        .. MarksOfRuns, "history.jsonl", "evidence.jsonl", "report.html", "shrunk", "log.txt", "bundle.tar.gz",
+        "written",
+    ];
 
     private static readonly EnumerationOptions WithoutLinks = new() { AttributesToSkip = FileAttributes.ReparsePoint };
 

@@ -123,6 +123,9 @@ public sealed record ProgramCluster
     /// <summary>Gets a writer that takes a line for each system call, to compare two runs; null for none.</summary>
     public TextWriter? Calls { get; init; }
 
+    /// <summary>Gets the date and time at which the run begins. Default: null, 1 January 2026 at midnight.</summary>
+    public DateTimeOffset? Date { get; init; }
+
     /// <summary>Gets how somebody follows the run; null if nobody does.</summary>
     public ProgramWatch? Watch { get; init; }
 

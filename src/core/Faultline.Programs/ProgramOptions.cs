@@ -88,6 +88,9 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets the mounts of its host, which needs an image. Those of the host's first program count.</summary>
     public IReadOnlyList<Mount> Mounts { get; init; } = [];
 
+    /// <summary>Gets what it has as the main program of a container. Default: nothing.</summary>
+    public ContainerFeatures Features { get; init; }
+
     /// <summary>Gets the memory that each of its processes may use, in MB. Default: 0, any.</summary>
     public int Memory { get; init; }
 

@@ -72,6 +72,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
     public IReadOnlyList<ProgramDifference> Differences { get; init; } = [];
 
+    /// <summary>Gets the files that the clients of containers would have left on the user's machine.</summary>
+    public IReadOnlyList<WrittenFile> Written { get; init; } = [];
+
     /// <summary>Gets the programs and files that it has used.</summary>
     public ProgramInputs Inputs { get; init; } = ProgramInputs.None;
 

@@ -46,7 +46,7 @@ public sealed class ComposeTests : IDisposable
         Assert.DoesNotContain(
             "Client results", File.ReadAllText(_project.Faultline.PathOf("out/report.html")), StringComparison.Ordinal);
         Assert.Equal(["08"], _project.Log("job"));
-        Assert.Equal(["11", "hello front /srv", "30.0.0.7        db store", "hook"], _project.Log("app"));
+        Assert.Equal(["11", "hello front /srv", "30.0.0.7        store", "hook"], _project.Log("app"));
     }
 
     [Fact]
@@ -58,6 +58,7 @@ public sealed class ComposeTests : IDisposable
                 image: BOX
                 command: sh -c 'echo -n x >>/v/a; echo -n x >>/b; echo $$(cat /v/a) $$(cat /b); exec sleep 999'
                 volumes: [data:/v]
+                init: true
             volumes: { data: }
             x-faultline:
               for: 9s
@@ -235,10 +236,10 @@ public sealed class ComposeTests : IDisposable
     [Fact]
     public void Init_appends_what_is_missing_once()
     {
-        const string compose = "services:\n  db: { image: localhost:1/box, command: sleep 9, tty: true }";
+        const string compose = "services:\n  db: { image: localhost:1/box, command: sleep 9, privileged: true }";
         _project.With(compose);
 
-        Assert.Contains("no effect: tty", _project.Faultline.Succeeds("init"), StringComparison.Ordinal);
+        Assert.Contains("no effect: privileged", _project.Faultline.Succeeds("init"), StringComparison.Ordinal);
         var text = File.ReadAllText(_project.Faultline.PathOf("compose.yaml"));
         Assert.StartsWith(compose + "\n", text, StringComparison.Ordinal);
         Assert.Contains("has x-faultline already", _project.Faultline.Succeeds("init"), StringComparison.Ordinal);

@@ -1,5 +1,6 @@
 using Faultline.Programs.Machines;
 using Faultline.Programs.Processors;
+using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Tracing;
 
@@ -62,6 +63,7 @@ internal static class CallDispatch
         var answer = error != 0 ? -error
             : row.Handler is null || (row.Emulated == Emulated.Refused && thread.Sandbox is EmulatedSandbox)
                 ? Refuse(thread, row)
+            : ReadOnlyRoot.Refuses(thread) ? -EROFS
             : row.Handler(thread);
         Invariant.Holds(
             (answer.Kind == AnswerKind.Wait) == (thread.IsWaiting && !thread.IsRunnable),

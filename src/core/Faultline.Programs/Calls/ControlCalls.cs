@@ -69,11 +69,14 @@ internal static class ControlCalls
                 _ = thread.RunInKernel();
                 if (request != TCGETS) terminal.Change(maySignal: true);
                 return Answer.Done;
+            case var _ when file.Teletype?.Control(thread) is { } answer:
+                return answer;
             case var _ when file is Sockets.SimulatedSocket socket
                 && SocketControlCalls.Ioctl(thread, socket) is { } result:
                 return result;
             case FIONREAD when file is PipeEnd or WatchList or StandardInput:
-                if (file is StandardInput) thread.Differs("FIONREAD of the standard input", "gives 0");
+                if (file is StandardInput { IsIdle: false })
+                    thread.Differs("FIONREAD of the standard input", "gives 0");
                 return thread.Tracee.TryWrite(value, file.Available) ? 0 : -EFAULT;
             default:
                 // Programs ask any file whether it is a terminal, which Linux refuses too.

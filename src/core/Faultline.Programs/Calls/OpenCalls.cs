@@ -2,6 +2,7 @@ using Faultline.Programs.Assertions;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
 
@@ -23,7 +24,16 @@ internal static class OpenCalls
         if ((flags & (O_PATH | O_DIRECTORY)) != 0 || given.Length == 0) return NameCalls.Open(thread);
         var path = thread.Sandbox.Files.FullPath(thread.Tracee, given, SandboxFiles.LinkOf(folder));
         if (SdkCalls.Open(thread, path, name, flags) is { } answer) return answer;
-        switch (FileBehind(thread, path))
+        var meant = (flags & O_ACCMODE) != O_RDONLY && (flags & O_NOFOLLOW) == 0 ? AfterLink(thread, path) : path;
+        var ofFirst = thread.Sandbox.Container?.First?.Translate(meant);
+        if (ofFirst is not null)
+        {
+            var arguments = thread.Arguments;
+            thread.Tracee.Write(arguments[pathArgument] = thread.Buffer(), PathText.BytesOf(ofFirst + "\0").AsSpan());
+            thread.Tracee.Registers.Arguments = arguments;
+        }
+
+        switch (FileBehind(thread, ofFirst ?? meant))
         {
             case PipeEnd end:
                 return thread.Open(() => new PipeEnd(thread.Machine, end.Pipe, flags).Attach());
@@ -31,6 +41,9 @@ internal static class OpenCalls
                 return OpenDevice(thread, flags);
             case { } same:
                 return thread.Open(() => same);
+            case null when ofFirst is not null:
+                _ = thread.RunInKernel();
+                return Answer.Done;
         }
 
         if (FixedText.NameOf(thread, path) is { } known && (flags & O_ACCMODE) == O_RDONLY)
@@ -70,6 +83,16 @@ internal static class OpenCalls
         file?.IsNonblocking = (flags & O_NONBLOCK) != 0;
         thread.Process.Files[fd] = file;
         return Answer.Done;
+    }
+
+    /// <summary>Follows a link, because images link their log files to <c>/dev/stdout</c>.</summary>
+    private static string AfterLink(ProgramThread thread, string path)
+    {
+        if (SandboxFiles.IsKernels(path) || thread.Sandbox.Container is null) return path;
+        using var link = thread.Sandbox.Files.Open(path, O_PATH | O_NOFOLLOW);
+        return link is not null && SandboxFiles.LinkTarget("", link.DangerousGetHandle()) is ['/', ..] target
+            ? target
+            : path;
     }
 
     /// <summary>Gets the simulated file that a path such as <c>/dev/stdout</c> or <c>/proc/2/fd/1</c> means.</summary>

@@ -15,6 +15,14 @@ internal static class SignalCalls
     public static Answer Kill(ProgramThread thread)
     {
         (int target, int signal) = thread.Arguments;
+        if (target == 1 && thread.Sandbox.Container?.First is { } first)
+        {
+            if (first.Ignores(signal, isFromInside: true)) return 0;
+            var arguments = thread.Arguments;
+            arguments[0] = (ulong)(target = first.Process.OwnId);
+            thread.Tracee.Registers.Arguments = arguments;
+        }
+
         if (target > 0) return Send(thread, ProcessFamily.Find(thread, target)?.Process, signal);
         if (thread.Call != SystemCall.kill) return -ESRCH;
         var group = target == 0 ? GroupOf(thread.Process) : -target;
@@ -87,6 +95,9 @@ internal static class SignalCalls
     {
         // Another process of this machine may have its number by now.
         if (process.HasEnded) return;
+        if (process.Host.Container?.First is { } first && first.Process == process
+            && first.Ignores(signal, isFromInside: false))
+            return;
         _ = Libc.Kill(process.Id, signal);
         Arrive(process);
     }

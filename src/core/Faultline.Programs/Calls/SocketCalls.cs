@@ -12,8 +12,8 @@ internal static class SocketCalls
     {
         (int domain, int type) = thread.Arguments;
         if (Check(thread) is < 0 and var error) return error;
-        var (machine, host) = (thread.Machine, thread.Process.Host);
-        var (family, kind) = ((AddressFamily)domain, type & SOCK_TYPE_MASK);
+        var (machine, family, kind) = (thread.Machine, (AddressFamily)domain, type & SOCK_TYPE_MASK);
+        var host = family == AF_UNIX ? thread.Process.Host : machine.Network.HostOf(thread.Process);
         return Open(thread, type, () => (family, kind) switch
         {
             (AF_NETLINK, _) => new RouteSocket(machine, host, kind),

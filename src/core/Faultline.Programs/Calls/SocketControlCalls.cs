@@ -49,7 +49,8 @@ internal static class SocketControlCalls
         if (thread.Tracee.Read(address, given) < RequestSize) return -EFAULT;
         var (name, index) = (ReadName(given.AsSpan(0, IFNAMSIZ - 1)), ReadInt(given.AsSpan(IFNAMSIZ)));
         var found = NetworkInterface.Find(
-            thread.Process.Host, one => request == SIOCGIFNAME ? one.Index == index : one.Name == name);
+            thread.Machine.Network.HostOf(thread.Process),
+            one => request == SIOCGIFNAME ? one.Index == index : one.Name == name);
         if (found is not { } wanted) return -ENODEV;
         byte[] answer = [.. Field(wanted.Name, IFNAMSIZ), .. Describe(request, wanted)!];
         return thread.Tracee.Write(address, answer) ? 0 : -EFAULT;
@@ -77,7 +78,8 @@ internal static class SocketControlCalls
         if (!thread.Tracee.TryRead(address, out Listing list)) return -EFAULT;
         byte[] bytes =
         [
-            .. NetworkInterface.All(thread.Process.Host).Take(list.Buffer == 0 ? int.MaxValue : list.Room / RequestSize)
+            .. NetworkInterface.All(thread.Machine.Network.HostOf(thread.Process))
+                .Take(list.Buffer == 0 ? int.MaxValue : list.Room / RequestSize)
                 .SelectMany(EntryOf),
         ];
         var isWritten = list.Buffer == 0 || thread.Tracee.Write(list.Buffer, bytes);

@@ -152,13 +152,15 @@ internal static class StateCalls
     {
         var run = thread.Machine.RealPeriod;
         ref var changed = ref At<TimeValue>(state, at.Changed);
+        var touched = At<TimeValue>(state, at.Touched);
+        bool IsReal(TimeValue time) => run.Contains(time) && !thread.Machine.IsVirtual(time, touched);
 
         // A sandbox makes some folders anew, and which ones depends on the user and on the mounts.
-        var isHidden = changed.Seconds == file?.HiddenTime || (isFolder && file is not null && run.Contains(changed));
+        var isHidden = changed.Seconds == file?.HiddenTime || (isFolder && file is not null && IsReal(changed));
         if (isHidden) changed = Unchanged;
-        else if (file is null || run.Contains(changed)) changed = TimeValue.Nanoseconds(thread.Machine.Epoch);
-        if (isHidden || thread.Sandbox.Container is not null || !run.Contains(At<TimeValue>(state, at.Touched))
-            || run.Contains(At<TimeValue>(state, at.Accessed)))
+        else if (file is null || IsReal(changed)) changed = TimeValue.Nanoseconds(thread.Machine.Epoch);
+        if (isHidden || thread.Sandbox.Container is not null || !run.Contains(touched)
+            || IsReal(At<TimeValue>(state, at.Accessed)))
             At<TimeValue>(state, at.Accessed) = changed;
         At<TimeValue>(state, at.Touched) = changed;
     }

@@ -66,6 +66,9 @@ internal sealed class FileTimes
         thread.Changes = [.. named.Concat(folders).Select(path => new FileChange(path, -1, date))];
     }
 
+    /// <summary>Gets whether a call can change files by their paths.</summary>
+    public static bool HasPaths(SystemCall call) => Paths.ContainsKey(call);
+
     /// <summary>Gets the paths that a call changes, from the root of the sandbox.</summary>
     public static string[] PathsOf(ProgramThread thread) =>
         Array.ConvertAll(Paths[thread.Call], path => thread.ReadPath(path.Path, path.Folder));
@@ -126,8 +129,12 @@ internal sealed class FileTimes
 
         // Any other time has been corrected before, or is the program's own wish.
         var (first, last) = (thread.Machine.RealStart, RealClock.Date);
-        TimeValue Corrected(long time) => time >= first && time <= last ? TimeValue.Nanoseconds(change.Date) : Kept;
-        var (accessed, changed) = (Corrected(state.Accessed), Corrected(state.Changed));
+        var touched = new TimeValue(state.Touched.Seconds, state.Touched.Nanoseconds);
+        TimeValue Corrected(TimeValue time) =>
+            time.Seconds >= first && time.Seconds <= last && !thread.Machine.IsVirtual(time, touched)
+                ? TimeValue.Nanoseconds(change.Date)
+                : Kept;
+        var (accessed, changed) = (Corrected(state.Times.Interval), Corrected(state.Times.Value));
         if (accessed != Kept || changed != Kept)
             thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, accessed, changed));
     }

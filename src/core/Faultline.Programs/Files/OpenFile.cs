@@ -25,6 +25,9 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets or sets who gets a signal when it becomes ready; null until a program asks for that.</summary>
     public SignalOwner? Owner { get; set; }
 
+    /// <summary>Gets or sets the terminal that it answers for; null for none.</summary>
+    public Teletype? Teletype { get; set; }
+
     /// <summary>Gets what a program can do without waiting.</summary>
     public abstract Readiness Readiness { get; }
 

@@ -14,10 +14,15 @@ internal sealed class StandardInput(Machine machine, Stream input) : OpenFile(ma
     /// <summary>Gets whether a reading takes what has come so far, because a person waits for the answer.</summary>
     public bool IsTyped { get; init; }
 
-    public override Readiness Readiness => POLLIN;
+    /// <summary>Gets whether it never has anything, and never ends.</summary>
+    public bool IsIdle { get; init; }
+
+    public override Readiness Readiness => IsIdle ? Readiness.Nothing : POLLIN;
 
     public override long Read(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags)
     {
+        if (IsIdle) return -EAGAIN;
+
         // How much arrives at once is chance, so a reading fills what it has got.
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];
         var read = input.ReadAtLeast(

@@ -29,6 +29,7 @@ internal static class ThreadStarts
         };
         process.Leader = machine.AddThread(tracee, process);
         process.OwnId = process.Leader.OwnId = ReadNumber(process.Leader);
+        AddFeatures(process, program.Features);
         if (host.Sandbox is KernelSandbox sandbox && sandbox.IsReadOnly(host.Program.Folder))
             process.Leader.Differs(host.Program.Folder, "is read-only");
         if (host.Container is null
@@ -111,6 +112,17 @@ internal static class ThreadStarts
         thread.ClearedAddress = 0;
         process.ReturnMemory();
         machine.Log.Add(machine.Now, thread.Index, LogEvent.Program, process.OwnId);
+    }
+
+    private static void AddFeatures(ProgramProcess process, ContainerFeatures features)
+    {
+        if (features.HasFlag(ContainerFeatures.First))
+            process.Host.Container?.First = new(process, features.HasFlag(ContainerFeatures.Shielded));
+        if ((features & (ContainerFeatures.OpenInput | ContainerFeatures.Terminal)) != 0)
+            process.Files[0] = new StandardInput(process.Machine, Stream.Null) { IsIdle = true };
+        if (!features.HasFlag(ContainerFeatures.Terminal)) return;
+        var terminal = new Teletype(process.OwnId);
+        for (var descriptor = 0; descriptor < 3; descriptor++) process.Files[descriptor]?.Teletype = terminal;
     }
 
     private static int ReadNumber(ProgramThread thread) =>

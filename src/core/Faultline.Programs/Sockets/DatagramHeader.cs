@@ -67,7 +67,7 @@ internal record struct DatagramHeader(
     /// <returns>Zero, or a negative error number.</returns>
     public long Apply(ProgramThread thread, ControlMessage message, bool isFour)
     {
-        var (content, host) = (message.Content, thread.Process.Host);
+        var (content, host) = (message.Content, thread.Machine.Network.HostOf(thread.Process));
         int? number = content.Length == sizeof(int) ? ReadInt(content) : null;
         switch (message.Level, message.Type)
         {

@@ -11,11 +11,13 @@ namespace Faultline.Programs.Sockets;
 internal sealed class InternetStream : SimulatedSocket
 {
     private UrgentByte? _urgent;
-    private bool _asksNameServer;
     private bool _hasChosenPort;
 
     /// <summary>The process that has opened it as a port for other hosts; null if it is none.</summary>
     private ProgramProcess? _server;
+
+    /// <summary>The peer that the program has named, if the connection leads elsewhere.</summary>
+    private Endpoint? _named;
 
     public InternetStream(Machine machine, ProgramHost host, AddressFamily family)
         : this(machine, host, family, new TcpSocket(host.Stack, new TcpOptions()))
@@ -37,7 +39,7 @@ internal sealed class InternetStream : SimulatedSocket
     public override SocketAddress Own => new(Family, Tcp.Local);
 
     public override SocketAddress? Peer =>
-        Tcp.Remote is { } remote ? new(Family, _asksNameServer ? NameServer.Address : remote) : null;
+        Tcp.Remote is { } remote ? new(Family, _named ?? remote) : null;
 
     public override bool IsListening => Tcp.State == TcpState.Listen;
 
@@ -111,12 +113,13 @@ internal sealed class InternetStream : SimulatedSocket
         }
 
         if (address.Family != Family) return Family == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
-        var route = Host.RouteTo(Tcp.Bound, address.Endpoint);
+        var published = IsSixOnly ? null : Machine.Network.Containers?.Forward(Host, address.Endpoint);
+        var route = Host.RouteTo(Tcp.Bound, published ?? address.Endpoint);
         if (route.Error != 0) return -route.Error;
         if (route.Peer is not { } peer || (route.Target.IsV4 && IsSixOnly)) return -ENETUNREACH;
         var isNew = Tcp.Connection is null && !IsListening;
-        if (isNew) _asksNameServer = route.Target == NameServer.Address;
-        var server = isNew && _asksNameServer ? new NameConnection(Host) : null;
+        var server = isNew && route.Target == NameServer.Address ? new NameConnection(Host) : null;
+        if (isNew) _named = server is not null || published is not null ? address.Endpoint : null;
         var result = Finish(Tcp.Connect(peer, route.Source.Address, server?.Address ?? route.Target));
         server?.Serve();
         return result;

@@ -11,6 +11,12 @@ internal sealed class LocalNetwork
     /// <summary>Gets or sets what carries the packets that leave a host; null if the world's links do.</summary>
     public IGateway? Gateway { get; set; }
 
+    /// <summary>Gets or sets the networks of an engine; null if all hosts reach each other.</summary>
+    public ContainerNetworks? Containers { get; set; }
+
+    /// <summary>Gets the host whose address and ports a process uses.</summary>
+    public ProgramHost HostOf(ProgramProcess process) => Containers?.OwnerOf(process.Host) ?? process.Host;
+
     /// <summary>Gets the sockets of one kind on a host, the oldest first.</summary>
     public IEnumerable<T> On<T>(ProgramHost host)
         where T : SimulatedSocket => _bound.OfType<T>().Where(socket => socket.Host == host);

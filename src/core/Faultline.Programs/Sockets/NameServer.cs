@@ -7,7 +7,7 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sockets;
 
-/// <summary>Answers the questions of DNS (RFC 1035) with the names in a host's <c>/etc/hosts</c>.</summary>
+/// <summary>Answers DNS queries (RFC 1035) with the names of containers, or else of <c>/etc/hosts</c>.</summary>
 /// <remarks>It has the address of Docker's, and like that one takes no port away from programs.</remarks>
 internal static class NameServer
 {
@@ -15,6 +15,10 @@ internal static class NameServer
     public const string Settings = "nameserver 127.0.0.11\n";
 
     private const int HeaderSize = 12, LongestLabel = 63;
+
+    /// <summary>So many addresses fit into the 512 bytes of a datagram, with the longest name.</summary>
+    private const int MaxRecords = 15;
+
     private const byte IsResponse = 0x80, WantsRecursion = 1, HasRecursion = 0x80, Compressed = 0xc0;
     private const byte NoError = 0, ServerFailure = 2, NoSuchName = 3;
     private const byte AddressType = 1, PointerType = 12, InternetClass = 1;
@@ -34,35 +38,43 @@ internal static class NameServer
         // Behind the name come its type and class.
         if (end + 5 > query.Length || (query[2] & IsResponse) != 0) return null;
         var type = BinaryPrimitives.ReadUInt16BigEndian(query[(end + 1)..]);
-        var (code, data) = Find(host, string.Join('.', labels), type);
+        var (code, all) = Find(host, string.Join('.', labels), type);
 
         // A time to live of 0 keeps caches from hiding an outage.
-        byte[] record = data is null
-            ? []
-            : [Compressed, HeaderSize, 0, (byte)type, 0, InternetClass, 0, 0, 0, 0, 0, (byte)data.Length, .. data];
+        var records = all.SelectMany(IEnumerable<byte> (data) =>
+            [Compressed, HeaderSize, 0, (byte)type, 0, InternetClass, 0, 0, 0, 0, 0, (byte)data.Length, .. data]);
         return
         [
             .. query[..2], (byte)(IsResponse | (query[2] & WantsRecursion)), (byte)(HasRecursion | code),
-            0, 1, 0, (byte)(data is null ? 0 : 1), 0, 0, 0, 0, .. query[HeaderSize..(end + 5)], .. record,
+            0, 1, 0, (byte)all.Length, 0, 0, 0, 0, .. query[HeaderSize..(end + 5)], .. records,
         ];
     }
 
-    private static (byte Code, byte[]? Data) Find(ProgramHost host, string name, int type)
+    private static (byte Code, byte[][] Records) Find(ProgramHost host, string name, int type)
     {
         foreach (var outage in host.Stack.DnsOutages) outage.Add(EffectUnit.LookupsFailed, 1);
-        if (host.Stack.DnsOutages.Count > 0) return (ServerFailure, null);
+        if (host.Stack.DnsOutages.Count > 0) return (ServerFailure, []);
+        var known = host.Machine.Network.Containers?.NamesFor(host) ?? [.. InHostsFile(host)];
+        byte[][] addresses = [.. known.Where(one => one.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .Select(static one => one.Address).Distinct().Take(MaxRecords)
+            .Select(static address => KernelBytes.Four(Endpoint.OfV4(address, 0)))];
+        if (addresses is [_, ..]) return (NoError, type == AddressType ? addresses : []);
+
+        // The name of a pointer has the lowest byte first, and so has this constructor.
+        var owner = known
+            .Where(one => name.Equals($"{new IPAddress(one.Address)}.in-addr.arpa", StringComparison.OrdinalIgnoreCase))
+            .SelectMany(static one => one.Names).FirstOrDefault();
+        return owner is null ? (NoSuchName, []) : (NoError, type == PointerType ? [Encode(owner)] : []);
+    }
+
+    private static IEnumerable<(uint Address, IEnumerable<string> Names)> InHostsFile(ProgramHost host)
+    {
         foreach (var line in ReadNames(host).Split('\n'))
         {
-            var words = line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
-            if (words.Length < 2 || !IPAddress.TryParse(words[0], out var ip)) continue;
-            if (ip.GetAddressBytes() is not [var a, var b, var c, var d] bytes) continue;
-            if (words.Skip(1).Contains(name, StringComparer.OrdinalIgnoreCase))
-                return (NoError, type == AddressType ? bytes : null);
-            if (name.Equals($"{new IPAddress([d, c, b, a])}.in-addr.arpa", StringComparison.OrdinalIgnoreCase))
-                return (NoError, type == PointerType ? Encode(words[1]) : null);
+            if (line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries) is [var first, _, ..] words
+                && IPAddress.TryParse(first, out var ip) && Endpoint.Of(ip, 0) is { IsV4: true } address)
+                yield return (address.V4, words[1..]);
         }
-
-        return (NoSuchName, null);
     }
 
     private static byte[] Encode(string name) =>

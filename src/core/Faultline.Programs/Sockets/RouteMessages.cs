@@ -13,7 +13,8 @@ internal static class RouteMessages
     /// <summary>Gets all entries of a list, or those of one family.</summary>
     public static byte[][] List(ProgramThread thread, int question, AddressFamily family)
     {
-        var (host, all) = (thread.Process.Host, NetworkInterface.All(thread.Process.Host));
+        var host = thread.Machine.Network.HostOf(thread.Process);
+        var all = NetworkInterface.All(host);
         switch (question)
         {
             case RTM_GETLINK:
@@ -38,7 +39,7 @@ internal static class RouteMessages
     /// <returns>Zero, or an error number.</returns>
     public static int Find(ProgramThread thread, int question, byte[] request, out byte[] entry)
     {
-        (var host, entry) = (thread.Process.Host, []);
+        (var host, entry) = (thread.Machine.Network.HostOf(thread.Process), []);
         switch (question, request.Length)
         {
             case (RTM_GETLINK, >= LinkSize):

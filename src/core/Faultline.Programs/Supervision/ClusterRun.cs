@@ -1,4 +1,5 @@
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
@@ -62,7 +63,7 @@ internal sealed class ClusterRun : IDisposable
         });
         _roles = new Roles(_world, cluster.Nodes);
         _hosts = new ProgramHosts(
-            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, watch: cluster.Watch,
+            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, cluster.Date, cluster.Watch,
             place: cluster.Place, emulates: cluster.EmulatesSandbox);
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
         if (cluster.Visit is { } visit) Expect(visit);
@@ -181,6 +182,8 @@ internal sealed class ClusterRun : IDisposable
             Unrepeatable = _hosts.Runner.Unrepeatable,
             Warning = _hosts.Runner.Warning,
             Differences = _hosts.Machine.Differences.All,
+            Written = _hosts.Machine.Network.Containers is null ? [] :
+                [.. _clients.All.SelectMany(static client => WrittenFiles.Of(client.Host, client.Commands.Say))],
             Inputs = _hosts.Machine.Used.Inputs,
             Assertions = _hosts.Machine.Assertions.All,
             Guidance = _hosts.Machine.Assertions.Guidance,

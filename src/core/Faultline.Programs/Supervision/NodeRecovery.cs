@@ -41,7 +41,7 @@ internal sealed class NodeRecovery(Supervisor[] nodes, TimeSpan healed)
     private static TimeSpan UntilUnhealthy(HealthCheck? check) =>
         check is null ? TimeSpan.Zero : check.StartPeriod + (check.Retries * check.Interval);
 
-    private NodeTrouble? TroubleOf(Supervisor node) => node.Result is not null ? null
+    private NodeTrouble? TroubleOf(Supervisor node) => node.Result is not null || node.IsGivenUp ? null
         : !IsSteady(node) ? NodeTrouble.Restarting
         : !node.IsReadyAgain ? NodeTrouble.NotReady
         : node.Policy.HealthCheck is not null && !node.Health.IsHealthy ? NodeTrouble.Unhealthy

@@ -14,9 +14,6 @@ namespace Faultline.Programs.Supervision;
 /// </remarks>
 internal sealed class ProgramHosts : WorldObserver, IDisposable
 {
-    /// <summary>The first date of programs that are by themselves. Hashes and older clients rely on it.</summary>
-    private static readonly DateTimeOffset OwnEpoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
     private readonly SortedDictionary<NodeId, Supervisor> _programs = [];
     private readonly Action<ProgramOutput> _output;
     private TracerThread _tracer = new();
@@ -26,7 +23,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="output">Takes what programs write to their logs.</param>
     /// <param name="calls">Takes a line for each system call; null for nobody.</param>
     /// <param name="cancellation">Ends the programs.</param>
-    /// <param name="epoch">The date on which the run begins, if other code in the world has one.</param>
+    /// <param name="epoch">The date on which the run begins; null for the usual one.</param>
     /// <param name="watch">How somebody follows the run; null if nobody does.</param>
     /// <param name="place">Where the run was recorded; null for here.</param>
     /// <param name="emulates">Whether to do without namespaces even if this machine allows them.</param>
@@ -38,7 +35,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
         var hasNamespaces = !emulates && MachineCheck.Result.RemedyForNamespaces is null;
         Machine = new Machine(world, new CallLog(calls))
         {
-            Epoch = ((epoch ?? OwnEpoch) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
+            Epoch = ((epoch ?? ProgramDate.Usual) - DateTimeOffset.UnixEpoch).Ticks * Machine.Tick,
             Results = watch?.Results,
             HasNamespaces = hasNamespaces,
             Place = hasNamespaces ? place : null,

@@ -35,7 +35,7 @@ internal sealed class StartOrder(Supervisor[] nodes, Action<NodeId> boot)
 
     /// <summary>Nobody waits for a node that joins later.</summary>
     private static bool IsAwaited(Supervisor node) =>
-        node.Host.Host.LeftFor is not AbsentFault && !node.Is(node.Policy.Needed);
+        node.Host.Host.LeftFor is not AbsentFault && !node.IsGivenUp && !node.Is(node.Policy.Needed);
 
     private static IEnumerable<(NodeId Host, ContainerState State)> DependenciesOf(Supervisor node) =>
         node.Policy.DependsOn.Concat(node.Version.After.Select(static host => (host, ContainerState.Ready)));
@@ -46,6 +46,12 @@ internal sealed class StartOrder(Supervisor[] nodes, Action<NodeId> boot)
         foreach (var (id, state) in DependenciesOf(node))
         {
             var other = nodes[id.Number - 1];
+            if (node.Policy.Optional.Contains(id) && (other.Health.IsUnhealthy || other.Exit is not null))
+            {
+                other.IsGivenUp |= !other.Is(state);
+                continue;
+            }
+
             mayStart &= other.Is(state);
             if (state == ContainerState.Healthy && other.Health.IsUnhealthy) Unhealthy ??= other;
         }

@@ -82,6 +82,9 @@ internal sealed class Supervisor
     public TimeSpan FirstStart => new(
         (new[] { _firstReadyAt, Health.PassedAt, Ports.FirstOpened }.Max() - _firstStartedAt ?? 0) / Machine.Tick);
 
+    /// <summary>Gets or sets whether it never got ready for a node that has then started without it.</summary>
+    public bool IsGivenUp { get; set; }
+
     public bool IsUp => _state is HostState.Running or HostState.Stopping;
 
     /// <summary>Gets whether its programs have been asked to end.</summary>

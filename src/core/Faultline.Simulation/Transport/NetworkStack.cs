@@ -64,6 +64,14 @@ internal sealed class NetworkStack
     /// <remarks>Not for code that runs in no time: if it talked to itself, the clock would stand still.</remarks>
     public bool LoopsBackAtOnce { get; set; }
 
+    /// <summary>Gets or sets whose packets reach it; null for those of all hosts.</summary>
+    public Func<NodeId, bool>? Hears { get; set; }
+
+    /// <summary>
+    /// Gets or sets whether the programs of other hosts use it too. Without power it is then only cut off.
+    /// </summary>
+    public bool IsShared { get; set; }
+
     /// <summary>Gets or sets who takes datagrams, with their sender.</summary>
     public Action<NodeId, Datagram>? Datagrams { get; set; }
 
@@ -127,7 +135,9 @@ internal sealed class NetworkStack
         _isFlushing = true;
         while (_outgoing.TryDequeue(out var next))
         {
-            Invariant.Holds(_host.BlackOuts == 0, $"a host without power sends nothing: {Id} sends {next.Packet}");
+            var isCutOff = _host.BlackOuts > 0;
+            Invariant.Holds(!isCutOff || IsShared, $"a host without power sends nothing: {Id} sends {next.Packet}");
+            if (isCutOff && !IsAtOnce(next.To)) continue;
             if (IsAtOnce(next.To)) Receive(Id, next.Packet);
             else if (next.Sender is not { } sender) _world.Messages.Say(_host, next.To, next.Packet);
             else sender.LastArrival = _world.Messages.SayInOrder(_host, next.To, next.Packet, sender.LastArrival);
@@ -140,6 +150,7 @@ internal sealed class NetworkStack
     public void Receive(NodeId from, IpPacket packet)
     {
         if (_addresses.IndexOf(packet.To().V4) is >= 0 and var index && index < _addresses.Count - 1) return;
+        if (Hears?.Invoke(from) == false) return;
         if (packet is Segment segment) Take(from, segment);
         else if (packet is Datagram { IsRefusal: true } refusal) Refusals?.Invoke(refusal);
         else Datagrams?.Invoke(from, (Datagram)packet);
@@ -171,6 +182,7 @@ internal sealed class NetworkStack
     /// <summary>Forgets all sockets and connections, without a word to anybody.</summary>
     public void LosePower()
     {
+        if (IsShared) return;
         foreach (var connection in _ports.Connections.ToList()) connection.Finish(TcpError.None);
         _ports = new TcpPorts(_random);
         _inTimeWait.Clear();

@@ -25,11 +25,13 @@ internal static class ProgramCommand
         var calls = new CallOptions();
         var processors = CommandOption.Create<string?>(
             "--processors", "N", "Number of processors that the program sees, or a range such as 1..8 (default: 1)");
+        var date = CommandOption.Create<string?>(
+            "--date", "DATE", "Date in UTC at which the program begins, such as 2027-03-01 (default: 2026-01-01)");
         var json = JsonOutput.Option();
         var arguments = CommandArgument.OneOrMore("PROGRAM", "The program and its arguments, after --");
         var command = new Command("run", "Run a Linux program in virtual time: the same run from the same seed.")
         {
-            seed, seeds, duration, processors, calls.Calls, calls.Twice, json, arguments,
+            seed, seeds, duration, date, processors, calls.Calls, calls.Twice, json, arguments,
         };
         command.SetAction((parsed, cancellation) =>
         {
@@ -48,6 +50,9 @@ internal static class ProgramCommand
                 Clients = [program],
                 Seed = parsed.GetValue(seed),
                 Limit = OptionValues.Time(parsed, duration) ?? TimeSpan.MaxValue,
+                Date = parsed.GetValue(date) is not { } text ? null
+                    : ProgramDate.TryParse(text, out var start) ? start
+                    : throw new BadInputException($"--date cannot be \"{text}\": write {ProgramDate.Form}"),
                 Watch = new ProgramWatch { Notice = Words.Note },
             };
             var first = parsed.GetValue(seeds) is { } range

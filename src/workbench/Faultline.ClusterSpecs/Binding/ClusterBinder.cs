@@ -41,9 +41,13 @@ internal sealed class ClusterBinder
             || commands.Exists(static node => TestTemplates.IsForAntithesis(node.Command)));
         Options = [.. _templates.Options, .. spec.Options];
         Usual = Bind(usual, until: "0", nodes: null, clients: null, testScript: null);
+        Date = spec.ChoosesDate ? StartDate.Of([.. Usual.Hosts]) : null;
     }
 
     public ClusterSpec Spec { get; }
+
+    /// <summary>Gets the date on which its runs begin by default; null for the usual one.</summary>
+    public DateTimeOffset? Date { get; }
 
     public ImageBuilder Images { get; }
 
@@ -101,10 +105,11 @@ internal sealed class ClusterBinder
         var programs = new ProgramCluster
         {
             Nodes = [.. bound.Select(static node => node.Programs)],
-            Containers = servers.Zip(bound).ToDictionary(static node => node.First.Id, node => node.Second.Policy with
+            Containers = servers.Zip(bound, (node, own) => (node.Id, own.Policy with
             {
-                DependsOn = [.. node.Second.Policy.DependsOn.Select(other => Awaited(node.First.Spec, other))],
-            }),
+                DependsOn = [.. own.Policy.DependsOn.Select(other => Awaited(node.Spec, other))],
+            })).Concat(users.Where(static one => one.Spec.Policy.Network is not null)
+                .Select(static one => (one.Id, one.Spec.Policy))).ToDictionary(),
             Clients = [.. binders.Zip(users, static (binder, client) => binder.Programs(client.Name))],
             Setup = binders.FirstOrDefault()?.Bind(Spec.Setup),
             Finally = binders.FirstOrDefault()?.Bind(Spec.Finally),
@@ -129,6 +134,8 @@ internal sealed class ClusterBinder
             (other.State, bound[other.Host.Number - 1].Policy) switch
             {
                 (ContainerState.Ready, var policy) => (other.Host, policy.Needed),
+                (ContainerState.Healthy, { HealthCheck: null }) when node.Policy.Optional.Contains(other.Host) =>
+                    (other.Host, ContainerState.Started),
                 (ContainerState.Healthy, { HealthCheck: null } policy) => throw node.Position.Error(
                     $"{node.Name} waits until {policy.Name} is healthy, which has no health check: give it one"),
                 _ => other,

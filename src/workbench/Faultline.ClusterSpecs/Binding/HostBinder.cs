@@ -127,7 +127,7 @@ internal sealed class HostBinder
         string[]? words = command is null ? null : own is null ? [] : [own.Name, .. own.Arguments];
         var entrypoint = _spec.Image!.Entrypoint?.Select(Values.Fill).ToList();
         var whole = position.At(() => image.Run(words, entrypoint));
-        return (own ?? start) with { Name = whole.Name, Arguments = whole.Arguments };
+        return (own ?? start) with { Name = whole.Name, Arguments = whole.Arguments, Features = _spec.Image.Features };
     }
 
     /// <summary>A program that buffers the lines of a history mixes up their order.</summary>

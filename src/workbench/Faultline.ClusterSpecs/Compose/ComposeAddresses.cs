@@ -6,14 +6,14 @@ using Faultline.Workbench.Readers;
 
 namespace Faultline.Workbench.Compose;
 
-/// <summary>Gives each service its address. All networks of a file are one here, so each has only one.</summary>
+/// <summary>Gives each container its address. It has the same one on all its networks.</summary>
 internal static class ComposeAddresses
 {
     /// <summary>
     /// Gets the fixed address of each service, else a free one of its subnet, else the usual one of its host.
     /// </summary>
     /// <param name="file">The file.</param>
-    /// <param name="nodes">The services, n1 first.</param>
+    /// <param name="nodes">The service of each container, n1 first.</param>
     public static IPAddress[] Of(ComposeFile file, IReadOnlyList<ComposeService> nodes)
     {
         var clients = file.Settings.Find("clients") is null ? 0 : Specs.ClusterSpec.MaxHosts;

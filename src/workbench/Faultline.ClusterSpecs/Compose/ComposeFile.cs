@@ -23,6 +23,8 @@ internal sealed partial class ComposeFile
     /// <summary>What such a file is, for the error about one that is something else.</summary>
     public const string Form = "a compose file: it must be a mapping, such as one with `services`";
 
+    private static readonly string[] OfDriver = ["driver", "driver_opts"];
+
     /// <summary>Reads a project.</summary>
     /// <param name="documents">Its files, of which the later ones override the earlier.</param>
     /// <param name="shell">The variables of the shell.</param>
@@ -48,7 +50,8 @@ internal sealed partial class ComposeFile
         var all = file.Named("services").ToList();
         Services = [.. Chosen(all).Select(service => new ComposeService(this, service.Name, service.Settings))];
         if (Services.Count == 0) throw file.ErrorAt("services", "no service would run: add one, or choose its profile");
-        StartGraph.Validate(Services, [.. all.Select(static service => service.Name)], Settings.Words("without"));
+        var idle = all.Where(static one => ComposeService.ReplicasOf(one.Settings) == 0).Select(static one => one.Name);
+        StartGraph.Validate(Services, [.. all.Select(static one => one.Name)], [.. Settings.Words("without"), .. idle]);
         ComposePorts.Validate(Services);
     }
 
@@ -76,12 +79,8 @@ internal sealed partial class ComposeFile
         get
         {
             var (path, ignored, unset) = (Map.Path, string.Join(", ", Ignored), string.Join(", ", Loader.Unset));
-            var networks = Services.SelectMany(
-                static one => one.Networks.Select(static network => network.Name).DefaultIfEmpty("default"));
             if (ignored.Length > 0) yield return $"these keys of {path} have no effect: {ignored}";
             if (unset.Length > 0) yield return $"these variables of {path} are not set, and count as empty: {unset}";
-            if (networks.Distinct().Count() > 1)
-                yield return $"the networks of {path} are one here: each service has one address, and reaches all";
             if (ComposePaths.OverrideOf(path) is { } other && !Loader.Files.Contains(Path.GetFullPath(other)))
                 yield return $"{other} is not merged, as with Compose's -f: name no file, or add `-f {other}`";
         }
@@ -90,8 +89,9 @@ internal sealed partial class ComposeFile
     private IEnumerable<string> Ignored => Services.SelectMany(static service => service.Ignored)
         .Concat(Map.OtherKeys("", "version", "name", "services", "networks", "volumes", "secrets", "configs"))
         .Concat(Map.Named("networks")
-            .SelectMany(static network => network.Settings.OtherKeys("networks.", "name", "ipam", "driver")))
-        .Concat(Map.Named("volumes").SelectMany(static volume => volume.Settings.OtherKeys("volumes.", "name")))
+            .SelectMany(static one => one.Settings.OtherKeys("networks.", "name", "ipam", "driver", "external")))
+        .Concat(Map.Named("volumes").SelectMany(static volume => volume.Settings.OtherKeys(
+            "volumes.", ["name", "external", .. ComposeMounts.DeviceOf(volume.Settings) is null ? [] : OfDriver])))
         .Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Gets whether a file is a compose file.</summary>
@@ -120,6 +120,7 @@ internal sealed partial class ComposeFile
         }
 
         return all.Where(service => !without.Contains(service.Name)
+            && (ComposeService.ReplicasOf(service.Settings) > 0 || named.Contains(service.Name))
             && (ProfilesOf(service.Settings) is var own && own.Count == 0 || named.Contains(service.Name)
                 || profiles.Contains("*") || own.Intersect(profiles).Any()));
 

@@ -7,7 +7,7 @@ using Faultline.Workbench.Specs;
 namespace Faultline.Workbench.Compose;
 
 /// <summary>Describes the services of a compose file as hosts.</summary>
-/// <remarks>Each service is a node, unless the key <c>clients</c> of <c>x-faultline</c> names it.</remarks>
+/// <remarks>Each container is a node, unless the key <c>clients</c> of <c>x-faultline</c> names its service.</remarks>
 internal static class ComposeHosts
 {
     /// <summary>The keys of a client that is a service.</summary>
@@ -22,19 +22,28 @@ internal static class ComposeHosts
         settings.AllowOnly(ComposeFile.Entries);
         foreach (var service in file.Services) service.Own.AllowOnly(NodeReader.Keys);
         var named = settings.Maps("clients").Select(static client => client.Word("service")).ToList();
-        var nodes = InOrder(file, [.. file.Services.Where(service => !named.Contains(service.Name))]);
+        var services = InOrder(file, [.. file.Services.Where(service => !named.Contains(service.Name))]);
+
+        // Further replicas come last, so that each service keeps its number.
+        List<ComposeContainer> nodes =
+        [
+            .. services.SelectMany(static service => Enumerable.Range(1, service.Replicas)
+                .Select(number => new ComposeContainer(service, number))).OrderBy(static one => one.Number > 1),
+        ];
+        var addresses = ComposeAddresses.Of(file, nodes.ConvertAll(static node => node.Service));
         var count = $"{nodes.Count}";
         if (settings.Maps("search").Any(item => item.Words("nodes").Any(one => one != count)))
             throw settings.ErrorAt("search", "the nodes of a compose file are its services: remove `nodes`");
         return new ClusterSpec(
             file.Map.Path, "services of a compose file",
-            [.. nodes.Zip(ComposeAddresses.Of(file, nodes), (node, address) => NodeOf(file, nodes, node, address))],
+            [.. nodes.Zip(addresses, (node, address) => NodeOf(file, nodes, node, address))],
             settings.FirstOf("clients", "setup", "finally") is null ? [] : HostReader.ReadClients(settings, ClientIn))
         {
             Start = FaultStart.AfterSetUp,
             StartLimit = ClusterReader.SlowStart,
             UsualFaults = "crash,partition,pause",
             RunsTemplates = true,
+            ChoosesDate = true,
             AwaitsSetUp = settings.Text("ready") switch
             {
                 null => null,
@@ -53,8 +62,10 @@ internal static class ComposeHosts
         {
             if (client.Text("service") is not { } name) return null;
             client.AllowOnly(OfClient);
-            return HostOf(file, file.Services.FirstOrDefault(one => one.Name == name) ?? throw client.Refusal(
-                "service", $"one of {string.Join(", ", file.Services.Select(static one => one.Name))}"));
+            var service = file.Services.FirstOrDefault(one => one.Name == name) ?? throw client.Refusal(
+                "service", $"one of {string.Join(", ", file.Services.Select(static one => one.Name))}");
+            var network = ComposeNetworks.Of(file, new(service, 1), other => HostsOf(nodes, service, other)[0]);
+            return HostOf(file, service) with { Policy = ContainerOptions.Plain with { Network = network } };
         }
     }
 
@@ -74,47 +85,54 @@ internal static class ComposeHosts
             {
                 Folder = FolderOf(map),
                 Mounts = service.Mounts,
+                Features = service.Features,
                 Archives = file.Settings.Words("images"),
                 MayPull = map.Word("pull_policy") != "never",
             });
     }
 
     private static HostSpec NodeOf(
-        ComposeFile file, List<ComposeService> nodes, ComposeService service, IPAddress address)
+        ComposeFile file, List<ComposeContainer> nodes, ComposeContainer container, IPAddress address)
     {
-        var map = service.Map;
+        var (service, map) = (container.Service, container.Service.Map);
+        var network = ComposeNetworks.Of(file, container, other => HostsOf(nodes, service, other)[0]);
+        var needed = service.DependsOn.Where(one => file.Services.Any(other => other.Name == one.Name))
+            .SelectMany(one => HostsOf(nodes, service, one.Name), (one, host) => (host, one.State, one.IsRequired))
+            .ToList();
         var isJob = file.Services.Any(other =>
             other.DependsOn.Any(one => one.Name == service.Name && one.State == ContainerState.Completed));
         return NodeReader.Complete(service.Own, [service.Own], HostOf(file, service) with
         {
-            HostName = map.Word("hostname"),
+            Name = container.Name,
+            HostName = (network.SharedWith is { } owner ? nodes[owner.Number - 1] : container).HostName,
             Health = HealthReader.Read(map.Part("healthcheck"), isLiteral: true),
             PostStart = [.. map.Maps("post_start").Select(HookOf)],
             StopSignal = map.Word("stop_signal"),
             Exclude = [.. ExcludedBy(service), .. isJob ? ["all"] : Array.Empty<string>()],
-            Policy = new ContainerOptions(service.Name)
+            Policy = new ContainerOptions(container.Name)
             {
-                Aliases = [.. service.Aliases],
+                Aliases = [.. network.Networks.SelectMany(static one => one.Names).Distinct()],
                 Address = address,
-                DependsOn =
-                [
-                    .. service.DependsOn.Where(one => file.Services.Any(other => other.Name == one.Name))
-                        .Select(one => (Awaited(one.Name), one.State)),
-                ],
+                Network = network,
+                DependsOn = [.. needed.Select(static one => (one.host, one.State))],
+                Optional = [.. needed.Where(static one => !one.IsRequired).Select(static one => one.host)],
                 Needed = isJob ? ContainerState.Completed
-                    : service.HasTcpPorts ? ContainerState.Ready
+                    : service.HasTcpPorts && network.SharedWith is null ? ContainerState.Ready
                     : ContainerState.Started,
                 MaxRestarts = service.MaxRestarts,
                 StopGrace = NodeReader.ReadGrace(map),
                 AcceptedExitCodes = [0],
             },
         });
-
-        NodeId Awaited(string name) => nodes.FindIndex(node => node.Name == name) is >= 0 and var place
-            ? NodeId.Node(place + 1)
-            : throw map.ErrorAt(
-                "depends_on", $"{service.Name} depends on {name}, which is a client and starts after it: remove that");
     }
+
+    /// <summary>Gets the nodes of a service that another one needs.</summary>
+    private static NodeId[] HostsOf(List<ComposeContainer> nodes, ComposeService needing, string name) =>
+        nodes.Index().Where(node => node.Item.Service.Name == name).Select(static node => NodeId.Node(node.Index + 1))
+            .ToArray() is [_, ..] hosts
+            ? hosts
+            : throw needing.Map.ErrorAt(
+                "depends_on", $"{needing.Name} depends on {name}, which is a client and starts after it: remove that");
 
     private static IEnumerable<string> ExcludedBy(ComposeService service) => service.Map.Pairs("labels")
         .Where(static label => label.Name == ExcludeLabel).SelectMany(static label =>

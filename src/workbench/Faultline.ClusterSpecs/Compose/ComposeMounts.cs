@@ -24,6 +24,23 @@ internal static class ComposeMounts
             .GroupBy(static mount => mount.Target).Select(static same => same.Last());
     }
 
+    /// <summary>Gets the directory for which a named volume stands; null if it is an ordinary one.</summary>
+    public static YamlNode? DeviceOf(YamlMap volume) =>
+        volume.Part("driver_opts") is var options && options.Word("o")?.Split(',').Contains("bind") == true
+            ? options.Given("device")
+            : null;
+
+    /// <summary>Volumes with the same <c>name</c> are one, which is called as the first of them.</summary>
+    private static (MountKind Kind, string Source) Named(ComposeFile file, string key)
+    {
+        var name = ComposeNetworks.RealName(file, "volumes", key);
+        var (first, volume) =
+            file.Map.Named("volumes").First(one => ComposeNetworks.RealName(file, "volumes", one.Name) == name);
+        return DeviceOf(volume) is { } device
+            ? (MountKind.Bind, file.PathOf(device, volume.TextOf(device)))
+            : (MountKind.Volume, first);
+    }
+
     private static (string Type, string? Source, string Target, bool IsReadOnly) PartsOf(YamlMap map, YamlNode item) =>
         item is YamlMappingNode mapping && map.Within(mapping) is var full
             ? (full.Needed("type"), full.Word("source"), full.Needed("target"), full.Is("read_only"))
@@ -52,6 +69,7 @@ internal static class ComposeMounts
             _ => throw map.Error(item, "write a volume of the type volume or tmpfs, or of the type bind with a source"),
         };
         if (kind == MountKind.Bind) source = file.PathOf(item, source!);
+        else if (kind == MountKind.Volume && source is not null) (kind, source) = Named(file, source);
         return new Mount(kind, source, Target(map, item, target)) { IsReadOnly = isReadOnly };
     }
 

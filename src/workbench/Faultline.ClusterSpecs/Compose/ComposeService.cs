@@ -11,13 +11,13 @@ namespace Faultline.Workbench.Compose;
 /// <summary>A service of a compose file, with one form for each key that has several.</summary>
 internal sealed partial class ComposeService
 {
-    /// <summary>The keys that have their effect. <c>init</c> has it always.</summary>
+    /// <summary>The keys that have their effect.</summary>
     private static readonly string[] Known =
     [
         "image", "build", "command", "entrypoint", "environment", "env_file", "user", "working_dir", "hostname",
         "container_name", "networks", "network_mode", "links", "depends_on", "healthcheck", "restart", "volumes",
         "tmpfs", "secrets", "configs", "post_start", "stop_signal", "profiles", "init", "labels", "ports", "expose",
-        "deploy", "stop_grace_period",
+        "deploy", "stop_grace_period", "scale", "extra_hosts", "stdin_open", "tty", "read_only",
     ];
 
     private readonly ComposeFile _file;
@@ -36,6 +36,7 @@ internal sealed partial class ComposeService
         DependsOn = [.. ReadDependencies().DistinctBy(static one => one.Name)];
         Mounts = [.. ComposeMounts.Read(file, this)];
         Ports = [.. ComposePorts.Read(map)];
+        Replicas = ReplicasOf(map);
         Networks = [.. map.Named("networks")];
         Address = Networks.Select(static network => AddressIn(network.Settings)).OfType<IPAddress>().FirstOrDefault();
         (Restart, MaxRestarts) = ReadRestart();
@@ -82,16 +83,20 @@ internal sealed partial class ComposeService
 
     public int MaxRestarts { get; }
 
-    /// <summary>The names by which others reach it, besides its own.</summary>
-    public IEnumerable<string> Aliases => new[] { Map.Word("container_name"), Map.Word("hostname") }.OfType<string>()
-        .Concat(Networks.SelectMany(static network => network.Settings.Items("aliases")).Select(Map.TextOf))
-        .Concat(_file.Services.SelectMany(static other => other.Links).Where(link => link[0] == Name)
-            .Select(static link => link[^1]))
-        .Distinct().Select(CheckName);
+    /// <summary>The number of its containers, unless it is a client.</summary>
+    public int Replicas { get; }
+
+    /// <summary>The service whose address and ports it shares; null if it has its own.</summary>
+    public string? NetworkOwner => Map.Word("network_mode")?.Split(':', 2) is ["service", var name] ? name : null;
+
+    /// <summary>What the engine gives its program.</summary>
+    public ContainerFeatures Features => ContainerFeatures.First
+        | (Map.Is("init") ? 0 : ContainerFeatures.Shielded) | (Map.Is("read_only") ? ContainerFeatures.ReadOnly : 0)
+        | (Map.Is("stdin_open") ? ContainerFeatures.OpenInput : 0) | (Map.Is("tty") ? ContainerFeatures.Terminal : 0);
 
     /// <summary>The keys that have no effect.</summary>
     public IEnumerable<string> Ignored => Map.OtherKeys("", Known)
-        .Concat(Map.Part("deploy").OtherKeys("deploy.", "restart_policy"))
+        .Concat(Map.Part("deploy").OtherKeys("deploy.", "restart_policy", "replicas"))
         .Except(Map.Word("pull_policy") is "never" or "build" or "missing" or "if_not_present" ? ["pull_policy"] : [])
         .Concat(
             Networks.SelectMany(static network => network.Settings.OtherKeys("networks.", "ipv4_address", "aliases")))
@@ -103,7 +108,16 @@ internal sealed partial class ComposeService
         .Concat(Map.Maps("post_start")
             .SelectMany(static hook => hook.OtherKeys("post_start.", "command", "user", "working_dir", "environment")));
 
-    private IEnumerable<string[]> Links => Map.Items("links").Select(link => Map.TextOf(link).Split(':'));
+    /// <summary>The services that it links to, each perhaps with another name.</summary>
+    public IEnumerable<string[]> Links => Map.Items("links").Select(link => Map.TextOf(link).Split(':'));
+
+    /// <summary>Gets the number of containers that the entry of a service asks for.</summary>
+    public static int ReplicasOf(YamlMap service)
+    {
+        var (map, key) = service.Given("scale") is null ? (service.Part("deploy"), "replicas") : (service, "scale");
+        const int most = Specs.ClusterSpec.MaxHosts;
+        return map.Given(key) is null ? 1 : map.Needed(key, Parsers.Whole(0, most), $"a number from 0 to {most}");
+    }
 
     /// <summary>Gets whether a host can have an IPv4 address.</summary>
     public static bool IsOfHost(IPAddress address) => address.GetAddressBytes()[0] is > 0 and < 224 and not 127;
@@ -112,6 +126,12 @@ internal sealed partial class ComposeService
     public BadInputException Impossible(YamlNode place, string reason) =>
         Map.Error(
             place, $"{Name} cannot run, as {reason}: leave it out with `{ComposeFile.Own}: {{without: [{Name}]}}`");
+
+    /// <summary>Gets a name by which hosts can be reached, or refuses it.</summary>
+    public string CheckName(string name) => HostName.IsMatch(name)
+        ? name
+        : throw Map.Error(
+            Map.Node, $"\"{name}\" is no name of a host: use at most 63 letters, digits and the signs . _ -");
 
     private static IPAddress? AddressIn(YamlMap network) => network.Word("ipv4_address") is not { } text ? null
         : IPAddress.TryParse(text, out var address) && address.AddressFamily == AddressFamily.InterNetwork
@@ -135,20 +155,16 @@ internal sealed partial class ComposeService
         };
     }
 
-    private string CheckName(string name) => HostName.IsMatch(name)
-        ? name
-        : throw Map.Error(
-            Map.Node, $"\"{name}\" is no name of a host: use at most 63 letters, digits and the signs . _ -");
-
     private void RefuseImpossible()
     {
         CheckName(Name);
         if (Map.Given("volumes_from") is not null)
             throw Map.ErrorAt(
                 "volumes_from", "Faultline does not read `volumes_from`: give both services a named volume");
-        if (Map.Word("network_mode") is { } mode and not ("bridge" or "default"))
-            throw Impossible(
-                Map.Find("network_mode")!, $"each service has one address of its own, and not the mode {mode}");
+        if (Map.Word("network_mode") is { } mode and not ("bridge" or "default" or "none") && NetworkOwner is null)
+            throw Impossible(Map.Find("network_mode")!, $"it can have the project's networks, and not the mode {mode}");
+        if (ReplicasOf(Map) > 1 && Map.Word("container_name") is not null)
+            throw Map.ErrorAt("container_name", $"the replicas of {Name} cannot have one name: remove it");
     }
 
     private Dictionary<string, string?> ReadEnvironment()
@@ -187,7 +203,8 @@ internal sealed partial class ComposeService
             _ => throw other.Settings.Refusal(
                 "condition", "service_started, service_healthy or service_completed_successfully"),
         }, other.Settings.Is("required", usual: true)))
-        .Concat(Links.Select(static link => (link[0], ContainerState.Started, true)));
+        .Concat(Links.Select(static link => link[0]).Append(NetworkOwner).OfType<string>()
+            .Select(static name => (name, ContainerState.Started, true)));
 
     [GeneratedRegex(@"^[a-zA-Z0-9_.-]{1,63}\z")]
     private static partial Regex HostName { get; }

@@ -10,11 +10,11 @@ internal static class StartGraph
     public static void Validate(IReadOnlyList<ComposeService> services, string[] all, IReadOnlyList<string> without)
     {
         const int most = Specs.ClusterSpec.MaxHosts;
-        if (services.Count > most)
+        if (services.Sum(static service => Math.Max(1, service.Replicas)) is > most and var count)
         {
-            throw services[most].Map.ErrorAt(
+            throw services[Math.Min(most, services.Count - 1)].Map.ErrorAt(
                 "image",
-                $"{services.Count} services are too many: keep {most}, and name the others under `without` in "
+                $"{count} containers are too many: keep {most}, and name other services under `without` in "
                 + ComposeFile.Own);
         }
 

@@ -11,7 +11,8 @@ namespace Faultline.Workbench.Readers;
 internal static class ClusterReader
 {
     /// <summary>The keys of both formats that any scenario has. The reader leaves them to its caller.</summary>
-    public static readonly string[] OfScenario = ["expect", "slo", "seed", "for", "faults", "latency", "diskModel"];
+    public static readonly string[] OfScenario =
+        ["expect", "slo", "seed", "for", "faults", "latency", "diskModel", "date"];
 
     /// <summary>The keys of a cluster file.</summary>
     public static readonly string[] Keys =

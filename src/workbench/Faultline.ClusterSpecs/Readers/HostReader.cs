@@ -72,6 +72,7 @@ internal static partial class HostReader
                 Programs = [new ProgramSpec(program.Position, map.ReadCommand("command") ?? program.Command)],
                 Environment = [.. other.Environment, .. own.Environment],
                 Image = other.Image,
+                Policy = other.Policy,
             };
         });
 

@@ -62,6 +62,9 @@ public sealed partial class HostNaming(IReadOnlyDictionary<NodeId, string> names
             _ when Find($"{node}") is { } host => role is null || host.IsClient
                 ? [new YamlScalarNode($"{host}")]
                 : throw map.Error(node, $"{node} may be the {role}: write `others` for all other nodes"),
+            _ when role is null && Find($"{node}-1") is not null =>
+                Enumerable.Range(1, nodes).Select(number => Find($"{node}-{number}")).OfType<NodeId>()
+                    .Select(static replica => new YamlScalarNode($"{replica}")),
             _ when $"{node}".Split('|', '>') is [var from, var to] => [new YamlScalarNode(
                 $"{Only(from, node)}{$"{node}"[from.Length]}{Only(to, node)}")],
             _ when $"{node}" == role => [new YamlScalarNode("n1")],

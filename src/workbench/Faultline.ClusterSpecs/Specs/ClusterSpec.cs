@@ -77,6 +77,9 @@ internal sealed record ClusterSpec(
     /// <summary>Whether the test templates in the images of its nodes run.</summary>
     public bool RunsTemplates { get; init; }
 
+    /// <summary>Whether its images and certificates decide the date on which it begins.</summary>
+    public bool ChoosesDate { get; init; }
+
     /// <summary>Whether a program says when the set-up is complete; null if the images tell.</summary>
     public bool? AwaitsSetUp { get; init; } = false;
 

@@ -120,6 +120,9 @@ internal sealed record ImageSpec(Template Name, IReadOnlyList<Template>? Entrypo
 
     public IReadOnlyList<Mount> Mounts { get; init; } = [];
 
+    /// <summary>What its main program gets.</summary>
+    public ContainerFeatures Features { get; init; }
+
     /// <summary>More mounts, whose kind is known only with their placeholders filled in.</summary>
     public IReadOnlyList<Template> Volumes { get; init; } = [];
 

@@ -40,6 +40,7 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
     public override string? Validate(RunSettings settings, FaultPlan? plan) => IsRecorded ? null
         : settings.DiskModel != DiskModel.Ext4
             ? $"{system.Name} uses its disk without a file system, so --disk-model has no meaning: leave it out"
+        : settings.Date is not null ? $"--date is for Linux programs, and {system.Name} has none: leave it out"
         : plan?.Faults.Select(ProgramFaults.RefusalOf).OfType<string>().FirstOrDefault();
 
     public override void CheckFit(Cluster cluster)

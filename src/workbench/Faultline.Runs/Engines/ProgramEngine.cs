@@ -64,6 +64,7 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             Swarm = settings.Swarm,
             Latency = settings.Latency,
             DiskModel = settings.DiskModel,
+            Date = settings.Date,
             Check = settings.Check,
             Options = settings.Options,
         };

@@ -66,6 +66,13 @@ public sealed class RunFolder(string path)
         foreach (var (host, log) in run.Logs)
             foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())
                 WriteText(name + ".log", output => output.Write(log));
+        foreach (var (client, path, content) in run.Written)
+        {
+            WriteFile(
+                System.IO.Path.Combine(Path, "written", run.Setup.Naming.NameOf(client), path),
+                stream => stream.Write(content.Span));
+        }
+
         if (run.Steps is null) File.Delete(System.IO.Path.Combine(Path, RunLog.FileName));
         else WriteLog(run);
         if (run.Report.Evidence.Count > 0) WriteText(EvidenceName, output => output.Write(string.Join('\n', run.Report.Evidence) + "\n"));

@@ -60,6 +60,7 @@ internal sealed class ProgramRecord
             Spares = (fault, node) => spared.Has(node, FaultKinds.Of(fault)),
             Latency = setup.Settings.Latency,
             DiskModel = setup.Settings.DiskModel,
+            Date = setup.Settings.Date,
             Output = options.Output + Log.Add,
             Calls = options.Calls,
             Watch = new ProgramWatch

@@ -190,6 +190,7 @@ internal sealed class ProgramRun : IDisposable
             Logs = _record.Log.Logs.Texts,
             Steps = _record.Steps,
             Inputs = result.Inputs,
+            Written = result.Written,
             Exits = result.Exits,
             Warning = result.Warning,
             Invocations = _cluster.Programs.TestCommands is [] ? _record.Printed.Invocations :

@@ -117,6 +117,7 @@ internal sealed class ProgramSystem : SystemDefinition
         Rate = DefaultRate,
         Duration = DefaultDuration,
         Faults = _cluster.UsualFaults,
+        Date = _cluster.Date,
     };
 
     /// <inheritdoc cref="ProgramFiles.DigestOf"/>

@@ -21,6 +21,9 @@ public sealed record CompletedRun(RunSetup Setup, RunReport Report, ushort[] Fin
     /// <summary>What programs have taken from this machine.</summary>
     internal ProgramInputs Inputs { get; init; } = ProgramInputs.None;
 
+    /// <summary>The files that clients would have left on the user's machine.</summary>
+    internal IReadOnlyList<WrittenFile> Written { get; init; } = [];
+
     /// <summary>The programs that have ended by themselves.</summary>
     internal IReadOnlyList<ProgramExit> Exits { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Faultline.Programs;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Networks;
 
@@ -106,6 +107,14 @@ public static class RunSettingTable
             "disk-model", "MODEL", "File system of programs, which says what a power loss may take: " + DiskModels.Form,
             "ext4", DiskModels.Form, DiskModels.TryParse, static run => DiskModels.WordOf(run.DiskModel),
             static (run, model) => run with { DiskModel = model }, entry: "diskModel"),
+        Value<DateTimeOffset>(
+            "date", "DATE", "Date in UTC at which programs begin, such as 2027-03-01 or 2027-03-01T12:00:00",
+            "2026-01-01, or after the images and certificates of a compose project", ProgramDate.Form,
+            ProgramDate.TryParse, static run => run.Date is { } date ? ProgramDate.Format(date) : null,
+            static (run, date) => run with { Date = date },
+            static run => run.Date is { } date && !ProgramDate.IsPossible(date)
+                ? $"a run cannot begin on {ProgramDate.Format(date)}: give {ProgramDate.Form}"
+                : null),
         Value<LatencyDistribution>(
             "service", "TIME", "Processing time per message, such as 0.5ms or exponential(0.5ms)",
             "none", LatencyDistribution.Form, LatencyDistribution.TryParse!, static run => run.Service,

@@ -84,6 +84,10 @@ public sealed record RunSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public DiskModel DiskModel { get; init; }
 
+    /// <summary>The date and time at which a run of programs begins. Default: null, 1 January 2026.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? Date { get; init; }
+
     /// <summary>The time that a node needs for each message and request. Default: none.</summary>
     public LatencyDistribution? Service { get; init; }
 

@@ -23,6 +23,12 @@ internal sealed class Container : FileTable, IDisposable
 
     public ContainerImage Image => Program.Image!;
 
+    /// <summary>Gets or sets its main program, if that stands for PID 1 and runs.</summary>
+    public FirstProcess? First { get => field is { Process.HasEnded: false } ? field : null; set; }
+
+    /// <summary>Gets whether programs can only read its files outside the mounts.</summary>
+    public bool IsReadOnly => Program.Features.HasFlag(ContainerFeatures.ReadOnly);
+
     /// <summary>
     /// Gets whether faults of the disk strike a path. They strike what only this host writes to its mounts, and its
     /// other files if it has no volume that only it may write.
@@ -31,6 +37,10 @@ internal sealed class Container : FileTable, IDisposable
         ? mount.Volume.IsOnDiskOf(this)
         : !Mounts.Exists(static one =>
             one is { IsReadOnly: false, Volume: { Mount.Kind: MountKind.Volume, HasSeveralWriters: false } });
+
+    /// <summary>Gets whether programs can only read a path without links.</summary>
+    public bool Protects(string path) =>
+        MountAt(path)?.IsReadOnly ?? (IsReadOnly && path is "" or ['/', ..] && !SandboxFiles.IsKernels(path));
 
     /// <summary>Gets whether another container can lock or change files of this one.</summary>
     public bool SharesWith(Container other) =>

@@ -8,6 +8,9 @@ namespace Faultline.Programs.Sandboxes.Containers;
 /// </summary>
 internal sealed class Volume
 {
+    /// <summary>The time of each file of a bind mount until a program changes it, in seconds since 1970.</summary>
+    public const long TimeOfCopies = TimeSpan.SecondsPerDay;
+
     private const UnixFileMode Usual = (UnixFileMode)0b111_101_101, Open = (UnixFileMode)0b1_111_111_111;
 
     private readonly string? _original;
@@ -108,7 +111,7 @@ internal sealed class Volume
         if (File.Exists(Real)) File.SetUnixFileMode(Real, Usual);
         File.WriteAllText(Real, text.Content);
         File.SetUnixFileMode(Real, text.Mode);
-        File.SetLastWriteTimeUtc(Real, DateTime.UnixEpoch.AddDays(1));
+        File.SetLastWriteTimeUtc(Real, DateTime.UnixEpoch.AddSeconds(TimeOfCopies));
     }
 
     [SupportedOSPlatform("linux")]
@@ -137,7 +140,7 @@ internal sealed class Volume
                 target, (UnixFileMode)((state.Mode & 0b1_111_111_111) | (state.IsFolder ? 0b111_000_000 : 0)));
 
         // The project's files have other times in each clone.
-        var time = Mount.Kind == MountKind.Bind ? TimeSpan.SecondsPerDay : state.Changed;
+        var time = Mount.Kind == MountKind.Bind ? TimeOfCopies : state.Changed;
         File.SetLastWriteTimeUtc(target, DateTime.UnixEpoch.AddSeconds(time));
     }
 }

@@ -1,5 +1,6 @@
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
 
 namespace Faultline.Programs.Sandboxes.Tables;
@@ -27,7 +28,8 @@ internal static class OwnerCalls
             return -EBADF;
         if (!FileTable.Has(found)) return 0;
         var table = call.Thread.Sandbox.Table;
-        if (table.MountAt(found) is { IsReadOnly: true }) return -EROFS;
+        if (table.MountAt(found) is { IsReadOnly: true } || (table as Container)?.Protects(found) == true)
+            return -EROFS;
         var (file, user, group) = (table.InodeAt(found), call.Int(first), call.Int(first + 1));
         file.Owner = (user == -1 ? file.Owner.User : user, group == -1 ? file.Owner.Group : group);
         return 0;
