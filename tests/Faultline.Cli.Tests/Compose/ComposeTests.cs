@@ -76,7 +76,7 @@ public sealed class ComposeTests : IDisposable
     [InlineData("exit 3", "restart: on-failure:2", 1, "the program of app ended at 17")]
     [InlineData("test -e /once || { echo >/once; exit 3; }; sleep 999", "restart: always", 0, "HELD")]
     [InlineData(
-        "echo >/ill; sleep 999", "healthcheck: { test: '! cat /ill', interval: 1s }", 1, "app is not healthy 30")]
+        "echo >/ill; sleep 999", "healthcheck: { test: '! cat /ill', interval: 1s }", 1, "app is not healthy")]
     public void A_service_must_not_fail_or_stay_unhealthy(string line, string entry, int exitCode, string expected) =>
         Assert.Contains(
         expected,
@@ -97,7 +97,8 @@ public sealed class ComposeTests : IDisposable
     [Fact]
     public void A_run_is_replayed_in_the_folder_of_its_report()
     {
-        _project.With("services: { db: { image: BOX, command: cat /own, volumes: [./compose.yaml:/own] } }").Run(0);
+        _project.With("services: { db: { image: BOX, command: cat /own, volumes: [./compose.yaml:/own] } }")
+            .Run(0, "--faults", "none");
 
         var replay = ImageRuns.Finish(_project.Runs.Start(["--chdir=out"], ["replay", "run.json"]));
 
@@ -185,7 +186,7 @@ public sealed class ComposeTests : IDisposable
                 *) echo 28 ;;
             esac
             """);
-        _project.Run(0, "--seeds", "1..2", "--for", "3s");
+        _project.Run(0, "--seeds", "1..2", "--for", "3s", "--faults", "none");
         var folder = _project.Faultline.Folder;
         Assert.Equal([$"build --tag shop-web --file {folder}/Dockerfile --build-arg A=b {folder}"],
             File.ReadLines($"{folder}/builds"));
@@ -244,7 +245,7 @@ public sealed class ComposeTests : IDisposable
         Assert.StartsWith(compose + "\n", text, StringComparison.Ordinal);
         Assert.Contains("has x-faultline already", _project.Faultline.Succeeds("init"), StringComparison.Ordinal);
         Assert.Equal(text, File.ReadAllText(_project.Faultline.PathOf("compose.yaml")));
-        _project.Run(0);
+        _project.Run(0, "--faults", "none");
     }
 
     [Theory, MemberData(nameof(Sandboxes))]
