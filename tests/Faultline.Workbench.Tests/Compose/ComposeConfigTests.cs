@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Faultline.Programs;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 
@@ -40,14 +41,14 @@ public sealed class ComposeConfigTests
     /// <summary>Each file alone, and over the usual file of its folder.</summary>
     private static string[] Projects(string path) =>
         ComposeStart.Find(Path.GetDirectoryName(path)!) is { } main && main != path
-            ? [path, ComposePaths.Join([main, path])]
+            ? [path, FileList.Join([main, path])]
             : [path];
 
     private static Dictionary<string, string> Shell(string folder) => new() { ["PWD"] = folder };
 
     private static string Compare(string path)
     {
-        var files = ComposePaths.Split(path);
+        var files = FileList.Split(path);
         var start = new ProcessStartInfo(
             "docker-compose", [.. files.Select(static file => $"--file={file}"), "config", "--format", "json"])
         {
@@ -74,7 +75,7 @@ public sealed class ComposeConfigTests
     }
 
     private static ComposeFile Read(string path) =>
-        new(ClusterReader.Open(path, "a mapping"), Shell(Path.GetDirectoryName(ComposePaths.Split(path)[0])!));
+        new(ClusterReader.Open(path, "a mapping"), Shell(Path.GetDirectoryName(FileList.Split(path)[0])!));
 
     private static IEnumerable<string> Lines(ComposeFile file) => file.Services.SelectMany(static service => Lines(
         service.Name, service.Image, service.Command, service.Entrypoint,

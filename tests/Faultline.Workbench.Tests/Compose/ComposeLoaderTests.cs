@@ -1,4 +1,5 @@
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Readers;
 
 namespace Faultline.Workbench.Tests.Compose;
@@ -45,7 +46,7 @@ public sealed class ComposeLoaderTests : IDisposable
         var (main, more) = (Write("docker-compose.yml", ""), Write("compose.override.yaml", ""));
         var inner = Directory.CreateDirectory(Path.Combine(_folder, "src")).FullName;
         IReadOnlyList<string> Found() =>
-            ComposePaths.Split(ComposePaths.Find(inner, new Dictionary<string, string>())!);
+            FileList.Split(ComposePaths.Find(inner, new Dictionary<string, string>())!);
 
         Assert.Equal([main, more], Found());
         Write("src/.env", "COMPOSE_PATH_SEPARATOR=,\nCOMPOSE_FILE=a.yaml,b.yaml");

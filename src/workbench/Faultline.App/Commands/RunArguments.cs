@@ -149,7 +149,7 @@ internal sealed class RunArguments
             string[] all = named is null ? files : [named, .. files];
             return Array.Find(all, static file => !Scenario.IsFile(file)) is { } other
                 ? throw new BadInputException($"-f cannot merge \"{other}\": name files that end with .yaml or .yml")
-                : ComposePaths.Join(all);
+                : FileList.Join(all);
         }
 
         if (named is null && SystemRegistry.Own is [var own, ..]) return own.Name;
@@ -244,6 +244,6 @@ internal sealed record RunRequest(
 
     /// <summary>Gets the name of the system, or that of its file, with an ending.</summary>
     public string FolderName(string ending) => (Scenario.IsFile(Settings.System)
-        ? Path.GetFileNameWithoutExtension(ComposePaths.Split(Settings.System)[0])
+        ? Path.GetFileNameWithoutExtension(FileList.Split(Settings.System)[0])
         : Settings.System) + $"-{ending}";
 }

@@ -22,7 +22,7 @@ public static class ComposeStart
     public static IReadOnlyList<string> Complete(string path)
     {
         var text = InputFile.ReadText(path);
-        var name = ComposePaths.OverrideOf(path) is { } more ? ComposePaths.Join([path, more]) : path;
+        var name = ComposePaths.OverrideOf(path) is { } more ? FileList.Join([path, more]) : path;
         var file = new ComposeFile(ClusterReader.Open(name, ComposeFile.Form), ProgramOptions.ShellVariables);
         var isMissing = file.Map.Find(ComposeFile.Own) is null;
         if (isMissing) Append(path, text, Entry(file, text));

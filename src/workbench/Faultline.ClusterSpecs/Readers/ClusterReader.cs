@@ -31,12 +31,12 @@ internal static class ClusterReader
         || (documents[0] is var file && file.Find("system") is null
             && Array.Exists(["nodes", "clients"], name => file.Find(name) is YamlMappingNode or YamlSequenceNode));
 
-    /// <summary>Parses a file, or the <see cref="ComposePaths">files</see> of a compose project.</summary>
+    /// <summary>Parses a file, or the <see cref="FileList">files</see> of a compose project.</summary>
     /// <returns>One document. Only a compose project has more.</returns>
     /// <exception cref="BadInputException">They cannot be read, or have another form.</exception>
     public static IReadOnlyList<YamlMap> Open(string name, string form)
     {
-        if (ComposePaths.Split(name) is not [_, _, ..] paths) return Parse(name, InputFile.ReadText(name), form);
+        if (FileList.Split(name) is not [_, _, ..] paths) return Parse(name, InputFile.ReadText(name), form);
         var documents = paths
             .SelectMany(static path => YamlMap.ParseDocuments(path, InputFile.ReadText(path), ComposeFile.Form))
             .ToList();

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
@@ -101,7 +100,7 @@ public sealed class OpenedRun : IDisposable
         var copy = System.IO.Path.GetFullPath(System.IO.Path.Combine(folder, BundleManifest.FilesFolder));
         var origin = new RunOrigin(new RecordedPlace(copy, bundle.Paths, bundle.User, bundle.Group), bundle.Variables);
         var store = new ImageStore { Recorded = images ?? [] };
-        var files = ComposePaths.Map(bundle.System!, path => copy + path);
+        var files = FileList.Map(bundle.System!, path => copy + path);
         var system = ProgramSystem.Read(files, settings.System, store, origin);
         system.RepeatsEmulation = !bundle.HadNamespaces;
         return RunSetup.Create(system, settings, plan);
@@ -120,7 +119,7 @@ public sealed class OpenedRun : IDisposable
                 path, static text => JsonSerializer.Deserialize(text, BundleJson.Default.BundleManifest));
             if (bundle?.Format != BundleManifest.CurrentFormat)
                 throw new JsonException($"its format is not {BundleManifest.CurrentFormat}");
-            return bundle.Paths.Concat(ComposePaths.Split(bundle.System ?? "/none")).Concat(bundle.Needs.Keys)
+            return bundle.Paths.Concat(FileList.Split(bundle.System ?? "/none")).Concat(bundle.Needs.Keys)
                 .FirstOrDefault(IsOdd) is { } odd
                 ? throw new JsonException($"{odd} is no full path")
                 : bundle;

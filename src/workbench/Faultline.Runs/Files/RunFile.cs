@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Compose;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -153,13 +152,13 @@ public sealed record RunFile
     {
         var (name, images) = (Settings.System, new ImageStore { Recorded = Images ?? [] });
         if (!Scenario.IsFile(name)) return SystemRegistry.Find(name);
-        var first = ComposePaths.Split(name)[0];
+        var first = FileList.Split(name)[0];
         if (Path.IsPathRooted(first) || File.Exists(first)) return ProgramSystem.Read(name, name, images);
 
         // The path begins where the run was started, and its results usually lie below that folder.
         for (var folder = Folder; folder is not null; folder = Path.GetDirectoryName(folder))
             if (File.Exists(Path.Combine(folder, first)))
-                return ProgramSystem.Read(ComposePaths.Map(name, path => Path.Combine(folder, path)), name, images);
+                return ProgramSystem.Read(FileList.Map(name, path => Path.Combine(folder, path)), name, images);
         if (ToolFiles.Find(name) != name) return ProgramSystem.Read(name, name, images);
         throw new BadInputException($"there is no file {first}: repeat the run in the folder in which it was started");
     }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Faultline.Programs;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Readers;
@@ -39,7 +38,7 @@ internal sealed class ProgramSystem : SystemDefinition
         var isInstalled =
             InstalledSystems.Names.Contains(name) || System.IO.Path.GetDirectoryName(spec.Folder) == ToolFiles.Systems;
         (Name, _cluster) = (name, new ClusterBinder(spec, images ?? new(), origin, isInstalled));
-        FullName = ComposePaths.Join(documents.Select(static one => System.IO.Path.GetFullPath(one.Path)).Distinct());
+        FullName = FileList.Join(documents.Select(static one => System.IO.Path.GetFullPath(one.Path)).Distinct());
         Workloads = [.. spec.Workloads.Select(workload => new SearchedWorkload(workload, Declared))];
         _digest = new(() => ProgramFiles.DigestOf(Usual));
         _scenario = new(() =>

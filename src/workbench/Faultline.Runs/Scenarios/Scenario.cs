@@ -1,7 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
-using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Objectives;
@@ -48,7 +47,7 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
     /// <param name="path">The file.</param>
     /// <returns>The scenario.</returns>
     /// <exception cref="BadInputException">The file is invalid; the message names the line and column.</exception>
-    public static Scenario Read(string path) => ComposePaths.Split(path).Count > 1
+    public static Scenario Read(string path) => FileList.Split(path).Count > 1
         ? ProgramSystem.Read(path).Scenario
         : Parse(InputFile.ReadText(ToolFiles.Find(path)), path);
 
