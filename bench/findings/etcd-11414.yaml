@@ -6,7 +6,8 @@ options:
   client: key-space
   operations: member
   watches: 5
-  script: 2.5s c1 auth
+  script: >-
+    2.5s c1 auth 1000000
 faults: none
 latency: 900us
 for: 3.5s

@@ -6,9 +6,10 @@ options:
   program: /usr/bin/etcd
   client: leases
   operations: lock
-  script: 1s c1 lock, 1.2s c1 lock
+  script: >-
+    1s c1 lock 401000000, 1.2s c1 lock 401000001
 faults: none
 latency: 900us
 for: 6.1s
-seed: 2
+seed: 4
 expect: broken

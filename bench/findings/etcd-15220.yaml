@@ -7,9 +7,10 @@ options:
   operations: progress
   threads: 4
   watches: 5
-  script: 0.7s c1 txn, 0.7s c1 watch
+  script: >-
+    0.7s c1 txn 1101000000, 0.7s c1 watch 1101000001
 faults: none
 latency: 900us
 for: 1.2s
-seed: 2
+seed: 11
 expect: broken
