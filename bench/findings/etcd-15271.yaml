@@ -16,5 +16,5 @@ faults:
   - { kind: partition, start: 8.9599947s, end: 13.1741014s, side: [n1], other: [n2, n3], oneWay: false }
   - { kind: crash, start: 11.5677312s, end: 11.6177312s, nodes: [n2, n3] }
 for: 18s
-seed: 548613506
+seed: 38
 expect: broken

@@ -15,5 +15,5 @@ options:
 faults:
   - { kind: crash, start: 2.479851s, end: 6.2152343s, nodes: [n3] }
 for: 18s
-seed: 306775939
+seed: 1
 expect: broken

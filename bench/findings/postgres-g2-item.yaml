@@ -12,5 +12,5 @@ options:
 faults: none
 latency: 10ms..20ms
 for: 70s
-seed: 486998055
+seed: 9
 expect: broken

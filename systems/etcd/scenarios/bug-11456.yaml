@@ -6,5 +6,5 @@ options:
   script: 2s c1 lock, 2s c2 lock, 2s c3 lock
 faults: none
 for: 12s
-seed: 3
+seed: 2
 expect: broken

@@ -6,5 +6,5 @@ options:
 faults:
   - { kind: slow-disk, start: 3.5s, end: 10s, nodes: [n1], stalls: true }
 for: 16s
-seed: 2
+seed: 1
 expect: broken

@@ -8,5 +8,5 @@ options:
   watches: 200
 faults: none
 for: 6s
-seed: 5
+seed: 24
 expect: broken

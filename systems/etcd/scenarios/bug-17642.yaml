@@ -6,4 +6,5 @@ options:
 faults:
   - { kind: partition, start: 2.9s, end: 7s, side: [n2], other: [n1, n3] }
 for: 14s
+seed: 9
 expect: broken

@@ -10,4 +10,5 @@ faults:
   - { kind: partition, start: 4s, end: 6s, side: [n1], other: [n2, n3] }
   - { kind: crash, start: 5.9s, end: 5.95s, nodes: [n2, n3] }
 for: 14s
+seed: 12
 expect: broken

@@ -29,7 +29,9 @@ internal static class ClientScript
     public static IReadOnlyList<ScriptedOperation> Parse(string text, IReadOnlyList<string> kinds, int? clients)
     {
         if (text.Length > MaxLength) throw new FormatException($"is too long: write at most {MaxLength} characters");
-        return text == Empty ? [] : [.. text.Split(',', StringSplitOptions.TrimEntries).Select(step => ParseStep(step, kinds, clients))];
+        return text == Empty
+            ? []
+            : [.. text.Split(',', StringSplitOptions.TrimEntries).Select(step => ParseStep(step, kinds, clients))];
     }
 
     /// <summary>Writes a script as clients get it: ordered by time, and with times in seconds.</summary>
