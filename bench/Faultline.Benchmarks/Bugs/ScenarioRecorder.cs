@@ -43,6 +43,7 @@ internal sealed partial class ScenarioRecorder(int tries)
         var settings = Scenario.Parse(original, path).Settings;
         var bug = PublishedBug.All.FirstOrDefault(one =>
             one.Buggy.System == settings.System && (name == $"bug-{one.Id}" || name == $"{settings.System}-{one.Id}"));
+        var symptom = bug?.Symptom ?? Shows().Match(original).Groups[1].Value;
 
         // A finding must not depend on the random numbers of its clients. People read the other scenarios.
         var steps = path.Contains("/bench/findings/", StringComparison.Ordinal)
@@ -57,9 +58,8 @@ internal sealed partial class ScenarioRecorder(int tries)
                 var text = attempt == 0 ? original : WithSeed(original, attempt);
                 if (steps is [{ Length: 3 }, ..] || (steps is [{ Length: 4 }, ..] && attempt >= Schedules))
                     text = WithSteps(text, steps, attempt);
-                if (FindingOf(Scenario.Parse(text, path)) is not { } finding
-                    || !Regex.IsMatch(finding, bug?.Symptom ?? ""))
-                    continue;
+                var finding = FindingsOf(Scenario.Parse(text, path)).FirstOrDefault(one => Regex.IsMatch(one, symptom));
+                if (finding is null) continue;
                 if (text != original) File.WriteAllText(path, text);
                 return (true, $"{(text == original ? "as written" : $"run {attempt + 1}")}, {finding}");
             }
@@ -72,10 +72,10 @@ internal sealed partial class ScenarioRecorder(int tries)
         }
     }
 
-    private static string? FindingOf(Scenario scenario) =>
+    private static IEnumerable<string> FindingsOf(Scenario scenario) =>
         Runner.Run(RunSetup.Create(scenario.Settings, scenario.Plan), new RunOptions()).Report.Promises
             .Where(static one => one.Result.Verdict == Verdict.Broken)
-            .Select(static one => $"{one.Name}: {one.Result.Detail}").FirstOrDefault();
+            .Select(static one => $"{one.Name}: {one.Result.Detail}");
 
     private static string WithSeed(string text, int seed) => Seed().Replace(text, "").Replace(
         "\nexpect: broken", FormattableString.Invariant($"\nseed: {seed}\nexpect: broken"), StringComparison.Ordinal);
@@ -90,6 +90,10 @@ internal sealed partial class ScenarioRecorder(int tries)
         var lines = seeded.Chunk(3).Select(static some => "    " + string.Join(", ", some));
         return Script().Replace(text, $"  script: >-\n{string.Join(",\n", lines)}\n");
     }
+
+    /// <summary>A comment with a pattern for the broken guarantee, where another failure would not do.</summary>
+    [GeneratedRegex(@"(?m)^# shows: (.*)$")]
+    private static partial Regex Shows();
 
     [GeneratedRegex(@"(?m)^seed: .*\n")]
     private static partial Regex Seed();

@@ -9,4 +9,5 @@ options:
 faults:
   - { kind: power-loss, start: 2.5s, end: 3s, nodes: [n1], keeps: nothing }
 for: 14s
+seed: 2
 expect: broken

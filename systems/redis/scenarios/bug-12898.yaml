@@ -9,5 +9,5 @@ options:
 faults:
   - { kind: crash, start: 2s, end: 2.1s, nodes: [n1] }
 for: 15s
-seed: 2
+seed: 7
 expect: broken

@@ -8,5 +8,5 @@ options:
   script: 1s c1 block, 1s c1 block, 1s c1 block, 1s c1 block, 1s c1 block, 1s c1 block, 1s c1 block
 faults: none
 for: 15s
-seed: 14
+seed: 11
 expect: broken

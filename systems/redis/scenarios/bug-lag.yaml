@@ -8,4 +8,5 @@ options:
   script: 1s c1 stream, 1s c1 stream, 1s c1 stream, 1s c1 stream, 1s c1 stream, 1s c1 stream, 1s c1 stream
 faults: none
 for: 15s
+seed: 7
 expect: broken
