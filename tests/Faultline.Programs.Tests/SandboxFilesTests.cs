@@ -73,6 +73,11 @@ public sealed class SandboxFilesTests
     public void Each_host_has_the_same_mounts() => Assert.Equal(
         ["1 /", "2 /proc", "3 /dev", "4 /dev/shm", "5 /sys"], Shell("cut -d ' ' -f 1,5 /proc/self/mountinfo"));
 
+    /// <summary>MariaDB takes a log on the disk of <c>/dev/shm</c> for persistent memory.</summary>
+    [Fact]
+    public void Files_in_memory_have_their_own_disk() => Assert.Equal(
+        ["100", "100", "99", "99"], Shell("touch new /dev/shm/new; stat -c %d /tmp new /dev/shm /dev/shm/new"));
+
     [Fact]
     public void The_user_is_not_root_but_can_become_another_once()
     {

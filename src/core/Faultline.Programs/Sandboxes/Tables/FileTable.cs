@@ -14,6 +14,9 @@ internal class FileTable(Inodes inodes)
     /// <summary>The number of the first disk. Those of the kernel's folders are lower.</summary>
     private const uint FirstDisk = 100;
 
+    /// <summary>That of <c>/dev/shm</c>. MariaDB never syncs a log that is on the same disk.</summary>
+    private const uint MemoryDisk = FirstDisk - 1;
+
     /// <summary>The usual <c>UID_MIN</c>.</summary>
     private const int FirstPerson = 1000;
 
@@ -62,7 +65,8 @@ internal class FileTable(Inodes inodes)
     public (Inodes Inodes, string Path, DeviceNumber Device) Locate(string path)
     {
         var name = path.EndsWith(Inodes.Deleted, StringComparison.Ordinal) ? path[..^Inodes.Deleted.Length] : path;
-        if (MountAt(name) is not { } mount) return (Inodes, path.TrimEnd('/'), new DeviceNumber(0, FirstDisk));
+        var outside = SandboxFiles.IsIn(name, MemoryFiles) ? MemoryDisk : FirstDisk;
+        if (MountAt(name) is not { } mount) return (Inodes, path.TrimEnd('/'), new DeviceNumber(0, outside));
         var disk = new DeviceNumber(0, FirstDisk + 1 + (uint)Mounts.IndexOf(mount));
         return (mount.Volume.Inodes, path[mount.Target.Length..], disk);
     }
