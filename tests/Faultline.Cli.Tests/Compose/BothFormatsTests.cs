@@ -44,7 +44,7 @@ public sealed class BothFormatsTests : IDisposable
 
         Run(isCompose, command, "ready: started, exclude: pause", faults, 0);
         Assert.True(_project.Log("app").Length > 1);
-        Run(isCompose, command, "ready: started, exclude: kill", faults, 0);
+        Run(isCompose, command, "ready: started, exclude: kill", faults, 3);
         Assert.Equal(["up"], _project.Log("app"));
     }
 
