@@ -45,7 +45,7 @@ public sealed class VerdictOutputTests : IDisposable
         Assert.Matches(
             @"checked +1 node is ready at the end\s+not checked +data.*\s+happened +sh on c1 died of SIGSEGV", screen);
         Assert.EndsWith(
-            "(allowed: signals) [all runs]", seeds.GetProperty("happened")[0].GetString(), StringComparison.Ordinal);
+            "(allowed: signals)", seeds.GetProperty("happened")[0].GetString(), StringComparison.Ordinal);
     }
 
     [Theory]

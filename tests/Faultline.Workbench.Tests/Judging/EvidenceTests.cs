@@ -50,7 +50,7 @@ public sealed class EvidenceTests : Twins
         Assert.Equal(verdict, tally.Verdict);
         Assert.NotEqual(0, tally.RunsWith(Undecided));
         Assert.Equal(verdict == Undecided, CampaignFiles.JUnit(tally).Contains("<failure", StringComparison.Ordinal));
-        Assert.Contains(tally.Notes, static note => note is { Kind: NoteKind.Checked, Text: [.., ']'] });
+        Assert.Contains(tally.Notes, static note => note is { Kind: NoteKind.Checked, Text: ['1', ..] });
     }
 
     [Theory]

@@ -112,7 +112,7 @@ public sealed class NodeRecoveryTests : Twins
 
     [Theory]
     [InlineData("", Broken, "invariants: db no longer listens")]
-    [InlineData(", undecided: no-recovery", Undecided, "invariants: db no longer listens.*`undecided`")]
+    [InlineData(", undecided: no-recovery", Undecided, "invariants: db no longer listens.*the test may be to blame")]
     [InlineData(", allow: no-recovery", Held, @"happened: db no longer listens.*\(allowed: no-recovery\)")]
     public void A_file_can_accept_a_problem_or_doubt_it_but_not_hide_it(
         string key, Checking.Verdicts.Verdict verdict, string words) =>

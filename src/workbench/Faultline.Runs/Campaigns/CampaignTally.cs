@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
 using Faultline.Workbench.Assertions;
@@ -9,7 +10,7 @@ namespace Faultline.Workbench.Campaigns;
 
 /// <summary>Counts what the runs of a campaign have shown. Its verdict is that of every output.</summary>
 /// <param name="title">What ran, such as <c>etcd, seeds 1..100</c>.</param>
-public sealed class CampaignTally(string title)
+public sealed partial class CampaignTally(string title)
 {
     /// <summary>If so many trials are refused before one has run, the mistake is not in what they vary.</summary>
     private const int MaxRefusals = 20;
@@ -68,13 +69,14 @@ public sealed class CampaignTally(string title)
     public IReadOnlyList<FindingGroup> Findings =>
         [.. _findings.Values.OrderBy(static group => group.Verdict != Verdict.Broken)];
 
-    /// <summary>Gets the notes of its runs. Those that differ only in numbers count as the first of them.</summary>
+    /// <summary>
+    /// Gets the notes of its runs. Each counts its runs, unless all have it; numbers are the first's.
+    /// </summary>
     public IReadOnlyList<RunNote> Notes =>
     [
-        .. _notes.Values.Select(same => Runs == 1 ? same.First : same.First with
-        {
-            Text = $"{same.First.Text} [{(same.Runs == Runs ? "all runs" : Figures.Count(same.Runs, "run"))}]",
-        }),
+        .. _notes.Values.Select(same => same.Runs == Runs
+            ? same.First
+            : same.First with { Text = $"{same.First.Text} [{Figures.Count(same.Runs, "run")}]" }),
     ];
 
     /// <summary>Gets the faults by kind, with how many had no effect.</summary>
@@ -190,8 +192,10 @@ public sealed class CampaignTally(string title)
     private bool Counts(Verdict verdict) => verdict == Verdict.Broken || !IsSearch || RunsWith(Verdict.Held) == 0;
 
     /// <summary>Times, hosts and logs differ from trial to trial.</summary>
-    private static string KeyOf(string text) =>
-        string.Concat(text.TakeWhile(static c => c != '\n').Where(static c => !char.IsDigit(c) && c != '.'));
+    private static string KeyOf(string text) => Details.Replace(text, "");
+
+    [GeneratedRegex(@"( [\d,]+ times, first)? at [\d.]+\w+|\d|\n.*", RegexOptions.Singleline)]
+    private static partial Regex Details { get; }
 
     private void AddNotes(SeedReport run)
     {

@@ -29,7 +29,7 @@ internal static class ProgramVerdict
     {
         var (allowed, undecided) = (run.Spec.Allowed, run.Spec.Undecided);
         var culprit = culprits.Find(one => !allowed.Has(one.Name) && !undecided.Has(one.Name));
-        var doubt = culprits.Find(one => !allowed.Has(one.Name))?.With(" (`undecided` names this problem)")
+        var doubt = culprits.Find(one => !allowed.Has(one.Name))?.With(" (the file says that the test may be to blame)")
             ?? missing.Find(one => !allowed.Has(one.Name))?.WithRemedy;
         return new RunEnd(culprit?.WithRemedy, culprit?.Time, IsStopped: false)
         {
