@@ -169,6 +169,9 @@ public sealed record ClusterState(TimeSpan Now, TimeSpan Limit, FaultPlan Plan, 
     /// <inheritdoc cref="ProgramResult.Healed"/>
     public TimeSpan Healed { get; init; }
 
-    /// <summary>Gets when the nodes were ready again after that, or should have been by their own account.</summary>
+    /// <summary>
+    /// Gets when the nodes were ready again after that, or should have been by their own account, and when connections
+    /// had ended their backoff.
+    /// </summary>
     public TimeSpan Recovered { get; init; }
 }

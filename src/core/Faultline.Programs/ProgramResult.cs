@@ -45,6 +45,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets the end of the last fault that has begun; zero for none.</summary>
     public TimeSpan Healed { get; init; }
 
+    /// <summary>Gets until when TCP's backoff let connections wait after a loss before that; zero for none.</summary>
+    public TimeSpan BackoffEnd { get; init; }
+
     /// <summary>Gets the command that should have ended the test, if no such command has run; otherwise null.</summary>
     public TestCommand? MissedEnding { get; init; }
 

@@ -56,6 +56,25 @@ public sealed class LivenessTests : Twins
         faults: [{ kind: crash, start: 50s, end: 51s, nodes: [n1] }]
         """);
 
+    [Theory]
+    [InlineData("sleep 0", Held, "TCP's backoff let a connection send again only at 10")]
+    [InlineData("sleep 999", Broken, "still waits for its write")]
+    public void The_time_for_recovery_begins_when_a_connection_sends_again(string late, Verdict verdict, string words)
+    {
+        Write("echo", $"#!/bin/sh\n{After}while read -r line; do after && {late}; echo; done");
+        Write("ask", "#!/bin/sh\n" + """
+            say() { echo "{\"type\":\"$1\",\"f\":\"write\",\"value\":1}" >&3; }
+            while say invoke; echo; read -r line; do say ok; sleep 1; done
+            """);
+
+        Expect(verdict, words, """
+            nodes: { command: busybox nc -ll -p 80 -e ./echo }
+            clients: { command: busybox nc n1 80 -e ./ask 3>&1 }
+            check: none
+            faults: [{ kind: partition, start: 3.5s, end: 58s, side: [n1], other: [c1] }]
+            """);
+    }
+
     private void Run(Verdict verdict, string words, string script, int clients = 1) =>
         Expect(verdict, words, $"{Listener}\n{Client(After + script, clients)}\ncheck: none\nfor: 10s\n{Crash}");
 }

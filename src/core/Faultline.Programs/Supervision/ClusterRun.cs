@@ -169,6 +169,7 @@ internal sealed class ClusterRun : IDisposable
             Survived = [.. _survived.Values],
             Nodes = _states,
             Healed = healed,
+            BackoffEnd = BackoffEnd(healed),
             HasChangedFiles = _hosts.Machine.Hosts.Exists(static host => host.HasChangedFiles),
             SharedVolumes =
             [
@@ -295,12 +296,18 @@ internal sealed class ClusterRun : IDisposable
             foreach (var node in _nodes) node.CheckAgain();
         });
         var recovery = new NodeRecovery(_nodes, healed);
-        var (deadline, latest) = (Now + recovery.Allowance + _cluster.Overtime, healed + recovery.Allowance);
+        var resumed = Later(healed, BackoffEnd(healed));
+        var (deadline, latest) =
+            (Later(Now, resumed) + recovery.Allowance + _cluster.Overtime, healed + recovery.Allowance);
         Await(deadline, () => recovery.IsComplete);
         Await(deadline + (2 * NodeRecovery.ShortLife), () => !recovery.IsOnProbation(deadline));
         if (!HasFailed) _states = recovery.StatesAt(Now);
-        return healed == TimeSpan.Zero ? healed : Now < latest ? Now : latest;
+        return healed == TimeSpan.Zero ? healed : Later(resumed, Now < latest ? Now : latest);
     }
+
+    private TimeSpan BackoffEnd(TimeSpan healed) => _hosts.Machine.Hosts.Max(host => host.Stack.Backoffs.EndOf(healed));
+
+    private static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     /// <summary>Lets time pass until a condition holds, even if all programs wait for nothing.</summary>
     private void Await(TimeSpan limit, Func<bool> isDone)

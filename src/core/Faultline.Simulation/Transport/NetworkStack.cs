@@ -43,6 +43,8 @@ internal sealed class NetworkStack
 
     public StreamCuts Cuts { get; }
 
+    public Backoffs Backoffs { get; } = new();
+
     /// <summary>Gets the effects of the faults that keep the host from resolving names.</summary>
     public List<FaultEffect> DnsOutages { get; } = [];
 

@@ -123,6 +123,7 @@ internal sealed partial class TcpConnection
 
         RoundTrip.BackOff();
         WaitAgain();
+        if (!_isOrphan && Outbound.IsInFlight) _stack.Backoffs.Add(_stack.Now, _retransmitAt);
         if (State is SynSent or SynRecv) Transmit(State == SynSent ? SegmentKind.Open : SegmentKind.Accept, 0);
         else if (Outbound.IsInFlight) Retransmit(hasTimedOut: true);
         else Transmit(SegmentKind.Probe, Outbound.Next);

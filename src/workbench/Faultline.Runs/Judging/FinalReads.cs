@@ -9,7 +9,7 @@ namespace Faultline.Workbench.Judging;
 /// Lets the built-in client read at every node after a run, until late data can be told from lost data.
 /// </summary>
 /// <remarks>The history keeps only the last response of each node, so the guarantees judge what stays.</remarks>
-internal sealed class FinalReads(BoundCluster cluster)
+internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
 {
     /// <summary>How <c>client.py</c> begins the error for a response in which it finds no value.</summary>
     private const string CannotRead = "cannot read the answer";
@@ -106,7 +106,8 @@ internal sealed class FinalReads(BoundCluster cluster)
                 + PrintedHistory.Quote(one.Error), "read"),
             Allowances.NoRecovery, Culprits.MoreTime));
 
-    private bool IsOverdue => _waited >= cluster.Spec.Recovery && _rounds >= MinRounds;
+    private bool IsOverdue => _rounds >= MinRounds && _waited >= cluster.Spec.Recovery
+        && _begun + _waited >= liveness.Recovered + cluster.Spec.Recovery;
 
     private IEnumerable<(ReadTarget Target, string Error)> Silent => cluster.ReadTargets.Zip(_targets)
         .Where(static one => one is ({ IsOptional: false }, (null, _)))

@@ -38,6 +38,9 @@ internal sealed class Liveness(BoundCluster cluster)
     /// <summary>Gets whether a node or a client has not recovered, and the file does not accept that.</summary>
     public bool HasFailed { get; private set; }
 
+    /// <inheritdoc cref="ClusterState.Recovered"/>
+    public TimeSpan Recovered { get; private set; }
+
     /// <summary>Gets what still failed when its client gave up.</summary>
     public List<Problem> Doubts { get; } = [];
 
@@ -75,6 +78,7 @@ internal sealed class Liveness(BoundCluster cluster)
         Problems.Clear();
         Doubts.Clear();
         Notes.Clear();
+        Recovered = state.Recovered;
 
         // Nothing is promised while a fault lasts.
         if (state.Plan.Faults.Any(static fault => fault.Forever)) return false;

@@ -21,6 +21,9 @@ internal static class Observations
     private static IEnumerable<RunNote> OfNodes(EndedRun run)
     {
         if (run.HasEndlessFault) yield return new(NoteKind.NotChecked, "recovery, because a fault lasts forever");
+        if (run.Result.BackoffEnd is var end && end > run.Setup.Settings.Duration && end <= run.Result.VirtualTime)
+            yield return new(
+                NoteKind.Happened, $"TCP's backoff let a connection send again only at {TimeWords.Of(end)}");
         var up = run.Result.Nodes.Where(static node => node is { ExitCode: null, Trouble: null }).ToList();
         var watched = up.FindAll(node => MissingEvidence.IsWatched(run, node));
         var (ports, checks) = (watched.Sum(static node => node.Ports.Count),

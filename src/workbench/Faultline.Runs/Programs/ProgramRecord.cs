@@ -22,7 +22,8 @@ internal sealed class ProgramRecord
     public ProgramRecord(ProgramSystem system, BoundCluster cluster, RunOptions options)
     {
         (_system, _cluster) = (system, cluster);
-        (Liveness, FinalReads) = (new Liveness(cluster), new FinalReads(cluster));
+        Liveness = new Liveness(cluster);
+        FinalReads = new FinalReads(cluster, Liveness);
         Printed = new PrintedHistory(cluster, Liveness, FinalReads);
         Log = new ClientLog(Printed, (host, time, line) => Steps.OnTrace(new TraceEntry(
             Steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
