@@ -60,6 +60,19 @@ public sealed class CulpritTests : Twins
             $"{Listener}\n{Client("python3 -S -c 'assert 0'")}\ncheck: none\nfaults: none");
     }
 
+    [Theory]
+    [InlineData(".", true)]
+    [InlineData("log", false)]
+    public void A_failed_sync_of_a_directory_says_what_the_model_assumes(string synced, bool isSaid)
+    {
+        var report = Expect(Held, "", Node(
+            $"echo up; while true; do echo x >>log; sync {synced}; sleep 1; done",
+            "[{ kind: io-error, start: 1.5s, end: 2.5s, nodes: [n1] }]"));
+
+        Assert.Equal(
+            isSaid, report.Faults[0].Details.Any(static one => one.EndsWith("read-only", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void The_last_words_of_a_server_need_no_line_end() =>
         Expect(Broken, "exit code 3: no space", Node("echo up; sleep 1; printf 'no space'; exit 3"));

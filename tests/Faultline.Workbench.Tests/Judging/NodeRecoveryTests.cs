@@ -1,3 +1,4 @@
+using Faultline.Checking.Verdicts;
 using static Faultline.Checking.Verdicts.Verdict;
 
 namespace Faultline.Workbench.Tests.Judging;
@@ -57,6 +58,14 @@ public sealed class NodeRecoveryTests : Twins
         Expect(Broken, "n1 no longer listens on port 81", Pair(takesOver: 900));
     }
 
+    [Theory]
+    [InlineData("busybox httpd -f -p 81", Held)]
+    [InlineData("sleep 999", Broken)]
+    public void A_new_version_may_listen_on_another_port(string next, Verdict verdict) => Expect(
+        verdict, "",
+        $"nodes: {{ command: busybox httpd -f -p 80, upgrade: {next} }}\n"
+        + "clients: { command: sleep 19 }\ncheck: none\nfaults: none\nfor: 20s");
+
     [Fact]
     public void A_server_that_dies_under_a_living_parent_is_found_without_clients() => Expect(
         Broken, "db no longer listens on port 80",
@@ -100,7 +109,7 @@ public sealed class NodeRecoveryTests : Twins
     [InlineData("on-failure", Held, "sh on worker exited with code 1 at 5")]
     [InlineData("none", Broken, "worker ended at 5")]
     public void The_restart_policy_under_deploy_applies(
-        string condition, Checking.Verdicts.Verdict verdict, string words) => Expect(verdict, words, $$"""
+        string condition, Verdict verdict, string words) => Expect(verdict, words, $$"""
         services:
           db: { image: BOX, command: httpd -f -p 80, expose: [80] }
           worker:
@@ -115,7 +124,7 @@ public sealed class NodeRecoveryTests : Twins
     [InlineData(", undecided: no-recovery", Undecided, "invariants: db no longer listens.*the test may be to blame")]
     [InlineData(", allow: no-recovery", Held, @"happened: db no longer listens.*\(allowed: no-recovery\)")]
     public void A_file_can_accept_a_problem_or_doubt_it_but_not_hide_it(
-        string key, Checking.Verdicts.Verdict verdict, string words) =>
+        string key, Verdict verdict, string words) =>
         Expect(verdict, words, Node(isCompose: false, $"mkdir /a && {Serve}; sleep 999", faults: Crash + key));
 
     private static string Node(bool isCompose, string line, string keys = "", string faults = Crash) => isCompose

@@ -30,10 +30,16 @@ internal sealed class PortWatch
     public bool HasTakenOver(int port) =>
         Listens(port) && _ports.GetValueOrDefault(port) is null or { Early: not null };
 
+    /// <summary>The host runs another version, which may serve at other ports.</summary>
+    public void OnUpgrade()
+    {
+        foreach (var port in _ports.Values) port.IsOptional = true;
+    }
+
     private bool Listens(int? port) => _host.Machine.Network.IsListening(_host, port);
 
     private bool IsGivenUp(Port port) => Listens(null)
-        ? port.Early is not null || port.WasOutlived || Outlives(port)
+        ? port.Early is not null || port.IsOptional || Outlives(port)
         : port.Early is { HasEnded: false } or { ExitCode: 0 };
 
     /// <summary>Runtimes close their sockets on the way out, also after an exception.</summary>
@@ -50,7 +56,7 @@ internal sealed class PortWatch
         }
         else if (_ports.TryGetValue(number, out var port) && !Listens(number))
         {
-            (port.WasOutlived, port.Closed) = (port.WasOutlived || Outlives(port), (owner, machine.Now));
+            (port.IsOptional, port.Closed) = (port.IsOptional || Outlives(port), (owner, machine.Now));
             if (isEarly) port.Early = owner;
         }
     }
@@ -63,6 +69,7 @@ internal sealed class PortWatch
         /// <summary>Gets or sets that process, if the port has been closed since before the first fault.</summary>
         public ProgramProcess? Early { get; set; }
 
-        public bool WasOutlived { get; set; }
+        /// <summary>Gets or sets whether another port can take its place.</summary>
+        public bool IsOptional { get; set; }
     }
 }

@@ -149,6 +149,7 @@ internal sealed class Supervisor
         if (reason is DeployFault && Version.Upgrade is { } upgrade)
         {
             (Version, Policy) = (upgrade, Policy.Upgrade ?? Policy);
+            Ports.OnUpgrade();
             Commands.Say($"the host now runs {CommandWords.Join([upgrade.Name, .. upgrade.Arguments])}");
         }
 

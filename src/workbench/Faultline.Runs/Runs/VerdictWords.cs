@@ -25,7 +25,8 @@ public static class VerdictWords
             Verdict.Broken => $"{Share(report, Verdict.Broken)} failed {under}: {Names(report, Verdict.Broken)}.",
             Verdict.Exceeded => $"{Share(report, Verdict.Exceeded)} failed {under}, more than the system tolerates: "
                 + $"{Names(report, Verdict.Exceeded)}.",
-            _ when LastsUntilTheEnd(report) => "Held so far. End the fault to see whether clients recover.",
+            _ when !report.Settings.HasPrograms && LastsUntilTheEnd(report) =>
+                "Held so far. End the fault to see whether clients recover.",
             _ => $"{Share(report, Verdict.Undecided)} undecided {under}: {Names(report, Verdict.Undecided)}.",
         };
     }
