@@ -95,6 +95,7 @@ public sealed class ComposeConfigTests
     private static IEnumerable<string> Lines(JsonNode config) => config["services"]!.AsObject().SelectMany(entry =>
     {
         var service = entry.Value!;
+        if (Text(service["scale"] ?? service["deploy"]?["replicas"]) == "0") return [];
         return Lines(
             entry.Key, Text(service["image"])
                 ?? $"{config["name"]}-{entry.Key}", Texts(service["command"]), Texts(service["entrypoint"]),
@@ -111,17 +112,23 @@ public sealed class ComposeConfigTests
                     + $"{(int.TryParse(Text(one["published"]), out var port) && port > 0 ? port : null)} "
                     + $"{one["target"]} {one["protocol"]}"))
                 .Concat(Entries(service["networks"]).Select(static one => one.Key).DefaultIfEmpty("default")),
-            Items(service["volumes"]).Select(static one =>
-                $"{Enum.Parse<MountKind>(Text(one["type"])!, ignoreCase: true)} "
-                + $"{Text(one["source"])?.TrimEnd('/').PadLeft(1, '/')} "
-                + $"{Text(one["target"])!.TrimEnd('/')} {one["read_only"] is not null}")
+            Items(service["volumes"]).Select(one =>
+                $"{SourceOf(one)} {Text(one["target"])!.TrimEnd('/')} {one["read_only"] is not null}")
                 .Concat(Items(service["tmpfs"]).Select(static one => $"Tmpfs  {Text(one)!.Split(':')[0]} False"))
                 .Concat(Files("secrets", "/run/secrets")).Concat(Files("configs", "/")),
             Entries(service["networks"]).Select(static one => Text(one.Value?["ipv4_address"]))
                 .FirstOrDefault(static one => one is not null) ?? "",
-            Text(service["restart"]) is not (null or "no"),
+            (service["deploy"]?["restart_policy"] is { } policy ? Text(policy["condition"]) ?? "any"
+                : Text(service["restart"])) is not (null or "no" or "none"),
             Health(YamlMap.Parse("json", (service["healthcheck"]?.ToJsonString() ?? "{}")
                 .Replace("$$", "$", StringComparison.Ordinal), "")));
+
+        string SourceOf(JsonNode volume) =>
+            config["volumes"]?[Text(volume["source"]) ?? ""]?["driver_opts"] is { } options
+            && Text(options["o"]) == "bind"
+                ? $"Bind {options["device"]}"
+                : $"{Enum.Parse<MountKind>(Text(volume["type"])!, ignoreCase: true)} "
+                    + Text(volume["source"])?.TrimEnd('/').PadLeft(1, '/');
 
         // The output leaves out the values of secrets.
         IEnumerable<string> Files(string key, string folder) =>

@@ -27,7 +27,6 @@ public sealed class ComposeFileTests
     [InlineData("a: {extends: b}, b: {extends: c}, c: {extends: b}", "column 42: extends has a cycle, b -> c -> b")]
     [InlineData("a: {image: x, ports: ['80:80']}, b: {image: x, ports: ['1.1.1.1:79-80:1-2']}", "a publishes port 80")]
     [InlineData("a: {image: x, ports: ['80-82:80-81']}", "write a port as")]
-    [InlineData("a: {image: x, scale: 2, ports: ['80:80']}", "cannot all publish port 80")]
     [InlineData("a: {image: x, scale: 2, container_name: a}", "cannot have one name")]
     [InlineData("a: {image: x, scale: 60}, b: {image: x, scale: 60}", "120 containers are too many")]
     [InlineData("a: {image: x, secrets: [s]}", "s has no content")]
@@ -44,11 +43,12 @@ public sealed class ComposeFileTests
         [
             "these keys of compose.yaml have no effect: deploy.mode, networks.internal, privileged",
             "these variables of compose.yaml are not set, and count as empty: TAG",
+            "the published ports of b lead only to b-1; Compose would refuse them",
         ],
         Read("""
             services:
               a: { image: "x${TAG}", privileged: true, deploy: { replicas: 2, mode: x }, x-mine: 1, depends_on: [c] }
-              b: { image: x, networks: [back] }
+              b: { image: x, networks: [back], scale: 2, ports: ["80:80"] }
               c: { image: x, network_mode: host }
             networks: { back: { internal: true } }
             x-faultline: { without: [c] }

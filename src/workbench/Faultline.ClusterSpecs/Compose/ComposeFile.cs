@@ -81,6 +81,9 @@ internal sealed partial class ComposeFile
             var (path, ignored, unset) = (Map.Path, string.Join(", ", Ignored), string.Join(", ", Loader.Unset));
             if (ignored.Length > 0) yield return $"these keys of {path} have no effect: {ignored}";
             if (unset.Length > 0) yield return $"these variables of {path} are not set, and count as empty: {unset}";
+            foreach (var one in Services.Where(static one =>
+                one.Replicas > 1 && one.Ports.Any(static port => port.Port.Published is not null)))
+                yield return $"the published ports of {one.Name} lead only to {one.Name}-1; Compose would refuse them";
             if (ComposePaths.OverrideOf(path) is { } other && !Loader.Files.Contains(Path.GetFullPath(other)))
                 yield return $"{other} is not merged, as with Compose's -f: name no file, or add `-f {other}`";
         }

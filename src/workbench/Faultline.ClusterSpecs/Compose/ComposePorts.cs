@@ -29,12 +29,6 @@ internal static class ComposePorts
             {
                 if (published is not { } port) continue;
                 var users = taken.TryGetValue((port, protocol), out var known) ? known : taken[(port, protocol)] = [];
-                if (service.Replicas > 1)
-                {
-                    throw service.Map.Error(entry, $"the replicas of {service.Name} cannot all publish port {port}: "
-                        + "write only their own port");
-                }
-
                 if (users.Find(user => Overlap(user.Address, address)).Service is { } other)
                 {
                     throw service.Map.Error(
