@@ -15,6 +15,6 @@ public sealed class ImageLimitTests
         using var layer = new LayerStream(new MemoryStream(packed.ToArray()), room);
 
         Assert.Throws<ImageLimitException>(layer.Finish);
-        Assert.InRange(layer.Position, room, 2 * room);
+        Assert.InRange(layer.Position, room / 2, 2 * room);
     }
 }

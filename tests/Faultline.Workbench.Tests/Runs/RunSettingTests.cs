@@ -24,6 +24,7 @@ public sealed class RunSettingTests
         FrameChecksum = false,
         Disk = LatencyRange.Constant(TimeSpan.FromMilliseconds(9)),
         DiskModel = DiskModel.Xfs,
+        Date = new DateTimeOffset(2027, 3, 1, 12, 0, 0, TimeSpan.Zero),
         Service = LatencyDistribution.Exponential(TimeSpan.FromMilliseconds(1)),
         Inbox = 9,
         Check = "causal,linearizable",

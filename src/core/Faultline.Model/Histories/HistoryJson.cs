@@ -62,6 +62,8 @@ public static class HistoryJson
         {
             if (text.IsWhiteSpace()) continue;
             var line = Parse(text, number, lines);
+            if (line is { Index: not null, Process: null })
+                throw new HistoryFormatException(number, "it needs 'process'");
             var time = line.Time is { } written ? FromSeconds(written, number) : last.Time;
             var moment = last = assembler.Pass(number, line.Index ?? last.Index + 1, time);
             var process = line.Process?.Number ?? NumberOf(line.Process?.Name ?? "client", isOver: line.Type == "info");

@@ -90,14 +90,18 @@ internal static class RunCommand
             ? SimulatePrograms(request, setup, cancellation)
             : (Simulate(request, setup, draft, cancellation), null);
         run = Waited.For(run);
-        if (!request.Json) ScreenOf(request, run, folder: null).ShowVerdict();
+
+        // A run of programs is expensive to repeat and to explain, so its verdict does not wait for its files.
+        var isTold = !request.Json && setup.HasPrograms;
+        if (isTold) ScreenOf(request, run, folder: null).ShowVerdict();
         var tally = new CampaignTally(
             $"{setup.Settings.System}, seed {setup.Settings.Seed}")
         { WallTime = run.Report.WallTime };
         tally.Add($"seed {setup.Settings.Seed}", run.Report);
         (run, var folder) = await SaveAsync(request, run, draft, tally, cancellation).ConfigureAwait(false);
         var screen = ScreenOf(request, run, folder);
-        if (!request.Json) screen.ShowRest();
+        if (isTold) screen.ShowRest();
+        else if (!request.Json) screen.Show();
         var shrunk = await ConcludeAsync(request, run, folder, screen, cancellation).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(RunSummary.From(run.Report) with { Shrunk = shrunk, Expected = request.Scenario?.Expect });
         var code = request.ExitCodeOf(run.Report.Verdict, RunObjectives.AreMet(run.Report));
