@@ -35,6 +35,7 @@ public sealed class ProgramMachineTests : IDisposable
             nodes: { command: sh -c 'hostname x; echo up; sleep 100', ready: output up }
             clients: { command: sh -c 'test $(nproc) = 4', processors: 4 }
             check: none
+            faults: none
             """);
 
         var screen = _faultline.Succeeds("run", file, "--out", "out");

@@ -128,6 +128,18 @@ public sealed class SameRunTests : IDisposable
         _stranger.Dispose();
     }
 
+    [Fact]
+    public async Task Renames_elsewhere_on_the_machine_do_not_change_what_a_path_with_two_dots_shows()
+    {
+        var (one, other) = (_stranger.Write("one", ""), _stranger.PathOf("other"));
+        var file = Hosts("mkdir a; echo numbers $(stat -c %i $(yes a/../a/../a/../a | head -5000) | sort -u | wc -l)");
+        var run = Task.Run(() => _faultline.RunAlone("run", file, "--out", "out"));
+        for (; !run.IsCompleted; (one, other) = (other, one)) File.Move(one, other, overwrite: true);
+
+        Assert.Equal(0, (await run).ExitCode);
+        Assert.Contains(" numbers 1\n", File.ReadAllText(_faultline.PathOf("out", "n1.log")), StringComparison.Ordinal);
+    }
+
     private string Hosts(string script) => _faultline.Write("hosts.yaml", $"""
         nodes:
           command: [sh, -c, "{script}; echo up; sleep 100"]

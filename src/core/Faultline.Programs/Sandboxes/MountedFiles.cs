@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
@@ -48,8 +49,18 @@ internal sealed unsafe class MountedFiles(Tracee process, FixedPaths paths) : Sa
     {
         var how = stackalloc long[3] { flags | O_CLOEXEC, 0, RESOLVE_IN_ROOT };
         fixed (byte* name = Name(path))
-            return Handle(Libc.Call(
-                SystemCall.openat2, _root.DangerousGetHandle(), (long)name, (long)how, 3 * sizeof(long)));
+        {
+            while (true)
+            {
+                var result = Libc.Call(
+                    SystemCall.openat2, _root.DangerousGetHandle(), (long)name, (long)how, 3 * sizeof(long));
+
+                // The kernel gives up at ".." if anybody on this machine has just renamed or mounted something.
+                // Without O_NONBLOCK, a lease cannot be the reason.
+                if (result >= 0 || Marshal.GetLastSystemError() != EAGAIN || (flags & O_NONBLOCK) != 0)
+                    return Handle(result);
+            }
+        }
     }
 
     public override void Dispose() => _root.Dispose();
