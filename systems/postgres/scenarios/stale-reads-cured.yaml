@@ -3,7 +3,7 @@ system: postgres
 options:
   check: linearizable
   reads: primary
-  script: 5s c1 write, 7s c1 write, 8s c3 read
+  script: 5s c1 write, 7s c1 write, 8s c3 read, 11s c1 read
 faults:
   - { kind: partition, start: 6s, end: 9s, side: [n3, c3], other: [n1, n2, c1, c2] }
 for: 12s
