@@ -1,6 +1,5 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Nodes;
-using Faultline.Programs;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -66,15 +65,15 @@ public sealed class SnapshotStoreTests : IDisposable
             "a snapshot would take ", SaveAt(setup, new SnapshotStore { MaxBytes = size / 2 }, 1).Obstacle);
     }
 
-    /// <summary>The kernel numbers new files on from those that a snapshot has made again.</summary>
+    /// <summary>The snapshot has what the program read, although the file has changed since.</summary>
     [Fact]
     public void A_branch_that_differs_from_its_run_is_noticed()
     {
-        Assert.SkipUnless(MachineCheck.Result.RemedyForNamespaces is null, "the emulated sandbox numbers files itself");
+        _file.Write("word", "old\n");
         var setup = RunSetup.Create(
-            Settings("echo up; for one in 1 2 3; do : >old; rm old; done; sleep 2; : >new; ls -i new; sleep 99"),
-            FaultPlan.Empty);
+            Settings("read word <word; echo up; sleep 2; echo $word; sleep 99"), FaultPlan.Empty);
         var store = SaveAt(setup, new SnapshotStore(), 1);
+        _file.Write("word", "new\n");
 
         var confirmed = store.Confirm(Runner.Run(setup, With(store)), setup, With(store));
 
