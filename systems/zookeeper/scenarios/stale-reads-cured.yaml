@@ -2,7 +2,7 @@ summary: Clients that call sync before each read see what others have written
 system: zookeeper
 options:
   reads: synced
-  script: 6s c3 put, 6.1s c1 get, 7.1s c3 put, 7.5s c1 get
+  script: 6s c3 put, 6.1s c1 get, 7.1s c3 put, 7.5s c1 get, 20s c1 get
 faults:
   - { kind: partition, start: 7s, end: 12s, side: [n1, c1], other: [n2, n3, c2, c3] }
 seed: 1
