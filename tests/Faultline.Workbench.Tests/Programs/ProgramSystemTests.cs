@@ -217,7 +217,8 @@ public sealed class ProgramSystemTests : IDisposable
     [InlineData("nodes:\n  comand: a\nclients:\n  command: b\n", "line 2, column 3: \"comand\" has no meaning")]
     [InlineData("nodes:\n  count: 3\nclients:\n  command: b\n", "line 2, column 3: the entry command is missing")]
     [InlineData("nodes:\n  command: a 'b\nclients:\n  command: b\n", "line 2, column 12: the command has an opening '")]
-    [InlineData("nodes:\n  command: a {nmae}\nclients:\n  command: b\n", "there is no {nmae}: write {name}, {number}, {address}, ")]
+    [InlineData("nodes:\n  command: a {nmae}\nclients:\n  command: b\n",
+        "there is no {nmae}: write {name}, {number}, {address}, ")]
     [InlineData("nodes:\n  command: [a, '{nmae}']\nclients:\n  command: b\n", "there is no {nmae}")]
     [InlineData("nodes:\n  command: a\n  ready: 80\nclients:\n  command: b\n", "line 3, column 10: ready cannot be \"80\"")]
     [InlineData("nodes:\n  command: a\n  count: many\nclients:\n  command: b\n", "count cannot be \"many\"")]
