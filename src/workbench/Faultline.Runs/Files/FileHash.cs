@@ -7,9 +7,10 @@ namespace Faultline.Workbench.Files;
 internal static class FileHash
 {
     /// <summary>Computes what <see cref="StableHash.Of(ReadOnlySpan{byte})"/> gives for the bytes of a file.</summary>
+    /// <remarks>A device or a named pipe counts as empty.</remarks>
     public static ulong Of(string path)
     {
-        using var file = File.OpenRead(path);
+        using var file = HasContent(path) ? File.OpenRead(path) : Stream.Null;
         var hash = new XxHash3();
         hash.Append(file);
         return hash.GetCurrentHashAsUInt64();
@@ -20,10 +21,7 @@ internal static class FileHash
     {
         try
         {
-            // Devices and named pipes have no length, and may never end.
-            if ((File.ResolveLinkTarget(path, returnFinalTarget: true)
-                ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
-                return null;
+            if (!HasContent(path)) return null;
             using var file = File.OpenRead(path);
             return Convert.ToHexStringLower(SHA256.HashData(file));
         }
@@ -32,4 +30,9 @@ internal static class FileHash
             return null;
         }
     }
+
+    /// <summary>Devices and named pipes have no length, and may never end.</summary>
+    private static bool HasContent(string path) =>
+        (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path))
+            is FileInfo { Exists: true, Length: > 0 };
 }
