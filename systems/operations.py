@@ -20,6 +20,10 @@ if PACED := "FAULTLINE_PACED" in os.environ:
     import signal  # An import takes virtual time, which would change the runs of all stored seeds.
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGWINCH])
 
+# A search names periods around its faults in which clients hardly pause, as "2.1-2.4,5-5.3".
+BUSY = [[*map(float, period.split("-"))] for period in os.environ.get("FAULTLINE_BUSY", "").split(",") if period]
+BUSY_PAUSE = 0.01
+
 # A last check begins a little before the last fault ends: a run goes on only for an operation that is overdue.
 END = UNTIL - 2.5
 
@@ -61,6 +65,16 @@ def sleep_until(moment):
     time.sleep(max(0, moment - now()))
 
 
+def adjusted(seconds, longest):
+    """A drawn pause: short in a busy period, and four times as long before one, but not past its start."""
+    start = next((start for start, end in BUSY if end > now()), None)
+    if start is None:
+        return seconds
+    if (left := start - now()) > 0:
+        return min(4 * seconds, left)
+    return seconds * BUSY_PAUSE / longest if longest > BUSY_PAUSE else seconds
+
+
 def turns(kinds, pause, until=math.inf, others=(), burst=1):
     """Waits for each operation of this client, and yields its kind and a number that no other has.
 
@@ -89,9 +103,9 @@ def turns(kinds, pause, until=math.inf, others=(), burst=1):
         while now() < until:
             yield begin(own.choice(kinds))
             if burst == 1:
-                time.sleep(own.uniform(0, pause))
+                time.sleep(adjusted(own.uniform(0, pause), pause))
             elif own.randrange(burst) == 0:
-                sleep_until(min(until, now() + own.uniform(0, pause * burst)))
+                sleep_until(min(until, now() + adjusted(own.uniform(0, pause * burst), pause)))
         return
     steps = [step for step in all_steps if step[1] == CLIENT]
     known = [*kinds, *others]

@@ -75,6 +75,34 @@ public sealed class SearchTests : IDisposable
         Assert.Contains("the same run: ", _faultline.RunAlone("replay", "found").Errors, StringComparison.Ordinal);
     }
 
+    [Fact, Slow]
+    public void A_search_reports_its_work_and_each_finding_at_once_and_shrinks_only_on_request()
+    {
+        string[] search = ["search", "kv-async", "--runs", "3", "--threads", "1", "--keep-going", "--out", "found"];
+
+        var outcome = _faultline.Run([.. search, "--shrink", "0s", "--json"]);
+
+        var summary = JsonDocument.Parse(outcome.Output).RootElement;
+        Assert.Matches("^found in run [123]: linearizable: ", outcome.Errors);
+        Assert.False(Directory.Exists(_faultline.PathOf("found", "shrunk")));
+        Assert.True(File.Exists(_faultline.PathOf("found", "report.html")));
+        Assert.InRange(summary.GetProperty("operations").GetProperty("ok").GetInt64(), 100, 1_000_000);
+        Assert.NotEqual(0, summary.GetProperty("faults").GetArrayLength());
+        Assert.NotEqual(0, summary.GetProperty("cpuSeconds").GetDouble());
+        Assert.Matches(
+            @"work +[\d,]+ checked operations and [\d,]+ faults with an effect, in .* of CPU time",
+            _faultline.Run([.. search, "--shrink", "0s"]).Output);
+    }
+
+    [Theory]
+    [InlineData("search kv-paxos --shrink soon", "--shrink cannot be \"soon\"")]
+    [InlineData("run kv-paxos --boot-seed 1", "kv-paxos has no Linux programs, so --boot-seed has no meaning")]
+    [InlineData("run kv-paxos --busy 1s..2s", "kv-paxos has no Linux programs, so --busy has no meaning")]
+    [InlineData("run kv-paxos --busy 2s..1s", "--busy cannot be \"2s..1s\": write periods in their order")]
+    [InlineData("run kv-paxos --quiet-from 0s", "a quiet time from 0s is not possible")]
+    public void Options_that_do_not_fit_are_bad_input(string command, string words) =>
+        _faultline.Run(command.Split(' ')).IsBadInput(words);
+
     [Theory]
     [InlineData("run")]
     [InlineData("search")]

@@ -145,6 +145,15 @@ public sealed record ProgramCluster
     /// Gets the probes, which then decide when the faults begin and when the run ends; null for none.
     /// </summary>
     internal Probing.ProbeOptions? Probes { get; init; }
+
+    /// <summary>
+    /// Gets the seed until the nodes are ready; null for the <see cref="Seed"/>. Runs with the same nodes and the same
+    /// boot seed can all go on from one snapshot of that moment, their root.
+    /// </summary>
+    internal ulong? BootSeed { get; init; }
+
+    /// <summary>Gets when the clients should hardly pause, as the plan counts the time; null for never.</summary>
+    internal BusyPeriods? Busy { get; init; }
 }
 
 /// <summary>What a program has written at once.</summary>

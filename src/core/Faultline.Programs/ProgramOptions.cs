@@ -6,6 +6,9 @@ namespace Faultline.Programs;
 /// <param name="Name">Its file, or its name if the folders of <c>PATH</c> have it.</param>
 public sealed record ProgramOptions(string Name)
 {
+    /// <summary>The variable that makes Faultline's own clients wait for a signal before each round.</summary>
+    internal const string PacedVariable = "FAULTLINE_PACED";
+
     /// <summary>Variables that say nothing about the program.</summary>
     private static readonly string[] Incidental =
     [
@@ -157,6 +160,15 @@ public sealed record ProgramOptions(string Name)
 
     /// <summary>Gets the commands that the run starts on its host.</summary>
     internal IReadOnlyList<ProgramOptions> Commands { get; init; } = [];
+
+    /// <summary>Gets its code if that is the simulator's own; null for a file.</summary>
+    internal BuiltIn.BuiltInProgram? BuiltIn { get; init; }
+
+    /// <summary>Gets whether it is a client that waits for <c>SIGWINCH</c> before each round of operations.</summary>
+    internal bool IsPaced => Environment.ContainsKey(PacedVariable);
+
+    /// <summary>Gets when it should hardly pause, if it is a client; null if it keeps its own pace.</summary>
+    internal BusyPeriods? Busy { get; init; }
 
     /// <summary>Gets the arguments of all programs of its host, and the words of their lines for a shell.</summary>
     public IEnumerable<string> Words => WithOthers.SelectMany(static one =>

@@ -93,6 +93,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets what the probes have shown; null without any.</summary>
     internal Probing.ProbeResult? Probed { get; init; }
 
+    /// <summary>Gets what a run of a cluster has cost; null for other runs.</summary>
+    internal ProgramWork? Work { get; init; }
+
     /// <summary>Gets the exit code of the first program that failed; 0 if all ended well, and null if none ended the run.</summary>
     public int? ExitCode =>
         End != ProgramEnd.Exited ? null : Exits.FirstOrDefault(static exit => exit.ExitCode != 0)?.ExitCode ?? 0;

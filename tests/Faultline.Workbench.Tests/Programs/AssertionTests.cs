@@ -127,9 +127,8 @@ public sealed class AssertionTests : IDisposable
         IEnumerable<int> Features(string script)
         {
             var (setup, features) = (Run(script, "faults: none").Setup, new RunFeatures(ReflectedShape.Of));
-            BugSearch.Observe(
-                setup.System, new Trial(setup.Settings, setup.Plan), number: 0, features,
-                TestContext.Current.CancellationToken);
+            var options = BugSearch.OptionsFor(number: 0, features, new(), TestContext.Current.CancellationToken);
+            BugSearch.Hear(Runner.Run(setup, options), features);
             return [.. features.Met.Select(static one => one.Feature)];
         }
 

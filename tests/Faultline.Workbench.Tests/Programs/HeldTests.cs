@@ -113,7 +113,8 @@ public sealed class HeldTests : IDisposable
     [InlineData("nodes: { command: echo cannot open x.conf; seq 6; exit 1 }", @"exit code 1\. The log of n1 has:\s+cannot open x.conf")]
     [InlineData("nodes: { command: \"echo F0101 too big; echo 'log.Fatalf(...)'; seq 6; exit 1\" }", @"has:\s+F0101 too big")]
     [InlineData("nodes: { command: sleep 100 }", "n1 did not get ready within")]
-    [InlineData("nodes: { command: sleep 100, ready: 'http://localhost:80' }", "`ready` says .*Connection refused")]
+    [InlineData("nodes: { command: sleep 100, ready: 'http://localhost:80' }",
+        "`ready` says .*localhost refuses the connection")]
     [InlineData("nodes: { " + Idle + " }\nsetup: echo no table; false", @"`setup` ended at .*\s+no table")]
     public void A_mistake_in_the_set_up_is_bad_input(string entries, string words)
     {

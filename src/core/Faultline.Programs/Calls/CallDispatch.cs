@@ -27,6 +27,7 @@ internal static class CallDispatch
         var time = TimeOf(thread);
         machine.Now += time;
         thread.Spend(time);
+        thread.Process.Host.Work++;
 
         // The log has the same numbers on all processors.
         machine.Log.Add(machine.Now, thread.Index, LogEvent.Call, SystemCallTable.Of(thread.Call).X64);

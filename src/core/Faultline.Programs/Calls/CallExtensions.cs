@@ -16,13 +16,13 @@ internal static class CallExtensions
     /// <returns>Its result.</returns>
     public static long RunInKernel(this ProgramThread thread)
     {
-        thread.Tracee.WriteRegisters();
+        thread.Tracee.WriteChangedRegisters();
         if (!thread.FinishCall()) return -ESRCH;
         var result = thread.Tracee.Registers.Result;
 
         // Programs rely on finding their arguments again.
         (thread.Tracee.Registers.Arguments, thread.Tracee.Registers.Result) = (thread.Arguments, result);
-        thread.Tracee.WriteRegisters();
+        thread.Tracee.WriteChangedRegisters();
         thread.GoOn();
         thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Result, result);
         return result;

@@ -92,7 +92,13 @@ internal static class DiskCalls
     public static Answer Fallocate(ProgramThread thread)
     {
         (int fd, int mode, ulong offset, ulong length) = thread.Arguments;
-        if (thread.Process.Host.Disk is not { } disk || disk.Find(thread, fd) is not { } file) return Pass(thread);
+        if (thread.Process.Host.Disk is not { } disk || disk.Find(thread, fd) is not { } file)
+        {
+            FileTimes.Observe(thread, fd);
+            AllocateSparsely(thread);
+            return Answer.Done;
+        }
+
         if ((offset | length) > long.MaxValue / 2) return Answer.Kernel;
         if ((mode & ~(FALLOC_FL_KEEP_SIZE | FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE)) != 0)
         {
@@ -105,7 +111,7 @@ internal static class DiskCalls
         var former = file.Length;
         List<Overwritten> zeroed = (mode & ~FALLOC_FL_KEEP_SIZE) == 0 ? []
             : [.. file.DataIn(start, end).Select(part => disk.Before(file, part.Start, part.End - part.Start))];
-        if (thread.RunInKernel() != 0) return Answer.Done;
+        if (AllocateSparsely(thread) != 0) return Answer.Done;
         foreach (var part in zeroed) disk.Wrote(file, part, part.Bytes.Length, hasRemoved: true);
         disk.Resized(file, new Overwritten(file.Length, default, former));
         file.Reserve(start, end, isReserved: !punches);
@@ -187,6 +193,24 @@ internal static class DiskCalls
     {
         FileTimes.Observe(thread, fd);
         return Answer.Kernel;
+    }
+
+    /// <summary>
+    /// Lets the kernel allocate only the last byte of a range. No program can see that the rest is missing.
+    /// </summary>
+    /// <remarks>A range that may not fit on the disk is left as it is, so that the call can fail.</remarks>
+    private static long AllocateSparsely(ProgramThread thread)
+    {
+        const ulong longest = RealLimits.DiskSize / 16;
+        var arguments = thread.Arguments;
+        (_, int mode, ulong offset, ulong length) = arguments;
+        if ((mode & ~FALLOC_FL_KEEP_SIZE) == 0 && length is > 0 and <= longest && offset <= longest)
+        {
+            (arguments[2], arguments[3]) = (offset + length - 1, 1);
+            thread.Tracee.Registers.Arguments = arguments;
+        }
+
+        return thread.RunInKernel();
     }
 
     private static Answer Resize(ProgramThread thread, RealFile file)

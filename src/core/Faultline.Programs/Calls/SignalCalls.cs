@@ -102,9 +102,16 @@ internal static class SignalCalls
     {
         // Another process of this machine may have its number by now.
         if (process.HasEnded) return;
+        if (process.BuiltIn is { } own)
+        {
+            own.Take(signal);
+            return;
+        }
+
         if (process.Host.Container?.First is { } first && first.Process == process
             && first.Ignores(signal, isFromInside: false))
             return;
+        if (signal == SIGKILL) CpuTime.Count(process);
         _ = Libc.Kill(process.Id, signal);
         Arrive(process);
     }
@@ -190,7 +197,12 @@ internal static class SignalCalls
     /// <returns>Whether it has sent one.</returns>
     private static bool Run(ProgramThread sender, List<ProgramProcess> processes, int signal)
     {
-        if (signal == SIGKILL) processes.ForEach(static process => FutexOwners.BeforeEnd(process.Threads));
+        foreach (var process in signal == SIGKILL ? processes : [])
+        {
+            CpuTime.Count(process);
+            FutexOwners.BeforeEnd(process.Threads);
+        }
+
         if (signal != SIGKILL || !processes.Contains(sender.Process)) return sender.RunInKernel() == 0 && signal != 0;
 
         // The call would never return, so the tracer sends the signal.

@@ -75,6 +75,9 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     public bool AgreesWith(FaultPlan plan) =>
         plan.HealedAt.Ticks > _watched.Last && plan.HealedAt.Ticks <= _watched.Over;
 
+    /// <inheritdoc cref="Prng.Reseed"/>
+    public void Reseed(ulong seed) => _random.Reseed(seed);
+
     public void Renumber(Relocation moves)
     {
         var files = _files.Values.ToList();

@@ -71,13 +71,14 @@ internal static partial class FixedText
         }
 
         if (!IsTrue(path)) thread.Differs(Repeated().Replace(path, "*"), "has fixed numbers");
-        var closedOnStart = thread.Tracee.Inject(SystemCall.fcntl, descriptor, F_GETFD);
-        var memory = (int)thread.Tracee.Inject(SystemCall.memfd_create, (long)name, 0);
-        var link = thread.Tracee.DescriptorLink(memory);
-        using (var file = SandboxFiles.OpenLink(link, O_RDWR))
-            RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
-        thread.Tracee.Inject(SystemCall.dup3, memory, descriptor, closedOnStart == FD_CLOEXEC ? O_CLOEXEC : 0);
-        thread.Tracee.Inject(SystemCall.close, memory);
+
+        // It was the lowest free descriptor, so the next file gets it again.
+        thread.Tracee.Inject(SystemCall.close, descriptor);
+        var flags = (FileTimes.FlagsOfOpen(thread) & O_CLOEXEC) != 0 ? MFD_CLOEXEC : 0;
+        var memory = thread.Tracee.Inject(SystemCall.memfd_create, (long)name, flags);
+        if (memory != descriptor) throw new ProgramException($"{path} cannot be simulated: `memfd_create` fails");
+        using var file = SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(descriptor), O_RDWR);
+        RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
         return true;
     }
 

@@ -158,6 +158,17 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Does something after a time.</summary>
     public void After(long time, Action action) => At(Now + time, action);
 
+    /// <summary>
+    /// Lets the turns of threads, their random numbers and the faults follow another seed from now on.
+    /// </summary>
+    public void Reseed(ulong seed)
+    {
+        World.Seed = seed;
+        _choices.Reseed(seed);
+        _random.Reseed(seed);
+        foreach (var host in Hosts) host.Disk?.Reseed(seed);
+    }
+
     /// <summary>Draws random bytes.</summary>
     public byte[] RandomBytes(int count)
     {

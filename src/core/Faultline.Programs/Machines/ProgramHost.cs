@@ -107,6 +107,18 @@ internal sealed class ProgramHost : IDisposable
 
     public HostIpc Ipc { get; } = new();
 
+    /// <summary>Gets its built-in programs that have not ended.</summary>
+    public List<BuiltIn.BuiltInProcess> BuiltIn { get; } = [];
+
+    /// <summary>
+    /// Gets its processes that have not ended, in the order of their creation, the built-in ones last.
+    /// </summary>
+    public IEnumerable<ProgramProcess> Processes =>
+        ProcessFamily.Of(this).Concat(BuiltIn.Select(static one => one.Process));
+
+    /// <summary>Gets or sets the work of its programs so far, as <see cref="ProgramWork"/> counts it.</summary>
+    public long Work { get; set; }
+
     public DateJumps DateJumps { get; }
 
     /// <summary>Gets or sets its thread that runs or ran last, or whose call is being answered.</summary>
@@ -148,6 +160,7 @@ internal sealed class ProgramHost : IDisposable
     {
         var variables = program.Environment.ToDictionary();
         variables[StartVariable] = FormattableString.Invariant($"{Machine.Epoch / Machine.Second}");
+        if (program.Busy is { } busy) variables[BusyPeriods.Variable] = busy.InSeconds;
         program = program with { Environment = variables };
         if (Container is not { Image: var image, Program: var main })
         {
@@ -234,6 +247,7 @@ internal sealed class ProgramHost : IDisposable
 
     public void Dispose()
     {
+        ProcessFamily.Of(this).ForEach(CpuTime.Count);
         Disk?.Dispose();
         RealFiles.Dispose();
         Sandbox.Dispose();

@@ -20,7 +20,13 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public ProgramHost Host { get; } = host;
 
-    public int Id { get; set; } = id;
+    public int Id { get; set => (field, CountedTime) = (value, TimeSpan.Zero); } = id;
+
+    /// <summary>Gets or sets the part of its real processor time that <see cref="CpuTime"/> has.</summary>
+    public TimeSpan CountedTime { get; set; }
+
+    /// <summary>Gets what runs in it if that is the simulator's own code. It then has no threads.</summary>
+    public BuiltIn.BuiltInProcess? BuiltIn { get; init; }
 
     /// <summary>Gets or sets who it believes to be.</summary>
     public required Sandboxes.Identity Identity { get; set; }

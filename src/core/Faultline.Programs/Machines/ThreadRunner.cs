@@ -101,8 +101,13 @@ internal sealed class ThreadRunner : IDisposable
         _times.Settle();
         ProgramThread[] threads = [.. _machine.Threads.Where(thread => thread.Process.Host == host)];
         foreach (var process in threads.Select(static thread => thread.Process).Distinct())
+        {
+            CpuTime.Count(process);
             _ = Libc.Kill(process.Id, SIGKILL);
+        }
+
         ThreadEnds.Reap(threads);
+        foreach (var process in host.BuiltIn.ToList()) process.Take(SIGKILL);
         var left = _machine.Threads.Find(thread => thread.Process.Host == host);
         Invariant.Holds(left is null, $"a crash ends every thread of its host: {left}");
     }
@@ -133,7 +138,12 @@ internal sealed class ThreadRunner : IDisposable
     private void RunToStop(ProgramThread thread, WaitStatus? stop)
     {
         var mayEndOthers = thread.State == RunState.MayEndOthers || thread.Signal != 0;
-        if (mayEndOthers || thread.Call == SystemCall.exit) FutexOwners.BeforeEnd(EndingWith(thread));
+        if (mayEndOthers || thread.Call == SystemCall.exit)
+        {
+            CpuTime.Count(thread.Process);
+            FutexOwners.BeforeEnd(EndingWith(thread));
+        }
+
         Watchdog.Begin(thread);
         if (stop is null) thread.Resume();
         if (EndsBeforeOthers(thread))

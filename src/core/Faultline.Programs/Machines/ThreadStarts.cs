@@ -97,6 +97,7 @@ internal static class ThreadStarts
         (process.Memory, process.Name) = (machine.CountMemory(), process.NextName ?? process.Name);
         (thread.OwnId, process.Identity) = (process.OwnId, process.Identity.In(process.Name));
         process.ActedAt = machine.Now;
+        process.Host.Work += ProgramWork.OfNewProgram;
         TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
         machine.Readings.Begin(thread);

@@ -1,8 +1,13 @@
+using Faultline.Programs.Requests;
 using Faultline.Programs.Supervision;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Probing;
 
 /// <summary>Requests a URL, and follows redirects within its server. The status must be as good as at first.</summary>
+/// <remarks>
+/// The request comes from the node's own kernel, as through a published port: no fault of the network is in its way.
+/// </remarks>
 /// <param name="node">The node.</param>
 /// <param name="port">Its port.</param>
 /// <param name="url">The URL.</param>
@@ -26,7 +31,7 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     public bool SpeaksHttp { get; private set; }
 
     /// <summary>Gets whether it has sent something else instead.</summary>
-    public bool IsForeign => _exchanges is [.., { IsForeign: true }] && !SpeaksHttp;
+    public bool IsForeign => _exchanges is [.., { Response.IsForeign: true }] && !SpeaksHttp;
 
     protected override string? Change => _status == _usual ? null : $"responds to {Name} with {_status}, not {_usual}";
 
@@ -41,7 +46,7 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     {
         // A few requests without a response stay open, to show whether one ever comes.
         foreach (var exchange in _exchanges)
-            if (_usual is null || exchange is not { Status: null, Error: null } || _leftOpen++ >= MaxLeftOpen)
+            if (_usual is null || exchange is not { Response.Status: null, Error: null } || _leftOpen++ >= MaxLeftOpen)
                 exchange.Close();
         _exchanges.Clear();
         Request(url);
@@ -49,7 +54,8 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     protected override bool HasEnded(TimeSpan waited, out ProbeFailure? failure)
     {
-        var (status, error) = _exchanges is [.., var last] ? (last.Status, last.Error) : (null, "has no power");
+        var (status, error) =
+            _exchanges is [.., var last] ? (last.Response.Status, last.Error) : (null, "has no power");
         SpeaksHttp |= status is not null;
         if (status is { } code && IsGood(code)) _status = code;
         failure = status is { } bad ? IsGood(bad) ? null : new(Symptom.BadResponse, $"responds to {Name} with {bad}")
@@ -63,12 +69,21 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     private void Request(Uri target)
     {
-        if (Host.Host.Host.BlackOuts == 0) _exchanges.Add(new HttpExchange(Host.Host, port, target, Follow));
+        if (Host.Host.Host.BlackOuts > 0) return;
+        var exchange = new HttpExchange(Host.Host, new HttpRequest("GET", target), maxBody: 0);
+        _exchanges.Add(exchange);
+        exchange.Open(Endpoint.OfV4(Host.Host.Address, port), () =>
+        {
+            var hadHead = exchange.Response.Status is not null;
+            exchange.Proceed();
+            if (!hadHead) Follow(exchange);
+        });
     }
 
     private void Follow(HttpExchange exchange)
     {
-        if (exchange is { Status: >= 300 and < 400, Location: { } location } && _exchanges.Count <= MaxRedirects
+        if (exchange.Response is { Status: >= 300 and < 400, Location: { } location }
+            && _exchanges.Count <= MaxRedirects
             && Uri.TryCreate(exchange.Url, location, out var next)
             && (next.Scheme, next.Authority) == (url.Scheme, url.Authority))
             Request(next);

@@ -30,14 +30,15 @@ internal sealed partial record FileView(string[]? Temporary, string[] Hidden)
     /// <param name="results">The folder for the results of the run; null for none.</param>
     public static FileView Of(ProgramOptions program, RecordedPlace? place, string? results)
     {
-        var (paths, file) = (FixedPaths.Of(program, place), program.FindFile());
+        static string FileOf(ProgramOptions one) => one.BuiltIn is null ? one.FindFile() : "";
+        var (paths, file) = (FixedPaths.Of(program, place), FileOf(program));
         if (place is not null) (program, file) = (place.AsSeen(program), place.AsSeen(file));
         var folder = WithoutLinks(program.Folder);
         string[] words =
         [
             file, folder, Path.GetFullPath(program.Folder), .. program.Words,
             .. paths.Mounts.Select(static one => one.Real), paths.RealHome ?? "",
-            .. program.WithOthers.Skip(1).Select(static other => other.FindFile()),
+            .. program.WithOthers.Skip(1).Select(FileOf),
         ];
         string[] named =
             [.. words.Where(static word => word.Length > 0 && !word.Contains('\0', StringComparison.Ordinal))

@@ -15,4 +15,10 @@ public sealed record Future(FaultPlan Plan)
     /// <summary>Gets another seed for all that the simulator draws from now on; null for none.</summary>
     /// <remarks>No run from nothing repeats such a future. So it need only have the faults that have begun.</remarks>
     public ulong? Reseed { get; init; }
+
+    /// <summary>
+    /// Gets the function that gives a run which goes on from a root its own seed, clients and limit; null to keep them.
+    /// It takes the copy of what was saved with the root.
+    /// </summary>
+    internal Func<object?, ProgramCluster>? AfterRoot { get; init; }
 }

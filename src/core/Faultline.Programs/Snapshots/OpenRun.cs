@@ -47,6 +47,10 @@ public sealed class OpenRun : IDisposable
     /// <exception cref="ProgramException">A program cannot run; the message says why.</exception>
     public bool RunUntil(TimeSpan time) => _run.RunUntil(time);
 
+    /// <summary>Runs the nodes of a run with a boot seed until they are ready, or up to a time.</summary>
+    /// <returns>Whether other runs would save time by a snapshot of this moment.</returns>
+    internal bool RunToRoot(TimeSpan? latest) => _run.RunToRoot(latest ?? TimeSpan.MaxValue);
+
     /// <summary>Saves the run now, or within the <see cref="Patience"/> if a program is just too busy.</summary>
     /// <param name="copy">Copies the simulator's state.</param>
     /// <param name="own">What the caller wants back with each copy, such as what takes the output; may be null.</param>
@@ -64,7 +68,7 @@ public sealed class OpenRun : IDisposable
             }
             catch (SnapshotException error) when (error.IsPassing)
             {
-                if (_run.PlanTime + Step > end || !_run.RunUntil(_run.PlanTime + Step)) throw;
+                if (_run.PlanTime + Step > end || !_run.Advance(Step)) throw;
             }
             catch (Exception error) when (SnapshotException.IsCause(error))
             {

@@ -43,7 +43,7 @@ public sealed class RunSnapshot
             throw new SnapshotException("snapshots need x64");
         if (machine.Place is not null) throw new SnapshotException("the run comes from a bundle");
         var threads = machine.Threads.ToDictionary(static thread => thread, static thread => new SavedThread(thread));
-        (_copy, Time) = (copy, run.PlanTime);
+        (_copy, Time, IsRoot) = (copy, run.PlanTime, run.IsAtRoot);
         (_state, var parts) = Copy(new State(run, own));
         _volumes = [.. VolumesOf(machine.Hosts).Select(static one => new SavedEntry(new FileTree(one.Real, one.Real)))];
         var returns = machine.Threads.ConvertAll(thread => threads[thread].StepAside(thread.Tracee));
@@ -68,6 +68,11 @@ public sealed class RunSnapshot
     /// <summary>Gets about how many bytes of memory it takes.</summary>
     public long Size { get; }
 
+    /// <summary>
+    /// Gets whether it has only the start of the nodes, which runs with other seeds and clients share.
+    /// </summary>
+    internal bool IsRoot { get; }
+
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
     /// <param name="future">The run, which must differ in nothing but <see cref="Future"/> has.</param>
     /// <returns>True if it can go on from here.</returns>
@@ -90,7 +95,7 @@ public sealed class RunSnapshot
         var held = parts.OfType<RealFile>().Select(static file => (file, file.LetGo())).ToList();
         foreach (var watcher in parts.OfType<FileWatcher>()) watcher.LetGo();
         var (moves, hosts) = (new Relocation(), run.Hosts.Machine.Hosts.ToList());
-        run.Continue(future, cancellation);
+        run.Continue(future, own, cancellation);
         try
         {
             run.Hosts.Do(() =>

@@ -18,10 +18,15 @@ public static class SharedPast
     {
         ArgumentNullException.ThrowIfNull(one);
         ArgumentNullException.ThrowIfNull(other);
-        return hosts.All(host => HostDisk.IsNeeded(one, host) == HostDisk.IsNeeded(other, host)
-                && HostDisk.MayFailReads(one, host) == HostDisk.MayFailReads(other, host))
-            && PastOf(one, time).SequenceEqual(PastOf(other, time));
+        NodeId[] all = [.. hosts];
+        return all.All(host => HostDisk.IsNeeded(one, host) == HostDisk.IsNeeded(other, host))
+            && IsAtRoot(one, other, all, time);
     }
+
+    /// <summary>The same for a run with a boot seed, which follows all disks whatever its plan is.</summary>
+    internal static bool IsAtRoot(FaultPlan one, FaultPlan other, IEnumerable<NodeId> hosts, TimeSpan time) =>
+        hosts.All(host => HostDisk.MayFailReads(one, host) == HostDisk.MayFailReads(other, host))
+        && PastOf(one, time).SequenceEqual(PastOf(other, time));
 
     private static IEnumerable<string> PastOf(FaultPlan plan, TimeSpan time) => plan.Faults
         .Where(fault => fault.Start <= time || fault.NotYetThere.Count > 0

@@ -51,14 +51,34 @@ internal static class NameServer
         ];
     }
 
-    private static (byte Code, byte[][] Records) Find(ProgramHost host, string name, int type)
+    /// <summary>Gets the addresses of a name as the C library does: from <c>/etc/hosts</c>, or else from DNS.</summary>
+    public static Endpoint[] Resolve(ProgramHost host, string name)
+    {
+        Endpoint[] found = [.. AddressesOf(name, InHostsFile(host))];
+        if (name == "localhost") return [.. found, NetworkInterface.SixLoopback];
+        if (found is []) found = [.. AddressesOf(name, Known(host) ?? [])];
+        if (found is []) host.Stack.Attempts++;
+        return found;
+    }
+
+    /// <summary>Gets the names that the server has for a host; null during an outage.</summary>
+    private static (uint Address, IEnumerable<string> Names)[]? Known(ProgramHost host)
     {
         foreach (var outage in host.Stack.DnsOutages) outage.Add(EffectUnit.LookupsFailed, 1);
-        if (host.Stack.DnsOutages.Count > 0) return (ServerFailure, []);
-        var known = host.Machine.Network.Containers?.NamesFor(host) ?? [.. InHostsFile(host)];
-        byte[][] addresses = [.. known.Where(one => one.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
-            .Select(static one => one.Address).Distinct().Take(MaxRecords)
-            .Select(static address => KernelBytes.Four(Endpoint.OfV4(address, 0)))];
+        return host.Stack.DnsOutages.Count > 0
+            ? null
+            : host.Machine.Network.Containers?.NamesFor(host) ?? [.. InHostsFile(host)];
+    }
+
+    private static IEnumerable<Endpoint> AddressesOf(
+        string name, IEnumerable<(uint Address, IEnumerable<string> Names)> known) =>
+        known.Where(one => one.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .Select(static one => Endpoint.OfV4(one.Address, 0)).Distinct().Take(MaxRecords);
+
+    private static (byte Code, byte[][] Records) Find(ProgramHost host, string name, int type)
+    {
+        if (Known(host) is not { } known) return (ServerFailure, []);
+        byte[][] addresses = [.. AddressesOf(name, known).Select(static address => KernelBytes.Four(address))];
         if (addresses is [_, ..]) return (NoError, type == AddressType ? addresses : []);
 
         // The name of a pointer has the lowest byte first, and so has this constructor.

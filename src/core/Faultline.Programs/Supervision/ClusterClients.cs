@@ -22,8 +22,10 @@ internal sealed class ClusterClients(Supervisor[] all)
     /// <summary>Gets those that have not ended.</summary>
     public NodeId[] Running() => [.. Up.Where(static one => one.Exit is null).Select(static one => one.Id)];
 
-    public void Start()
+    /// <summary>Starts them with their programs. After a shared start these are not those of the first run.</summary>
+    public void Start(IEnumerable<ProgramOptions> programs)
     {
+        foreach (var (client, program) in all.Zip(programs)) client.Version = program;
         foreach (var client in Up) client.Start();
     }
 

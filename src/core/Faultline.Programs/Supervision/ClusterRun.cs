@@ -25,15 +25,20 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>The time that slow clients may need, besides the overtime, to show whether they are served.</summary>
     private static readonly TimeSpan SettlingLimit = TimeSpan.FromMinutes(20);
 
+    /// <summary>The time in which the run stays at its root, so that a snapshot can wait for a good moment.</summary>
+    private static readonly TimeSpan AtRoot = OpenRun.Patience + TimeSpan.FromMilliseconds(10);
+
     private readonly World _world;
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
-    private readonly TestTimeline? _test;
+    private readonly WorkMeter _meter;
     private readonly OrderedDictionary<(NodeId, string, string, CrashHandler), SurvivedCrash> _survived = [];
 
     private ProgramCluster _cluster;
     private Visitor? _visitor;
     private Prober? _prober;
+    private TestTimeline? _test;
+    private bool _isBooting;
     private Supervisor[] _nodes = [];
     private StartOrder _order = new([], static _ => { });
     private ClusterClients _clients = new([]);
@@ -50,7 +55,7 @@ internal sealed class ClusterRun : IDisposable
         _cluster = cluster;
         _world = new World(new WorldOptions
         {
-            Seed = cluster.Seed,
+            Seed = cluster.BootSeed ?? cluster.Seed,
             Cluster = cluster.Hosts,
             CreateNode = id => new ProgramNode(
                 () => Soon(() => Boot(id)), () => Soon(() => ShutDown(id)),
@@ -68,18 +73,24 @@ internal sealed class ClusterRun : IDisposable
         _hosts = new ProgramHosts(
             _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, cluster.Date, cluster.Watch,
             place: cluster.Place, emulates: cluster.EmulatesSandbox);
-        _hosts.Machine.WatchedDisks = cluster.Probes?.Disks;
+        (_meter, _isBooting) = (new WorkMeter(_hosts.Machine), cluster.BootSeed is not null);
+        _hosts.Machine.WatchedDisks =
+            _isBooting ? [.. cluster.Hosts.Nodes, .. cluster.Hosts.Clients] : cluster.Probes?.Disks;
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
         if (cluster.Visit is { } visit) Expect(visit);
         if (cluster.Observer is { } observer) _world.Observe(observer);
-        if (cluster.TestCommands is not [_, ..] commands) return;
-        _test = new TestTimeline(commands, cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
+        if (!_isBooting) PlanTest();
     }
 
     public ProgramHosts Hosts => _hosts;
 
     /// <summary>Gets the time as the plan counts it, which a slow start has postponed.</summary>
     public TimeSpan PlanTime => Now - _delay;
+
+    /// <summary>
+    /// Gets whether its nodes have just started with a boot seed. Its own seed has decided nothing yet.
+    /// </summary>
+    public bool IsAtRoot { get; private set; }
 
     /// <inheritdoc cref="ProgramResult.Probed"/>
     public ProbeResult? Probed => _prober?.Result;
@@ -89,6 +100,7 @@ internal sealed class ClusterRun : IDisposable
     {
         (_nodes, var clients) = ClusterHosts.Add(_hosts, _cluster);
         (_order, _clients) = (new StartOrder(_nodes, Boot), new ClusterClients(clients));
+        foreach (var node in _nodes) _meter.Watch(node);
         if (_cluster.Probes is not null) _prober = new Prober(_cluster, _nodes, clients, TimeOfFaults);
         if (_cluster is { EndsAt: CrashKinds.None, ChecksHealth: false }) return;
         foreach (var programs in _nodes.Concat(clients)) programs.Crashes.Report = OnCrash;
@@ -109,12 +121,28 @@ internal sealed class ClusterRun : IDisposable
         return Run(Limit, () => IsOver || HasCome()) == ProgramEnd.Exited && !IsOver;
     }
 
+    /// <inheritdoc cref="OpenRun.RunToRoot"/>
+    public bool RunToRoot(TimeSpan latest)
+    {
+        Run(latest < StartLimit ? latest : StartLimit, () => IsOver || IsAtRoot || !_isBooting);
+        return IsAtRoot && !IsOver && !_world.HaveFaultsBegun && _meter.Work.Start >= ProgramWork.WorthASnapshot;
+    }
+
+    /// <summary>Runs the programs a little further, but not past their root.</summary>
+    /// <returns>Whether the run goes on.</returns>
+    public bool Advance(TimeSpan step) => IsAtRoot
+        ? Run(Now + step, () => IsOver) == ProgramEnd.TimeLimit && IsAtRoot
+        : RunUntil(PlanTime + step);
+
     /// <summary>Lets the run end with a visit, which is not before the present time.</summary>
     public void Expect(HostVisit visit) => _visitor = new Visitor(visit, _hosts, Step);
 
     /// <summary>Gets whether a run with other faults would have come to this very moment.</summary>
     /// <remarks>A plan that has waited for the set-up without a delay has the past of one that does not wait.</remarks>
-    public bool Precedes(Future future) => (future.ReadyBy is null || _cluster.ReadyBy is not null)
+    public bool Precedes(Future future) => IsAtRoot
+        ? (future.ReadyBy is null) == (_cluster.ReadyBy is null) && SharedPast.IsAtRoot(
+            _world.Plan, future.Plan, _hosts.Programs.Keys, future.ReadyBy is null ? Now : TimeSpan.MinValue)
+        : (future.ReadyBy is null || _cluster.ReadyBy is not null)
         && DelayFor(future.ReadyBy) == _delay && SharedPast.Is(_world.Plan, future.Plan, HostsOfPlan, PlanTime)
         && _hosts.Machine.Hosts.TrueForAll(host => host.Disk?.AgreesWith(future.Plan) != false);
 
@@ -123,8 +151,12 @@ internal sealed class ClusterRun : IDisposable
         ReferenceEquals(part, _cluster.Progress) || ReferenceEquals(part, _cluster.Watch?.Notice);
 
     /// <summary>Lets a copy take another course. Its hosts have no sandboxes yet.</summary>
-    public void Continue(Future future, CancellationToken cancellation)
+    /// <param name="future">The course.</param>
+    /// <param name="own">The copy of what was saved with the run.</param>
+    /// <param name="cancellation">Ends the run.</param>
+    public void Continue(Future future, object? own, CancellationToken cancellation)
     {
+        if (IsAtRoot && future.AfterRoot is { } describe) _cluster = describe(own);
         _cluster = _cluster with { Plan = future.Plan, ReadyBy = future.ReadyBy, Progress = future.Progress };
         _world.Replan(future.Plan);
         _hosts.Renew(cancellation);
@@ -178,6 +210,7 @@ internal sealed class ClusterRun : IDisposable
             Survived = [.. _survived.Values],
             Nodes = _states,
             Probed = Probed,
+            Work = _meter.Work,
             Healed = healed,
             BackoffEnd = BackoffEnd(healed),
             HasChangedFiles = _hosts.Machine.Hosts.Exists(static host => host.HasChangedFiles),
@@ -208,6 +241,8 @@ internal sealed class ClusterRun : IDisposable
 
     private TimeSpan Limit => _cluster.Limit + _delay;
 
+    private TimeSpan StartLimit => Later(_cluster.StartLimit, _cluster.Limit);
+
     /// <summary>Gets the hosts whose disks are watched only if the plan needs that.</summary>
     private IEnumerable<NodeId> HostsOfPlan => _prober is null ? _hosts.Programs.Keys : [];
 
@@ -233,9 +268,7 @@ internal sealed class ClusterRun : IDisposable
         _ => _phase == RunPhase.Finished,
     };
 
-    private ProgramEnd Start() => Run(
-        _cluster.StartLimit > _cluster.Limit ? _cluster.StartLimit : _cluster.Limit,
-        () => IsOver || _phase >= RunPhase.Serving);
+    private ProgramEnd Start() => Run(StartLimit, () => IsOver || _phase >= RunPhase.Serving);
 
     private ProgramEnd Run(TimeSpan limit, Func<bool> until) => _hosts.Run(limit, () =>
     {
@@ -384,11 +417,32 @@ internal sealed class ClusterRun : IDisposable
     private void GoOnStarting()
     {
         _order.Release();
-        if (_phase != RunPhase.Starting) return;
+        if (_phase != RunPhase.Starting || IsAtRoot) return;
         if (!(_cluster.AwaitsSetUp ? _hosts.Machine.Assertions.IsSetupComplete : _order.AreAllReady)) return;
+        _meter.OnReady();
+        if (_isBooting)
+        {
+            IsAtRoot = true;
+            _hosts.Machine.After(AtRoot.Ticks * Machine.Tick, LeaveRoot);
+            return;
+        }
+
         _phase = RunPhase.SettingUp;
         if (_cluster.Setup is { } setup) _clients.Run(setup, PrepareTest);
         else PrepareTest();
+    }
+
+    private void LeaveRoot()
+    {
+        (IsAtRoot, _isBooting, _hosts.Machine.WatchedDisks) = (false, false, null);
+        _hosts.Machine.Reseed(_cluster.Seed);
+        PlanTest();
+    }
+
+    private void PlanTest()
+    {
+        if (_cluster.TestCommands is not [_, ..] commands) return;
+        _test = new TestTimeline(commands, _cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
     }
 
     private void PrepareTest()
@@ -403,7 +457,9 @@ internal sealed class ClusterRun : IDisposable
         (_phase, _served) = (RunPhase.Serving, Now);
         _delay = DelayFor(_cluster.ReadyBy);
         if (_cluster.ReadyBy is not null) _world.Release(_delay);
-        if (_prober is null) _clients.Start();
+        var busy = _cluster.Busy?.Postponed(_delay);
+        if (busy is not null) _meter.Watch(busy);
+        if (_prober is null) _clients.Start(_cluster.Clients.Select(client => client with { Busy = busy }));
         _test?.Begin(Limit, _cluster.Overtime);
     }
 }

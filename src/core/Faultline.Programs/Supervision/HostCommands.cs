@@ -1,4 +1,5 @@
 using System.Text;
+using Faultline.Programs.BuiltIn;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
@@ -22,7 +23,9 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
     {
         var number = _starts++;
         hear += (content, isError) => Write(content, isError, number);
-        return Start(program, null, Output(isError: false), Output(isError: true));
+        return program.BuiltIn is null
+            ? Start(program, null, Output(isError: false), Output(isError: true))
+            : new BuiltInProcess(host, this, program, hear).Process;
 
         StandardOutput Output(bool isError) => new(
             host.Machine, content => hear(content, isError),
@@ -32,7 +35,9 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
     /// <summary>Starts a command whose output goes to <see cref="LastProbe"/>.</summary>
     public ProgramProcess StartProbe(ProgramOptions command)
     {
-        return Start(command, null, Keep, Keep);
+        return command.BuiltIn is null
+            ? Start(command, null, Keep, Keep)
+            : new BuiltInProcess(host, this, command, (content, _) => Keep(content)).Process;
 
         void Keep(ReadOnlyMemory<byte> content)
         {
@@ -49,9 +54,8 @@ internal sealed class HostCommands(ProgramHost host, Action<ProgramOutput> log)
     /// <summary>Sends <c>SIGKILL</c> to a process and its descendants; for null, to all processes.</summary>
     public void Kill(ProgramProcess? root)
     {
-        var meant = host.Machine.Threads.Select(static thread => thread.Process)
-            .Where(one => root is null ? one.Host == host : one.Root == root);
-        foreach (var process in meant.Distinct().ToList()) SignalCalls.Send(process, SIGKILL);
+        foreach (var process in host.Processes.Where(one => root is null || one.Root == root).ToList())
+            SignalCalls.Send(process, SIGKILL);
     }
 
     /// <summary>Adds to the log.</summary>

@@ -62,7 +62,7 @@ internal sealed class Service(ProgramOptions options)
 
     /// <summary>Gets its processes that have not ended, in the order of their creation.</summary>
     public IEnumerable<ProgramProcess> Processes => Process is { } first
-        ? first.Machine.Threads.Select(static thread => thread.Process).Where(one => one.Root == first).Distinct()
+        ? first.Host.Processes.Where(one => one.Root == first)
         : [];
 
     /// <summary>Takes what it has written.</summary>

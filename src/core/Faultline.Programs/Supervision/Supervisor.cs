@@ -68,8 +68,11 @@ internal sealed class Supervisor
     /// <summary>Gets what is planned until the next start or end of a program.</summary>
     public Timers Turn { get; private set; }
 
-    /// <summary>Gets the programs of its next start.</summary>
-    public ProgramOptions Version { get; private set; }
+    /// <summary>Gets or sets the programs of its next start.</summary>
+    public ProgramOptions Version { get; set; }
+
+    /// <summary>Gets or sets what is called before each start of all its programs.</summary>
+    public Action? Starting { get; set; }
 
     public ContainerOptions Policy { get; set; } = ContainerOptions.Plain;
 
@@ -292,6 +295,7 @@ internal sealed class Supervisor
 
     private void Reset()
     {
+        Starting?.Invoke();
         Enter(HostState.Running);
         (Host.DiskError, Result) = (null, null);
         _services.Clear();

@@ -21,7 +21,7 @@ internal static class RealClock
     /// <summary>Reads one of the kernel's clocks.</summary>
     public static unsafe TimeValue Read(int clock)
     {
-        TimeValue time;
+        TimeValue time = default;
         _ = Libc.GetClock(clock, &time);
         return time;
     }

@@ -24,11 +24,14 @@ internal sealed unsafe class Tracee(int id)
 
     private bool _isInterrupted;
 
+    /// <summary>The registers that the kernel has, if no order has been given since they were read.</summary>
+    private Registers? _read;
+
     /// <summary>Whether the tracer has skipped the one signal that it cannot hold back.</summary>
     private bool _hasMissedStop;
 
     /// <summary>Gets the thread's number. It changes where a thread other than the first one starts a new program.</summary>
-    public int Id { get; set; } = id;
+    public int Id { get; set => (field, _read) = (value, null); } = id;
 
     /// <summary>Gets the thread that the last finished call has created.</summary>
     public int Created { get; private set; }
@@ -116,7 +119,11 @@ internal sealed unsafe class Tracee(int id)
     public WaitStatus RunInstruction() => Processor.Own.RunInstruction(this);
 
     /// <summary>Reads the registers into <see cref="Registers"/>.</summary>
-    public void ReadRegisters() => Processor.Own.ReadRegisters(this);
+    public void ReadRegisters()
+    {
+        Processor.Own.ReadRegisters(this);
+        _read = Registers;
+    }
 
     /// <summary>Reads the registers of floating point numbers and vectors.</summary>
     /// <param name="set">Which of them, as the kernel names that.</param>
@@ -144,6 +151,12 @@ internal sealed unsafe class Tracee(int id)
 
     /// <summary>Writes <see cref="Registers"/> to the thread.</summary>
     public void WriteRegisters() => Processor.Own.WriteRegisters(this);
+
+    /// <summary>Writes them unless the thread has just these, which saves an order at most calls.</summary>
+    public void WriteChangedRegisters()
+    {
+        if (_read is not { } read || !((ReadOnlySpan<ulong>)read).SequenceEqual(Registers)) WriteRegisters();
+    }
 
     /// <summary>Answers the system call at which the thread is, instead of the kernel.</summary>
     public void Skip(long result)
@@ -386,6 +399,7 @@ internal sealed unsafe class Tracee(int id)
     {
         // From another thread the order would fail as if the program had been killed.
         Invariant.Holds(TracerThread.IsCurrent, $"only the tracer's thread gives orders: {order} for thread {Id}");
+        _read = null;
         if (Libc.Trace(order, Id, address, data) >= 0) return;
         var error = Marshal.GetLastSystemError();
 

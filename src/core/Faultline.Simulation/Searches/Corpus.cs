@@ -10,7 +10,7 @@ namespace Faultline.Simulation.Searches;
 /// <typeparam name="T">The data that repeats a run.</typeparam>
 internal sealed class Corpus<T>
 {
-    private const int MaxEntries = 400;
+    public const int MaxEntries = 400;
 
     /// <summary>One thing that never happened before, or several that happened more often than before.</summary>
     private const int MinGain = 4;

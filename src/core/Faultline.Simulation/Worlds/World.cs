@@ -46,7 +46,7 @@ public sealed class World
     /// <param name="expected">The fingerprints of an earlier run to compare with, or null.</param>
     public World(WorldOptions options, bool keepFingerprints = false, ushort[]? expected = null)
     {
-        (_options, Plan) = (options, options.Plan);
+        (_options, Plan, Seed) = (options, options.Plan, options.Seed);
         Trace = new Trace(keepFingerprints, expected);
         Observers = new ObserverList(Events, Trace);
         Hosts = new HostTable(options, Events);
@@ -105,7 +105,8 @@ public sealed class World
     /// <summary>What each clock shows when a run begins.</summary>
     public static LocalClock FirstClock => SimulatedClock.True(0);
 
-    internal ulong Seed => _options.Seed;
+    /// <summary>The seed of the streams that are created from now on.</summary>
+    internal ulong Seed { get; set; }
 
     internal Cluster Cluster => _options.Cluster;
 
@@ -344,11 +345,11 @@ public sealed class World
     /// <param name="plan">The plan. The faults that have begun must be the same in it, in the same order.</param>
     internal void Replan(FaultPlan plan)
     {
-        var (turns, delay) = _released ?? throw new InvalidOperationException("the plan is still held back");
-        bool HasBegun(Fault fault) => fault.NotYetThere.Count > 0 || fault.Start + delay <= Now;
+        bool HasBegun(Fault fault) => fault.NotYetThere.Count > 0 || fault.Start + _released?.Delay <= Now;
         var effects = new Queue<FaultEffect>(Effects.Where((_, place) => HasBegun(Plan.Faults[place])));
         Invariant.Holds(effects.Count == plan.Faults.Count(HasBegun), $"another plan has the same past at {Now}");
         (Plan, Effects) = (plan, [.. plan.Faults.Select(fault => HasBegun(fault) ? effects.Dequeue() : new())]);
+        if (_released is not var (turns, delay)) return;
         Events.Cancel(turns);
         Schedule(turns, delay, fault => !HasBegun(fault));
     }

@@ -9,14 +9,32 @@ using Faultline.Workbench.Shrinking;
 namespace Faultline.App.Commands;
 
 /// <summary>Writes the findings of a search as ordinary runs, each in a folder of its own.</summary>
-internal sealed class FindingFiles(RunRequest request, SearchOptions options)
+/// <param name="request">What the user asked for.</param>
+/// <param name="options">The options of the search.</param>
+/// <param name="shrinking">The time limit for shrinking each finding; zero for no shrinking.</param>
+internal sealed class FindingFiles(RunRequest request, SearchOptions options, TimeSpan shrinking)
 {
     private readonly List<RunFolder> _folders = [];
 
-    /// <summary>Writes a finding at once: after Ctrl+C there is no time to repeat a run of programs.</summary>
-    public void Keep(SearchFinding _, CompletedRun run) => NewFolder(run).Write(run);
+    /// <summary>The run of each finding of programs, which would take long to repeat.</summary>
+    private readonly List<CompletedRun> _runs = [];
 
-    /// <summary>Repeats each finding, writes it with its report, and makes it small.</summary>
+    /// <summary>Reports a finding at once. One of programs is written too, so that Ctrl+C does not lose it.</summary>
+    public void Keep(SearchFinding finding, CompletedRun run, ProgressLine line)
+    {
+        if (run.Setup.HasPrograms)
+        {
+            NewFolder(run).Write(run);
+            _runs.Add(run);
+        }
+
+        if (!options.KeepGoing) return;
+        line.Dispose();
+        var place = run.Setup.HasPrograms ? $" ({_folders[^1].Path})" : "";
+        Terminal.Error($"found in run {Figures.Count(finding.Run)}{place}: {finding.Guarantee}: {finding.Detail}");
+    }
+
+    /// <summary>Writes each finding with its report, and makes it small.</summary>
     /// <returns>The <c>run.json</c> of each.</returns>
     public async Task<List<string>> FinishAsync(IReadOnlyList<SearchFinding> findings, bool isRemote)
     {
@@ -25,7 +43,7 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options)
         {
             var kept = _folders.ElementAtOrDefault(place);
             if (kept is null || !options.Cancellation.IsCancellationRequested)
-                await WriteAsync(finding, kept, isRemote).ConfigureAwait(false);
+                await WriteAsync(finding, _runs.ElementAtOrDefault(place), kept, isRemote).ConfigureAwait(false);
             else
                 unfinished.Add($"run {finding.Run}", $"is in {kept.Path}, without a report");
         }
@@ -45,17 +63,20 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options)
         return folder;
     }
 
-    private async Task WriteAsync(SearchFinding finding, RunFolder? kept, bool isRemote)
+    private async Task WriteAsync(SearchFinding finding, CompletedRun? run, RunFolder? kept, bool isRemote)
     {
         var setup = RunSetup.Create(finding.Trial.Settings, finding.Trial.Plan);
-        var run = Runner.Run(setup, new RunOptions { KeepFingerprints = true }).With(options.Objectives);
+        run = (run ?? Runner.Run(setup, new RunOptions { KeepFingerprints = true })).With(options.Objectives);
         var isBroken = run.Report.Verdict == Verdict.Broken;
         if (isRemote && !isBroken && run.Report.Promises.Any(guarantee => guarantee.Name == finding.Guarantee))
             FarmOptions.NoteDifference(setup.Settings.Seed);
         var folder = kept ?? NewFolder(run);
-        await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
+        if (setup.HasPrograms) await RunFiles.WriteWithoutCauseAsync(run, folder).ConfigureAwait(false);
+        else await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
         var place = ShrinkCommand.FolderIn(folder.Path);
-        var shrunk = isBroken ? await TryShrinkAsync(run, finding, place).ConfigureAwait(false) : null;
+        var shrunk = isBroken && shrinking > TimeSpan.Zero
+            ? await TryShrinkAsync(run, finding, place).ConfigureAwait(false)
+            : null;
         if (request.Json) return;
         if (shrunk is not null) ShrinkScreen.Show(shrunk, place, request.Verbose);
         else new RunScreen(run, folder, request.Verbose).ShowAll(folder.Path);
@@ -67,8 +88,12 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options)
         try
         {
             options.Cancellation.ThrowIfCancellationRequested();
-            var shrinking = new ShrinkOptions { Promise = finding.Guarantee, Cancellation = options.Cancellation };
-            return await ShrinkCommand.ShrinkAsync(run, place, shrinking).ConfigureAwait(false);
+            return await ShrinkCommand.ShrinkAsync(run, place, new ShrinkOptions
+            {
+                Promise = finding.Guarantee,
+                TimeLimit = shrinking,
+                Cancellation = options.Cancellation,
+            }).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

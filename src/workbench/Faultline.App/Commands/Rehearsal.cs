@@ -12,15 +12,16 @@ namespace Faultline.App.Commands;
 /// </remarks>
 internal static class Rehearsal
 {
-    /// <summary>Runs up to this length are over before a rehearsal would be, unless they have programs.</summary>
+    /// <summary>Runs up to this length are over before a rehearsal would be.</summary>
     private static readonly TimeSpan Short = TimeSpan.FromMinutes(1);
 
     private static Task? _begun;
 
     /// <summary>Begins it once, if there is a second core and the run is long enough. Nobody waits for its end.</summary>
+    /// <remarks>A run of programs uses too little of the rehearsed code to pay for it.</remarks>
     public static void Begin(RunSetup setup)
     {
-        var isLong = setup.Settings.Duration > Short || setup.HasPrograms;
+        var isLong = setup.Settings.Duration > Short && !setup.HasPrograms;
         if (Environment.ProcessorCount > 1 && isLong) _begun ??= Task.Run(PerformAsync);
     }
 

@@ -40,20 +40,22 @@ internal static class RunFiles
         }
     }
 
+    /// <summary>
+    /// Writes a run of programs without the cause of its failure, which would take several more runs.
+    /// </summary>
+    public static Task WriteWithoutCauseAsync(CompletedRun run, RunFolder folder)
+    {
+        folder.Write(run);
+        return WritePageAsync(options => TraceRecorder.Describe(run, options), run, new(), folder, default);
+    }
+
     /// <returns>The run with the cause of its failure, as the report explains it.</returns>
     public static async Task<CompletedRun> WriteReportAsync(
         CompletedRun run, RunFolder folder, CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
-        async Task<CompletedRun> Write(Func<RunOptions, CompletedRun> explain)
-        {
-            using var html = new StringWriter();
-            var explained = ProgressLine.DuringRun(explain, cancellation);
-            var report = explained.Report with { WallTime = run.Report.WallTime + watch.Elapsed };
-            await HtmlReport.RenderAsync(report, html, cancellation).ConfigureAwait(false);
-            folder.WriteText(ReportName, output => output.Write(html.ToString()));
-            return explained;
-        }
+        Task<CompletedRun> Write(Func<RunOptions, CompletedRun> explain) =>
+            WritePageAsync(explain, run, watch, folder, cancellation);
 
         if (run is not { Setup.Settings.HasPrograms: true, Report.Verdict: Verdict.Broken })
             return await Write(options => TraceRecorder.Explain(run, options)).ConfigureAwait(false);
@@ -69,5 +71,17 @@ internal static class RunFiles
             Words.Note("stopped while looking for the cause");
             return run;
         }
+    }
+
+    private static async Task<CompletedRun> WritePageAsync(
+        Func<RunOptions, CompletedRun> explain, CompletedRun run, Stopwatch sinceRun, RunFolder folder,
+        CancellationToken cancellation)
+    {
+        using var html = new StringWriter();
+        var explained = ProgressLine.DuringRun(explain, cancellation);
+        var report = explained.Report with { WallTime = run.Report.WallTime + sinceRun.Elapsed };
+        await HtmlReport.RenderAsync(report, html, cancellation).ConfigureAwait(false);
+        folder.WriteText(ReportName, output => output.Write(html.ToString()));
+        return explained;
     }
 }

@@ -5,6 +5,7 @@ using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
+using Faultline.Workbench.Shrinking;
 
 namespace Faultline.App.Commands;
 
@@ -28,14 +29,16 @@ internal static class SearchCommand
         var corpus = CommandOption.Create<string>("--corpus", "DIR",
             "Folder that keeps what searches learn, for the next one (default: faultline-out/corpus)",
             Path.Combine("faultline-out", "corpus"));
+        var shrink = CommandOption.Create<string?>("--shrink", "TIME",
+            "Time limit for shrinking each kind of finding; 0s reports findings as they are (default: 1m)");
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
         var junit = CampaignOutput.JUnitOption();
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         what.AddComposeFiles(command);
-        foreach (var option in (Option[])[timeLimit, runs, threads, keepGoing, decides, futures, corpus, slo, junit])
-            command.Add(option);
+        Option[] own = [timeLimit, runs, threads, keepGoing, decides, futures, shrink, corpus, slo, junit];
+        foreach (var option in own) command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
@@ -56,29 +59,33 @@ internal static class SearchCommand
             var on = farm.Read(parsed);
             if (options.Futures > 0 && (on is not null || !request.Settings.HasPrograms))
                 throw new BadInputException("--futures is for Linux programs on this machine: leave it out");
+            var shrinking = OptionValues.Time(parsed, shrink, static time => time >= TimeSpan.Zero);
+            var findings = new FindingFiles(request, options, shrinking ?? new ShrinkOptions().TimeLimit);
             return farm.IsNightly(parsed)
                 ? Nightly.RunAsync(parsed, seeds: null, cancellation)
-                : SearchAsync(request, options, parsed.GetValue(corpus)!, on);
+                : SearchAsync(request, options, findings, parsed.GetValue(corpus)!, on);
         });
         return command;
     }
 
-    private static async Task<int> SearchAsync(RunRequest request, SearchOptions options, string corpus, FarmChoice? farm)
+    private static async Task<int> SearchAsync(
+        RunRequest request, SearchOptions options, FindingFiles findings, string corpus, FarmChoice? farm)
     {
         var system = SystemRegistry.Of(request.Settings);
         var file = CorpusFile.NameOf(system.Name);
         var (settings, first) = StartOf(request);
-        var findings = new FindingFiles(request, options);
+        var earlier = CorpusFile.Open(Path.Combine(corpus, file));
         using var line = new ProgressLine();
         var search = new SearchSource(system, settings, options with
         {
-            Corpus = [.. first, .. CorpusFile.Read(Path.Combine(corpus, file))],
-            Found = settings.HasPrograms ? findings.Keep : null,
+            Corpus = [.. first, .. earlier.Runs],
+            Earlier = earlier.Effort,
+            Found = (finding, run) => findings.Keep(finding, run, line),
             Progress = line.Show,
         });
         await CampaignOutput.RunAsync(request, search, farm, line, options.Cancellation).ConfigureAwait(false);
         var report = search.Report;
-        var kept = CorpusFile.Write(corpus, file, report.Corpus);
+        var kept = CorpusFile.Write(corpus, file, report.Corpus, report.Effort);
         if (!request.Json) SearchScreen.Show(system.Name, report, search.Tally, kept, request);
         var files = await findings.FinishAsync(report.Findings, isRemote: farm is not null).ConfigureAwait(false);
         if (request.Json) JsonOutput.Write(SearchSummary.Create(system.Name, report, files));

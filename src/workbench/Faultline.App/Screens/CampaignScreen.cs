@@ -103,6 +103,9 @@ internal sealed class CampaignScreen(CampaignReport report, RunRequest request, 
         ObjectiveScreen.Show(report.Objectives);
         var facts = new PlainTable();
         facts.Add("seeds", seeds);
+        if (report.Settings.HasPrograms || request.Verbose) facts.Add("work", _tally.Work);
+        if (_tally.HasSlowStart && report.Settings.BootSeed is null)
+            facts.Add("slow start", "with --boot-seed 1, all seeds go on from one start of the nodes");
         if (request.Verbose)
         {
             var time = TimeSpan.FromSeconds(report.Runs.Sum(static run => run.VirtualTime.TotalSeconds));

@@ -31,6 +31,7 @@ internal static class SearchScreen
         AssertionScreen.Show(tally.Assertions, request.Verbose);
         var facts = new PlainTable();
         facts.Add("searched", $"{runs} of {system} in {report.WallTime.TotalSeconds:N1} s");
+        facts.Add("work", tally.Work);
         foreach (var verdict in (Verdict[])[Verdict.Undecided, Verdict.Exceeded])
         {
             if (tally.RunsWith(verdict) == 0) continue;

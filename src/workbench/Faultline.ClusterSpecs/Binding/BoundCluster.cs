@@ -15,6 +15,9 @@ internal sealed record BoundCluster(
     /// <summary>Gets what the built-in client reads after the run; nothing without one.</summary>
     public IReadOnlyList<ReadTarget> ReadTargets { get; init; } = [];
 
+    /// <summary>Gets the names of the placeholders, and so of the options, on which its nodes depend.</summary>
+    public IReadOnlySet<string> NamesOfNodes { get; init; } = new HashSet<string>();
+
     /// <summary>Gets the description of each node, n1 first.</summary>
     public IReadOnlyList<HostSpec> NodeSpecs { get; init; } = [];
 

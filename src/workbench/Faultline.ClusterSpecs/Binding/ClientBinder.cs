@@ -1,57 +1,46 @@
-using System.Text.Json.Nodes;
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Binding;
 
-/// <summary>Describes a built-in client to <c>systems/client.py</c>, which performs its requests.</summary>
+/// <summary>Gives the requests of a built-in client their values.</summary>
 internal static class ClientBinder
 {
-    /// <summary>The placeholder that the client fills in itself, for each request.</summary>
-    private const string Value = "{value}";
-
-    public static string Describe(ClientSpec client, Placeholders values)
+    /// <exception cref="BadInputException">A request does not fit.</exception>
+    public static BuiltInClient Bind(ClientSpec client, Placeholders values)
     {
-        var (name, change) = (client.Object.Change, Describe(client.Change, values));
-        if (name is "write" or "add" && !change.ToJsonString().Contains(Value, StringComparison.Ordinal))
-            throw client.Change.Position.Error($"`{name}` must send the number of its operation: put {Value} into it");
-        return new JsonObject
+        var (name, change) = (client.Object.Change, Bind(client.Change, values));
+        if (name is "write" or "add" && !change.Text.Contains(Request.Value, StringComparison.Ordinal))
         {
-            ["model"] = client.Object.Model,
-            ["step"] = name,
-            ["change"] = change,
-            ["read"] = Describe(client.Read, values),
-            ["timeout"] = client.Timeout.TotalSeconds,
-            ["pause"] = client.Pause.TotalSeconds,
-            ["client"] = values.Fill("c{number}"),
-            ["script"] = values.Fill("{script}"),
-        }.ToJsonString();
+            throw client.Change.Position.Error(
+                $"`{name}` must send the number of its operation: put {Request.Value} into it");
+        }
+
+        var script = values.Fill("{script}");
+        return new BuiltInClient(name, change, Bind(client.Read, values), client.Timeout, client.Pause)
+        {
+            Script = script == ClientScript.Random ? null :
+            [
+                .. ClientScript.Parse(script, [name, "read"], ClusterSpec.MaxHosts).Select(static step =>
+                    new ScriptStep(step.Time, step.Client, $"{step.Operation}", ClientScript.SeedOf(step))),
+            ],
+        };
     }
 
-    /// <summary>Describes a client that reads once at each target, and then exits.</summary>
-    public static string Describe(ClientSpec client, IEnumerable<ReadTarget> targets) => new JsonObject
+    public static Request Bind(RequestSpec request, Placeholders values)
     {
-        ["model"] = client.Object.Model,
-        ["timeout"] = client.Timeout.TotalSeconds,
-        ["targets"] = new JsonArray([.. targets.Select(static target =>
-            new JsonObject { ["read"] = JsonNode.Parse(target.Request), ["optional"] = target.IsOptional })]),
-    }.ToJsonString();
-
-    public static JsonObject Describe(RequestSpec request, Placeholders values)
-    {
-        values = values.With(("value", Value));
-        var json = new JsonObject { ["answer"] = request.Answer };
+        values = values.With(("value", Request.Value));
         if (request.Http is var (method, url, body, headers))
         {
-            (json["method"], json["url"], json["body"]) = (method, values.Fill(url), values.Fill(body));
-            json["headers"] = new JsonObject(
-                headers.Select(header => KeyValuePair.Create(header.Name, (JsonNode?)values.Fill(header.Value!))));
-            return json;
+            return new Request([method, values.Fill(url), values.Fill(body)], IsCommand: false)
+            {
+                Headers = [.. headers.Select(header => (header.Name, values.Fill(header.Value!)))],
+                Answer = request.Answer,
+            };
         }
 
         var command = values.Fill(request.Command!, new ProgramOptions(""));
-        json["command"] =
-            new JsonArray([.. command.Arguments.Prepend(command.Name).Select(static one => (JsonNode)one)]);
-        return json;
+        return new Request([command.Name, .. command.Arguments], IsCommand: true) { Answer = request.Answer };
     }
 }

@@ -93,7 +93,8 @@ internal sealed class ClusterBinder
         if (named.GroupBy(static host => host.Name).FirstOrDefault(static same => same.Count() > 1) is { } twice)
             throw twice.Last().Spec.Position.Error($"two hosts have the name {twice.Key}: give each its own");
         var (values, upgrades) = ValuesOf(options, until, servers.Count);
-        var bound = servers.ConvertAll(node => BindNode(node, values, upgrades));
+        HashSet<string> ofNodes = [ClusterSpec.ProgramOption];
+        var bound = servers.ConvertAll(node => BindNode(node, values.Noting(ofNodes), upgrades));
         var binders = users.Select((client, place) => (Client: client, Node: servers[place % servers.Count]))
             .Select(one => Binder(one.Client, values.With(("node", one.Node.Name ?? $"{one.Node.Id}")))).ToList();
         var excluded = servers.SelectMany(static one => one.Spec.Exclude.Select(group => (one.Id, group)));
@@ -130,6 +131,7 @@ internal sealed class ClusterBinder
         return new BoundCluster(Spec, programs, naming, excluded.ToHashSet())
         {
             ReadTargets = targets,
+            NamesOfNodes = ofNodes,
             NodeSpecs = [.. servers.Select(static node => node.Spec)],
         };
 

@@ -1,4 +1,6 @@
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
+using Faultline.Programs.Requests;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Specs;
 
@@ -94,8 +96,12 @@ internal sealed class HostBinder
     }
 
     /// <summary>Gets the command with which its built-in client reads after the run.</summary>
-    public ProgramOptions Reader(IEnumerable<ReadTarget> targets) =>
-        Script(Start([]), "client.py", ClientBinder.Describe(_spec.Programs[0].Client!, targets));
+    public ProgramOptions Reader(IEnumerable<ReadTarget> targets)
+    {
+        var client = _spec.Programs[0].Client!;
+        var reads = targets.Select(static target => (target.Request, target.IsOptional));
+        return BuiltIn(Start([]), new FinalReader([.. reads], client.Object.Model == "set", client.Timeout));
+    }
 
     /// <summary>Gets a command of the host; null for none.</summary>
     public ProgramOptions? Bind(CommandSpec? command) => command is null ? null : Values.Fill(command, Start([]));
@@ -103,8 +109,10 @@ internal sealed class HostBinder
     private ProgramOptions Bind(ProgramSpec program)
     {
         var start = Start(program.Environment);
-        var main = program.Client is { } client
-            ? Script(start, "client.py", ClientBinder.Describe(client, Values))
+
+        // Its host shows the files that the words of its programs name.
+        var main = program.Client is { } client && ClientBinder.Bind(client, Values) is var own
+            ? BuiltIn(start, own) with { Arguments = [.. own.Change.Words, .. own.Read.Words] }
             : AsMain(program.Position, program.Command, start);
         main = main with
         {
@@ -116,7 +124,12 @@ internal sealed class HostBinder
             (ProbeKind.Port, var text) => Parsers.Whole(1, ushort.MaxValue)(Values.Fill(text), out var port)
                 ? main with { ReadyPort = port }
                 : throw text.Position.Error($"ready cannot be \"port {text.Text}\": write a port such as `port 8080`"),
-            (ProbeKind.Url, var url) => main with { ReadyCommand = Script(start, "calls.py", Values.Fill(url)) },
+            (ProbeKind.Url, var url) => main with
+            {
+                ReadyCommand = BuiltIn(start, new ReadyCheck(HttpRequest.UrlOf(Values.Fill(url))
+                    ?? throw url.Position.Error(
+                        $"ready cannot be \"{url.Text}\": write a URL such as http://localhost:8080"))),
+            },
             (ProbeKind.Output, var text) => main with { ReadyText = Values.Fill(text) },
             (ProbeKind.Command, var line) =>
                 main with { ReadyCommand = Values.Fill(new([line], IsLine: true), start) },
@@ -144,12 +157,8 @@ internal sealed class HostBinder
         return Command with { Environment = variables };
     }
 
-    private static ProgramOptions Script(ProgramOptions start, string name, string argument)
-    {
-        var folder = start.ScriptFolder ?? ToolFiles.Systems;
-        string[] words = ["-S", Path.Combine(folder, name), argument];
-        return start with { Name = "python3", Arguments = words, ScriptFolder = folder };
-    }
+    private static ProgramOptions BuiltIn(ProgramOptions start, BuiltInProgram program) =>
+        start with { Name = "faultline", BuiltIn = program, ScriptFolder = start.ScriptFolder ?? ToolFiles.Systems };
 
     private Dictionary<string, string> With(
         IReadOnlyDictionary<string, string> inherited, IReadOnlyList<(string, Template?)> own)

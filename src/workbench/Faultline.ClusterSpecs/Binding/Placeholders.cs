@@ -6,7 +6,8 @@ namespace Faultline.Workbench.Binding;
 
 /// <summary>What words in braces, such as <c>{name}</c>, stand for in the commands of a host.</summary>
 /// <param name="values">The values by their names, in the order in which messages list them.</param>
-internal sealed partial class Placeholders(OrderedDictionary<string, string> values)
+/// <param name="used">Takes the name of each value that is put into a text; null for nobody.</param>
+internal sealed partial class Placeholders(OrderedDictionary<string, string> values, ISet<string>? used = null)
 {
     /// <summary>Stands for an opening brace.</summary>
     private const string Brace = "brace";
@@ -17,8 +18,11 @@ internal sealed partial class Placeholders(OrderedDictionary<string, string> val
         var all = new OrderedDictionary<string, string>();
         foreach (var (name, value) in more) all[name] = value;
         foreach (var (name, value) in values) all.TryAdd(name, value);
-        return new Placeholders(all);
+        return new Placeholders(all, used);
     }
+
+    /// <summary>Gets the same values, which note their names when they are used.</summary>
+    public Placeholders Noting(ISet<string> names) => new(values, names);
 
     /// <summary>Puts the values into a text.</summary>
     /// <exception cref="FormatException">It has an unknown or a misspelled placeholder.</exception>
@@ -45,6 +49,7 @@ internal sealed partial class Placeholders(OrderedDictionary<string, string> val
     /// <returns>Null for a word that is meant for the program, such as <c>{Message}</c>.</returns>
     private string? ValueOf(string name)
     {
+        used?.Add(name);
         if (values.TryGetValue(name, out var value)) return value;
         if (name == Brace) return "{";
         var parts = name.ToLowerInvariant().Split([.. "_0123456789"], StringSplitOptions.RemoveEmptyEntries);

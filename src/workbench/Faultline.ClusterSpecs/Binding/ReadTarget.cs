@@ -1,6 +1,6 @@
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Binding;
@@ -10,8 +10,8 @@ namespace Faultline.Workbench.Binding;
 /// <param name="IsOptional">
 /// Whether the node may not be meant: no client uses it, and it runs another command than those that they use.
 /// </param>
-/// <param name="Request">The request, as <c>client.py</c> takes it.</param>
-internal sealed record ReadTarget(string? Node, bool IsOptional, string Request)
+/// <param name="Request">The request.</param>
+internal sealed record ReadTarget(string? Node, bool IsOptional, Request Request)
 {
     /// <summary>Gets the read of each built-in client, and the same read at every other node.</summary>
     /// <param name="clients">Each such client with its placeholders, and the place of its node.</param>
@@ -22,15 +22,15 @@ internal sealed record ReadTarget(string? Node, bool IsOptional, string Request)
     {
         ReadTarget At((ClientSpec Spec, Placeholders Values, int) client, int node, bool isOptional)
         {
-            JsonObject Read(string name) => ClientBinder.Describe(client.Spec.Read, client.Values.With(("node", name)));
-            var (name, request) = (nodes[node].Name, Read(nodes[node].Name).ToJsonString());
-            return new ReadTarget(request == Read(name + name).ToJsonString() ? null : name, isOptional, request);
+            Request Read(string name) => ClientBinder.Bind(client.Spec.Read, client.Values.With(("node", name)));
+            var (name, request) = (nodes[node].Name, Read(nodes[node].Name));
+            return new ReadTarget(request.Text == Read(name + name).Text ? null : name, isOptional, request);
         }
 
         var others = clients.GroupBy(static client => client.Spec).SelectMany(kind => nodes.Select((node, place) =>
             At(kind.First(), place, kind.All(client => RoleOf(nodes[client.Node]) != RoleOf(node)))));
         return [.. clients.Select(client => At(client, client.Node, false)).Concat(others)
-            .DistinctBy(static target => target.Request)];
+            .DistinctBy(static target => (target.Request.Text, target.Request.Answer))];
     }
 
     /// <summary>The replicas of one server differ only in their names and in numbers.</summary>

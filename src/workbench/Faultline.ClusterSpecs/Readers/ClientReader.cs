@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Faultline.Programs.BuiltIn;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
@@ -60,11 +61,12 @@ internal static partial class ClientReader
             : new RequestSpec(position, answer, map.ReadCommand(node), null);
     }
 
-    private static string? Answer(YamlMap request, string key) => request.Text("answer") switch
+    private static AnswerRule? Answer(YamlMap request, string key) => request.Text("answer")?.Split(' ', 2) switch
     {
         null => null,
-        var answer when answer.StartsWith("match ", StringComparison.Ordinal)
-            || (key == "read" && answer.StartsWith("json ", StringComparison.Ordinal)) => answer,
+        ["match", var expression] =>
+            request.PositionOf("answer").At(() => AnswerRule.Matching(expression.Trim())),
+        ["json", var path] when key == "read" => new(IsJson: true, path.Trim()),
         _ => throw request.Refusal(
             "answer",
             $"`match` and a regular expression{(key == "read" ? ", or `json` and a path such as a.0.b" : "")}"),

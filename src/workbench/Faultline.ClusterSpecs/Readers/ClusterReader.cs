@@ -129,6 +129,7 @@ internal static class ClusterReader
             Quiet = quiet,
             Recovery = Time(file, "recovery", quiet > UsualRecovery ? quiet : UsualRecovery),
             Start = StartOf(file, (setup ?? last) is null && builtIn is null ? spec.Start : FaultStart.AfterSetUp),
+            UsesUntil = Mention(file, "{until}") is not null,
             MayLoseMinority = file.Value("mayLose", "none", Parsers.OneOf("none", "minority"), "minority or none")
                 == "minority",
             Allowed = new Allowances(file.Choices("allow", Allowances.All)),

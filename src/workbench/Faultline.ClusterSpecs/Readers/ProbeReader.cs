@@ -1,3 +1,4 @@
+using Faultline.Programs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 
@@ -8,9 +9,6 @@ namespace Faultline.Workbench.Readers;
 /// </summary>
 internal static class ProbeReader
 {
-    /// <summary>The variable that makes Faultline's own clients wait for a signal before each round.</summary>
-    private const string Paced = "FAULTLINE_PACED";
-
     /// <summary>Adds the user's command to a cluster. A compose file has added the user's service already.</summary>
     /// <exception cref="BadInputException">The choice does not fit the file.</exception>
     public static ClusterSpec Apply(ClusterSpec spec, YamlMap file, ProbeChoice choice)
@@ -20,7 +18,7 @@ internal static class ProbeReader
         var place = file.PositionOf("clients");
         var clients = spec.Clients.Select(client => client with
         {
-            Environment = [.. client.Environment, (Paced, new Template("1", place))],
+            Environment = [.. client.Environment, (ProgramOptions.PacedVariable, new Template("1", place))],
         });
         return spec with
         {

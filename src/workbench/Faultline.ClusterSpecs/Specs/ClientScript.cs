@@ -39,12 +39,15 @@ internal static class ClientScript
         ? Empty
         : string.Join(", ", steps.OrderBy(static step => step.Time).Select(static step => string.Create(
             CultureInfo.InvariantCulture,
-            $"{step.Time.TotalSeconds:0.#######}s {step.Client} {step.Operation} {(step.Operation as Kind)?.Seed}")
+            $"{step.Time.TotalSeconds:0.#######}s {step.Client} {step.Operation} {SeedOf(step)}")
             .TrimEnd()));
 
     /// <summary>Creates a step. A seed that is no whole number is left out.</summary>
     public static ScriptedOperation Step(TimeSpan time, NodeId client, string kind, string? seed = null) =>
         new() { Time = time, Client = client, Operation = new Kind(kind, SeedOf(seed)) };
+
+    /// <summary>Gets the seed of a step; null for none.</summary>
+    public static ulong? SeedOf(ScriptedOperation step) => (step.Operation as Kind)?.Seed;
 
     private static ulong? SeedOf(string? text) =>
         ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed) ? seed : null;

@@ -60,6 +60,9 @@ internal sealed record ClusterSpec(
 
     public FaultStart Start { get; init; }
 
+    /// <summary>Whether its programs learn the start of the quiet time as <c>{until}</c>.</summary>
+    public bool UsesUntil { get; init; }
+
     /// <summary>The faults of a run for which nobody names any.</summary>
     public string UsualFaults { get; init; } = "all";
 

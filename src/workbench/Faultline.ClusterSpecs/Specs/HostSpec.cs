@@ -1,4 +1,5 @@
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
 
 namespace Faultline.Workbench.Specs;
 
@@ -126,7 +127,7 @@ internal sealed record ClientSpec(
 internal sealed record ClientObject(string Change, string Model, string Check, string? Initial);
 
 /// <summary>A request of the built-in client: a command, or else HTTP.</summary>
-internal sealed record RequestSpec(Position Position, string? Answer, CommandSpec? Command, HttpSpec? Http);
+internal sealed record RequestSpec(Position Position, AnswerRule? Answer, CommandSpec? Command, HttpSpec? Http);
 
 internal sealed record HttpSpec(
     string Method, Template Url, Template Body, IReadOnlyList<(string Name, Template? Value)> Headers);

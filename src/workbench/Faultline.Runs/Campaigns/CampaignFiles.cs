@@ -21,7 +21,7 @@ public static class CampaignFiles
         List<string> parts =
         [
             $"## {VerdictWords.Word(tally.Verdict)}: {Markdown.Code(tally.Title)}\n",
-            $"{Figures.Count(tally.Runs, "run")} in {Figures.Duration(tally.WallTime)}.\n",
+            $"{Figures.Count(tally.Runs, "run")} in {Figures.Duration(tally.WallTime)}: {tally.Work}.\n",
             .. Remarks(tally).Select(static remark => $"{Markdown.Code(remark)}\n"),
             Markdown.Table(["guarantee", "held", "broken", "undecided"], tally.Guarantees.Select(static one =>
                 (string[])[Markdown.Code(one.Name), Figures.Count(one.Held), Figures.Count(one.Broken),

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Faultline.Jobs;
+using Faultline.Programs.Machines;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Campaigns;
@@ -41,6 +42,7 @@ public abstract class CampaignSource
     /// <exception cref="FarmException">The farm cannot be used.</exception>
     public void Run(FarmChoice? farm, CancellationToken cancellation)
     {
+        var before = CpuTime.Used;
         try
         {
             if (farm is not null) farm.Run(this, cancellation);
@@ -59,6 +61,7 @@ public abstract class CampaignSource
         finally
         {
             Finish();
+            if (farm is null) Tally.CpuTime = CpuTime.Used - before;
             (Tally.WallTime, Tally.IsStopped) = (Elapsed, cancellation.IsCancellationRequested);
         }
     }

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
 using Faultline.Workbench.Assertions;
+using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
@@ -36,6 +37,20 @@ public sealed partial class CampaignTally(string title)
 
     /// <summary>Gets or sets the wall time.</summary>
     public TimeSpan WallTime { get; set; }
+
+    /// <summary>Gets the CPU time of this process and of the programs that it has run; null on a farm.</summary>
+    public TimeSpan? CpuTime { get; internal set; }
+
+    /// <summary>Gets the number of operations in all runs.</summary>
+    public OperationCounts Operations { get; private set; } = new(0, 0, 0);
+
+    /// <summary>Gets how much the runs have tested, and what that has cost, as a part of a sentence.</summary>
+    public string Work => $"{Figures.Count(Operations.Ok, "checked operation")} and "
+        + $"{Figures.Count(Faults.Sum(static kind => (long)kind.Count - kind.Inert), "fault")} with an effect"
+        + (CpuTime is { } time ? $", in {Figures.Duration(time)} of CPU time" : "");
+
+    /// <summary>Gets whether seeds of programs would save much of their time by a common boot seed.</summary>
+    public bool HasSlowStart { get; internal set; }
 
     /// <summary>Gets whether the user has stopped the campaign.</summary>
     public bool IsStopped { get; internal set; }
@@ -179,6 +194,7 @@ public sealed partial class CampaignTally(string title)
         }
 
         Runs++;
+        Operations = new(Operations.Ok + run.Ok, Operations.Failed + run.Failed, Operations.Unknown + run.Unknown);
         _verdicts[run.Verdict] = RunsWith(run.Verdict) + 1;
         foreach (var kind in run.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
         Assertions = AssertionCount.Sum(Assertions.Concat(run.Assertions));

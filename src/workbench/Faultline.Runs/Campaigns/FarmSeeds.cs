@@ -26,12 +26,13 @@ public static class FarmSeeds
     {
         private readonly CampaignSeeds _seeds = new(order.Seed, order.Seed) { Vary = order.Vary, Plan = order.Plan };
         private readonly ObjectiveChoice _objectives = ObjectiveChoice.Read(order.Objectives);
+        private readonly RunOptions _options = new() { Snapshots = new() { KeepsOnlyRoots = true } };
 
         public string Build => FarmChoice.BuildOf(setup.System, order.Settings);
 
         public RunResult Perform(int run, IReadOnlyList<Lesson> lessons)
         {
-            var completed = Runs.Runner.Run(_seeds.SetupOf(setup, run), new RunOptions());
+            var completed = Runs.Runner.Run(_seeds.SetupOf(setup, run), _options);
             var report = SeedReport.From(completed.Report, _objectives);
             var broken = report.NotHeld.FirstOrDefault(static guarantee => guarantee.Result.Verdict == Verdict.Broken);
             return new RunResult(run, report.VirtualTime.TotalSeconds)

@@ -1,9 +1,11 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Programs;
 using Faultline.Programs.Points;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Campaigns;
 
@@ -20,6 +22,7 @@ public sealed class SeedSource(
     private readonly List<SeedReport> _runs = [];
     private readonly SortedList<int, (SeedReport Run, int[] Behaviors)> _uncounted = [];
     private readonly HashSet<int> _behaviors = [];
+    private readonly SnapshotStore _roots = new() { KeepsOnlyRoots = true };
 
     private readonly CodeCoverage? _coverage = !seeds.MeasuresCoverage ? null
         : system is Programs.ProgramSystem ? new CodeCoverage()
@@ -53,7 +56,13 @@ public sealed class SeedSource(
 
     private protected override Action Choose(int number, CancellationToken cancellation)
     {
-        var options = new RunOptions { Notice = seeds.Notice, Coverage = _coverage, Cancellation = cancellation };
+        var options = new RunOptions
+        {
+            Notice = seeds.Notice,
+            Coverage = _coverage,
+            Snapshots = _roots,
+            Cancellation = cancellation,
+        };
         if (number == 0 && _coverage is not null)
         {
             // All seeds wait for this run, which shows the code that needs no fault.
@@ -81,11 +90,15 @@ public sealed class SeedSource(
 
     private void Try(int number, RunOptions options)
     {
-        var run = Runner.Run(seeds.SetupOf(Setup, number), options);
+        var setup = seeds.SetupOf(Setup, number);
+        var run = Runner.Run(setup, options);
+        if (run is { IsResumed: true, Report.Verdict: Verdict.Broken }) run = _roots.Confirm(run, setup, options);
         var (report, behaviors) = (SeedReport.From(run.Report, seeds.Objectives), BehaviorsOf(run));
         lock (Gate)
         {
             IsOver |= Stops(report);
+            Tally.HasSlowStart |= run.Work is { Start: >= ProgramWork.WorthASnapshot } work
+                && 4 * work.Start > work.Total;
             _uncounted.Add(number, (report, behaviors));
             Count(skipsGaps: false);
             progress?.Invoke(report);

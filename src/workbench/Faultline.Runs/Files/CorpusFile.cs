@@ -15,6 +15,9 @@ public sealed record CorpusFile
     /// <summary>The runs.</summary>
     public required IReadOnlyList<Trial> Runs { get; init; }
 
+    /// <summary>What the searches have spent until now. Default: nothing.</summary>
+    public SearchEffort Effort { get; init; }
+
     /// <summary>Gets the name of the file with a system's runs.</summary>
     /// <param name="system">The name of the system; for programs, the path of their file.</param>
     /// <returns>A name without folders. Files with one name in different folders get different ones.</returns>
@@ -26,14 +29,20 @@ public sealed record CorpusFile
     /// <param name="path">The file.</param>
     /// <returns>The runs; empty if the file does not exist.</returns>
     /// <exception cref="BadInputException">The file cannot be read or is not a corpus.</exception>
-    public static IReadOnlyList<Trial> Read(string path)
+    public static IReadOnlyList<Trial> Read(string path) => Open(path).Runs;
+
+    /// <summary>Reads all that earlier searches have kept.</summary>
+    /// <param name="path">The file.</param>
+    /// <returns>The corpus; an empty one if the file does not exist.</returns>
+    /// <exception cref="BadInputException">The file cannot be read or is not a corpus.</exception>
+    public static CorpusFile Open(string path)
     {
-        if (!File.Exists(path)) return [];
+        if (!File.Exists(path)) return new CorpusFile { Format = CurrentFormat, Runs = [] };
         try
         {
             var file = InputFile.ReadRecorded(path,
                 static text => JsonSerializer.Deserialize(text, RunJson.Default.CorpusFile));
-            if (file?.Format == CurrentFormat) return file.Runs;
+            if (file?.Format == CurrentFormat) return file;
         }
         catch (JsonException)
         {
@@ -49,9 +58,19 @@ public sealed record CorpusFile
     /// <param name="runs">The runs.</param>
     /// <returns>The path of the file.</returns>
     /// <exception cref="BadInputException">The folder is not writable.</exception>
-    public static string Write(string folder, string name, IReadOnlyList<Trial> runs)
+    public static string Write(string folder, string name, IReadOnlyList<Trial> runs) =>
+        Write(folder, name, runs, default);
+
+    /// <summary>Writes the runs, and what has been spent on them.</summary>
+    /// <param name="folder">The folder.</param>
+    /// <param name="name">The name of the file.</param>
+    /// <param name="runs">The runs.</param>
+    /// <param name="effort">What has been spent.</param>
+    /// <returns>The path of the file.</returns>
+    /// <exception cref="BadInputException">The folder is not writable.</exception>
+    public static string Write(string folder, string name, IReadOnlyList<Trial> runs, SearchEffort effort)
     {
-        var file = new CorpusFile { Format = CurrentFormat, Runs = runs };
+        var file = new CorpusFile { Format = CurrentFormat, Runs = runs, Effort = effort };
         return new RunFolder(folder).WriteText(name, output => output.Write(JsonSerializer.Serialize(file, RunJson.Default.CorpusFile)));
     }
 }

@@ -242,6 +242,9 @@ public sealed record CampaignSummary
     /// <summary>The wall time in seconds.</summary>
     public required double WallSeconds { get; init; }
 
+    /// <summary>The CPU time in seconds, with that of Linux programs; absent on a farm.</summary>
+    public double? CpuSeconds { get; init; }
+
     /// <summary>The number of sent messages in all runs.</summary>
     public required long Messages { get; init; }
 
@@ -281,6 +284,7 @@ public sealed record CampaignSummary
         TraceHash = report.TraceHash,
         VirtualSeconds = report.Runs.Sum(static run => run.VirtualTime.TotalSeconds),
         WallSeconds = Math.Round(report.WallTime.TotalSeconds, 3),
+        CpuSeconds = report.Tally.CpuTime is { } time ? Math.Round(time.TotalSeconds, 3) : null,
         Messages = report.Runs.Sum(static run => run.Messages),
         Operations = report.Operations,
         Objectives = report.Objectives.Count > 0 ? report.Objectives : null,

@@ -28,6 +28,15 @@ public sealed record SearchSummary
     /// <summary>The wall time in seconds.</summary>
     public required double WallSeconds { get; init; }
 
+    /// <inheritdoc cref="CampaignSummary.CpuSeconds"/>
+    public double? CpuSeconds { get; init; }
+
+    /// <inheritdoc cref="CampaignSummary.Operations"/>
+    public OperationCounts? Operations { get; init; }
+
+    /// <inheritdoc cref="CampaignSummary.Faults"/>
+    public IReadOnlyList<FaultSummary>? Faults { get; init; }
+
     /// <summary>The number of distinct behaviors observed.</summary>
     public required int Behaviors { get; init; }
 
@@ -58,6 +67,9 @@ public sealed record SearchSummary
             Refused = tally.Refusals is [_, ..] refusals ? refusals : null,
             VirtualSeconds = report.Progress.VirtualTime.TotalSeconds,
             WallSeconds = Math.Round(report.WallTime.TotalSeconds, 3),
+            CpuSeconds = tally.CpuTime is { } used ? Math.Round(used.TotalSeconds, 3) : null,
+            Operations = tally.Operations,
+            Faults = [.. tally.Faults.Select(FaultSummary.From)],
             Behaviors = report.Progress.Behaviors,
             LastNew = report.Progress.LastNew,
             Assertions = tally.Assertions is [_, ..] assertions ? assertions : null,

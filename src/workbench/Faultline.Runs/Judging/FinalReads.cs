@@ -1,3 +1,4 @@
+using Faultline.Programs.BuiltIn;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -11,9 +12,6 @@ namespace Faultline.Workbench.Judging;
 /// <remarks>The history keeps only the last response of each node, so the guarantees judge what stays.</remarks>
 internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
 {
-    /// <summary>How <c>client.py</c> begins the error for a response in which it finds no value.</summary>
-    private const string CannotRead = "cannot read the answer";
-
     /// <summary>A node must miss so many reads, however long each of them waits.</summary>
     private const int MinRounds = 3;
 
@@ -70,7 +68,7 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
     {
         _hasWorked |= answer is not null;
         _hasReadValue |= answer is not (null or "0" or "0 elements");
-        if (line.Error.StartsWith(CannotRead, StringComparison.Ordinal)
+        if (line.Error.StartsWith(Operations.CannotRead, StringComparison.Ordinal)
             && !(target is { } other && cluster.ReadTargets[other].IsOptional))
             _unreadable = Printable.Line(line.Error);
         if (target is { } place) _targets[place] = (answer ?? _targets[place].Answer, line.Error);

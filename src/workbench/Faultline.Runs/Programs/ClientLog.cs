@@ -12,16 +12,19 @@ internal sealed class ClientLog(PrintedHistory? history, Action<NodeId, TimeSpan
 
     public HostLogs Logs { get; } = new(heard);
 
+    /// <summary>Gets or sets what takes the operations; null if no client is a program.</summary>
+    public PrintedHistory? History { get; set; } = history;
+
     /// <summary>Takes what a program has printed.</summary>
     /// <exception cref="BadInputException">It is too much, or no history.</exception>
     public void Add(ProgramOutput output)
     {
         Count(output);
-        var mayBeHistory = output.Host.IsClient && !output.IsError && history is not null;
+        var mayBeHistory = output.Host.IsClient && !output.IsError && History is not null;
         var invoked = new HashSet<int>();
         foreach (var line in _lines.Add(output))
         {
-            if (mayBeHistory && history!.IsOperation(line, output.IsEnd)) history.Add(output, line, invoked);
+            if (mayBeHistory && History!.IsOperation(line, output.IsEnd)) History.Add(output, line, invoked);
             else Logs.Add(output.Host, output.Time, line);
         }
     }

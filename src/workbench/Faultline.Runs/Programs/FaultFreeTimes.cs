@@ -8,8 +8,11 @@ namespace Faultline.Workbench.Programs;
 internal sealed record FaultFreeTimes(TimeSpan Calm, TimeSpan Quiet)
 {
     /// <summary>Gets the quiet time of a run. A short run keeps a third of its time after the start for faults and operations.</summary>
-    public TimeSpan QuietIn(RunSettings run) =>
-        run.Profile?.Quiet ?? new TimeSpan(Math.Clamp((run.Duration - Calm).Ticks * 2 / 3, 0, Quiet.Ticks));
+    public TimeSpan QuietIn(RunSettings run)
+    {
+        var usual = run.Profile?.Quiet ?? new TimeSpan(Math.Clamp((run.Duration - Calm).Ticks * 2 / 3, 0, Quiet.Ticks));
+        return run.Duration - run.QuietFrom is { } longer && longer > usual ? longer : usual;
+    }
 
     /// <summary>Gets the time at which the quiet time of a run begins.</summary>
     public TimeSpan EndIn(RunSettings run) => run.Duration - QuietIn(run);

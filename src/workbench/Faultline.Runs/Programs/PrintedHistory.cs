@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using Faultline.Checking.Formats;
 using Faultline.Model.Operations;
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
 using Faultline.Simulation.Clients;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
@@ -20,12 +21,6 @@ namespace Faultline.Workbench.Programs;
 internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness liveness, FinalReads finalReads)
 {
     private const int MaxShown = 200;
-
-    /// <summary>
-    /// The field with which the built-in client marks a read outside its workload: with the place of its target if it
-    /// is a final one. The others only show that reading works, and are no part of the history.
-    /// </summary>
-    private const string Mark = "builtInRead";
 
     private static readonly JsonDocumentOptions Limited =
         new() { AllowDuplicateProperties = false, MaxDepth = InputLimits.ValueDepth };
@@ -161,7 +156,8 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
 
     private void Add(OperationLine step, JsonObject operation)
     {
-        var (mark, time) = (cluster.ReadTargets.Count > 0 ? operation[Mark] : null, step.Time);
+        // A read outside the workload that is no final one only shows that reading works.
+        var (mark, time) = (cluster.ReadTargets.Count > 0 ? operation[Operations.Mark] : null, step.Time);
         int? target = mark is JsonValue place && place.TryGetValue(out int number) ? number : null;
         if (step is { Function: "read", Type: not "invoke" })
         {

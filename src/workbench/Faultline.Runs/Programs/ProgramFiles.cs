@@ -38,7 +38,7 @@ internal static class ProgramFiles
 
     /// <summary>Gets the programs of all hosts, and the one that an option names, which a script may start.</summary>
     public static IEnumerable<ProgramOptions> Started(ProgramSystem system, RunSettings settings) =>
-        OfNodes(system, settings).Concat(OfClients(system.With(settings)));
+        OfNodes(system, settings).Concat(OfClients(system.With(settings))).Where(static one => one.BuiltIn is null);
 
     /// <summary>Says which program is missing, and how to install it; null if all are there.</summary>
     public static string? Missing(ProgramSystem system, RunSettings settings)
@@ -84,7 +84,7 @@ internal static class ProgramFiles
     {
         try
         {
-            foreach (var program in programs) program.FindFile();
+            foreach (var program in programs.Where(static one => one.BuiltIn is null)) program.FindFile();
             return null;
         }
         catch (ProgramException error)

@@ -1,8 +1,10 @@
+using System.Diagnostics.CodeAnalysis;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Points;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Searches;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Experiments;
@@ -17,32 +19,40 @@ internal sealed class ProgramRecord
     private const int MaxSteps = 1_000_000;
 
     private readonly ProgramSystem _system;
-    private readonly BoundCluster _cluster;
+    private BoundCluster _cluster;
 
     /// <summary>Prepares a run from nothing.</summary>
     public ProgramRecord(ProgramSystem system, BoundCluster cluster, RunOptions options)
     {
-        (_system, _cluster) = (system, cluster);
-        Liveness = new Liveness(cluster);
-        FinalReads = new FinalReads(cluster, Liveness);
-        Printed = new PrintedHistory(cluster, Liveness, FinalReads);
-        Log = new ClientLog(Printed, (host, time, line) => Steps.OnTrace(new TraceEntry(
+        _system = system;
+        Log = new ClientLog(null, (host, time, line) => Steps.OnTrace(new TraceEntry(
             Steps.Entries is [.., var last] ? last.Event : 0, time, TraceKind.Said, host, default, 0,
             new NodeEvent(NodeEventKind.Note, Text: ProgramRun.Printed + line))));
         Survey = RunPoints.SurveyFor(system, options);
+        Expect(cluster, options);
     }
 
     public Recording Steps { get; } = new(TimeSpan.Zero, TimeSpan.MaxValue, MaxSteps);
 
-    public PrintedHistory Printed { get; }
+    public PrintedHistory Printed { get; private set; }
 
     public ClientLog Log { get; }
 
     public PointSurvey Survey { get; }
 
-    public Liveness Liveness { get; }
+    public Liveness Liveness { get; private set; }
 
-    public FinalReads FinalReads { get; }
+    public FinalReads FinalReads { get; private set; }
+
+    /// <summary>Prepares for the clients of a run. None has started yet, but the nodes may have.</summary>
+    [MemberNotNull(nameof(_cluster), nameof(Liveness), nameof(FinalReads), nameof(Printed))]
+    public void Expect(BoundCluster cluster, RunOptions options)
+    {
+        (_cluster, Liveness) = (cluster, new Liveness(cluster));
+        FinalReads = new FinalReads(cluster, Liveness);
+        Log.History = Printed = new PrintedHistory(cluster, Liveness, FinalReads);
+        Survey.CountsFunctions = options.Observer is RunFeatures { WantsFunctions: true };
+    }
 
     /// <summary>Gets the programs of the run, which report to this record.</summary>
     public ProgramCluster ClusterOf(RunSetup setup, RunOptions options, Future future)
@@ -57,6 +67,8 @@ internal sealed class ProgramRecord
                 ? read with { NextPause = now => PauseBeforeRead(setup, now) }
                 : null,
             Seed = setup.Settings.Seed,
+            BootSeed = setup.Settings.BootSeed,
+            Busy = BusyPeriods.Of(setup.Settings.Busy),
             Limit = setup.Settings.Duration,
             Plan = future.Plan,
             Spares = (fault, node) => spared.Has(node, FaultKinds.Of(fault)),

@@ -36,12 +36,23 @@ internal sealed class ProgramRun : IDisposable
     private (TimeSpan Time, TimeSpan Real) _saved;
 
     /// <summary>Starts a run, from the latest snapshot of its past if its options have some.</summary>
+    /// <remarks>A run with a boot seed and a slow start adds its root to them.</remarks>
     /// <param name="setup">The run.</param>
     /// <param name="options">The options.</param>
     /// <param name="latest">The time after which no snapshot is wanted; null for none.</param>
     public ProgramRun(RunSetup setup, RunOptions options, TimeSpan? latest = null)
         : this(setup, options, future => options.Snapshots!.Resume(setup, options, future, latest))
     {
+        if (IsResumed || setup.Settings.BootSeed is null || _store is not { Obstacle: null }) return;
+        try
+        {
+            if (Guard(() => _run.RunToRoot(latest))) Guard(() => _store.Save(_run, _record, setup, options));
+        }
+        catch
+        {
+            _run.Dispose();
+            throw;
+        }
     }
 
     /// <summary>Goes on from a snapshot with other random numbers, and with any faults after it.</summary>
@@ -63,14 +74,18 @@ internal sealed class ProgramRun : IDisposable
             Progress = (time, events) =>
                 options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
         };
-
-        // A survey of functions needs the whole run.
-        if (_store is not null && options.Observer is not RunFeatures { WantsFunctions: true }
-            && resume(future) is var (snapshot, (run, own)))
+        ProgramCluster AfterRoot(object? own)
         {
-            (_run, _record, _saved) = (run, (ProgramRecord)own!, (snapshot.Time, _watch.Elapsed));
-            _record.Survey.CountsFunctions = false;
-            IsResumed = true;
+            var record = (ProgramRecord)own!;
+            record.Expect(_cluster, options);
+            return record.ClusterOf(setup, options, future);
+        }
+
+        if (_store is not null && resume(future with { AfterRoot = AfterRoot }) is var (snapshot, (run, own)))
+        {
+            (_run, _record, IsResumed) = (run, (ProgramRecord)own!, true);
+            _saved = (snapshot.IsRoot ? TimeSpan.Zero : snapshot.Time, _watch.Elapsed);
+            _record.Survey.CountsFunctions &= snapshot.IsRoot;
             return;
         }
 
@@ -200,6 +215,8 @@ internal sealed class ProgramRun : IDisposable
             Written = result.Written,
             Exits = result.Exits,
             Warning = result.Warning,
+            Work = result.Work,
+            IsResumed = IsResumed,
             Invocations = _cluster.Programs.TestCommands is [] ? _record.Printed.Invocations :
             [
                 .. result.Commands.Select(run => ClientScript.Step(

@@ -12,8 +12,8 @@ internal static class RunPoints
 {
     /// <summary>Gets the survey of a run. Only a search, which looks at its features, needs counts.</summary>
     public static PointSurvey SurveyFor(ProgramSystem system, RunOptions options) =>
-        options.Observer is RunFeatures features
-            ? new PointSurvey { From = system.Times.Calm, CountsFunctions = features.WantsFunctions }
+        options.Observer is RunFeatures
+            ? new PointSurvey { From = system.Times.Calm }
             : new PointSurvey { Coverage = options.Coverage };
 
     /// <summary>Refuses a listed fault that has waited for a function which its programs lack.</summary>

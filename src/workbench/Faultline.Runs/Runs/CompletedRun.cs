@@ -33,6 +33,12 @@ public sealed record CompletedRun(RunSetup Setup, RunReport Report, ushort[] Fin
     /// <summary>The operations that client programs have begun, as steps of a script; empty for other runs.</summary>
     internal IReadOnlyList<ScriptedOperation> Invocations { get; init; } = [];
 
+    /// <summary>What a run of programs has cost; null for other runs.</summary>
+    internal ProgramWork? Work { get; init; }
+
+    /// <summary>Whether it has begun at a snapshot.</summary>
+    internal bool IsResumed { get; init; }
+
     /// <summary>The fault plan.</summary>
     public FaultPlan Plan => Setup.Plan;
 }

@@ -115,6 +115,27 @@ public static class RunSettingTable
             static run => run.Date is { } date && !ProgramDate.IsPossible(date)
                 ? $"a run cannot begin on {ProgramDate.Format(date)}: give {ProgramDate.Form}"
                 : null),
+        Value<ulong>(
+            "boot-seed", "N", "Seed of programs until the nodes are ready; with --seeds, all share one such start",
+            "the run's seed", "a whole number from 0", ulong.TryParse, static run => run.BootSeed,
+            static (run, seed) => run with { BootSeed = seed },
+            static run => run.BootSeed is null ? null : OnlyForPrograms(run, "boot-seed"), entry: "bootSeed"),
+        Value<BusyPeriods>(
+            "busy", "PERIODS", "Periods in which the clients of programs hardly pause, such as 2s..2.5s,7s..8s",
+            "none", BusyPeriods.Form, BusyPeriods.TryParse!, static run => run.Busy,
+            static (run, periods) => run with { Busy = $"{periods}" },
+            static run => run.Busy is null ? null
+                : BusyPeriods.Of(run.Busy) is null ? $"busy cannot be \"{run.Busy}\": write {BusyPeriods.Form}"
+                : OnlyForPrograms(run, "busy")),
+        Value<TimeSpan>(
+            "quiet-from", "TIME", "Time from which programs get no drawn faults, and their clients finish their work",
+            "as their file says", Duration.Form, Duration.TryParse, static run => run.QuietFrom,
+            static (run, time) => run with { QuietFrom = time },
+            static run => run.QuietFrom is not { } time ? null
+                : time <= TimeSpan.Zero
+                    ? $"a quiet time from {Duration.Format(time)} is not possible: give more than 0s"
+                : OnlyForPrograms(run, "quiet-from"),
+            entry: "quietFrom"),
         new()
         {
             Option = "profile",
@@ -156,6 +177,10 @@ public static class RunSettingTable
             Write = static run => run.Options.Select(static option => $"{option.Key}={option.Value}"),
         },
     ];
+
+    private static string? OnlyForPrograms(RunSettings run, string option) => run.Programs is null
+        ? $"{run.System} has no Linux programs, so --{option} has no meaning: leave it out"
+        : run.Probes is null ? null : $"an experiment has its own course, so --{option} has no meaning: leave it out";
 
     /// <summary>A setting with a single value; see <see cref="RunSetting.Of"/>.</summary>
     private static RunSetting Value<T>(

@@ -88,6 +88,25 @@ public sealed record RunSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? Date { get; init; }
 
+    /// <summary>
+    /// The seed of a run of programs until its nodes are ready. Runs that have the same one, and the same options for
+    /// their nodes, can share that start. Default: null, the <see cref="Seed"/> decides all.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ulong? BootSeed { get; init; }
+
+    /// <summary>
+    /// The periods in which the clients of programs hardly pause, such as <c>2s..2.5s,7s..8s</c>. Default: null, none.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Busy { get; init; }
+
+    /// <summary>
+    /// The time at which the quiet time of a run of programs begins at the latest. Default: null, its file decides.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TimeSpan? QuietFrom { get; init; }
+
     /// <summary>The profiles of a compose project, joined by commas. Default: null, those of its files.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ComposeProfiles { get; init; }

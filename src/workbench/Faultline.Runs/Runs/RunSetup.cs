@@ -1,3 +1,4 @@
+using Faultline.Programs;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
@@ -227,7 +228,12 @@ public sealed class RunSetup
     {
         if (delay == TimeSpan.Zero) return this;
         var later = AsItHappened(Plan.Postponed(delay).Faults);
-        later.Settings = Settings with { Duration = Settings.Duration + delay };
+        later.Settings = Settings with
+        {
+            Duration = Settings.Duration + delay,
+            Busy = BusyPeriods.Of(Settings.Busy)?.Postponed(delay).ToString(),
+            QuietFrom = Settings.QuietFrom + delay,
+        };
         return later;
     }
 

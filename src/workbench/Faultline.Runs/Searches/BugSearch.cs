@@ -1,6 +1,7 @@
 using Faultline.Checking.Linearizability;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Searches;
 
@@ -28,16 +29,6 @@ public static class BugSearch
     public static SearchReport Run(SystemDefinition system, RunSettings settings, SearchOptions options) =>
         new SearchSource(system, settings, options).RunAll(farm: null);
 
-    /// <summary>Performs the run with a number, counted from 0, and records its behavior.</summary>
-    internal static CompletedRun Observe(
-        SystemDefinition system, Trial trial, int number, RunFeatures features, CancellationToken cancellation)
-    {
-        var setup = RunSetup.Create(system, trial.Settings, trial.Plan);
-        var run = Runner.Run(setup, OptionsFor(number, features, cancellation));
-        Hear(run, features);
-        return run;
-    }
-
     /// <summary>Records what the hosts of a run have printed and asserted.</summary>
     internal static void Hear(CompletedRun run, RunFeatures features)
     {
@@ -47,9 +38,11 @@ public static class BugSearch
         run.Report.Asserted.Guide(features);
     }
 
-    internal static RunOptions OptionsFor(int number, RunFeatures features, CancellationToken cancellation)
+    /// <summary>Gets the options that record the behavior of the run with a number, counted from 0.</summary>
+    internal static RunOptions OptionsFor(
+        int number, RunFeatures features, SnapshotStore snapshots, CancellationToken cancellation)
     {
         features.WantsFunctions = number % SurveyedShare == 0;
-        return new RunOptions { Observer = features, CheckLimits = Limits, Cancellation = cancellation };
+        return new() { Observer = features, CheckLimits = Limits, Snapshots = snapshots, Cancellation = cancellation };
     }
 }

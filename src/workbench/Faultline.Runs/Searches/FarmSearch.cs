@@ -4,6 +4,7 @@ using Faultline.Simulation.Searches;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 using Coverage = Faultline.Jobs.Coverage;
 
 namespace Faultline.Workbench.Searches;
@@ -38,14 +39,20 @@ public static class FarmSearch
         /// <summary>Many runs read the same lesson.</summary>
         private readonly ConditionalWeakTable<Lesson, KeptTrial> _read = [];
 
+        private readonly SnapshotStore _roots = new() { KeepsOnlyRoots = true };
+
         public string Build => FarmChoice.BuildOf(system, order.Settings);
 
         public RunResult Perform(int run, IReadOnlyList<Lesson> lessons)
         {
             var random = Prng.Stream(order.Seed, "search", run);
-            var source = new TrialSource(system, order.Settings, random);
-            foreach (var lesson in lessons.TakeLast(Lesson.Recent))
-                source.Learn(Read(lesson).Moments.Select(static seen => (seen.Moment, seen.Count)));
+            var source = new TrialSource(system, order.Settings, random) { Effort = new(run, 0) };
+            foreach (var (moments, earlier, work) in lessons.TakeLast(Lesson.Recent).Select(Read))
+            {
+                source.Learn(moments.Select(static seen => (seen.Moment, seen.Count)));
+                source.Learn(earlier, work);
+            }
+
             var trial = run < order.First.Count
                 ? source.Adopt(order.First[run])
                 : TrialChoice.Next(
@@ -71,7 +78,10 @@ public static class FarmSearch
         private (RunResult Result, RunReport Report) Try(int run, Trial trial)
         {
             var features = new RunFeatures(ReflectedShape.Of);
-            var completed = BugSearch.Observe(system, trial, run, features, CancellationToken.None);
+            var completed = Runs.Runner.Run(
+                RunSetup.Create(system, trial.Settings, trial.Plan),
+                BugSearch.OptionsFor(run, features, _roots, default));
+            BugSearch.Hear(completed, features);
             var result = new RunResult(run, completed.Report.VirtualTime.TotalSeconds)
             {
                 Report = Encode(run, SeedReport.From(completed.Report, ObjectiveChoice.None)),
@@ -84,7 +94,7 @@ public static class FarmSearch
             }
 
             var moments = features.Moments().Select(static seen => new SeenMoment(seen.Moment, seen.Count));
-            var text = new KeptTrial([.. moments], trial).ToJson();
+            var text = new KeptTrial([.. moments], trial, completed.Work).ToJson();
             return (result with { Lesson = new Lesson(run, [.. features.Met.Select(Coverage.Mark)], text) }, completed.Report);
         }
     }

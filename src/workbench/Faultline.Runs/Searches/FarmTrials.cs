@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Faultline.Programs;
 using Faultline.Simulation.Moments;
 using Faultline.Workbench.Files;
 
@@ -19,7 +20,8 @@ internal sealed record FailedTrial(string Guarantee, Trial Trial)
 /// <summary>A run of a search that has reached new behavior.</summary>
 /// <param name="Moments">The moments at which faults could have struck in it.</param>
 /// <param name="Trial">The run.</param>
-internal sealed record KeptTrial(IReadOnlyList<SeenMoment> Moments, Trial Trial)
+/// <param name="Work">What it has cost; null unless it has programs.</param>
+internal sealed record KeptTrial(IReadOnlyList<SeenMoment> Moments, Trial Trial, ProgramWork? Work = null)
 {
     public static KeptTrial Parse(string json) => JsonSerializer.Deserialize(json, RunJson.Default.KeptTrial)!;
 

@@ -42,6 +42,9 @@ public sealed record SearchOptions
     /// <summary>Runs to begin with, such as the corpus of an earlier search. Default: none.</summary>
     public IReadOnlyList<Trial> Corpus { get; init; } = [];
 
+    /// <summary>What the searches have spent that the <see cref="Corpus"/> comes from. Default: nothing.</summary>
+    public SearchEffort Earlier { get; init; }
+
     /// <summary>Called after each run, one call at a time; null for none.</summary>
     public Action<SearchProgress>? Progress { get; init; }
 

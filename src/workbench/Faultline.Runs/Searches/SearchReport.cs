@@ -11,6 +11,9 @@ public sealed record SearchReport(
     /// <summary>Why all runs of programs had to start from nothing; null if there was no such reason.</summary>
     public string? Obstacle { get; init; }
 
+    /// <summary>What it has spent, together with the searches that it continues.</summary>
+    public SearchEffort Effort { get; init; }
+
     /// <summary>What its runs have shown; null if no search has made this report.</summary>
     internal Campaigns.CampaignTally? Tally { get; init; }
 }

@@ -1,21 +1,36 @@
 using System.Collections.Concurrent;
 using Faultline.Jobs;
+using Faultline.Programs;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Searches;
 
 /// <summary>A <see cref="BugSearch"/> as the source of a campaign's trials.</summary>
 public sealed class SearchSource : CampaignSource
 {
+    /// <summary>
+    /// One part of a search's time out of so many goes to new workloads of programs alone, and to the runs of a corpus
+    /// before any other. Later, one run out of so many is of that corpus.
+    /// </summary>
+    private const int FirstShare = 4;
+
+    /// <summary>The work of that part in even the shortest search.</summary>
+    private const long LeastFirstWork = 30 * ProgramWork.PerSecond;
+
     private readonly SearchOptions _options;
     private readonly ulong _seed;
     private readonly TrialSource _trials;
     private readonly SearchCourse<Trial> _course;
     private readonly BranchingRuns? _branching;
+    private readonly SnapshotStore _store = new() { KeepsOnlyRoots = true };
+
+    /// <summary>The runs of the corpus that this search has not repeated yet.</summary>
+    private readonly Queue<Trial> _earlier;
 
     /// <summary>Recorders are reused, because each has learnt the types of the system's messages.</summary>
     private readonly ConcurrentBag<RunFeatures> _recorders = [];
@@ -36,17 +51,24 @@ public sealed class SearchSource : CampaignSource
         // A search that continues another one does not start with the same runs again.
         _seed = options.Corpus.Aggregate(options.Seed, static (all, one) => StableHash.Mix(all, one.Settings.Seed));
         _options = options;
-        _trials = new TrialSource(system, settings, Prng.Stream(_seed, "trials"));
-        _course = new SearchCourse<Trial>(_trials, options.Corpus.Select(_trials.Adopt), Prng.Stream(_seed, "search"));
-        if (system is ProgramSystem programs && options.Futures > 0)
-            _branching = new BranchingRuns(programs, _trials, options, Prng.Stream(_seed, "branches"), Gate);
+        var work = options.TimeLimit.TotalSeconds * options.Threads * ProgramWork.PerSecond / FirstShare;
+        _trials = new TrialSource(system, settings, Prng.Stream(_seed, "trials"))
+        {
+            Effort = options.Earlier,
+            FreshWork = Math.Max(LeastFirstWork, (long)work),
+        };
+        _earlier = new Queue<Trial>(options.Corpus);
+        _course = new SearchCourse<Trial>(_trials, [], Prng.Stream(_seed, "search"));
+        if (system is ProgramSystem && options.Futures > 0)
+            _branching = new BranchingRuns(_trials, options.Futures, Prng.Stream(_seed, "branches"), Gate);
     }
 
     /// <summary>Gets the result, after <see cref="CampaignSource.Run"/>.</summary>
-    public SearchReport Report => new(_progress, _findings, _farmCorpus ?? _course.Kept, Tally.WallTime)
+    public SearchReport Report => new(_progress, _findings, _farmCorpus ?? Corpus, Tally.WallTime)
     {
         Tally = Tally,
-        Obstacle = _branching?.Obstacle,
+        Obstacle = _store.Obstacle,
+        Effort = _trials.Effort,
     };
 
     internal override (int, TimeSpan?, bool, int) Limits =>
@@ -58,6 +80,10 @@ public sealed class SearchSource : CampaignSource
         LeaderDecidesWithin = _options.LeaderDecidesWithin,
         First = _options.Corpus,
     };
+
+    /// <summary>Runs of programs are too slow to repeat them all in each search, so the others stay.</summary>
+    private IReadOnlyList<Trial> Corpus =>
+        Setup.HasPrograms ? [.. _earlier.Concat(_course.Kept).TakeLast(Corpus<Trial>.MaxEntries)] : _course.Kept;
 
     internal SearchReport RunAll(FarmChoice? farm)
     {
@@ -81,10 +107,17 @@ public sealed class SearchSource : CampaignSource
 
     private protected override Action Choose(int number, CancellationToken cancellation)
     {
-        var branch = _branching?.Next();
-        var (trial, root) = branch is null ? (_course.Next(), _roots++) : (branch.Trial, -1);
+        _trials.Budget?.HasSnapshots = _store.Obstacle is null;
+        var branch = _store.Obstacle is null ? _branching?.Next() : null;
+        var (trial, root) = branch is null ? (NextTrial(), _roots++) : (branch.Trial, -1);
         return () => Try(trial, root, branch, cancellation);
     }
+
+    private Trial NextTrial() =>
+        (_trials.Effort.Calls - _options.Earlier.Calls < _trials.FreshWork || _roots % FirstShare == 0)
+        && _earlier.TryDequeue(out var earlier)
+            ? _trials.Adopt(earlier)
+            : _course.Next();
 
     /// <summary>A large farm can simulate more time than the type holds.</summary>
     private static TimeSpan TimeOf(double seconds) =>
@@ -96,10 +129,16 @@ public sealed class SearchSource : CampaignSource
         CompletedRun? run;
         try
         {
-            run = _branching is null
-                ? BugSearch.Observe(Setup.System, trial, root, features, cancellation)
-                : _branching.Run(trial, branch, BugSearch.OptionsFor(root, features, cancellation));
-            if (run is not null && _branching is not null) BugSearch.Hear(run, features);
+            var setup = RunSetup.Create(Setup.System, trial.Settings, trial.Plan);
+            var options = BugSearch.OptionsFor(root, features, _store, cancellation);
+            run = _branching is null ? Runner.Run(setup, options) : _branching.Run(trial, setup, branch, options);
+            if (run is { IsResumed: true } && HasNewFinding(trial, run))
+            {
+                features.Clear();
+                run = _store.Confirm(run, setup, options);
+            }
+
+            if (run is not null) BugSearch.Hear(run, features);
         }
         catch (BadInputException error)
         {
@@ -117,8 +156,18 @@ public sealed class SearchSource : CampaignSource
         _recorders.Add(features);
     }
 
+    private bool HasNewFinding(Trial trial, CompletedRun run)
+    {
+        lock (Gate)
+        {
+            return SearchFinding.AllOf(trial, run, [], _options, 0, default)
+                .Exists(found => !_findings.Exists(known => known.Id == found.Id));
+        }
+    }
+
     private void Learn(Trial trial, RunFeatures features, CompletedRun run)
     {
+        _trials.Learn(trial, run.Work);
         var time = _progress.VirtualTime + run.Report.VirtualTime;
         var found = SearchFinding.AllOf(trial, run, features.Elections, _options, _course.Runs + 1, time);
 

@@ -1,4 +1,5 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Programs;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
@@ -58,13 +59,27 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         [asked.Faults] = new(KindsOf(system, asked), random),
     };
 
-    private int _fresh;
+    /// <summary>What runs of programs may spend; null for other systems.</summary>
+    public ProgramBudget? Budget =>
+        field ??= system is ProgramSystem programs ? new ProgramBudget(programs, asked, _workloads, random) : null;
+
+    /// <summary>What this search and those before it have spent.</summary>
+    public SearchEffort Effort { get; set; }
 
     /// <summary>
     /// The number of new runs of programs with workloads before the first variation. Until then nearly each run reaches
     /// something new, and a variation would only repeat its options.
     /// </summary>
     public int FreshWorkloads { get; init; } = 200;
+
+    /// <summary>The work after which variations begin even earlier, so that slow programs get some too.</summary>
+    public long FreshWork { get; init; } = long.MaxValue;
+
+    /// <summary>Learns what a run of programs has cost.</summary>
+    public void Learn(Trial trial, ProgramWork? work)
+    {
+        if (work is not null) Effort = Effort with { Calls = Effort.Calls + Budget!.Learn(trial, work) };
+    }
 
     public void Learn(IEnumerable<(Moment Moment, long Count)> moments)
     {
@@ -86,14 +101,18 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     public Trial Ordinary()
     {
         var settings = NextSettings(OrdinaryDuration);
-        return new Trial(settings, RunSetup.Create(system, settings).Plan);
+        settings = Budget?.Boot(settings) ?? settings;
+        return Fit(new Trial(settings, RunSetup.Create(system, settings).Plan));
     }
 
     public Trial Fresh()
     {
-        _fresh++;
-        return random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } run ? run : Swarm();
+        Effort = Effort with { NewRuns = Effort.NewRuns + 1 };
+        return Fit(
+            random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } run ? run : Swarm());
     }
+
+    private Trial Fit(Trial trial) => Budget?.Load(Budget.Limit(trial)) ?? trial;
 
     /// <summary>
     /// A run in which majorities change. It ends early enough to be continued within the limit (<see cref="Longer"/>). Half of these runs
@@ -117,6 +136,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     {
         var (time, rest) = (TimeSpan.FromSeconds(random.Pick([8, 18, 38])), NextRest());
         var settings = Stress(Variation.Draw(system, NextSettings((time * system.FaultTimeScale) + rest)));
+        settings = Budget?.Shorten(Budget.Share(settings)) ?? settings;
         return new Trial(settings, FaultsOf(settings).Draw(settings.Seed, FrameOf(settings, rest)));
     }
 
@@ -129,7 +149,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
     public Trial Vary(Trial kept, Trial other)
     {
-        if (_workloads.HasAny && _fresh < FreshWorkloads) return Fresh();
+        if (_workloads.HasAny && Effort.NewRuns < FreshWorkloads && Effort.Calls < FreshWork) return Fresh();
         var (settings, faults) = (kept.Settings, kept.Plan.Faults.ToList());
         if (other.Settings.Faults != settings.Faults) other = kept;
         if (random.Below(8) == 0)
@@ -156,7 +176,14 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
             }
         }
 
-        return new Trial(settings, FaultVariation.Possible(faults, FrameOf(settings, rest), settings.Duration));
+        // Clients of programs rely on the quiet time, which begins later in some other runs.
+        if (_engine.Times?.EndIn(settings) is { } quiet)
+            faults.RemoveAll(fault => fault.End > quiet && !kept.Plan.Faults.Contains(fault));
+
+        // A run with a slow start keeps it, if it still has a snapshot.
+        if (settings.BootSeed is not null) settings = Budget!.Share(settings);
+        var varied = new Trial(settings, FaultVariation.Possible(faults, FrameOf(settings, rest), settings.Duration));
+        return Budget is null || random.Below(2) == 0 ? varied : Budget.Load(varied);
     }
 
     /// <summary>Gets the first and the last moment of a run of programs that can have other futures.</summary>
@@ -255,6 +282,7 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         // A run is in vain if its programs have no time to start, or to recover before the last reads.
         if (_engine.Times is { } times && times.Calm < times.EndIn(settings))
             (start, end) = (times.Calm, times.EndIn(settings));
+        if (Budget?.FirstFault(settings) is { } ready && ready > start && ready + Rest <= end) start = ready;
         return new FaultFrame(setup.Hosts, start, end)
         {
             Graph = setup.Graph,

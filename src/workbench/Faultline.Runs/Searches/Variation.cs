@@ -102,6 +102,9 @@ public static class Variation
             Bursts = asked.Bursts ?? earlier.Bursts,
             Latency = asked.Latency == usual.Latency ? earlier.Latency : asked.Latency,
             Disk = asked.Disk == usual.Disk ? earlier.Disk : asked.Disk,
+            BootSeed = asked.BootSeed ?? earlier.BootSeed,
+            Busy = asked.Busy ?? earlier.Busy,
+            QuietFrom = asked.QuietFrom ?? earlier.QuietFrom,
             Options = options,
         };
     }

@@ -49,6 +49,9 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
     /// <summary>Changes one option of a run; null if the run is of no workload.</summary>
     public RunSettings? Change(RunSettings run, Prng random) => Of(run)?.Change(asked, run, random);
 
+    /// <summary>Gets whether one workload can have drawn two runs, or none has drawn either.</summary>
+    public bool AreAlike(RunSettings one, RunSettings other) => Of(one) == Of(other);
+
     /// <summary>Combines an earlier run with the user's settings; null if its faults no longer go with them.</summary>
     public Trial? Adopt(Trial earlier)
     {

@@ -31,7 +31,9 @@ internal sealed record Candidate(
         Rules.DoClientsChoose ? null : new WorkloadScript(Operations));
 
     /// <summary>The run with another text for its <see cref="ScriptOption"/>.</summary>
-    public Candidate WithScript(string text) => WithOption(ScriptOption!.Option.Name, text);
+    /// <remarks>Clients that follow a script have no busy periods.</remarks>
+    public Candidate WithScript(string text) =>
+        this with { Settings = Settings.WithOption(ScriptOption!.Option.Name, text) with { Busy = null } };
 
     /// <summary>The run with another value of an option; null for its default.</summary>
     public Candidate WithOption(string name, string? value) => this with { Settings = Settings.WithOption(name, value) };

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Faultline.Exploring.Copies;
 using Faultline.Programs.Snapshots;
+using Faultline.Simulation.Searches;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
@@ -46,6 +47,9 @@ public sealed class SnapshotStore
     /// <summary>Gets how many times as long as its snapshot the way to a moment must take, to be worth one.</summary>
     internal int Gain { get; init; } = 6;
 
+    /// <summary>Gets whether runs save only their roots, because later ones differ in more than their faults.</summary>
+    internal bool KeepsOnlyRoots { get; init; }
+
     /// <summary>Repeats a run from nothing, so that no accusation rests on a snapshot alone.</summary>
     /// <param name="run">A run that may have gone on from a snapshot.</param>
     /// <param name="setup">That run, as it was started.</param>
@@ -63,7 +67,7 @@ public sealed class SnapshotStore
     }
 
     /// <summary>Gets the times at which a run may be saved, in order.</summary>
-    internal IEnumerable<TimeSpan> MomentsOf(RunSetup setup) => setup.Plan.Faults
+    internal IEnumerable<TimeSpan> MomentsOf(RunSetup setup) => KeepsOnlyRoots ? [] : setup.Plan.Faults
         .Select(static fault => fault.Start - ProgramRun.Lead)
         .Concat(Interval is { } step
             ? Enumerable.Range(1, (int)Math.Min(setup.Settings.Duration / step, 10_000)).Select(count => step * count)
@@ -86,7 +90,7 @@ public sealed class SnapshotStore
             {
                 // The first one takes many times as long as the others, because its code is compiled.
                 if (_kept.Count > 0) _cost = watch.Elapsed;
-                _kept.Add((NameOf(setup, options), snapshot));
+                _kept.Add((snapshot.IsRoot ? NameOfRoot(setup, options) : NameOf(setup, options), snapshot));
                 while (Bytes > MaxBytes) _kept.RemoveAt(0);
             }
 
@@ -104,13 +108,19 @@ public sealed class SnapshotStore
     internal (RunSnapshot, (OpenRun, object?))? Resume(
         RunSetup setup, RunOptions options, Future future, TimeSpan? latest)
     {
-        var name = NameOf(setup, options);
+        // A survey of functions needs all of the run that follows the start.
+        var own = options.Observer is RunFeatures { WantsFunctions: true } ? null : NameOf(setup, options);
+        var root = setup.Settings.BootSeed is null ? null : NameOfRoot(setup, options);
+        var limit = TimeSpan.FromTicks(
+            Math.Max(setup.Settings.Duration.Ticks, ((ProgramSystem)setup.System).Spec.StartLimit.Ticks));
         RunSnapshot? found;
         lock (_gate)
         {
-            found = _kept.Where(one => one.Run == name && !(one.Snapshot.Time > latest))
-                .Select(static one => one.Snapshot).OrderByDescending(static snapshot => snapshot.Time)
-                .FirstOrDefault(snapshot => snapshot.Precedes(future));
+            (var name, found) = _kept
+                .Where(one => (one.Run == own || (one.Run == root && one.Snapshot.Time < limit))
+                    && !(one.Snapshot.Time > latest))
+                .OrderBy(static one => one.Snapshot.IsRoot).ThenByDescending(static one => one.Snapshot.Time)
+                .FirstOrDefault(one => one.Snapshot.Precedes(future));
             if (found is null || Obstacle is not null) return null;
             _kept.Remove((name, found));
             _kept.Add((name, found));
@@ -130,15 +140,23 @@ public sealed class SnapshotStore
 
     /// <summary>Identifies a run, apart from its plan and the kinds of faults that were asked for.</summary>
     /// <remarks>The duration of an experiment only says when its faults have ended.</remarks>
-    private static string NameOf(RunSetup setup, RunOptions options) =>
+    private static string NameOf(RunSetup setup, RunOptions options) => NameOf(setup, options, setup.Settings with
+    {
+        Faults = "",
+        Duration = setup.Settings.Probes is null ? setup.Settings.Duration : default,
+    });
+
+    /// <summary>Identifies the start of a run with a boot seed.</summary>
+    private static string NameOfRoot(RunSetup setup, RunOptions options)
+    {
+        var system = (ProgramSystem)setup.System;
+        return $"root {string.Join(", ", SharedStart.OfClients(system, setup.Settings))} "
+            + NameOf(setup, options, SharedStart.Of(system, setup.Settings));
+    }
+
+    private static string NameOf(RunSetup setup, RunOptions options, RunSettings settings) =>
         $"{setup.Engine.Build} {options.Results} {options.Observer is null} "
-        + JsonSerializer.Serialize(
-            setup.Settings with
-            {
-                Faults = "",
-                Duration = setup.Settings.Probes is null ? setup.Settings.Duration : default,
-            },
-            RunJson.Default.RunSettings);
+        + JsonSerializer.Serialize(settings, RunJson.Default.RunSettings);
 
     private static (object, IReadOnlyCollection<object>) Copy(object state, Func<object, object?> substitute) =>
         GraphCopy.Of(state, part =>

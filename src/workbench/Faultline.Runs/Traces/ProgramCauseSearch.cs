@@ -32,6 +32,8 @@ internal sealed class ProgramCauseSearch(CompletedRun run, PromiseReport broken,
     /// <summary>The result for each choice of faults and seed, so that none runs twice.</summary>
     private readonly ConcurrentDictionary<string, Verdict?> _verdicts = [];
 
+    private readonly RunOptions _quietly = new() { Snapshots = new(), Cancellation = options.Cancellation };
+
     /// <summary>Whether operations show the failure in the middle of the run, so that trials can stop there.</summary>
     private bool EndsEarly => broken.Result.Evidence.Count > 0 && Time + Margin < Run.Setup.Settings.Duration;
 
@@ -92,7 +94,7 @@ internal sealed class ProgramCauseSearch(CompletedRun run, PromiseReport broken,
         try
         {
             var setup = RunSetup.Create(Run.Setup.System, Run.Setup.Settings with { Seed = seed }, new([.. faults]));
-            using var trial = new ProgramRun(setup, new RunOptions { Cancellation = options.Cancellation });
+            using var trial = new ProgramRun(setup, _quietly);
             var all = EndsEarly && trial.RunUntil(Time + Margin) ? trial.CheckSoFar() : trial.Finish().Report.Promises;
             return all.Any(one => one.Name == broken.Name && one.Result.Verdict == Verdict.Broken) ? Verdict.Broken
                 : all.All(static one => one.Result.Verdict == Verdict.Held || one.Id.Kind == FindingKind.Untested)
