@@ -82,6 +82,13 @@ if (args is [BranchesBenchmark.Name, .. var chosen])
     return new BranchesBenchmark(seconds).Run([.. chosen.Skip(1)]) ? Met : Missed;
 }
 
+if (args is [WorkBenchmark.Name, .. var given])
+{
+    Console.WriteLine($"{WorkBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    var seconds = given is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 120;
+    return new WorkBenchmark(seconds).Run([.. given.Skip(1)]) ? Met : Missed;
+}
+
 if (args is [SpeedBenchmark.Name, var builds, .. var rest] && rest is [] or ["--only-build"])
     return SpeedBenchmark.Run(builds, onlyBuilds: rest.Length > 0) ? Met : Missed;
 
@@ -134,6 +141,6 @@ Console.Error.WriteLine(
     + "or bugs [FOLDER [MINUTES [SYSTEM...]]], which keeps its results in FOLDER; "
     + "or record [RUNS [PATH-PART...]], which finds new seeds for scenarios that no longer break; "
     + "or test FILE, or test SERVICES for a project with that number of them; "
-    + "or branches [SECONDS [PART...]]; "
+    + "or branches [SECONDS [PART...]]; or work [SECONDS [PART...]]; "
     + "or stores MEGABYTES VALUE-BYTES; or speed FOLDER [--only-build], which keeps its two builds in FOLDER");
 return BadInput;

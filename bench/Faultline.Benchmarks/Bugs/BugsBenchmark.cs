@@ -50,6 +50,9 @@ internal sealed class BugsBenchmark(string folder, int minutes)
         _table.Print();
         _notes.ForEach(static note => Console.WriteLine($"\n  {note}"));
         Console.WriteLine();
+        if (_seconds.Count > 0)
+            Console.WriteLine(
+                $"  geometric mean of the {_seconds.Count} times: {Math.Exp(_seconds.Average(Math.Log)):0} s\n");
         var requirements = new Requirements();
         int Within(int limit) => _seconds.Count(time => time <= limit * 60);
         requirements.AtLeast("bugs within 15 minutes", RequiredBugs, Within(15), "0");

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Faultline.Benchmarks.Speed;
+using Faultline.Benchmarks.Measuring;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Runs;
@@ -21,7 +21,7 @@ internal sealed partial class ScenarioRecorder(int tries)
     /// <returns>Whether each of them breaks now.</returns>
     public bool Run(IReadOnlyList<string> only)
     {
-        var root = Build.Run(".", "git", "rev-parse", "--show-toplevel").Trim();
+        var root = Build.Repository;
         var paths = Directory.GetDirectories($"{root}/systems").Select(static system => $"{system}/scenarios")
             .Append($"{root}/bench/findings").Where(Directory.Exists).SelectMany(Directory.GetFiles)
             .Where(path => only.Count == 0 || only.Any(part => path.Contains(part, StringComparison.Ordinal)))

@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Faultline.Benchmarks.Speed;
+using Faultline.Benchmarks.Measuring;
 
 namespace Faultline.Benchmarks.Bugs;
 
@@ -48,5 +48,5 @@ internal sealed record SystemVersion(string System, string Number, string? Debia
     }
 
     private static string Script() =>
-        Build.Run(".", "git", "rev-parse", "--show-toplevel").Trim() + "/bench/debian-packages";
+        Build.Repository + "/bench/debian-packages";
 }

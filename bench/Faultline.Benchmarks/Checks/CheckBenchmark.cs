@@ -10,27 +10,28 @@ internal static class CheckBenchmark
 {
     public const string Name = "check";
 
+    /// <summary>The best of so many rounds counts, in turns with the release.</summary>
+    private const int Rounds = 2;
+
     public static bool Run()
     {
-        var table = new Table("work", "Porcupine", "required", "measured", "peak", "found", "met");
+        var table = new Table("work", "Porcupine", Release.Commit, "measured", "ratio", "peak", "found", "met");
         var allMet = true;
-        for (var i = 0; i < CheckRows.All.Count; i++)
+        foreach (var (number, row) in CheckRows.All.Index())
         {
-            var row = CheckRows.All[i];
-            var start = new ProcessStartInfo(Environment.ProcessPath!, [Name, i.ToString(CultureInfo.InvariantCulture)])
-            {
-                RedirectStandardOutput = true,
-            };
-            using var process = Process.Start(start)!;
-            var answer = process.StandardOutput.ReadToEnd().Trim().Split('|');
-            process.WaitForExit();
-            var (seconds, mebibytes) = (Number(answer[0]), Number(answer[1]));
-            var isMet = seconds <= row.Seconds && (row.Mebibytes == 0 || mebibytes < row.Mebibytes);
+            string[] arguments = [Name, number.ToString(CultureInfo.InvariantCulture)];
+            var rounds = Enumerable.Range(0, Rounds).Select(_ => (
+                Before: Number(Release.Run(arguments).Split('|')[0]),
+                Now: Build.Run(".", Environment.ProcessPath!, arguments).Trim().Split('|'))).ToList();
+            var (before, seconds) =
+                (rounds.Min(static one => one.Before), rounds.Min(static one => Number(one.Now[0])));
+            var mebibytes = Number(rounds[0].Now[1]);
+            var isMet = seconds < Release.Tolerance * before && (row.Mebibytes == 0 || mebibytes < row.Mebibytes);
             allMet &= isMet;
             table.Add(
-                row.Name, row.Porcupine,
-                Time(row.Seconds) + (row.Mebibytes == 0 ? "" : $", {row.Mebibytes:0} MiB"),
-                Time(seconds), $"{mebibytes:0} MiB", answer[2], isMet ? "yes" : "NO");
+                row.Name, row.Porcupine, Time(before), Time(seconds), $"{seconds / before:0.00}",
+                $"{mebibytes:0}{(row.Mebibytes == 0 ? "" : $" of {row.Mebibytes:0}")} MiB",
+                rounds[0].Now[2], isMet ? "yes" : "NO");
         }
 
         table.Print();

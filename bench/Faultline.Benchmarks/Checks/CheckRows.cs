@@ -21,20 +21,25 @@ internal static class CheckRows
 
     public static IReadOnlyList<CheckRow> All { get; } =
     [
-        new("68 etcd logs, sum of medians", "about 530 ms", 0.050, 0, EtcdLogs),
-        new("kv c50-ok, by key", "186 to 296 ms", 0.020, 0, () => Median(Log("kv", "c50-ok.txt"), new TextStoreModel())),
-        new("kv c10-bad, as one part", "2.6 to 4.5 s", 0.100, 0, () => Median(Log("kv", "c10-bad.txt"), new WholeStoreModel())),
-        new("100,000 operations, one key, unique writes", "54 s or undecided, 7.4 GB", 0.5, 300,
+        new("68 etcd logs, sum of medians", "about 530 ms", 0, EtcdLogs),
+        new("kv c50-ok, by key", "186 to 296 ms", 0, () => Median(Log("kv", "c50-ok.txt"), new TextStoreModel())),
+        new("kv c10-bad, as one part", "2.6 to 4.5 s", 0, () =>
+            Median(Log("kv", "c10-bad.txt"), new WholeStoreModel())),
+        new("100,000 operations, one key, unique writes", "54 s or undecided, 7.4 GB", 300,
             () => Once(BenchHistory.UniqueWrites(100_000, 10, 1))),
-        new("1,000,000 operations, one key, unique writes", "not possible", 5, 1024,
+        new("1,000,000 operations, one key, unique writes", "not possible", 1024,
             () => Once(BenchHistory.UniqueWrites(1_000_000, 10, 1))),
-        new("1,000,000 operations on 1,000 keys", "3.3 to 8.3 s", 1, 0, () => Once(BenchHistory.UniqueWrites(1_000_000, 10, 1_000))),
-        new("20 unanswered writes, an impossible read", "over 60 s", 0.050, 0, () => Median(BenchHistory.NeverAnswered(20, 20))),
-        new("200 unanswered writes, an impossible read", "-", 0.050, 0, () => Median(BenchHistory.NeverAnswered(200, 200))),
-        new("200 unanswered writes of 50 values, the same", "-", 0.050, 0, () => Median(BenchHistory.NeverAnswered(200, 50))),
-        new("100,000 cas operations, values 0..4", "not measured", 10, 1024, () => Once(BenchHistory.FewValues(100_000, 10, 5))),
-        new("the same, a wrong one near the end", "not measured", 10, 1024, () => Once(WithOneWrong(BenchHistory.FewValues(100_000, 10, 5)))),
-        new("--time-limit 5s on a hopeless history", "not kept", 6, 0, TimeLimit),
+        new("1,000,000 operations on 1,000 keys", "3.3 to 8.3 s", 0, () =>
+            Once(BenchHistory.UniqueWrites(1_000_000, 10, 1_000))),
+        new("20 unanswered writes, an impossible read", "over 60 s", 0, () =>
+            Median(BenchHistory.NeverAnswered(20, 20))),
+        new("200 unanswered writes, an impossible read", "-", 0, () => Median(BenchHistory.NeverAnswered(200, 200))),
+        new("200 unanswered writes of 50 values, the same", "-", 0, () => Median(BenchHistory.NeverAnswered(200, 50))),
+        new("100,000 cas operations, values 0..4", "not measured", 1024, () =>
+            Once(BenchHistory.FewValues(100_000, 10, 5))),
+        new("the same, a wrong one near the end", "not measured", 1024, () =>
+            Once(WithOneWrong(BenchHistory.FewValues(100_000, 10, 5)))),
+        new("--time-limit 5s on a hopeless history", "not kept", 0, TimeLimit),
     ];
 
     private static (double Seconds, string Verdict) EtcdLogs()

@@ -10,7 +10,6 @@ namespace Faultline.Benchmarks.Hour;
 /// <remarks>One run in a new process, including compilation and all checks: the time that a user waits.</remarks>
 internal static class HourBenchmark
 {
-    private const double MaxSeconds = 15;
     private const double MaxGibibytes = 1;
 
     public static bool Run()
@@ -48,7 +47,7 @@ internal static class HourBenchmark
         table.Print();
 
         var requirements = new Requirements();
-        requirements.Below("wall time", MaxSeconds, seconds, "s");
+        requirements.AsShort("wall time", seconds, "s");
         requirements.Below("peak working set", MaxGibibytes, peak / Units.Gibibyte, "GiB");
         requirements.Exactly("verdict", nameof(Verdict.Held), report.Verdict.ToString());
         requirements.Print();

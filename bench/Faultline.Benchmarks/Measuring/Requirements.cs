@@ -7,6 +7,9 @@ internal sealed class Requirements
 {
     private readonly Table _table = new("requirement", "required", "measured", "met");
 
+    /// <summary>The release runs after all of this build's measurements, and not between them.</summary>
+    private readonly List<Action> _comparisons = [];
+
     /// <summary>Whether everything measured so far meets its requirement.</summary>
     public bool AreMet { get; private set; } = true;
 
@@ -26,7 +29,34 @@ internal sealed class Requirements
     public void Exactly(string what, string required, string measured) =>
         Add(what, required, measured, required == measured);
 
-    public void Print() => _table.Print();
+    /// <summary>Requires a time that is not much longer than in the <see cref="Release"/>.</summary>
+    public void AsShort(string what, double measured, string unit) => Compare(what, measured, unit, isTime: true);
+
+    /// <summary>Requires a rate that is not much lower than in the <see cref="Release"/>.</summary>
+    public void AsHigh(string what, double measured) => Compare(what, measured, "", isTime: false);
+
+    /// <summary>Compares with the release where that is asked for, and prints all.</summary>
+    public void Print()
+    {
+        _comparisons.ForEach(static compare => compare());
+        _table.Print();
+    }
+
+    private void Compare(string what, double measured, string unit, bool isTime) => _comparisons.Add(() =>
+    {
+        var bound = isTime ? $"< {Format(Release.Tolerance, "0.00")}" : $"> {Format(1 / Release.Tolerance, "0.00")}";
+        if (Release.Figure(what) is not { } before)
+        {
+            Untold(what, $"{bound} times the release", "the release has no such figure");
+            return;
+        }
+
+        var (ratio, format) = (measured / before, measured < 1_000 ? "0.00" : "N0");
+        Add(
+            what, $"{bound} times {Format(before, format)} {unit}".TrimEnd(),
+            $"{Format(measured, format)} {unit}".TrimEnd() + $" ({Format(ratio, "0.00")} times)",
+            (isTime ? ratio : 1 / ratio) < Release.Tolerance);
+    });
 
     private void Add(string what, string required, string measured, bool isMet)
     {

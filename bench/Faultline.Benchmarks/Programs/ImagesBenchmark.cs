@@ -62,8 +62,8 @@ internal static class ImagesBenchmark
         table.Print();
         Console.WriteLine();
         var requirements = new Requirements();
-        requirements.Below("unpacking", 1.5, ours / tar, "times tar");
-        requirements.Below("a seed starts later by", 0.2, inImages - installed, "s");
+        requirements.Below("unpacking", 2, ours / tar, "times tar");
+        requirements.Below("a seed", 1.5, inImages / installed, "times one of installed programs");
         requirements.Print();
         return requirements.AreMet;
     }

@@ -14,7 +14,6 @@ internal static class InstalledBenchmark
     public const string Name = "installed";
 
     private const int Clients = 8;
-    private const double MaxSeconds = 60;
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
@@ -32,11 +31,11 @@ internal static class InstalledBenchmark
         {
             try
             {
-                requirements.Below(system, MaxSeconds, Measure(SetupOf(system), table), "s");
+                requirements.AsShort(system, Measure(SetupOf(system), table), "s");
             }
             catch (Exception error) when (error is BadInputException or InvalidOperationException)
             {
-                requirements.Untold(system, $"< {MaxSeconds:0} s", error.Message);
+                requirements.Untold(system, "a time", error.Message);
             }
         }
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using Faultline.Benchmarks.Measuring;
-using Faultline.Benchmarks.Speed;
 using Faultline.Programs;
 
 namespace Faultline.Benchmarks.Programs;
@@ -12,12 +11,8 @@ internal static class ProgramsBenchmark
     public const string Name = "programs";
 
     private const int Rounds = 5;
-    private const double MinSpeed = 50;
-    private const double MaxStart = 0.5;
     private const double MinSpeedUp = 1.8;
     private const double MaxCost = 2;
-    private const double MaxPython = 20;
-    private const double MaxCompiled = 10;
     private const string Broadcast = "maelstrom test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
 
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(60);
@@ -62,14 +57,14 @@ internal static class ProgramsBenchmark
             figures:    medians of {Rounds} rounds; the start ends when each server listens for clients
             """);
         var requirements = new Requirements();
-        requirements.AtLeast("virtual seconds in a second, after the start", MinSpeed, Medians.Of(lives), "0.0");
-        requirements.Below("start of a seed", MaxStart, Medians.Of(starts), "s");
+        requirements.AsHigh("virtual seconds in a second, after the start", Medians.Of(lives));
+        requirements.AsShort("start of a seed", Medians.Of(starts), "s");
         requirements.AtLeast("speed-up of two seeds at once", MinSpeedUp, Medians.Of(pairs));
         requirements.Below("cost of busy servers", MaxCost, Medians.Of(costs), "times");
-        requirements.Below("broadcast in Python", MaxPython, Medians.Of(pythons), "s");
-        requirements.Below("broadcast in C#", MaxCompiled, Medians.Of(cSharps), "s");
-        if (go is null) requirements.Untold("broadcast in Go", $"< {MaxCompiled:0} s", "go is not installed");
-        else requirements.Below("broadcast in Go", MaxCompiled, Medians.Of(gos), "s");
+        requirements.AsShort("broadcast in Python", Medians.Of(pythons), "s");
+        requirements.AsShort("broadcast in C#", Medians.Of(cSharps), "s");
+        if (go is null) requirements.Untold("broadcast in Go", "a time", "go is not installed");
+        else requirements.AsShort("broadcast in Go", Medians.Of(gos), "s");
         requirements.Print();
         return requirements.AreMet;
     }

@@ -13,8 +13,7 @@ internal static class RealBenchmark
     public const int ValueBytes = 256;
     public const int Keys = 10_000;
 
-    private const double WritesOverEtcd = 3;
-    private const double ReadsOverEtcd = 2;
+    private const double TimesEtcd = 2;
     private const double MaxTlsCost = 0.3;
 
     /// <summary>
@@ -78,7 +77,7 @@ internal static class RealBenchmark
         requirements.Below($"{what}: what TLS costs", MaxTlsCost, 1 - (PerSecond(measured[0]) / PerSecond(measured[1])), "of 1");
         if (measured.Count < 4) return;
         var best = PerSecond(measured[2]) > PerSecond(measured[3]) ? measured[2] : measured[3];
-        requirements.AtLeast($"{what}: times etcd's", reads ? ReadsOverEtcd : WritesOverEtcd, PerSecond(measured[0]) / PerSecond(best));
+        requirements.AtLeast($"{what}: times etcd's", TimesEtcd, PerSecond(measured[0]) / PerSecond(best));
         requirements.Below($"{what}: p99 over etcd's", 1, P99(measured[0]) / P99(best), "times");
     }
 

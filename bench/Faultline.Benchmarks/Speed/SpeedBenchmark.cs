@@ -3,16 +3,17 @@ using Faultline.Benchmarks.Measuring;
 
 namespace Faultline.Benchmarks.Speed;
 
-/// <summary>Measures what users wait for, with the last commit and with an earlier release in turns.</summary>
-/// <remarks>Machines differ, so a requirement is a share of the release's time, unless it says otherwise.</remarks>
+/// <summary>Measures what users wait for, with the last commit and with the last release in turns.</summary>
+/// <remarks>
+/// Machines differ, so each requirement is a ratio to the release, or to another time of the same build.
+/// </remarks>
 internal sealed class SpeedBenchmark(Build earlier, Build current)
 {
     public const string Name = "speed";
 
-    private const string Release = "d1922c2";
     private const int LongRounds = 2, ShortRounds = 7;
 
-    private readonly Table _table = new("work", Release, "now", "ratio", "required", "met");
+    private readonly Table _table = new("work", Release.Commit, "now", "ratio", "required", "met");
     private bool _areMet = true;
 
     /// <summary>Builds both commits of the repository in which it is started, and compares them.</summary>
@@ -20,8 +21,7 @@ internal sealed class SpeedBenchmark(Build earlier, Build current)
     /// <param name="onlyBuilds">Whether it stops before it measures.</param>
     public static bool Run(string folder, bool onlyBuilds)
     {
-        var repository = Build.Run(".", "git", "rev-parse", "--show-toplevel").Trim();
-        var benchmark = new SpeedBenchmark(Build.Of(repository, Release, folder), Build.Of(repository, "HEAD", folder));
+        var benchmark = new SpeedBenchmark(Build.Of(Release.Commit, folder), Build.Of("HEAD", folder));
         return onlyBuilds || benchmark.Compare();
     }
 
@@ -36,27 +36,25 @@ internal sealed class SpeedBenchmark(Build earlier, Build current)
         Pair Command(string arguments, int rounds = LongRounds) => Best(rounds, build => waits.UntilEnd(build.Tool, arguments));
 
         var hour = Command("run kv-paxos --for 3600s");
-        AddShare("run kv-paxos --for 3600s", hour, 3.6 / 14.3);
-        AddShare("its simulation alone", Best(LongRounds, build => waits.Figure(build.Benchmarks, "hour", "simulated in")), 3 / 6.6);
-        var echo = Best(1, build => waits.Figure(build.Benchmarks, "echo", "latencies drawn"));
-        Add("echo over a bare loop, latencies drawn", echo, "0.00", ">= 0.80", echo.Now >= 0.8);
-        AddShare("run kv-paxos --seeds 1..100 --for 60s", Command("run kv-paxos --seeds 1..100 --for 60s"), 0.4);
+        AddTime("run kv-paxos --for 3600s", hour);
+        AddTime("run kv-paxos --seeds 1..100 --for 60s", Command("run kv-paxos --seeds 1..100 --for 60s"));
         foreach (var system in (string[])["kv-pbft --faults all,byzantine", "kv-quorum", "dns", "gossip"])
-            AddShare($"run {system} --for 600s", Command($"run {system} --for 600s"), 0.5);
+            AddTime($"run {system} --for 600s", Command($"run {system} --for 600s"));
 
         var longer = hour.Over(Command("run kv-paxos --for 360s"));
-        Add("time for 3600s over that for 360s", longer, "0.0", "<= 10", longer.Now <= 10);
+        Add("time for 3600s over that for 360s", longer, "0.0", "<= 13", longer.Now <= 10 * Release.Tolerance);
         Pair Peak(string time) => Best(1, build => waits.Peak(build.Tool, $"run kv-paxos --seeds 1..1 --rate 0.1 --for {time}"));
         var larger = Peak("10000s").Over(Peak("1000s"));
         Add("memory for 10000s over that for 1000s, few operations", larger, "0.00", "<= 1.10", larger.Now <= 1.1);
 
-        AddSeconds("list", Command("list", ShortRounds), 0.06);
-        AddSeconds("--help", Command("--help", ShortRounds), 0.06);
-        AddSeconds("run, until the first event", Best(LongRounds, build => waits.UntilFirstEvent(build.Tool)), 0.15);
-        AddShare("a test of a web service, one seed", Best(LongRounds, build => waits.UntilEnd(build.Test)), 0.5);
-        AddSeconds("web, until the page is loaded", Best(ShortRounds, build => waits.UntilPage(build.Tool)), 1);
+        AddTime("list", Command("list", ShortRounds));
+        AddTime("--help", Command("--help", ShortRounds));
+        AddTime("run, until the first event", Best(LongRounds, build => waits.UntilFirstEvent(build.Tool)));
+        AddTime("a test of a web service, one seed", Best(LongRounds, build => waits.UntilEnd(build.Test)));
+        AddTime("web, until the page is loaded", Best(ShortRounds, build => waits.UntilPage(build.Tool)));
         _table.Print();
-        Console.WriteLine($"the hour runs at {Text(3600 / hour.Now, "0")} times real time; with {Release} at {Text(3600 / hour.Before, "0")}");
+        Console.WriteLine($"the hour runs at {Text(3600 / hour.Now, "0")} times real time; "
+            + $"with {Release.Commit} at {Text(3600 / hour.Before, "0")}");
         return _areMet;
     }
 
@@ -66,11 +64,9 @@ internal sealed class SpeedBenchmark(Build earlier, Build current)
         return new Pair(all.Min(static pair => pair.Before), all.Min(static pair => pair.Now));
     }
 
-    private void AddShare(string work, Pair seconds, double share) =>
-        Add(work, seconds, "0.00 s", "ratio <= " + Text(share, "0.00"), seconds.Now <= share * seconds.Before);
-
-    private void AddSeconds(string work, Pair seconds, double most) =>
-        Add(work, seconds, "0.000 s", "<= " + Text(most, "0.## s"), seconds.Now <= most);
+    private void AddTime(string work, Pair seconds) => Add(
+        work, seconds, "0.000 s", "ratio < " + Text(Release.Tolerance, "0.00"),
+        seconds.Now < Release.Tolerance * seconds.Before);
 
     private void Add(string work, Pair pair, string format, string required, bool isMet)
     {

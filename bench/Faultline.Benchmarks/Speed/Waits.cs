@@ -63,15 +63,6 @@ internal sealed partial class Waits : IDisposable
         return double.Parse(File.ReadLines(result).Last(), CultureInfo.InvariantCulture) * 1024 / Units.Mebibyte;
     }
 
-    /// <summary>The first number after some words in the output of a benchmark, whether or not that has met its requirements.</summary>
-    public double Figure(string benchmarks, string name, string words)
-    {
-        using var process = Start(benchmarks, name);
-        var output = process.StandardOutput.ReadToEnd();
-        process.WaitForExit();
-        return double.Parse(Regex.Match(output, words + @"\s+(?:>= \S+\s+)?([\d.]+)").Groups[1].Value, CultureInfo.InvariantCulture);
-    }
-
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private static string[] Words(string arguments) => arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries);

@@ -55,7 +55,7 @@ internal static class BackBenchmark
 
         Console.WriteLine($"  {system}: {events:N0} events in {run.TotalSeconds:0.0} s, {moments.Count} moments in {memory / 1e6:0} MB; "
             + $"stage: median {Medians.Of(shown):0} ms; one event back: median {Medians.Of(stepped):0} ms");
-        requirements.Below($"{system}: the stage at another time, slowest of {Places}", 100, shown.Max(), "ms");
-        requirements.Below($"{system}: one event back, slowest of {Places}", 100, stepped.Max(), "ms");
+        requirements.AsShort($"{system}: the stage at another time, slowest of {Places}", shown.Max(), "ms");
+        requirements.AsShort($"{system}: one event back, slowest of {Places}", stepped.Max(), "ms");
     }
 }

@@ -28,12 +28,14 @@ internal static class DatabasesBenchmark
         Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", null);
         Console.WriteLine($"tests:    {Seeds} seeds on {Environment.ProcessorCount} processors, with the start of their processes");
         Console.WriteLine($"          a shop has {Purchases.Count} purchases in each seed, through three services or with Entity Framework");
-        Add("shop without a database", 4, Purchases.InMemoryAsync);
-        Add("shop with SQLite", 6, Purchases.WithSqliteAsync);
-        Add("shop with PostgreSQL", 15, Purchases.WithPostgresAsync);
-        Add($"three services with SQLite, {Shops.Orders} orders", 30, Shops.OrderAsync);
+        Add("shop without a database", Purchases.InMemoryAsync);
+        Add("shop with SQLite", Purchases.WithSqliteAsync);
+        Add("shop with PostgreSQL", Purchases.WithPostgresAsync);
+        Add($"three services with SQLite, {Shops.Orders} orders", Shops.OrderAsync);
 
-        void Add(string what, double seconds, Func<Simulated, Task> body) => requirements.Below(
-            what, seconds, RealTime.MeasureAsync(() => Simulated.CheckAsync(body, Seeds)).GetAwaiter().GetResult().TotalSeconds, "s");
+        void Add(string what, Func<Simulated, Task> body) => requirements.AsShort(
+            what,
+            RealTime.MeasureAsync(() => Simulated.CheckAsync(body, Seeds)).GetAwaiter().GetResult().TotalSeconds,
+            "s");
     }
 }

@@ -10,10 +10,6 @@ internal static class TestingBenchmark
 {
     public const string Name = "testing";
 
-    private const double MinStreamMessages = 1_500_000;
-    private const double MinHttpMessages = 40_000;
-    private const double MinIdle = 500_000;
-
     /// <summary>The variable with the name of the file to which bodies write, because they run in separate processes.</summary>
     private const string Figures = "FAULTLINE_FIGURES";
 
@@ -43,9 +39,9 @@ internal static class TestingBenchmark
         var sweep = RealTime.MeasureAsync(static () => Simulated.CheckAsync(Outages.Fenced, seeds: 1000)).GetAwaiter().GetResult();
         Console.WriteLine($"1,000 seeds of samples/JobScheduler on {Environment.ProcessorCount} processors: {Number(sweep.TotalSeconds)} s");
         var requirements = new Requirements();
-        requirements.AtLeast("stream messages/s", MinStreamMessages, Math.Round(streams), "");
-        requirements.AtLeast("HTTP/1.1 messages/s", MinHttpMessages, Math.Round(http), "");
-        requirements.AtLeast("idle, times real time", MinIdle, Math.Round(idle), "");
+        requirements.AsHigh("stream messages/s", streams);
+        requirements.AsHigh("HTTP/1.1 messages/s", http);
+        requirements.AsHigh("idle, times real time", idle);
         DatabasesBenchmark.Measure(requirements);
         requirements.Print();
         return requirements.AreMet;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Faultline.Benchmarks.Speed;
+namespace Faultline.Benchmarks.Measuring;
 
 /// <summary>What users get of one commit: the installed tool and a test with a simulation, and that commit's benchmarks.</summary>
 /// <param name="Folder">The folder that has all of it.</param>
@@ -42,9 +42,15 @@ internal sealed record Build(string Folder)
 
     public string Test => Path.Combine(Folder, "test", "out", "Test");
 
-    /// <summary>Builds a commit of a repository in a subfolder, unless an earlier call has done that.</summary>
-    public static Build Of(string repository, string commit, string folder)
+    /// <summary>Gets the repository in which this process was started.</summary>
+    public static string Repository => Run(".", "git", "rev-parse", "--show-toplevel").Trim();
+
+    public static string UsualFolder => Path.Combine(Repository, "artifacts", "builds");
+
+    /// <summary>Builds a commit in a subfolder, unless an earlier call has done that.</summary>
+    public static Build Of(string commit, string folder)
     {
+        var repository = Repository;
         var name = Run(repository, "git", "rev-parse", "--short=8", commit).Trim();
         var build = new Build(Path.Combine(Path.GetFullPath(folder), name));
         if (!File.Exists(build.Test)) build.Make(repository, name);
