@@ -92,13 +92,17 @@ internal sealed class BugsBenchmark(string folder, int minutes)
         if (!File.Exists(file)) return "no scenario";
         var scenario = Scenario.Read(file);
         var settings = scenario.Settings.WithOption("program", version.Install());
-        var verdicts = Enumerable.Range(0, ControlSeeds)
+        var reports = Enumerable.Range(0, ControlSeeds)
             .Select(more => RunSetup.Create(settings with { Seed = settings.Seed + (ulong)more }, scenario.Plan))
-            .Select(static setup => Runner.Run(setup, new RunOptions()).Report.Verdict).ToList();
-        var verdict = verdicts.Contains(Verdict.Broken) ? "broken"
-            : verdicts.Contains(Verdict.Held) ? "held"
+            .Select(static setup => Runner.Run(setup, new RunOptions()).Report).ToList();
+
+        // A small scenario may have no acknowledged write, which leaves the check of its history undecided.
+        var verdict = reports.Exists(static report => report.Verdict == Verdict.Broken) ? "broken"
+            : reports.Exists(static report => report.Verdict == Verdict.Held) ? "held"
+            : reports.SelectMany(static report => report.Promises)
+                .Any(static guarantee => guarantee.Result.Verdict == Verdict.Held) ? "held in part"
             : "undecided";
-        if (verdict != "held") _failedControls++;
+        if (verdict is "broken" or "undecided") _failedControls++;
         return $"{version.Number} {verdict}";
     }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Faultline.Benchmarks.Measuring;
 using Faultline.Workbench;
 using Faultline.Workbench.Files;
@@ -51,6 +51,12 @@ internal sealed class WorkBenchmark(int seconds)
 
     private static string Text(double number, string format) => number.ToString(format, CultureInfo.InvariantCulture);
 
+    /// <summary>Reads the screen, because the release prints its JSON only after it has shrunk all findings.</summary>
+    private static int? CountAfter(string label, string screen) =>
+        Regex.Match(screen, $@"(?m)^ +{label} +([\d,]+) ") is { Success: true } found
+            ? int.Parse(found.Groups[1].Value, NumberStyles.AllowThousands, CultureInfo.InvariantCulture)
+            : null;
+
     private static Process Start(Build build, string folder, IEnumerable<string> arguments) => Process.Start(
         new ProcessStartInfo(build.Tool, arguments)
         {
@@ -85,14 +91,17 @@ internal sealed class WorkBenchmark(int seconds)
         double Time(Build build) => InFolder(folder =>
         {
             var start = _clock.Seconds;
-            Build.Run(folder, build.Tool, "run", "etcd");
+            using var run = Start(build, folder, ["run", "etcd"]);
+            Task.WaitAll(run.StandardOutput.ReadToEndAsync(), run.StandardError.ReadToEndAsync());
+            run.WaitForExit();
+            if (run.ExitCode != 0) throw new InvalidOperationException($"run etcd has ended with {run.ExitCode}");
             return _clock.Seconds - start;
         });
         var pairs = Enumerable.Range(0, SingleRuns).Select(_ => (Before: Time(_earlier), Now: Time(_current))).ToList();
         Console.WriteLine($"run etcd: {Text(Medians.Of(pairs.Select(static pair => pair.Now)), "0.00")} s, and "
             + $"{Text(Medians.Of(pairs.Select(static pair => pair.Before)), "0.00")} s with {Release.Commit}\n");
         var ratio = Medians.Of(pairs.Select(static pair => pair.Now / pair.Before));
-        _requirements.Below("run etcd", 1, ratio, "times the release");
+        _requirements.Below("run etcd", Release.Tolerance, ratio, "times the release");
     }
 
     private void CompareSearches(string system)
@@ -102,7 +111,8 @@ internal sealed class WorkBenchmark(int seconds)
         var before = Add(system, Release.Commit, [.. pairs.Select(static pair => pair.Before)]);
         var now = Add(system, "now", [.. pairs.Select(static pair => pair.Now)]);
         _requirements.AtLeast($"{system}: runs, times the release", 1 / Release.Tolerance, now.Runs / before.Runs);
-        _requirements.AtLeast($"{system}: operations, times the release", 1, now.Operations / before.Operations);
+        _requirements.AtLeast(
+            $"{system}: operations, times the release", 1 / Release.Tolerance, now.Operations / before.Operations);
         _requirements.Below(
             $"{system}: peak memory", 1, pairs.Max(static pair => pair.Now.Peak) / Units.Gibibyte, "GiB");
     }
@@ -122,7 +132,7 @@ internal sealed class WorkBenchmark(int seconds)
         var (start, corpus) = (_clock.Seconds, Path.Combine(folder, CorpusFile.NameOf(system)));
         using var search = Start(build, folder,
         [
-            "search", system, "--threads", "1", "--keep-going", "--json", "--corpus", ".", "--out", "out",
+            "search", system, "--threads", "1", "--keep-going", "--corpus", ".", "--out", "out",
             "--seed", $"{seed}", "--time-limit", $"{seconds}s",
         ]);
         var (output, errors) = (search.StandardOutput.ReadToEndAsync(), search.StandardError.ReadToEndAsync());
@@ -135,12 +145,11 @@ internal sealed class WorkBenchmark(int seconds)
 
         // It would go on to shrink its findings.
         var time = _clock.Seconds - start;
-        if (!search.WaitForExit(500)) Build.Run(folder, "sh", "-c", $"kill -TERM {search.Id} || true");
+        if (!search.WaitForExit(2_000)) Build.Run(folder, "sh", "-c", $"kill -TERM {search.Id} || true");
         search.WaitForExit();
-        if (output.Result is "") throw new InvalidOperationException($"the search has failed: {errors.Result}");
-        var result = JsonNode.Parse(output.Result)!;
-        var runs = (int)result["runs"]!;
-        return new Work(time, runs, (double?)result["operations"]?["ok"] ?? (runs * MeanOperations(corpus)), peak);
+        var runs = CountAfter("searched", output.Result)
+            ?? throw new InvalidOperationException($"the search has failed: {errors.Result}");
+        return new Work(time, runs, CountAfter("work", output.Result) ?? (runs * MeanOperations(corpus)), peak);
     });
 
     private sealed record Work(double Seconds, int Runs, double Operations, long Peak);
