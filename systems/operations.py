@@ -22,7 +22,7 @@ if PACED := "FAULTLINE_PACED" in os.environ:
 
 # A search names periods around its faults in which clients hardly pause, as "2.1-2.4,5-5.3".
 BUSY = [[*map(float, period.split("-"))] for period in os.environ.get("FAULTLINE_BUSY", "").split(",") if period]
-BUSY_PAUSE = 0.01
+BUSY_PAUSE, DENSE_PAUSE = 0.01, 0.1
 
 # A last check begins a little before the last fault ends: a run goes on only for an operation that is overdue.
 END = UNTIL - 2.5
@@ -66,12 +66,12 @@ def sleep_until(moment):
 
 
 def adjusted(seconds, longest):
-    """A drawn pause: short in a busy period, and four times as long before one, but not past its start."""
+    """A drawn pause: short in a busy period. Before one, a leisurely client waits longer, but not past its start."""
     start = next((start for start, end in BUSY if end > now()), None)
     if start is None:
         return seconds
     if (left := start - now()) > 0:
-        return min(4 * seconds, left)
+        return min(4 * seconds if longest > DENSE_PAUSE else seconds, left)
     return seconds * BUSY_PAUSE / longest if longest > BUSY_PAUSE else seconds
 
 

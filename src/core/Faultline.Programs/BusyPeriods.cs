@@ -22,6 +22,9 @@ internal sealed class BusyPeriods
     /// <summary>The longest pause within a period. <c>systems/operations.py</c> has the same.</summary>
     private static readonly TimeSpan BusyPause = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>A client with no longer pauses is meant to work hard, and keeps its pace between the periods.</summary>
+    private static readonly TimeSpan DensePause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Joins periods that overlap or touch.</summary>
     public BusyPeriods(IEnumerable<(TimeSpan Start, TimeSpan End)> periods)
     {
@@ -78,7 +81,7 @@ internal sealed class BusyPeriods
     /// <param name="now">The time.</param>
     public TimeSpan Adjust(TimeSpan pause, TimeSpan longest, TimeSpan now) =>
         All.FirstOrDefault(period => period.End > now) is not { End.Ticks: > 0, Start: var start } ? pause
-        : start > now ? new TimeSpan(Math.Min(QuietFactor * pause.Ticks, (start - now).Ticks))
+        : start > now ? new(Math.Min((longest > DensePause ? QuietFactor : 1) * pause.Ticks, (start - now).Ticks))
         : longest > BusyPause ? BusyPause * (pause / longest)
         : pause;
 }

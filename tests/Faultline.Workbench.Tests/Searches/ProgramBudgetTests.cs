@@ -51,6 +51,17 @@ public sealed class ProgramBudgetTests : IDisposable
         Assert.InRange(
             Search(Quick, Quick, second).Skip(20).Average(static trial => BusyIn(trial).TotalSeconds), least, most);
 
+    [Theory]
+    [InlineData(300, 1, 240)]
+    [InlineData(80, 1, 60)]
+    [InlineData(300, 1.9, 100)]
+    [InlineData(300, 2.5, 2)]
+    [InlineData(300, 3, 60)]
+    public void A_pause_is_short_in_a_busy_period_and_long_before_it_unless_the_client_works_hard_anyway(
+        int longest, double now, int expected) => Assert.Equal(expected, BusyPeriods.Of("2s..3s")!.Adjust(
+            TimeSpan.FromMilliseconds(60), TimeSpan.FromMilliseconds(longest), TimeSpan.FromSeconds(now))
+            .TotalMilliseconds, 0.01);
+
     [Fact]
     public void Busy_periods_are_near_faults()
     {
