@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Faultline.Benchmarks.Measuring;
-using Faultline.Workbench;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 

@@ -1,7 +1,6 @@
 using Faultline.Model.Randomness;
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;

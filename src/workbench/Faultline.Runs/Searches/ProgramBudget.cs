@@ -1,6 +1,5 @@
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
-using Faultline.Simulation.Searches;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 
