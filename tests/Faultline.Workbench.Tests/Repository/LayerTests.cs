@@ -83,6 +83,7 @@ public sealed class LayerTests
             [
                 "Faultline.ClusterSpecs to Faultline.Runs",
                 "Faultline.Internet to Faultline.Serving",
+                "Faultline.Programs to Faultline.ClusterSpecs",
                 "Faultline.Programs to Faultline.Runs", "Faultline.Programs to Faultline.Testing",
                 "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Runs",
                 "Faultline.Simulation to Faultline.Testing",
