@@ -70,13 +70,17 @@ public sealed class ReleasedRunTests : IDisposable
     {
         var copy = CopyReleaseOf(path);
         var (first, corpus) = (CorpusFile.Read(copy)[0].Settings, Path.GetDirectoryName(copy)!);
+        ulong[] Seeds() => [.. CorpusFile.Read(copy).Select(static trial => trial.Settings.Seed)];
+
+        // Runs of programs stay in a corpus until a search has repeated them.
+        ulong[] expected = [.. first.HasPrograms ? Seeds()[1..] : [], first.Seed];
 
         // Without the corpus, this seed would begin with another run.
         var search = Run(
             Path.GetDirectoryName(corpus)!, "search", first.System, "--corpus", corpus, "--runs", "1", "--seed", "77");
 
         Assert.True(search.ExitCode != 2, search.Errors);
-        Assert.Equal(first.Seed, Assert.Single(CorpusFile.Read(copy)).Settings.Seed);
+        Assert.Equal(expected, Seeds());
     }
 
     public void Dispose() => _faultline.Dispose();
