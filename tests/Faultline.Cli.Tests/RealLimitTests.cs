@@ -28,7 +28,7 @@ public sealed class RealLimitTests : IDisposable
 
     [Theory]
     [InlineData("head -c 9000000 /dev/zero > big")]
-    [InlineData("fallocate -l 9000000 big")]
+    [InlineData("fallocate -l 9000000 big && head -c 9000000 /dev/zero 1<> big")]
     public void Neither_are_the_files_of_a_host_without_namespaces(string command)
     {
         _runs.Setting = Setting.InDocker;
