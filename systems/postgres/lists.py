@@ -52,8 +52,9 @@ class Session:
         self.ask = self.connection.ask
         self.ask(f"set default_transaction_isolation = '{level}'")
         self.ask("set lock_timeout = '1s'; set deadlock_timeout = '100ms'")
-        for scan in SCANS[os.environ["SCAN"]]:
-            self.ask(f"set enable_{scan} = off")
+        if names := ", ".join(f"'enable_{scan}'" for scan in SCANS[os.environ["SCAN"]]):
+            # A query that needs such a scan counts as very costly, and the server would compile it with LLVM each time.
+            self.ask(f"select set_config(name, 'off', false) from pg_settings where name in ({names}, 'jit')")
         if self.ask(f"select 1 from pg_prepared_xacts where gid = '{name}'"):  # It still holds its locks.
             self.ask(f"{random.choice(['commit', 'rollback'])} prepared '{name}'")
 
