@@ -1,6 +1,7 @@
 summary: One beanstalkd server, a work queue that writes its jobs to a log
 install: apt-get install beanstalkd
 variables: fixed
+diskModel: ext4
 
 options:
   program:

@@ -1,6 +1,7 @@
 summary: Three Consul servers that keep one key
 install: micromamba install -c conda-forge consul
 variables: fixed
+diskModel: ext4
 
 options:
   program:

@@ -1,6 +1,7 @@
 summary: Three etcd servers that keep keys, leases and locks
 install: apt-get install etcd-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:
@@ -75,6 +76,7 @@ search:
     nodes: 1
     for: [12s, 12s, 18s]
     faults: crash,power-loss,pause,slow-disk,disk-full,io-error
+    firstStart: true
     options:
       client: key-space
       operations:

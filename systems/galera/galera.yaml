@@ -1,6 +1,7 @@
 summary: Three MariaDB servers with Galera, each of which takes writes
 install: apt-get install mariadb-server galera-4 rsync iproute2
 variables: fixed
+diskModel: ext4
 
 options:
   program:

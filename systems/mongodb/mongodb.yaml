@@ -1,6 +1,7 @@
 summary: A MongoDB replica set of three members that keep one collection
 install: micromamba install -c conda-forge mongodb; apt-get install python3-pymongo
 variables: fixed
+diskModel: ext4
 
 options:
   program:

@@ -1,6 +1,7 @@
 summary: Three NATS servers that keep a stream on all of them, with JetStream
 install: apt-get install nats-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:

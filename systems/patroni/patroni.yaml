@@ -1,6 +1,7 @@
 summary: Three PostgreSQL servers, whose primary Patroni chooses with etcd
 install: apt-get install patroni python3-etcd postgresql etcd-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:

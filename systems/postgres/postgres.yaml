@@ -1,6 +1,7 @@
 summary: A PostgreSQL primary and two streaming replicas, one of which takes over when the primary is gone
 install: apt-get install postgresql
 variables: fixed
+diskModel: ext4
 
 options:
   program:

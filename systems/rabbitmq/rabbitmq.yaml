@@ -1,6 +1,7 @@
 summary: Three RabbitMQ servers with a replicated queue
 install: apt-get install rabbitmq-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:

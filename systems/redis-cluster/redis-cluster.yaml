@@ -1,6 +1,7 @@
 summary: Three Redis masters that share the keys, each with a replica
 install: apt-get install redis-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:

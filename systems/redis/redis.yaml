@@ -1,6 +1,7 @@
 summary: Three machines, each with a Redis server and a Sentinel
 install: apt-get install redis-server
 variables: fixed
+diskModel: ext4
 
 options:
   program:

@@ -1,6 +1,7 @@
 summary: Three ZooKeeper servers that keep nodes of a tree
 install: apt-get install zookeeper
 variables: fixed
+diskModel: ext4
 
 options:
   program:

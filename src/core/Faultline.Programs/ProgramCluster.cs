@@ -94,6 +94,12 @@ public sealed record ProgramCluster
     /// <summary>Gets the latency of the links between hosts. Default: 0.3 to 1.5 ms.</summary>
     public LatencyDistribution Latency { get; init; } = LatencyDistribution.Default;
 
+    /// <summary>Gets the time that disks need. Default: 0.2 to 1 ms for a sync.</summary>
+    public DiskLatency DiskLatency { get; init; } = new();
+
+    /// <summary>Gets where the threads of nodes can switch. Default: at system calls.</summary>
+    public ThreadSchedule Schedule { get; init; }
+
     /// <summary>Gets the file system whose rules say what a power loss may take. Default: ext4.</summary>
     public DiskModel DiskModel { get; init; }
 
@@ -154,6 +160,26 @@ public sealed record ProgramCluster
 
     /// <summary>Gets when the clients should hardly pause, as the plan counts the time; null for never.</summary>
     internal BusyPeriods? Busy { get; init; }
+
+    /// <summary>
+    /// Gets the function that returns the operations which have succeeded in the last <see cref="Output"/>.
+    /// </summary>
+    internal Func<IReadOnlyList<string>> TakeAcknowledged { get; init; } = static () => [];
+
+    /// <summary>Gets the largest group of nodes that run one program. They are taken for replicas.</summary>
+    internal IReadOnlyList<NodeId> Replicas =>
+    [
+        .. Enumerable.Range(1, Nodes.Count).Select(NodeId.Node).GroupBy(ProgramOf)
+            .MaxBy(static group => group.Count()) ?? Enumerable.Empty<NodeId>(),
+    ];
+
+    /// <summary>Gets what tells the program of a node from others, whatever its arguments are.</summary>
+    internal (string? Image, string Name) ProgramOf(NodeId node)
+    {
+        var options = Nodes[node.Number - 1];
+        var name = options is { IsShellLine: true, Arguments: [_, var line] } ? line.Split(' ', 2)[0] : options.Name;
+        return (options.Image?.Digest, name);
+    }
 }
 
 /// <summary>What a program has written at once.</summary>
@@ -188,4 +214,10 @@ public sealed record ClusterState(TimeSpan Now, TimeSpan Limit, FaultPlan Plan, 
     /// had ended their backoff.
     /// </summary>
     public TimeSpan Recovered { get; init; }
+
+    /// <summary>Gets the hosts with a fault that never ends; null if such a fault cannot be laid to a few.</summary>
+    internal IReadOnlyList<NodeId>? Faulty { get; init; }
+
+    /// <summary>Gets the clients that have lately asked one of the other nodes.</summary>
+    internal IReadOnlyList<NodeId> AskingOthers { get; init; } = [];
 }

@@ -63,6 +63,9 @@ public enum CrashKinds
     /// unless the process has used a bad pointer.
     /// </summary>
     AfterDiskError = 8,
+
+    /// <summary>A sanitizer or Go's race detector reports a bug. The process may go on.</summary>
+    Report = 16,
 }
 
 /// <summary>Says when a program that has ended starts again, a second later.</summary>

@@ -44,6 +44,9 @@ public sealed class ProgramMessage
         }
     }
 
+    /// <summary>Gets the number of its bytes.</summary>
+    internal int Length => _length;
+
     /// <summary>Gets whether it only serves the connection. Traces show it if it is lost.</summary>
     internal bool IsControl { get; }
 

@@ -147,6 +147,9 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets a command that runs before a node becomes absent; null for none.</summary>
     public ProgramOptions? Leave { get; init; }
 
+    /// <summary>Gets the commands of an operator that faults can run on a node, with their names.</summary>
+    public IReadOnlyList<(string Name, ProgramOptions Command)> Actions { get; init; } = [];
+
     /// <summary>Gets a text that a node writes when it becomes the leader; null for none.</summary>
     public string? LeaderText { get; init; }
 
@@ -155,6 +158,7 @@ public sealed record ProgramOptions(string Name)
 
     /// <summary>Gets this program, and then all others that can run on its host.</summary>
     public IEnumerable<ProgramOptions> WithOthers => Beside.Concat(Commands)
+        .Concat(Actions.Select(static action => action.Command))
         .Concat(new[] { Later, Upgrade, ReadyCommand, LeaderCommand, Join, Leave }.OfType<ProgramOptions>())
         .SelectMany(static other => other.WithOthers).Prepend(this);
 

@@ -9,6 +9,12 @@ namespace Faultline.Programs;
 /// <param name="Restarts">The part that each later start of a node took, until the node listened again.</param>
 internal sealed record ProgramWork(long Total, long Start, TimeSpan? ReadyAt, long Busy, IReadOnlyList<long> Restarts)
 {
+    /// <summary>Gets whether a process of a node has had several threads.</summary>
+    public bool HasThreads { get; init; }
+
+    /// <summary>Gets the virtual time for which each lost leader was missing, until another one began.</summary>
+    public IReadOnlyList<TimeSpan> Failovers { get; init; } = [];
+
     /// <summary>About as many calls take a second, with the programs' own work between them.</summary>
     public const long PerSecond = 20_000;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Nodes;
 using Faultline.Model.Randomness;
@@ -109,10 +108,6 @@ public sealed class AimTests : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    private static SearchReport Search(RunSettings settings, int runs) => BugSearch.Run(
-        SystemRegistry.Find(settings.System), settings,
-        new SearchOptions { Runs = runs, Threads = 1, TimeLimit = TimeSpan.MaxValue, Cancellation = Cancellation });
-
     private RunSettings Settings(string command, string kinds, string name = "planted.yaml") =>
         Scenario.Read(_file.Write(name, $$"""
             variables: fixed
@@ -124,18 +119,6 @@ public sealed class AimTests : IDisposable
             """)).Settings;
 
     /// <summary>The program in Go has no symbols.</summary>
-    private string Build(string language)
-    {
-        ProgramStore.SkipWhereImpossible();
-        var compiler = language == "go" ? "/usr/bin/go" : "/usr/bin/gcc";
-        Assert.SkipUnless(File.Exists(compiler), $"{compiler} is not installed");
-        var source = _file.Write($"planted.{language}", File.ReadAllText(
-            Path.Combine(Checkout.Root, $"tests/Faultline.Workbench.Tests/Programs/planted.{language}")));
-        var program = Path.ChangeExtension(source, null);
-        string[] options = language == "go" ? ["build", "-ldflags=-s -w"] : ["-O1", "-pthread"];
-        using var process = Process.Start(compiler, [.. options, "-o", program, source]);
-        process.WaitForExit();
-        Assert.Equal(0, process.ExitCode);
-        return program;
-    }
+    private string Build(string language) => _file.Compile(
+        $"tests/Faultline.Workbench.Tests/Programs/planted.{language}", language == "go" ? "-ldflags=-s -w" : "-O1");
 }

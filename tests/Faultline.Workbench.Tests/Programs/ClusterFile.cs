@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Tests.Programs;
 
@@ -25,6 +27,36 @@ internal sealed class ClusterFile : IDisposable
         if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.UserExecute);
         return path;
     }
+
+    /// <summary>Compiles a file of the repository in C or Go, and gets the path of the program.</summary>
+    public string Compile(string path, params string[] options)
+    {
+        ProgramStore.SkipWhereImpossible();
+        var isGo = path.EndsWith(".go", StringComparison.Ordinal);
+        var compiler = isGo ? "/usr/bin/go" : "/usr/bin/gcc";
+        Assert.SkipUnless(File.Exists(compiler), $"{compiler} is not installed");
+        var source = Write(Path.GetFileName(path), File.ReadAllText(Path.Combine(Checkout.Root, path)));
+        var program = Path.ChangeExtension(source, null);
+        using var process = Process.Start(compiler, [isGo ? "build" : "-pthread", .. options, "-o", program, source]);
+        process.WaitForExit();
+        Assert.Equal(0, process.ExitCode);
+        return program;
+    }
+
+    public RunSettings Settings(string text)
+    {
+        ProgramStore.SkipWhereImpossible();
+        return Scenario.Read(Write("cluster.yaml", "variables: fixed\n" + text)).Settings;
+    }
+
+    public static SearchReport Search(RunSettings settings, int runs) => BugSearch.Run(
+        settings.Programs!, settings, new SearchOptions
+        {
+            Runs = runs,
+            Threads = 1,
+            TimeLimit = TimeSpan.MaxValue,
+            Cancellation = TestContext.Current.CancellationToken,
+        });
 
     public CompletedRun Run(string text, Func<RunSettings, RunSettings>? change = null)
     {

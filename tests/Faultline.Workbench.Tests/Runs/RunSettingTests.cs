@@ -28,6 +28,7 @@ public sealed class RunSettingTests
         BootSeed = 5,
         Busy = "2s..2.5s,7s..8s",
         QuietFrom = TimeSpan.FromSeconds(20),
+        Schedule = Faultline.Programs.ThreadSchedule.Locks,
         Service = LatencyDistribution.Exponential(TimeSpan.FromMilliseconds(1)),
         Inbox = 9,
         Check = "causal,linearizable",
@@ -43,7 +44,7 @@ public sealed class RunSettingTests
             read = setting.Read(read, Assert.Single(setting.Write(Other)))!;
         }
 
-        Assert.Equal(Other with { Options = read.Options, Links = read.Links }, read);
+        Assert.Equal(Other with { Options = read.Options, Links = read.Links, HasOwnDiskModel = true }, read);
     }
 
     [Fact]

@@ -102,8 +102,8 @@ public sealed class ProgramBudgetTests : IDisposable
                 Effort = new(0, earlier),
             };
             var kept = source.Fresh();
-            source.Vary(kept, kept);
-            return source.Effort.NewRuns == 1;
+            for (var i = 0; i < 10; i++) source.Vary(kept, kept);
+            return source.Effort.NewRuns < 11;
         }
 
         Assert.Equal([false, true], [IsVaried(999), IsVaried(1_000)]);

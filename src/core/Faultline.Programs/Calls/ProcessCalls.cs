@@ -28,12 +28,22 @@ internal static class ProcessCalls
     {
         var flags = thread.Call == SystemCall.clone ? thread.Int(0) : 0;
         if ((flags & Namespaces) != 0) return MachineCalls.Forbid(thread, "clone with namespaces");
-        if ((flags & CLONE_UNTRACED) != 0) return MachineCalls.Forbid(thread, nameof(CLONE_UNTRACED));
         if ((flags & (CLONE_THREAD | CLONE_FILES)) == CLONE_THREAD)
             return MachineCalls.Lack(thread, "CLONE_THREAD without CLONE_FILES");
-        if (thread.Machine.Threads.Count < MaxThreads) return Answer.Kernel;
-        thread.Differs($"{thread.Call}", "fails with EAGAIN at 4,096 threads in a run");
-        return -EAGAIN;
+        if (thread.Machine.Threads.Count >= MaxThreads)
+        {
+            thread.Differs($"{thread.Call}", "fails with EAGAIN at 4,096 threads in a run");
+            return -EAGAIN;
+        }
+
+        if ((flags & CLONE_UNTRACED) == 0) return Answer.Kernel;
+
+        // The flag means nothing to a program without a debugger, and its child must not leave the simulation.
+        var arguments = thread.Arguments;
+        arguments[0] &= ~(ulong)CLONE_UNTRACED;
+        thread.Tracee.Registers.Arguments = arguments;
+        thread.Tracee.WriteChangedRegisters();
+        return Answer.Kernel;
     }
 
     public static Answer Unshare(ProgramThread thread)
@@ -62,7 +72,8 @@ internal static class ProcessCalls
 
     public static Answer Wait4(ProgramThread thread)
     {
-        (int id, _, int options, ulong usage) = thread.Arguments;
+        (int id, ulong status, int options, ulong usage) = thread.Arguments;
+        if (TraceCalls.TryReportStop(thread, id, status)) return id;
         var child = Look(thread, thread.Arguments, optionsArgument: 2);
         if (child > 0 && id > 0) thread.Process.ActedAt = thread.Machine.Now;
         return child == 0 ? AwaitChild(thread, options) : Found(thread, child, options, usage);

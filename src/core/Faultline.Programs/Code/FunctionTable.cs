@@ -12,6 +12,15 @@ internal sealed partial class FunctionTable
     private static readonly ConcurrentDictionary<(ulong Number, long Size, (long, long) Touched), FunctionTable>
         Known = [];
 
+    /// <summary>Go and Rust inline their plain locks, so only basic blocks meet those.</summary>
+    private static readonly HashSet<string> OfLocks =
+    [
+        "pthread_mutex_lock", "pthread_mutex_trylock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock",
+        "pthread_spin_lock", "pthread_cond_wait", "pthread_cond_timedwait", "pthread_cond_clockwait", "sem_wait",
+        "mtx_lock", "sync.(*Mutex).Lock", "sync.(*RWMutex).Lock", "sync.(*RWMutex).RLock", "sync.(*Cond).Wait",
+        "runtime.chansend", "runtime.chanrecv", "runtime.selectgo",
+    ];
+
     /// <summary>Several names can lead to the same code.</summary>
     private readonly Dictionary<long, string[]> _names;
     private readonly Dictionary<long, long> _lengths = [];
@@ -36,7 +45,11 @@ internal sealed partial class FunctionTable
             .ToDictionary(static same => same.Key, static same => same.Distinct().ToArray());
         foreach (var one in named) _lengths.TryAdd(one.Place!.Value, one.Length);
         Own = [.. named.Where(static one => one.IsOwn).Select(static one => one.Place!.Value).Distinct()];
+        Locks = [.. named.Where(static one => OfLocks.Contains(one.Name)).Select(static one => one.Place!.Value)];
     }
+
+    /// <summary>Gets the places of the functions with which threads lock, wait and signal.</summary>
+    public IReadOnlyList<long> Locks { get; }
 
     /// <summary>Gets the places of the functions that are no part of the runtime or the standard library.</summary>
     public IReadOnlyList<long> Own { get; }

@@ -20,14 +20,15 @@ namespace Faultline.Programs.Code;
 /// </remarks>
 internal static class GoShortcuts
 {
-    private const ulong Address = 0x100000020000;
     private const ulong SleepEntry = 0xd0;
     private const long NoDescriptor = long.MinValue;
     private const byte NoOperation = 0x90;
 
+    private static readonly ulong Address = ClockPage.Address + 0x20000;
+
     public static readonly byte[] Code = Convert.FromBase64String(
-        "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAABAAAIH+gQAAAA+FfwAAAIP6AXV6SYN7IAB1c0mJeyAxwOtjzMzM"
-        + "zMyLfCQQSIt0JBiLVCQgRItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAAAQAABJgXsI6AMAAH0mSIXAdCRIPRkBAAB1"
+        "SIt8JBCLdCQYi1QkHEyLVCQgTItEJChEi0wkMLjKAAAASbsAAAAAAFUAAIH+gQAAAA+FfwAAAIP6AXV6SYN7IAB1c0mJeyAxwOtjzMzM"
+        + "zMyLfCQQSIt0JBiLVCQgRItUJCRFMcC4GQEAAOsQzMzMzEmJ8kiJ+kiJzkiJ30m7AAAAAABVAABJgXsI6AMAAH0mSIXAdCRIPRkBAAB1"
         + "GUWF0nUUSTt7KHUOMcBJ/0MISYED6AMAAMMPBcNJO3swdfdIhdJ08kjHwPX////r3czMzEiNfCQIMfa4IwAAAA8Fww==");
 
     /// <summary>The functions up to their <c>syscall</c>, and where their parts of <c>GoShortcuts.s</c> begin.</summary>

@@ -1,7 +1,7 @@
 # Answers calls of Go's runtime inside the program, from the page that it shares with the tracer (ClockPage).
 # Each entry begins with the instructions that its caller had before `syscall`; the stack is one return address deeper.
     .intel_syntax noprefix
-    .set PAGE, 0x100000000000
+    .set PAGE, 0x550000000000
     .set NOW, 0
     .set READINGS, 8
     .set WOKEN, 32

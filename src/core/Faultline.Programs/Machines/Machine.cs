@@ -133,6 +133,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets or sets whether the running thread offers its turn to others.</summary>
     public bool HasYielded { get; set; }
 
+    /// <summary>Gets or sets whether a process of a node has had several threads.</summary>
+    public bool HasThreads { get; set; }
+
     /// <summary>Gets a number for the memory of a process.</summary>
     public ulong CountMemory() => ++_memories;
 

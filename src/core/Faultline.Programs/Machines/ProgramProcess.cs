@@ -112,6 +112,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets the timers that send it signals, by number; null for deleted ones.</summary>
     public List<SignalTimer?> Timers { get; } = [];
 
+    /// <summary>Gets the threads that it has stopped with <c>ptrace</c>, by their numbers.</summary>
+    public Dictionary<int, (Action GoOn, bool IsReported)> Traced => field ??= [];
+
     public bool HasEnded { get; set; }
 
     /// <summary>Gets or sets what is called when it has ended.</summary>

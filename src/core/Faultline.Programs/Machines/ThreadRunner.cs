@@ -19,7 +19,7 @@ namespace Faultline.Programs.Machines;
 /// Other stops depend on real time or on the kind of sandbox: the <see cref="Watchdog"/> interrupts a long computation,
 /// a call stops only to be translated, or there is a breakpoint. These must leave no trace. They take no virtual time,
 /// draw no random number, and do not end the turn. The exceptions are a thread that spins (<see cref="LoopDetector"/>),
-/// which has to give way, and a fault that has waited for a function (<see cref="FunctionEntries"/>).
+/// which has to give way, and one that is held or struck at a breakpoint (<see cref="FunctionEntries"/>).
 /// </para>
 /// </remarks>
 internal sealed class ThreadRunner : IDisposable
@@ -72,6 +72,14 @@ internal sealed class ThreadRunner : IDisposable
         if (_survey.CountsFunctions || _survey.Coverage is not null
             || _machine.World.Plan.Faults.Any(static one => one.When?.Event == Moment.Function))
             _functions ??= new FunctionEntries(_machine, _survey);
+    }
+
+    /// <summary>Lets threads switch at more places from now on.</summary>
+    public void Follow(ThreadSchedule schedule)
+    {
+        if (schedule == ThreadSchedule.Calls) return;
+        _functions ??= new FunctionEntries(_machine, _survey);
+        _functions.Holds = new ThreadHolds(_machine, schedule);
     }
 
     /// <summary>Lets a thread run until it stops.</summary>

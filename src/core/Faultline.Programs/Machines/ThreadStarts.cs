@@ -73,6 +73,7 @@ internal static class ThreadStarts
         }
 
         var thread = machine.AddThread(tracee, process);
+        machine.HasThreads |= !isProcess && !process.Host.Host.Id.IsClient;
         tracee.HasTrap = creator.Tracee.HasTrap;
         creator.Sandbox.OnCreated(creator, thread, flags);
         (thread.OwnId, thread.Affinity) = (ReadNumber(thread), creator.Affinity);

@@ -40,11 +40,10 @@ public sealed class CodeCoverage
     public void BeginFaults() => Reach = CodeReach.UnderFaults;
 
     /// <summary>Gets the blocks of a program that a process has started.</summary>
-    internal CoveredProgram Of(ProgramProcess process, MappedCode code) => _byTable.GetValue(code.Functions, table =>
+    internal CoveredProgram Of(ProgramProcess process, MappedCode code) => _byTable.GetValue(code.Functions, _ =>
     {
         var (name, path) = (process.Name, process.Host.Sandbox.Files.PathOf(code.Region.Path));
-        var read = new CoveredProgram(name, path, table, null);
-        CodeLayout.Use(process.Host, code.Region.Path, (file, _) => read = new(name, path, table, file));
+        var read = new CoveredProgram(name, path, ProgramBlocks.Of(process.Host, code));
         lock (_programs) return _programs.TryAdd(read.Digest, read) ? read : _programs[read.Digest];
     });
 }

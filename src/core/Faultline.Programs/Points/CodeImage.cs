@@ -27,6 +27,9 @@ internal sealed record CodeImage(long Began)
     /// <summary>Gets or sets whether the blocks of the program that no run has reached have got one.</summary>
     public bool IsCovered { get; set; }
 
+    /// <summary>Gets or sets where its threads may be held; null if they never were.</summary>
+    public HoldState? Holds { get; set; }
+
     /// <inheritdoc cref="TrapHandler"/>
     public TrapHandler Handler { get; set; }
 

@@ -5,7 +5,10 @@ using Faultline.Simulation.Moments;
 
 namespace Faultline.Programs.Points;
 
-/// <summary>Stops threads at a function for which a fault waits, and at code that a survey counts.</summary>
+/// <summary>
+/// Stops threads at a function for which a fault waits, at code that a survey counts, and where
+/// <see cref="ThreadHolds"/> may hold them.
+/// </summary>
 /// <remarks>
 /// Breakpoints are planted before a thread's turn, and removed by the first thread that finds one unwanted. Unless a
 /// fault strikes, a stop takes no virtual time and leaves no trace.
@@ -20,11 +23,15 @@ internal sealed class FunctionEntries(Machine machine, PointSurvey survey)
     /// <summary>By the number of each memory.</summary>
     private readonly Dictionary<ulong, CodeImage> _images = [];
 
+    /// <summary>Gets or sets what holds threads; null if they switch only at calls.</summary>
+    public ThreadHolds? Holds { get; set; }
+
     /// <summary>Plants the breakpoints that the process of a thread lacks.</summary>
     public void BeforeTurn(ProgramThread thread)
     {
         var (image, host, watches) = (ImageOf(thread), thread.Process.Host.Host.Id, machine.World.ProgramWatches);
         if (!image.IsCovered && survey.Coverage is { } coverage && !host.IsClient) Cover(thread, image, coverage);
+        Holds?.BeforeTurn(thread, image);
         if (image.PlantedFor != watches)
         {
             image.PlantedFor = watches;
@@ -47,7 +54,7 @@ internal sealed class FunctionEntries(Machine machine, PointSurvey survey)
 
     /// <summary>A thread has been created. A new process has the breakpoints of its parent.</summary>
     public void OnCreated(ProgramThread creator, ProgramThread thread) =>
-        _images.TryAdd(thread.Process.Memory, ImageOf(creator) with { });
+        _images.TryAdd(thread.Process.Memory, ImageOf(creator) with { Holds = null });
 
     /// <summary>Deals with a <c>SIGTRAP</c>.</summary>
     /// <param name="thread">The thread that it has stopped.</param>
@@ -61,13 +68,21 @@ internal sealed class FunctionEntries(Machine machine, PointSurvey survey)
         var code = Array.Find(image.Code, one => one.Region.Contains(address));
         if (code?.Breakpoints.TryTake(thread, isWatched: false) != true) return TrapOutcome.Foreign;
         code.Covered?.Reach(code.PlaceOf(address), survey.Coverage!.Reach);
+        if (Holds?.TryHold(thread, image, address) == true)
+        {
+            // All others that want this breakpoint see the thread when it comes again.
+            image.Handler = image.Handler.Keep(tracee);
+            code.Breakpoints.Plant(tracee, address);
+            return TrapOutcome.Struck;
+        }
+
         var names = code.Functions.NamesAt(code.PlaceOf(address));
         var awaited = Awaited(thread, names);
         var strikes = awaited is not null && PointStop.Reach(thread, awaited);
         var isAwaited = awaited is not null && Awaited(thread, names) is not null;
         if (strikes && !isAwaited) thread.StoppedAt = null;
         var isWanted = (names is [var name, ..] && survey.Counts(thread) && survey.Enter(name, machine.Now))
-            || isAwaited;
+            || isAwaited || ThreadHolds.Wants(image, address);
         if (isWanted && !strikes) stop = StepOver(tracee);
         if (stop is { HasEnded: true }) return TrapOutcome.Passed;
         if (stop is null) image.Handler = image.Handler.Keep(tracee);
@@ -130,6 +145,6 @@ internal enum TrapOutcome
     /// <summary>The thread has entered a function, and goes on.</summary>
     Passed,
 
-    /// <summary>The thread stands before the first instruction of a function, and a fault strikes now.</summary>
+    /// <summary>The thread stands before its instruction, because it is held or a fault strikes now.</summary>
     Struck,
 }

@@ -28,10 +28,10 @@ internal sealed unsafe class Arm64Processor() : Processor(static row => row.Arm6
     /// <inheritdoc/>
     /// <remarks>Compiled from <c>ClockFunctions.c</c>; <c>EmbeddedCodeTests</c> has the commands.</remarks>
     public override byte[] ClockFunctions { get; } = Convert.FromBase64String(
-        "AQDC0iAAQPkiBED5QwQAkV88APECd4HSIwQA+QN9gNJCwIOaAAACiyAAAPnAA1/W5AMAKgAIAFEfBABx5QMBqoKIR3qoAABUBgDC0sAEQPkfnA/xzQAAVOADBCrh"
-        + "AwWqKA6A0gEAANTAA1/W/Xu/qf0DAJHj//+XnwAAcYQYRXqBAQBUwQhA+QAAAYsCQJnSQnOn8v17wagBCMKaoQAA+SGAApsAAIDSoQQA+cADX9bBDED59f//Fx8g"
-        + "A9UfIAPVHwAA8eQDAKogGED6oQAAVAUAwtKgBED5H5wP8a0AAFTgAwSqKBWA0gEAANTAA1/W/Xu/qf0DAJHC//+XoQhA+QJAmdJCc6fyAAABi/17wagBCMKagQAA"
-        + "+SGAApsAfYDSIQjAmgAAgNKBBAD5wANf1g==");
+        "QVXV0iAAQPkiBED5QwQAkV88APECd4HSIwQA+QN9gNJCwIOaAAACiyAAAPnAA1/W5AMAKgAIAFEfBABx5QMBqoKIR3qoAABURlXV0sAE"
+        + "QPkfnA/xzQAAVOADBCrhAwWqKA6A0gEAANTAA1/W/Xu/qf0DAJHj//+XnwAAcYQYRXqBAQBUwQhA+QAAAYsCQJnSQnOn8v17wagBCMKa"
+        + "oQAA+SGAApsAAIDSoQQA+cADX9bBDED59f//Fx8gA9UfIAPVHwAA8eQDAKogGED6oQAAVEVV1dKgBED5H5wP8a0AAFTgAwSqKBWA0gEA"
+        + "ANTAA1/W/Xu/qf0DAJHC//+XoQhA+QJAmdJCc6fyAAABi/17wagBCMKagQAA+SGAApsAfYDSIQjAmgAAgNKBBAD5wANf1g==");
 
     public override (string Name, byte[] Code)[] KernelFunctions(ulong clockFunctions) =>
     [

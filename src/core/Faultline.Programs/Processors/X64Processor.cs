@@ -26,10 +26,10 @@ internal sealed unsafe class X64Processor() : Processor(static row => row.X64)
     /// <inheritdoc/>
     /// <remarks>Compiled from <c>ClockFunctions.c</c>; <c>EmbeddedCodeTests</c> has the commands.</remarks>
     public override byte[] ClockFunctions { get; } = Convert.FromBase64String(
-        "SLgIAAAAABAAALkBAAAASMHhLEiLEUiLMEiNRgFIg/4PvugDAABIowgAAAAAEAAAuLgLAABID07GSAHQSIkBw41H/kmJ8IP4AXYXg/8HdxJIoQgA"
-        + "AAAAEAAASD3nAwAAfg2J/7jkAAAATInGDwXD6Iz///9IicKF/3QFg/8FdQxIoRAAAAAAEAAA6wpIoRgAAAAAEAAASAHQuQDKmjsx0kj38UmJADHA"
-        + "SYlQCMMPHwBIhf90F0iF9nUSSKEIAAAAABAAAEg95wMAAH4IuGAAAAAPBcPoJ////7kAypo7SInCSKEQAAAAABAAAEgB0DHSSPfxuegDAABIiQdI"
-        + "idAx0kj38UiJRwgxwMM=");
+        "SLgIAAAAAFUAALlVAAAASMHhKEiLEUiLMEiNRgFIg/4PvugDAABIowgAAAAAVQAAuLgLAABID07GSAHQSIkBw41H/kmJ8IP4AXYXg/8H"
+        + "dxJIoQgAAAAAVQAASD3nAwAAfg2J/7jkAAAATInGDwXD6Iz///9IicKF/3QFg/8FdQxIoRAAAAAAVQAA6wpIoRgAAAAAVQAASAHQuQDK"
+        + "mjsx0kj38UmJADHASYlQCMMPHwBIhf90F0iF9nUSSKEIAAAAAFUAAEg95wMAAH4IuGAAAAAPBcPoJ////7kAypo7SInCSKEQAAAAAFUA"
+        + "AEgB0DHSSPfxuegDAABIiQdIidAx0kj38UiJRwgxwMM=");
 
     public override (string Name, byte[] Code)[] KernelFunctions(ulong clockFunctions) =>
     [

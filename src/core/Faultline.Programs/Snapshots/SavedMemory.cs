@@ -16,6 +16,9 @@ internal sealed class SavedMemory
     /// <summary>Of larger shared memory only the pages are read that exist: reading creates the others.</summary>
     private const ulong SmallShared = 1 << 18;
 
+    /// <summary>The kernel takes seconds for each TiB to say which of its pages exist.</summary>
+    private const ulong LargestRegion = 1UL << 40;
+
     /// <summary>The flags of <c>smaps</c> that <c>madvise</c> sets.</summary>
     private static readonly (string Flag, int Advice)[] Advices =
         [("dc", MADV_DONTFORK), ("wf", MADV_WIPEONFORK), ("hg", MADV_HUGEPAGE), ("nh", MADV_NOHUGEPAGE)];
@@ -43,6 +46,8 @@ internal sealed class SavedMemory
             var isFile = place.Path.StartsWith('/') && !place.Path.StartsWith(Segment, StringComparison.Ordinal);
             if (place.IsShared && !place.IsKernels && !place.Path.StartsWith('/'))
                 throw SnapshotException.Of(process, $"has a map of {place.Path}");
+            if (hasOwnPages && place.Memory.Length > LargestRegion)
+                throw SnapshotException.Of(process, "has a map of over 1 TiB, as sanitizers make them");
             var region = new Region(place, flags, isFile ? files.Hold(process.Host.Sandbox, place) : null);
             int Read(ulong address, Span<byte> bytes) =>
                 place.Rights[0] == 'r' ? tracee.Read(address, bytes) : ReadHidden(memory, address, bytes);

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Faultline.Programs.Disks;
 using Faultline.Simulation.Faults;
-using Faultline.Simulation.Moments;
 
 namespace Faultline.Programs.Snapshots;
 
@@ -30,6 +29,6 @@ public static class SharedPast
 
     private static IEnumerable<string> PastOf(FaultPlan plan, TimeSpan time) => plan.Faults
         .Where(fault => fault.Start <= time || fault.NotYetThere.Count > 0
-            || fault is DiskLossFault { Age: not null } || fault.When?.Event == Moment.Prints)
+            || fault is DiskLossFault { Age: not null })
         .Select(static fault => JsonSerializer.Serialize(fault, FaultJson.Default.Fault));
 }

@@ -3,6 +3,7 @@ using Faultline.Programs.Probing;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
 
@@ -32,6 +33,9 @@ internal sealed class ClusterRun : IDisposable
     private readonly ProgramHosts _hosts;
     private readonly Roles _roles;
     private readonly WorkMeter _meter;
+    private readonly LastingFaults _lasting;
+    private readonly SanitizerReports _reports;
+    private readonly OutputLines _lines = new();
     private readonly OrderedDictionary<(NodeId, string, string, CrashHandler), SurvivedCrash> _survived = [];
 
     private ProgramCluster _cluster;
@@ -66,12 +70,16 @@ internal sealed class ClusterRun : IDisposable
             Plan = cluster.Plan,
             Spares = cluster.Spares,
             Latency = cluster.Latency,
+            DiskLatency = cluster.DiskLatency,
             DiskModel = cluster.DiskModel,
             Move = id => _hosts!.Programs[id].Host.TakeNewAddress(),
         });
-        _roles = new Roles(_world, cluster.Nodes);
+        _world.Act = (id, name, effect) => Soon(() => _hosts!.Programs[id].Act(name, effect));
+        (_roles, _lasting) = (new Roles(_world, cluster), new LastingFaults(_world));
+        _reports = new SanitizerReports(report => OnCrash(report, CrashHandler.Nobody));
+        _world.Observe(_lasting);
         _hosts = new ProgramHosts(
-            _world, cluster.Output + _roles.Hear, cluster.Calls, cancellation, cluster.Date, cluster.Watch,
+            _world, cluster.Output + Hear, cluster.Calls, cancellation, cluster.Date, cluster.Watch,
             place: cluster.Place, emulates: cluster.EmulatesSandbox);
         (_meter, _isBooting) = (new WorkMeter(_hosts.Machine), cluster.BootSeed is not null);
         _hosts.Machine.WatchedDisks =
@@ -79,7 +87,7 @@ internal sealed class ClusterRun : IDisposable
         _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
         if (cluster.Visit is { } visit) Expect(visit);
         if (cluster.Observer is { } observer) _world.Observe(observer);
-        if (!_isBooting) PlanTest();
+        if (!_isBooting) FollowSeed();
     }
 
     public ProgramHosts Hosts => _hosts;
@@ -187,6 +195,7 @@ internal sealed class ClusterRun : IDisposable
         }
 
         foreach (var host in _nodes.Concat(_clients.All)) host.Crashes.Excuse();
+        _reports.End();
         Supervisor[] late = _phase == RunPhase.Starting
             ? [.. _order.Late]
             : [.. _nodes.Where((_, place) => _states.ElementAtOrDefault(place)?.Trouble is not null)];
@@ -210,7 +219,7 @@ internal sealed class ClusterRun : IDisposable
             Survived = [.. _survived.Values],
             Nodes = _states,
             Probed = Probed,
-            Work = _meter.Work,
+            Work = _meter.Work with { Failovers = _roles.Failovers },
             Healed = healed,
             BackoffEnd = BackoffEnd(healed),
             HasChangedFiles = _hosts.Machine.Hosts.Exists(static host => host.HasChangedFiles),
@@ -299,6 +308,19 @@ internal sealed class ClusterRun : IDisposable
         if (host.IsUp) programs.Stop(() => _world.End(id), host.LeftFor is AbsentFault ? programs.Version.Leave : null);
     }
 
+    /// <summary>Takes what a program has written, after the owner of the run has.</summary>
+    private void Hear(ProgramOutput output)
+    {
+        foreach (var line in _lines.Add(output))
+        {
+            _roles.Hear(output.Host, line);
+            _reports.Hear(output, line, () => _hosts.Programs[output.Host].Host.Running?.Process.Name ?? "a program");
+        }
+
+        foreach (var function in _cluster.TakeAcknowledged())
+            _world.TellOfProgram(output.Host, new ProgramPoint(Moment.Ack, function));
+    }
+
     private void OnCrash(ProgramCrash crash, CrashHandler handler)
     {
         if (handler == CrashHandler.Nobody && _cluster.EndsAt.HasFlag(crash.Kind))
@@ -328,10 +350,13 @@ internal sealed class ClusterRun : IDisposable
         if (!HasFailed || _visitor is not null) GoOnStarting();
     }
 
-    /// <summary>Gets the end of the last fault that has begun; now if it still lasts.</summary>
+    /// <summary>
+    /// Gets the end of the last fault that has begun; now if it still lasts, and its start if it never ends.
+    /// </summary>
     private TimeSpan Healed() => _world.Plan.Postponed(_delay).Faults
         .Zip(_world.Effects, static (fault, effect) => fault.When is null ? fault : effect.Struck).OfType<Fault>()
-        .Where(fault => fault.Start <= Now).Select(fault => fault.End < Now ? fault.End : Now).DefaultIfEmpty().Max();
+        .Where(fault => fault.Start <= Now).Select(static fault => fault.Forever ? fault.Start : fault.End)
+        .Select(end => end < Now ? end : Now).DefaultIfEmpty().Max();
 
     /// <summary>A fault that lasts forever is over for the probes when it has begun, as a step of a clock is.</summary>
     private (TimeSpan Begin, TimeSpan End) TimeOfFaults() =>
@@ -342,9 +367,8 @@ internal sealed class ClusterRun : IDisposable
     /// <returns>The time from which clients can expect to be served.</returns>
     private TimeSpan AwaitNodes(TimeSpan healed)
     {
-        if (_phase < RunPhase.Serving || !_cluster.ChecksHealth || HasFailed
-            || _cluster.Plan.Faults.Any(static fault => fault.Forever))
-            return healed;
+        if (_phase < RunPhase.Serving || !_cluster.ChecksHealth || HasFailed) return healed;
+        if (_cluster.Plan.HasEndlessFault) return Later(healed, BackoffEnd(healed));
         _hosts.Do(() =>
         {
             _world.StopFaults(TimeSpan.MaxValue);
@@ -380,8 +404,14 @@ internal sealed class ClusterRun : IDisposable
         var (plan, last) = (_cluster.Plan.Postponed(_delay), Now + (2 * _cluster.Overtime));
         if (_cluster.ChecksHealth) last += SettlingLimit;
         if (end == ProgramEnd.TimeLimit && IsOver) end = ProgramEnd.Exited;
-        ClusterState State() =>
-            new(Now, Limit, plan, _clients.Running()) { Nodes = _states, Healed = healed, Recovered = recovered };
+        ClusterState State() => new(Now, Limit, plan, _clients.Running())
+        {
+            Nodes = _states,
+            Healed = healed,
+            Recovered = recovered,
+            Faulty = _lasting.Faulty,
+            AskingOthers = _lasting.AskingOthers(Later(healed, Now - (_cluster.Overtime / 2))),
+        };
         while (_cluster.IsUnsettled(State()) && end == ProgramEnd.TimeLimit && Now < last)
             end = Run(Now + OvertimeStep, () => IsOver);
         return end;
@@ -436,11 +466,13 @@ internal sealed class ClusterRun : IDisposable
     {
         (IsAtRoot, _isBooting, _hosts.Machine.WatchedDisks) = (false, false, null);
         _hosts.Machine.Reseed(_cluster.Seed);
-        PlanTest();
+        FollowSeed();
     }
 
-    private void PlanTest()
+    /// <summary>Begins what the run's own seed decides, and no boot seed.</summary>
+    private void FollowSeed()
     {
+        _hosts.Runner.Follow(_cluster.Schedule);
         if (_cluster.TestCommands is not [_, ..] commands) return;
         _test = new TestTimeline(commands, _cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
     }

@@ -8,30 +8,33 @@ namespace Faultline.Programs.Supervision;
 /// <summary>
 /// Tells the world what faults wait for or aim at: which node leads, and that a host has printed a text.
 /// </summary>
-/// <param name="world">The world.</param>
-/// <param name="nodes">The programs of the nodes.</param>
-internal sealed class Roles(World world, IReadOnlyList<ProgramOptions> nodes)
+internal sealed class Roles
 {
-    private readonly string[] _texts =
-    [
-        .. world.Plan.Faults.Select(static fault => fault.When).Where(static moment => moment?.Event == Moment.Prints)
-            .Select(static moment => moment!.Type!).Distinct(),
-    ];
+    private readonly World _world;
+    private readonly IReadOnlyList<ProgramOptions> _nodes;
+    private readonly LeaderTraffic _traffic;
 
-    private readonly OutputLines _lines = new();
-
-    /// <summary>Takes what a program has written.</summary>
-    public void Hear(ProgramOutput output)
+    /// <summary>Begins to follow the nodes of a cluster.</summary>
+    public Roles(World world, ProgramCluster cluster)
     {
-        var leader = output.Host.IsClient ? null : nodes[output.Host.Number - 1].LeaderText;
-        if (leader is null && _texts.Length == 0) return;
-        foreach (var line in _lines.Add(output))
-        {
-            if (leader is not null && line.Contains(leader, StringComparison.Ordinal))
-                Tell(output.Host, new NodeEvent(NodeEventKind.BecameLeader));
-            foreach (var text in _texts.Where(text => line.Contains(text, StringComparison.Ordinal)))
-                Tell(output.Host, Moment.EventOfPrinting(text));
-        }
+        (_world, _nodes) = (world, cluster.Nodes);
+        var isTold = _nodes.Any(static node => node.LeaderText is not null || node.LeaderCommand is not null);
+        _traffic = new LeaderTraffic(cluster.Replicas, isTold ? null : node => Tell(node, Moment.GuessedElection));
+        if (cluster.Replicas.Count > 1) world.Observe(_traffic);
+    }
+
+    /// <inheritdoc cref="ProgramWork.Failovers"/>
+    public IReadOnlyList<TimeSpan> Failovers => [.. _traffic.Failovers];
+
+    /// <summary>Takes a line that a program has printed.</summary>
+    public void Hear(NodeId host, string line)
+    {
+        if (!host.IsClient && _nodes[host.Number - 1].LeaderText is { } leader
+            && line.Contains(leader, StringComparison.Ordinal))
+            Tell(host, new NodeEvent(NodeEventKind.BecameLeader));
+        foreach (var text in _world.LineWatches.Select(static watch => watch.Moment.Type!).Distinct())
+            if (line.Contains(text, StringComparison.Ordinal))
+                Tell(host, Moment.EventOfPrinting(text));
     }
 
     /// <summary>Asks a node that has started, once a second, whether it leads.</summary>
@@ -49,7 +52,7 @@ internal sealed class Roles(World world, IReadOnlyList<ProgramOptions> nodes)
 
     private void Tell(NodeId host, NodeEvent said)
     {
-        world.Observers.Said(host, said);
-        world.Observers.Tell(TraceKind.Said, host, what: said);
+        _world.Observers.Said(host, said);
+        _world.Observers.Tell(TraceKind.Said, host, what: said);
     }
 }

@@ -215,6 +215,23 @@ internal sealed class Supervisor
     /// <param name="ended">Takes its exit code, unless a fault has ended it.</param>
     public void Run(ProgramOptions command, Action<int> ended) => Await(Commands.Start(command), ended);
 
+    /// <summary>Runs an action of an operator, if the host has it and is up. It may well fail under faults.</summary>
+    /// <param name="name">The name of the action.</param>
+    /// <param name="effect">Counts it if it succeeds.</param>
+    public void Act(string name, FaultEffect effect)
+    {
+        const int notExecutable = 126, notFound = 127;
+        var command = Version.Actions.FirstOrDefault(action => action.Name == name).Command;
+        if (command is null || _state != HostState.Running) return;
+        Run(command, exitCode =>
+        {
+            if (exitCode is notExecutable or notFound)
+                throw new ProgramException($"the action {name} cannot run on {Host.Name}: check its command");
+            Commands.Say($"the action {name} ended with exit code {exitCode}");
+            if (exitCode == 0) effect.Add(EffectUnit.ActionsDone, 1);
+        });
+    }
+
     /// <summary>Runs a command again and again, without its output, while the host is up.</summary>
     /// <param name="command">The command.</param>
     /// <param name="pause">The time between two runs.</param>

@@ -9,7 +9,10 @@ internal sealed class WorkMeter(Machine machine)
     private long _start, _busy;
     private TimeSpan? _readyAt;
 
-    public ProgramWork Work => new(Total, _start, _readyAt, _busy, [.. _restarts.Where(static work => work > 0)]);
+    public ProgramWork Work => new(Total, _start, _readyAt, _busy, [.. _restarts.Where(static work => work > 0)])
+    {
+        HasThreads = machine.HasThreads,
+    };
 
     private long Total => machine.Hosts.Sum(static host => host.Work);
 

@@ -1,7 +1,11 @@
 // Clock functions for the vDSO of a traced program: they read and advance the virtual time in a page of the program.
 #include <sys/syscall.h>
 struct page { long now, reads, real, boot; };
-#define PAGE ((volatile struct page *)0x100000000000)
+#ifdef __aarch64__
+#define PAGE ((volatile struct page *)0xaaaa00000000)
+#else
+#define PAGE ((volatile struct page *)0x550000000000)
+#endif
 #define ALIGNED __attribute__((noinline, used, aligned(16)))
 static inline long call(long number, long a, long b) {
 #ifdef __aarch64__

@@ -21,12 +21,6 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <summary>After so many readings in a turn, the next one stops.</summary>
     public const int MaxReadings = 1_000;
 
-    /// <summary>Where programs have it.</summary>
-    public const ulong Address = 0x100000000000;
-
-    /// <summary>Behind the page, however large pages are on this machine.</summary>
-    private const ulong CodeAddress = Address + 0x10000;
-
     private const int Size = 4096;
     private const int ProgramHeaderSize = 56;
     private const int SymbolSize = 24;
@@ -36,6 +30,16 @@ internal sealed unsafe class ClockPage : SafeHandle
 
     private ClockPage(nint memory)
         : base(-1, ownsHandle: true) => SetHandle(memory);
+
+    /// <summary>Gets where programs have it.</summary>
+    /// <remarks>
+    /// Just below the code of a position-independent program. Sanitizers claim most other addresses for their shadow
+    /// memory, and refuse to start if they find anything there.
+    /// </remarks>
+    public static ulong Address => Processor.Own is Arm64Processor ? 0xaaaa00000000UL : 0x550000000000UL;
+
+    /// <summary>Gets the address behind the page, however large pages are on this machine.</summary>
+    private static ulong CodeAddress => Address + 0x10000;
 
     public override bool IsInvalid => handle == -1;
 

@@ -28,6 +28,7 @@ namespace Faultline.Simulation.Faults;
 [JsonDerivedType(typeof(IdleTimeoutFault), IdleTimeoutFault.Name)]
 [JsonDerivedType(typeof(DnsOutageFault), DnsOutageFault.Name)]
 [JsonDerivedType(typeof(CallFault), CallFault.Name)]
+[JsonDerivedType(typeof(ActionFault), ActionFault.Name)]
 [JsonDerivedType(typeof(CrashFault), CrashFault.Name)]
 [JsonDerivedType(typeof(AbsentFault), AbsentFault.Name)]
 [JsonDerivedType(typeof(DeployFault), DeployFault.Name)]
@@ -90,6 +91,11 @@ public abstract record Fault
     [JsonPropertyOrder(1)]
     public FaultAim? Aim { get; init; }
 
+    /// <summary>
+    /// Whether it goes on for ever. A clock that stays set is a step, which is over when it has begun.
+    /// </summary>
+    internal bool IsEndless => Forever && this is not ClockJumpFault;
+
     /// <summary>The first node of a fault that can be aimed; null for others.</summary>
     internal virtual NodeId? First => null;
 
@@ -136,6 +142,8 @@ public abstract record Fault
         if (When is not null && End <= Start) return "it waits for a moment: give it an end, after which it does not strike any more";
         if (Lasts <= TimeSpan.Zero) return "it lasts no time: give `lasts` a duration above zero";
         if (Aim is not null && First is null) return "only a fault that takes nodes down or cuts them off can be aimed";
+        if (Aim == FaultAim.Followers && this is not HostFault)
+            return "only a fault with `nodes` can be aimed at followers";
         if (Aim == FaultAim.Event && When is null) return "it is aimed at the host of an event: add `when`";
         if (When?.Validate(cluster) is { } never) return never;
         return ValidateCore(cluster);
@@ -179,10 +187,14 @@ public abstract record Fault
     internal string? Clash(Fault other) =>
         Kind == other.Kind && !Forever && !other.Forever && !MayOverlap && !other.MayOverlap ? Shared(other) : null;
 
-    /// <summary>Faults that wait for a point in a program spend most of their time waiting, so several can.</summary>
+    /// <summary>
+    /// Faults that wait for a point in a program or for a role spend most of their time waiting, so several can.
+    /// </summary>
     private bool MayOverlap => this is HostFault { Calls: not null } or PauseFault { OneThread: true }
+        || (When is not null && Aim is FaultAim.Leader or FaultAim.Followers)
         || (this is CrashFault or PowerLossFault or PartitionFault
-            && (When is { IsPoint: true } || (When?.Event == Moment.Sync && Aim == FaultAim.Event)));
+            && (When is { IsPoint: true } or { Event: Moment.Prints or Moment.Ack }
+                || (When?.Event == Moment.Sync && Aim == FaultAim.Event)));
 
     /// <summary>Validates the fields of this kind. Returns the error, or null.</summary>
     private protected abstract string? ValidateCore(Cluster cluster);

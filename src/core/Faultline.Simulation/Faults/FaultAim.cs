@@ -13,4 +13,11 @@ public enum FaultAim
     /// <summary>The host of the event for which the fault has waited.</summary>
     [JsonStringEnumMemberName("event")]
     Event,
+
+    /// <summary>
+    /// All of the fault's nodes but the one that has become leader last. Before the first election, the fault has no
+    /// effect.
+    /// </summary>
+    [JsonStringEnumMemberName("followers")]
+    Followers,
 }

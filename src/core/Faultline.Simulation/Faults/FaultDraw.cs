@@ -33,6 +33,18 @@ internal sealed record FaultDraw(Prng Random, Cluster Cluster, TimeSpan Start, T
     /// <summary>A fault of one node. The caller adds the members of its kind.</summary>
     public T At<[DynamicallyAccessedMembers(Constructor)] T>(NodeId node) where T : HostFault => Blank<T>() with { Nodes = [node] };
 
+    /// <summary>A crash or a power loss of some nodes.</summary>
+    public HostFault Restart(string kind, IReadOnlyList<NodeId> nodes) => kind == CrashFault.Name
+        ? Blank<CrashFault>() with { Nodes = nodes }
+        : Blank<PowerLossFault>() with { Nodes = nodes };
+
+    /// <summary>A time from some milliseconds on, for which each doubling is as likely as another.</summary>
+    public TimeSpan Milliseconds(int least, int doublings)
+    {
+        var from = least << Random.Below(doublings);
+        return TimeSpan.FromMilliseconds(from + Random.Below(from + 1));
+    }
+
     /// <summary>A fault of one node's links or of all links, with a random chance. The caller adds the members of its kind.</summary>
     public T OnLinks<[DynamicallyAccessedMembers(Constructor)] T>(int minPercent, int maxPercent) where T : LinkFault =>
         Blank<T>() with { Node = OneNodeOrAll(), Chance = Chance(minPercent, maxPercent) };

@@ -97,6 +97,9 @@ public enum EffectUnit
 
     /// <summary>Calls between programs that were broken.</summary>
     CallsBroken,
+
+    /// <summary>Actions of an operator that have succeeded.</summary>
+    ActionsDone,
 }
 
 /// <summary>The measured effect of a fault.</summary>
@@ -113,6 +116,7 @@ public sealed class FaultEffect
         (EffectUnit.ConnectionsReset, "connection(s) reset"),
         (EffectUnit.LookupsFailed, "lookup(s) of names failed"),
         (EffectUnit.CallsBroken, "call(s) broken"),
+        (EffectUnit.ActionsDone, "action(s) done"),
         (EffectUnit.BytesLost, "byte(s) of unsynced writes lost"),
         (EffectUnit.Restarts, "restart(s)"),
         (EffectUnit.Joins, "joined"),

@@ -146,6 +146,14 @@ public static class FaultKinds
             Longest = TimeSpan.FromSeconds(30),
             InAll = static _ => false,
         },
+        new(ActionFault.Name, "operator", "an operator runs one of the `actions` of a node", static _ => null)
+        {
+            Needs = HostFeatures.Commands,
+            MeanPause = TimeSpan.FromSeconds(10),
+            Shortest = TimeSpan.FromMilliseconds(100),
+            Longest = TimeSpan.FromMilliseconds(200),
+            InAll = static _ => false,
+        },
         new(PowerLossFault.Name, "node", "power loss of a node, a rack or all; unsynced writes are lost or torn", PowerLossFault.Draw)
         {
             Longest = TimeSpan.FromSeconds(4),

@@ -45,6 +45,9 @@ public sealed record FaultPlan(IReadOnlyList<Fault> Faults)
     [JsonIgnore]
     public IEnumerable<NodeId> Lost => Faults.SelectMany(static fault => fault.Lost).Distinct();
 
+    /// <summary>Whether a fault never ends, so that the system cannot be expected to recover fully.</summary>
+    internal bool HasEndlessFault => Faults.Any(static fault => fault.IsEndless);
+
     /// <summary>Generates a plan. Each kind has its own random numbers, so adding a kind does not change the faults of others.</summary>
     /// <param name="kinds">The kinds of faults.</param>
     /// <param name="seed">The run's seed.</param>

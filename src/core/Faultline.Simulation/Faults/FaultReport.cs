@@ -33,7 +33,12 @@ public sealed record FaultReport(string Kind, TimeSpan Start, TimeSpan End, stri
         ArgumentNullException.ThrowIfNull(effect);
         var struck = effect.Struck ?? fault;
         var where = fault.Aim is null ? fault.Where : struck.Where
-            + (fault.Aim == FaultAim.Leader ? ", aimed at the leader" : "");
+            + fault.Aim switch
+            {
+                FaultAim.Leader => ", aimed at the leader",
+                FaultAim.Followers => ", the followers",
+                _ => "",
+            };
         if (fault.When is not null) where += fault.When.After is null ? $", at {fault.When}" : $", {fault.When}";
         return new FaultReport(
             fault.Kind, struck.Start, fault.Forever ? runEnd : struck.End, where, effect.ToString(), effect.Count)

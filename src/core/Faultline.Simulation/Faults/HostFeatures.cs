@@ -37,12 +37,15 @@ public enum HostFeatures
     /// <summary>The simulator knows the names of the calls in its connections.</summary>
     Calls = 512,
 
+    /// <summary>It can run the commands of an operator.</summary>
+    Commands = 1024,
+
     /// <summary>The features of a host in a cluster of Linux programs.</summary>
-    OfPrograms = Sectors | Shutdown | LateStart | Calls,
+    OfPrograms = Sectors | Shutdown | LateStart | Calls | Commands,
 
     /// <summary>The features of a host of a .NET service in a test.</summary>
     OfServices = Routers | Messages | Sectors | Steps | Shutdown,
 
-    /// <summary>The features of a node of a simulated system: all but <see cref="Calls"/>.</summary>
+    /// <summary>The features of a node of a simulated system: all but calls and commands.</summary>
     OfNodes = OfServices | LateStart | MemoryUse | Requests | Copies,
 }

@@ -16,7 +16,7 @@ internal static class ProgramFaults
         HostFault { Calls: not null } => "`oneCall`",
         { When: { IsPoint: true } point } => $"the event `{point.Event}`",
         { Aim: not null } => "`aim`",
-        { When.Event: Moment.Prints } => "`prints`",
+        { When.Event: Moment.Prints or Moment.Ack } => $"`{fault.When.Event}`",
         _ => null,
     } is { } form ? $"{form} of {fault.Kind} is only for Linux programs: leave it out" : null;
 

@@ -50,12 +50,21 @@ public sealed record Moment
     /// <summary>A thread of a Linux program enters a function; the type is its name, or the end of it.</summary>
     public const string Function = "function";
 
+    /// <summary>A client program prints that an operation has succeeded; the type is its <c>f</c>.</summary>
+    public const string Ack = "ack";
+
     /// <summary>The maximum count of a <see cref="Function"/>. Each entry stops the thread.</summary>
     public const int MaxEntries = 1_000_000;
 
     /// <summary>The names of all events.</summary>
     public static IReadOnlyList<string> Events { get; } =
-        [Start, Election, Report, Message, Arrival, Sync, Request, Timer, Disk, Prints, Write, Rename, Send, Function];
+    [
+        Start, Election, Report, Message, Arrival, Sync, Request, Timer, Disk, Prints, Write, Rename, Send, Function,
+        Ack,
+    ];
+
+    /// <summary>The event with which a Linux program is taken for the leader, although it has not said so.</summary>
+    internal static NodeEvent GuessedElection { get; } = new(NodeEventKind.BecameLeader, Text: "its traffic");
 
     /// <summary>The event: one of <see cref="Events"/>.</summary>
     public required string Event { get; init; }
@@ -128,7 +137,7 @@ public sealed record Moment
         {
             words += Event == Prints ? $" \"{Type}\""
                 : Event == Send ? $" on port {Type}"
-                : IsPoint ? $" of {Type}"
+                : IsPoint || Event == Ack ? $" of {Type}"
                 : $" of type {Type}";
         }
 

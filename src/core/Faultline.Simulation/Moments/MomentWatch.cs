@@ -40,7 +40,7 @@ internal sealed class MomentWatch(Moment moment, Action<NodeId> come, Func<NodeI
         Moment.Election or Moment.Report or Moment.Prints => TraceKind.Said,
         Moment.Message => TraceKind.Sent,
         Moment.Arrival => TraceKind.Arrived,
-        Moment.Sync or Moment.Disk => TraceKind.DiskAsked,
+        Moment.Sync or Moment.Disk or Moment.Ack => TraceKind.DiskAsked,
         _ when moment.IsPoint => TraceKind.DiskAsked,
         Moment.Request => TraceKind.Requested,
         Moment.Timer => TraceKind.Timer,
@@ -49,7 +49,7 @@ internal sealed class MomentWatch(Moment moment, Action<NodeId> come, Func<NodeI
 
     private static bool IsOfType(Moment moment, object? what) => moment.Event switch
     {
-        _ when moment.IsPoint => what is ProgramPoint point && point.IsMeantBy(moment),
+        _ when moment.IsPoint || moment.Event == Moment.Ack => what is ProgramPoint point && point.IsMeantBy(moment),
         Moment.Start => true,
         Moment.Election => what is NodeEvent { Kind: NodeEventKind.BecameLeader },
         Moment.Prints => Moment.EventOfPrinting(moment.Type!).Equals(what),

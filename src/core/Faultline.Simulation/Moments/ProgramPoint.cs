@@ -2,9 +2,9 @@ using System.IO.Enumeration;
 
 namespace Faultline.Simulation.Moments;
 
-/// <summary>What a thread of a Linux program is about to do, for faults that wait for it.</summary>
+/// <summary>What a Linux program is about to do or has been told, for faults that wait for it.</summary>
 /// <param name="Event">The <see cref="Moment.Event"/>.</param>
-/// <param name="Name">The file, the port or the function.</param>
+/// <param name="Name">The file, the port, the function or the operation.</param>
 /// <param name="Other">The old name of a file, or the other port of a connection; null for none.</param>
 internal sealed record ProgramPoint(string Event, string Name, string? Other = null)
 {

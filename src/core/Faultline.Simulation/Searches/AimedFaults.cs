@@ -5,7 +5,7 @@ using Faultline.Simulation.Moments;
 namespace Faultline.Simulation.Searches;
 
 /// <summary>
-/// Draws faults that wait for a call or a function which Linux programs have reached in earlier runs.
+/// Draws faults that wait for a call, a function, a log line or an ack that earlier runs of Linux programs had.
 /// </summary>
 /// <remarks>
 /// Each kind of point is as likely as another, however many functions there are. Within a kind, rare points come first,
@@ -20,16 +20,22 @@ internal sealed class AimedFaults(Prng random)
     private static readonly string[] Anywhere =
         [Moment.Function, Moment.Function, Moment.Write, Moment.Sync, Moment.Rename, Moment.Send];
 
+    private static readonly string[] Known = [.. Anywhere, Moment.Prints, Moment.Ack, Moment.Election];
+
     /// <summary>By their events, and then by their names.</summary>
     private readonly Dictionary<string, SortedDictionary<string, Point>> _points = [];
 
     /// <summary>Gets whether faults of a kind can be aimed at what has been learned.</summary>
     public bool CanAim(FaultKind kind) => EventsOf(kind).Any(_points.ContainsKey);
 
+    /// <summary>Gets whether a run has had an event.</summary>
+    public bool Knows(string name) => _points.ContainsKey(name);
+
     /// <summary>Learns how often a run has come to a point.</summary>
     public void Learn(Moment moment, long count)
     {
-        if (!Anywhere.Contains(moment.Event) || moment.Type is not { } name) return;
+        if (!Known.Contains(moment.Event)) return;
+        var name = moment.Type ?? "";
         if (!_points.TryGetValue(moment.Event, out var points))
             _points[moment.Event] = points = new(StringComparer.Ordinal);
         if (!points.TryGetValue(name, out var point)) points[name] = point = new Point(moment);
@@ -74,10 +80,61 @@ internal sealed class AimedFaults(Prng random)
 
             // In so short a time, a later visit of the point may never come.
             moment = moment with { Count = null };
-            var after = Milliseconds(2, 7);
+            var after = draw.Milliseconds(2, 7);
             yield return Aim(pause, draw, moment)! with { Lasts = 2 * after };
             yield return Aim(failure, draw, moment with { After = after })!;
         }
+    }
+
+    /// <summary>
+    /// Draws a run in which nodes restart at rare changes of their files, or soon after rare log lines.
+    /// </summary>
+    /// <param name="restarts">The kinds with which they restart.</param>
+    /// <param name="events">The events, of which some are known.</param>
+    /// <param name="frame">The limits for the faults.</param>
+    public IEnumerable<Fault> DrawAtRareEvents(FaultKind restarts, string[] events, FaultFrame frame)
+    {
+        for (var left = random.Pick([3, 6, 12]); left > 0; left--)
+        {
+            var (draw, moment) = Next(events, frame);
+            if (moment.Event == Moment.Prints && random.Below(3) > 0)
+                moment = moment with { After = draw.Milliseconds(1, 8) };
+            yield return Aim(restarts, draw, moment)!;
+        }
+    }
+
+    /// <summary>Draws a run in which nodes restart at several delays after a client was told of a success.</summary>
+    /// <param name="kind">The kind with which they restart.</param>
+    /// <param name="frame">The limits for the faults.</param>
+    /// <param name="interval">The time that they need to serve again.</param>
+    public IEnumerable<Fault> DrawAfterAcks(string kind, FaultFrame frame, TimeSpan interval)
+    {
+        for (var start = frame.Start + (interval / 4); start + (interval / 4) < frame.End; start += interval)
+        {
+            var draw = new FaultDraw(random, frame.Hosts, start, FaultVariation.Shorter(start + interval, frame.End));
+            var after = random.Below(4) == 0 ? (TimeSpan?)null : draw.Milliseconds(1, 9);
+            var restart = draw.Restart(kind, random.Below(3) > 0 ? frame.Hosts.Nodes : [draw.OneNode()]);
+            yield return restart with
+            {
+                When = Pick(Moment.Ack, isFrequent: false) with { After = after },
+                Lasts = draw.Milliseconds(20, 3),
+            };
+        }
+    }
+
+    /// <summary>Picks a point of a known event.</summary>
+    /// <param name="name">The event.</param>
+    /// <param name="isFrequent">Whether frequent points come first, such as those of each operation.</param>
+    public Moment Pick(string name, bool isFrequent) => PointOf(name, isFrequent).Moment;
+
+    private Point PointOf(string name, bool isFrequent)
+    {
+        long Weight(Point point) => isFrequent ? point.Count : point.Weight;
+        var points = _points[name].Values;
+        var at = random.Below(points.Sum(Weight));
+        var picked = points.First(one => (at -= Weight(one)) < 0);
+        if (!isFrequent) picked.Tries++;
+        return picked;
     }
 
     private static string[] EventsOf(FaultKind kind) => kind.Name switch
@@ -95,15 +152,15 @@ internal sealed class AimedFaults(Prng random)
         var node = draw.OneNode();
         Fault? fault = kind.Name switch
         {
-            PauseFault.Name => draw.At<PauseFault>(node) with { OneThread = true, Lasts = Milliseconds(1, 11) },
-            CrashFault.Name => draw.At<CrashFault>(node) with { Lasts = Milliseconds(50, 5) },
+            PauseFault.Name => draw.At<PauseFault>(node) with { OneThread = true, Lasts = draw.Milliseconds(1, 11) },
+            CrashFault.Name => draw.At<CrashFault>(node) with { Lasts = draw.Milliseconds(50, 5) },
             PowerLossFault.Name => draw.At<PowerLossFault>(node) with
             {
                 Nodes = random.Below(4) > 0 ? [node] : draw.Cluster.Nodes,
-                Lasts = Milliseconds(50, 5),
+                Lasts = draw.Milliseconds(50, 5),
             },
             PartitionFault.Name =>
-                kind.Draw(draw) is { First: not null } cut ? cut with { Lasts = Milliseconds(250, 4) } : null,
+                kind.Draw(draw) is { First: not null } cut ? cut with { Lasts = draw.Milliseconds(250, 4) } : null,
             IoErrorFault.Name => draw.At<IoErrorFault>(node) with { OneCall = true, Lasts = RoundTime.Step },
             DiskFullFault.Name => draw.At<DiskFullFault>(node) with { OneCall = true, Lasts = RoundTime.Step },
             _ => draw.At<ConnectionResetFault>(node) with { OneCall = true, Lasts = RoundTime.Step },
@@ -111,24 +168,14 @@ internal sealed class AimedFaults(Prng random)
 
         // A little later, a program has told others of what it has not made durable.
         if (fault is PowerLossFault && moment.After is null && random.Below(2) == 0)
-            moment = moment with { After = Milliseconds(1, 8) };
+            moment = moment with { After = draw.Milliseconds(1, 8) };
         return fault is null ? null : fault with { When = moment, Aim = FaultAim.Event };
-    }
-
-    /// <summary>Draws a time, for which each doubling is as likely as another.</summary>
-    private TimeSpan Milliseconds(int least, int doublings)
-    {
-        var from = least << random.Below(doublings);
-        return TimeSpan.FromMilliseconds(from + random.Below(from + 1));
     }
 
     /// <summary>Picks a point of some events, and the time from which a fault waits for it.</summary>
     private (FaultDraw Draw, Moment Moment) Next(string[] events, FaultFrame frame)
     {
-        var points = _points[random.Pick([.. events.Where(_points.ContainsKey)])].Values;
-        var at = random.Below(points.Sum(static one => one.Weight));
-        var point = points.First(one => (at -= one.Weight) < 0);
-        point.Tries++;
+        var point = PointOf(random.Pick([.. events.Where(_points.ContainsKey)]), isFrequent: false);
         var isRare = point.Count <= Rare;
         var start = isRare && random.Below(4) > 0
             ? frame.Start

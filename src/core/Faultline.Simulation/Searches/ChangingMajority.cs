@@ -47,7 +47,7 @@ internal sealed class ChangingMajority(IReadOnlyList<FaultKind> kinds, Prng rand
     public IEnumerable<Fault> Draw(FaultFrame frame, bool liars)
     {
         FaultKind[] away = [.. Away.SelectMany(Asked)];
-        var (members, most) = (frame.Hosts.Members, frame.Tolerance.LostNodes);
+        var (members, most) = (frame.Hosts.Members, frame.MayBeAway ?? frame.Tolerance.LostNodes);
         if (most == 0 || away.Length == 0 || members.Count < 2) yield break;
         var way = random.Pick(away);
         var delays = random.Below(3) == 0;

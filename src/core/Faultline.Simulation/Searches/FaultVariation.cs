@@ -19,6 +19,9 @@ public sealed record FaultFrame(Cluster Hosts, TimeSpan Start, TimeSpan End)
     /// <summary>Whether there is one fault of a kind at a time, as ordinary seeds have it.</summary>
     public bool HasOneOfAKind { get; init; }
 
+    /// <summary>The number of nodes that a changing majority leaves out; null for those that may be lost.</summary>
+    internal int? MayBeAway { get; init; }
+
     /// <summary>The limits for Linux programs; null for other hosts.</summary>
     internal ProgramLimits? Programs { get; init; }
 
@@ -36,9 +39,6 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
 
     /// <summary>A small number of kinds, which leaves room for many faults of each.</summary>
     private const int FewKinds = 6;
-
-    /// <summary>The most kinds in a run of programs, which take seconds to recover from each fault.</summary>
-    private const int KindsOfPrograms = 3;
 
     /// <summary>The least number of faults in a run, more or less, however many kinds there are.</summary>
     private const int FewFaults = 20;
@@ -59,8 +59,12 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
 
     private readonly ChangingMajority _majority = new(kinds, random);
     private readonly AimedFaults _aimed = new(random);
-    private readonly LongFaults _long = new(random);
     private readonly SortedDictionary<string, (Moment Moment, long Count)> _moments = new(StringComparer.Ordinal);
+
+    /// <summary>The kinds of faults.</summary>
+    internal IReadOnlyList<FaultKind> Kinds => kinds;
+
+    private ProgramStrategies Programs => field ??= new(kinds, this, _aimed, random);
 
     /// <summary>Learns the moments of a run for which faults could have waited.</summary>
     public void Learn(IEnumerable<(Moment Moment, long Count)> moments)
@@ -68,7 +72,7 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
         foreach (var (moment, count) in moments)
         {
             _aimed.Learn(moment, count);
-            if (moment.IsPoint) continue;
+            if (moment.IsPoint || moment.Event is Moment.Prints or Moment.Ack) continue;
             _moments[moment.ToString()] = (moment, _moments.GetValueOrDefault(moment.ToString()).Count + count);
         }
     }
@@ -123,47 +127,24 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
     /// <summary>Draws the faults of a new run.</summary>
     public FaultPlan Draw(ulong seed, FaultFrame frame)
     {
+        if (frame.Programs is not null) return Draw(PickStrategy(frame), seed, frame);
         if (kinds.Count == 0) return FaultPlan.Empty;
 
         // A swarm: faults that are left out of a run cannot hide bugs that the others reveal.
         FaultKind[] some = [.. kinds];
         random.Shuffle<FaultKind>(some);
-        var most = frame.Programs is null
-            ? random.Pick([FewKinds, FewKinds, 2 * FewKinds, some.Length])
-            : KindsOfPrograms;
-        some = some[..Math.Min(some.Length, 1 + random.Below(most))];
-        return frame.Programs is { } limits && frame.Length > TimeSpan.Zero
-            ? Possible(DrawForPrograms(some, seed, frame, limits), frame)
-            : DrawAtRandom(some, seed, frame);
+        var most = random.Pick([FewKinds, FewKinds, 2 * FewKinds, some.Length]);
+        return DrawAtRandom(some[..Math.Min(some.Length, 1 + random.Below(most))], seed, frame);
     }
 
-    /// <summary>Some bugs need a calm run, and some points are only reached after another fault.</summary>
-    private IEnumerable<Fault> DrawForPrograms(FaultKind[] some, ulong seed, FaultFrame frame, ProgramLimits limits)
-    {
-        FaultKind[] aimable = [.. some.Where(_aimed.CanAim)];
-        IEnumerable<Fault> AtRandom(IEnumerable<FaultKind> those) => DrawAtRandom([.. those], seed, frame).Faults;
-        FaultKind[] failures = [.. kinds.Where(static kind => kind.Name is CrashFault.Name or PowerLossFault.Name)];
-        var pause = kinds.FirstOrDefault(kind => kind.Name == PauseFault.Name && _aimed.CanAim(kind));
-        bool Has(string name) => kinds.Any(kind => kind.Name == name);
+    /// <inheritdoc cref="ProgramStrategies.Pick"/>
+    internal Strategy PickStrategy(FaultFrame frame) => Programs.Pick(frame);
 
-        // Several nodes take longer to run, so they get more of the faults that a single one cannot have.
-        return random.Below(frame.Hosts.Nodes.Count > 1 ? 28 : 14) switch
-        {
-            >= 14 => _long.DrawAbsences(kinds, frame),
-            0 => [],
-            1 => New(frame) is { } one ? [one] : [],
-            2 or 3 => AtRandom(some),
-            4 => _long.Draw(some, frame, limits),
-            5 => _long.Draw(some[..1], frame, limits).Concat(AtRandom(some[1..]).Where(_ => random.Below(4) == 0)),
-            6 => _long.Draw(some[..1], frame, limits).Concat(_aimed.Draw(aimable, frame)),
-            7 or 8 when pause is not null && failures.Length > 0 =>
-                _aimed.DrawOvertaken(pause, random.Pick(failures), frame),
-            9 or 10 when Has(SlowDiskFault.Name) && Has(PowerLossFault.Name) => _long.DrawUnsynced(frame),
-            _ => AtRandom(some.Except(aimable)).Concat(_aimed.Draw(aimable, frame)),
-        };
-    }
+    /// <inheritdoc cref="ProgramStrategies.Draw"/>
+    internal FaultPlan Draw(Strategy strategy, ulong seed, FaultFrame frame) =>
+        Possible(Programs.Draw(strategy, seed, frame), frame);
 
-    private FaultPlan DrawAtRandom(FaultKind[] some, ulong seed, FaultFrame frame)
+    internal FaultPlan DrawAtRandom(FaultKind[] some, ulong seed, FaultFrame frame)
     {
         var longest = frame.Length / (random.Below(4) == 0 ? 2 : ShortShare);
         var pause = frame.Length * some.Length / (FewFaults * random.Pick([1, 2, 4]));
@@ -250,7 +231,7 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
 
     internal static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
 
-    private Fault? New(FaultFrame frame)
+    internal Fault? New(FaultFrame frame)
     {
         if (kinds.Count == 0 || frame.Length <= TimeSpan.Zero) return null;
         var kind = Fit(random.Pick(kinds), frame);

@@ -3,23 +3,21 @@ using Faultline.Simulation.Faults;
 
 namespace Faultline.Simulation.Searches;
 
-/// <summary>What the faults of a run of Linux programs may do.</summary>
-/// <param name="Recovery">The time after the last fault within which the clients must be served.</param>
-/// <param name="MayLose">The number of nodes that need never return.</param>
-internal sealed record ProgramLimits(TimeSpan Recovery, int MayLose)
-{
-    /// <summary>Takes the nodes that it must spare out of a fault; null if nothing is left of it.</summary>
-    public Func<Fault, Fault?> Narrow { get; init; } = static fault => fault;
-}
-
 /// <summary>
 /// Draws faults that outlast the leases, timeouts and logs of Linux programs, and long periods of rare errors.
 /// </summary>
 /// <param name="random">Decides everything.</param>
 internal sealed class LongFaults(Prng random)
 {
+    /// <summary>The kinds with which a node may fail for good.</summary>
+    public static readonly string[] Lasting =
+    [
+        PartitionFault.Name, PartitionFault.Name, PartitionFault.Name, PartitionFault.Name, SlowDiskFault.Name,
+        CrashFault.Name, PowerLossFault.Name,
+    ];
+
     /// <summary>The kinds that take a node away. Those after which it keeps its memory come more often.</summary>
-    private static readonly string[] Absences =
+    public static readonly string[] Absences =
     [
         PartitionFault.Name, PartitionFault.Name, PartitionFault.Name, SlowDiskFault.Name, SlowDiskFault.Name,
         PauseFault.Name, CrashFault.Name,
@@ -27,7 +25,7 @@ internal sealed class LongFaults(Prng random)
 
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Draws one fault of each kind. In some runs, nodes never return.</summary>
+    /// <summary>Draws one fault of each kind.</summary>
     /// <param name="kinds">The kinds.</param>
     /// <param name="frame">The limits for the faults.</param>
     /// <param name="limits">Those of its programs.</param>
@@ -43,18 +41,73 @@ internal sealed class LongFaults(Prng random)
             var draw = new FaultDraw(random, frame.Hosts, start, start + length);
             if (kind.Draw(draw) is { } fault) yield return Lengthen(fault, draw, frame);
         }
+    }
 
-        FaultKind[] outages = [.. kinds.Where(static kind => kind.Name is CrashFault.Name or PowerLossFault.Name)];
-        if (limits.MayLose == 0 || outages.Length == 0 || random.Below(2) == 0) yield break;
-        NodeId[] nodes = [.. frame.Hosts.Nodes];
+    /// <summary>Draws a run in which a minority of the nodes never works properly again.</summary>
+    /// <param name="ways">The kinds that may do that to them, of <see cref="Lasting"/>.</param>
+    /// <param name="frame">The limits for the faults.</param>
+    /// <param name="limits">Those of its programs.</param>
+    public IEnumerable<Fault> DrawLasting(IReadOnlyList<string> ways, FaultFrame frame, ProgramLimits limits)
+    {
+        NodeId[] nodes = [.. limits.Minority > 0 ? limits.Replicas : frame.Hosts.Nodes];
         random.Shuffle<NodeId>(nodes);
-        foreach (var node in nodes.Take(1 + random.Below(limits.MayLose)))
+        var most = limits.Minority > 0 ? Math.Min(limits.Minority, limits.MayLose) : limits.MayLose;
+        foreach (var node in nodes.Take(1 + random.Below(most)))
         {
             var draw = new FaultDraw(random, frame.Hosts, random.Between(frame.Start, frame.End), frame.End);
-            HostFault outage = random.Pick(outages).Name == CrashFault.Name
-                ? draw.At<CrashFault>(node)
-                : draw.At<PowerLossFault>(node);
-            yield return outage with { Forever = true };
+            NodeId[] others = [.. nodes.Except([node])];
+            var cut = new PartitionFault { Start = draw.Start, End = draw.End, Side = [node], Other = others };
+            Fault fault = random.Pick(ways) switch
+            {
+                CrashFault.Name => draw.At<CrashFault>(node),
+                PowerLossFault.Name => draw.At<PowerLossFault>(node),
+                SlowDiskFault.Name => draw.At<SlowDiskFault>(node) with { Extra = TimeSpan.FromDays(1) },
+
+                // It is mute, or deaf, or reaches only some of the others.
+                _ => random.Below(4) switch
+                {
+                    0 => cut,
+                    1 => cut with { OneWay = true },
+                    2 => cut with { OneWay = true, Side = others, Other = [node] },
+                    _ => cut with { Other = others[..1] },
+                },
+            };
+            yield return fault with { Forever = true };
+        }
+    }
+
+    /// <summary>
+    /// Draws a run in which wall clocks are set by minutes or hours and stay so, and nodes restart then.
+    /// </summary>
+    /// <param name="restarts">The kinds with which nodes may restart.</param>
+    /// <param name="frame">The limits for the faults.</param>
+    public IEnumerable<Fault> DrawClockSteps(IReadOnlyList<string> restarts, FaultFrame frame)
+    {
+        var at = random.Between(frame.Start + (frame.Length / 8), frame.End - (frame.Length / 3));
+        var nodes = random.Below(2) == 0 ? frame.Hosts.Nodes : [random.Pick(frame.Hosts.Nodes)];
+        var step = TimeSpan.FromMinutes(random.Pick([2, 10, 60, 6 * 60, 24 * 60])) * random.Pick([-1, -1, 1]);
+        yield return new ClockJumpFault { Start = at, End = at, Forever = true, Nodes = nodes, Jump = step };
+
+        // Some work is done with the new time before the restart, or none.
+        for (var left = restarts.Count == 0 ? 0 : 1 + random.Below(3); left > 0; left--)
+        {
+            var start = random.Below(3) == 0 ? at : random.Between(at, frame.End);
+            var draw = new FaultDraw(random, frame.Hosts, start, FaultVariation.Shorter(start + Moment, frame.End));
+            var struck = random.Pick([nodes, frame.Hosts.Nodes, [draw.OneNode()]]);
+            yield return draw.Restart(random.Pick(restarts), struck);
+        }
+    }
+
+    /// <summary>Draws a run in which single threads get no turn for 1 ms to 2 s, as in the chaos mode of rr.</summary>
+    /// <param name="frame">The limits for the faults.</param>
+    public IEnumerable<Fault> DrawStarved(FaultFrame frame)
+    {
+        for (var left = random.Pick([8, 16, 32, 64]); left > 0; left--)
+        {
+            var start = random.Between(frame.Start, frame.End);
+            var length = TimeSpan.FromMilliseconds(Math.Min(2_000, 1 << random.Below(12)));
+            var draw = new FaultDraw(random, frame.Hosts, start, FaultVariation.Shorter(start + length, frame.End));
+            yield return draw.At<PauseFault>(draw.OneNode()) with { OneThread = true };
         }
     }
 
@@ -86,12 +139,10 @@ internal sealed class LongFaults(Prng random)
     /// the others restart before it returns. They then have only what is on their disks, such as a snapshot in place
     /// of the entries that it lacks.
     /// </summary>
-    /// <param name="kinds">All kinds of the search.</param>
+    /// <param name="ways">The kinds that the search has of <see cref="Absences"/>.</param>
     /// <param name="frame">The limits for the faults.</param>
-    public IEnumerable<Fault> DrawAbsences(IReadOnlyList<FaultKind> kinds, FaultFrame frame)
+    public IEnumerable<Fault> DrawAbsences(IReadOnlyList<string> ways, FaultFrame frame)
     {
-        string[] ways = [.. Absences.Where(way => kinds.Any(kind => kind.Name == way))];
-        if (ways.Length == 0) yield break;
         var way = random.Pick(ways);
         var restarts = way != SlowDiskFault.Name && ways.Contains(CrashFault.Name) && random.Below(3) > 0;
         NodeId[] nodes = [.. frame.Hosts.Nodes];

@@ -92,6 +92,9 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
     /// <summary>Records the calls and functions of Linux programs for which faults could have waited.</summary>
     internal void Reach(IEnumerable<(Moment Moment, long Count)> points) => _points.AddRange(points);
 
+    /// <summary>Records something that only the owner of a run can tell, with two small numbers about it.</summary>
+    internal void Count(string what, ulong role, ulong context) => Increment(StableHash.Of(what), 700 + role, context);
+
     /// <summary>Forgets the run: the next one begins.</summary>
     public void Clear()
     {

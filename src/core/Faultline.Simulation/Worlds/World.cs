@@ -115,6 +115,12 @@ public sealed class World
     /// <summary>The threads of Linux programs; null if there are none.</summary>
     internal IProgramThreads? Threads { get; set; }
 
+    /// <summary>Runs the action with a name on a host of Linux programs; null if there are none.</summary>
+    internal Action<NodeId, string, FaultEffect>? Act { get; set; }
+
+    /// <summary>Those that wait for a line. Each change replaces the array.</summary>
+    internal MomentWatch[] LineWatches { get; private set; } = [];
+
     /// <summary>Those that wait for what programs do. Each change replaces the array.</summary>
     internal MomentWatch[] ProgramWatches { get; private set; } = [];
 
@@ -307,6 +313,7 @@ public sealed class World
         MomentWatch? watch = null;
         void GiveUp()
         {
+            LineWatches = [.. LineWatches.Where(other => other != watch)];
             Observers.RemoveTracer(watch!);
             ProgramWatches = [.. ProgramWatches.Where(other => other != watch)];
         }
@@ -317,6 +324,7 @@ public sealed class World
             come(host);
         }, counts);
         Observers.AddTracer(watch);
+        if (moment.Event == Moment.Prints) LineWatches = [.. LineWatches, watch];
         if (watch.Wants(TraceKind.DiskAsked)) ProgramWatches = [.. ProgramWatches, watch];
         return GiveUp;
     }
@@ -412,6 +420,13 @@ public sealed class World
             {
                 if (Observers.Leader.IsNone || _options.Spares(fault, Observers.Leader)) return;
                 fault = effect.Struck = fault.AimedAt(Observers.Leader);
+            }
+
+            if (fault.Aim == FaultAim.Followers && fault is HostFault all)
+            {
+                NodeId[] followers = [.. all.Nodes.Where(node => node != Observers.Leader)];
+                if (Observers.Leader.IsNone || followers is []) return;
+                fault = effect.Struck = all with { Nodes = followers, Aim = null };
             }
 
             Observers.Tell(TraceKind.FaultBegan, default, what: fault);

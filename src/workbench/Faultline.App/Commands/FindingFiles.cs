@@ -5,6 +5,7 @@ using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
 using Faultline.Workbench.Shrinking;
+using Faultline.Workbench.Traces;
 
 namespace Faultline.App.Commands;
 
@@ -70,6 +71,8 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options, Ti
         var isBroken = run.Report.Verdict == Verdict.Broken;
         if (isRemote && !isBroken && run.Report.Promises.Any(guarantee => guarantee.Name == finding.Guarantee))
             FarmOptions.NoteDifference(setup.Settings.Seed);
+        if (setup.HasPrograms && !options.Cancellation.IsCancellationRequested)
+            run = TraceRecorder.AddDiskModel(run, new RunOptions());
         var folder = kept ?? NewFolder(run);
         if (setup.HasPrograms) await RunFiles.WriteWithoutCauseAsync(run, folder).ConfigureAwait(false);
         else await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);

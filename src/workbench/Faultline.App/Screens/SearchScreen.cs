@@ -32,6 +32,10 @@ internal static class SearchScreen
         var facts = new PlainTable();
         facts.Add("searched", $"{runs} of {system} in {report.WallTime.TotalSeconds:N1} s");
         facts.Add("work", tally.Work);
+        var (used, all) = (tally.Strategies.Where(static one => one.Runs > 0).ToList(), tally.Strategies.Count);
+        facts.Add("strategies", request.Verbose
+            ? string.Join(", ", tally.Strategies.Select(static one => $"{one.Name} {Figures.Count(one.Runs)}"))
+            : $"{used.Count} of {all} had runs; the campaign's report counts them");
         foreach (var verdict in (Verdict[])[Verdict.Undecided, Verdict.Exceeded])
         {
             if (tally.RunsWith(verdict) == 0) continue;

@@ -27,6 +27,19 @@ internal sealed record BoundCluster(
     /// <summary>Gets whether it says how to tell the leader.</summary>
     public bool KnowsLeader => Spec.Nodes.Any(static node => node.Leader is not null);
 
+    /// <inheritdoc cref="ProgramCluster.Replicas"/>
+    public IReadOnlyList<NodeId> Replicas => field ??= Programs.Replicas;
+
+    /// <summary>Gets the nodes that are an application, which uses the others; none if it has no such parts.</summary>
+    /// <remarks>Unless the file marks its dependencies, those are the nodes that wait for another program.</remarks>
+    public IReadOnlyList<NodeId> Application => field ??=
+    [
+        .. NodeSpecs.DistinctBy(static node => node.IsDependency).Count() > 1
+            ? Programs.Hosts.Nodes.Where(node => !SpecOf(node).IsDependency)
+            : Programs.Hosts.Nodes.Where(node =>
+                SpecOf(node).Policy.DependsOn.Any(one => Programs.ProgramOf(one.Host) != Programs.ProgramOf(node))),
+    ];
+
     /// <summary>Gets the number of nodes that a search may take away for good.</summary>
     public int MayLose => Spec.MayLoseMinority ? (Programs.Nodes.Count - 1) / 2 : 0;
 

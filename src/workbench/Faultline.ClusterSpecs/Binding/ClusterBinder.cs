@@ -66,8 +66,12 @@ internal sealed class ClusterBinder
     public IReadOnlyDictionary<string, string> Variables =>
         Origin?.Variables ?? (Spec.UsesShellVariables ? ProgramOptions.InheritedVariables : FixedVariables);
 
-    /// <summary>Gets the faults of a file that names none. Antithesis kills no container by default.</summary>
-    public string UsualFaults => _awaitsSetUp ? "partition,slow-links,pause" : Spec.UsualFaults;
+    /// <summary>Gets the faults of a file that names none.</summary>
+    /// <remarks>
+    /// Antithesis kills no container by default. Most bugs of applications are about their connections.
+    /// </remarks>
+    public string UsualFaults => _awaitsSetUp ? "partition,slow-links,pause"
+        : Spec.UsualFaults + (Usual.Application.Count > 0 ? ",connections" : "");
 
     /// <summary>Gets what the user should know before a run, a sentence each.</summary>
     public IEnumerable<string> Notes => Spec.Notes.Concat(_templates.Notes).Concat(

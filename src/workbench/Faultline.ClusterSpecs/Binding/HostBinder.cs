@@ -64,6 +64,7 @@ internal sealed class HostBinder
             Beside = programs[1..],
             Join = Bind(_spec.Join),
             Leave = Bind(_spec.Leave),
+            Actions = [.. _spec.Actions.Select(action => (action.Name, Bind(action.Command)!))],
             LeaderText = _spec.Leader is (ProbeKind.Output, var text) ? Values.Fill(text) : null,
             LeaderCommand = _spec.Leader is (ProbeKind.Command, var line) ? Bind(new CommandSpec([line], true)) : null,
         };

@@ -12,7 +12,7 @@ internal static class ClusterReader
 {
     /// <summary>The keys of both formats that any scenario has. The reader leaves them to its caller.</summary>
     public static readonly string[] OfScenario =
-        ["expect", "slo", "seed", "for", "faults", "latency", "diskModel", "date"];
+        ["expect", "slo", "seed", "for", "faults", "latency", "disk", "diskModel", "date", "schedule"];
 
     /// <summary>The keys of a cluster file.</summary>
     public static readonly string[] Keys =
@@ -110,6 +110,16 @@ internal static class ClusterReader
         var (options, nodes) = (OptionReader.ReadOptions(file, builtIn), spec.Nodes.Sum(static node => node.Count));
         var (setup, last) = (file.ReadCommand("setup"), file.ReadCommand("finally"));
         var quiet = Time(file, "quiet", ClusterSpec.UsualCalm);
+        var workloads = OptionReader.ReadWorkloads(file, options, nodes);
+        var start = StartOf(file, (setup ?? last) is null && builtIn is null ? spec.Start : FaultStart.AfterSetUp);
+        if (spec.Clients.Count == 0 && Array.Exists(workloads, static one => one.Clients.Count > 0))
+            throw file.ErrorAt("search", "this file has no clients, so their number cannot vary: remove `clients`");
+        if (start == FaultStart.AfterSetUp && Array.Exists(workloads, static one => one.StrikesFirstStart))
+        {
+            throw file.ErrorAt("search", "all faults of this file wait until its nodes are ready and set up, so none "
+                + "can strike their first start: remove `firstStart`");
+        }
+
         return spec with
         {
             Summary = file.Text("summary") ?? spec.Summary,
@@ -121,14 +131,14 @@ internal static class ClusterReader
             Model = (file.Text("model") ?? builtIn?.Model) is { } model ? new(model, file.PositionOf("model")) : null,
             Initial = file.Text("initial") ?? builtIn?.Initial,
             Options = options,
-            Workloads = OptionReader.ReadWorkloads(file, options, nodes),
+            Workloads = workloads,
             Install = file.Text("install"),
             UsesShellVariables = file.Value("variables", "shell", Parsers.OneOf("shell", "fixed"), "shell or fixed")
                 == "shell",
             Calm = Time(file, "calm", ClusterSpec.UsualCalm),
             Quiet = quiet,
             Recovery = Time(file, "recovery", quiet > UsualRecovery ? quiet : UsualRecovery),
-            Start = StartOf(file, (setup ?? last) is null && builtIn is null ? spec.Start : FaultStart.AfterSetUp),
+            Start = start,
             UsesUntil = Mention(file, "{until}") is not null,
             MayLoseMinority = file.Value("mayLose", "none", Parsers.OneOf("none", "minority"), "minority or none")
                 == "minority",

@@ -10,8 +10,10 @@ internal static class NodeReader
 {
     /// <summary>The keys that a service has in its <c>x-faultline</c>.</summary>
     public static readonly string[] Keys =
-        ["ready", "later", "upgrade", "exclude", "leader", "processors", "join", "leave", "dependency", "probe",
-            "accept"];
+    [
+        "ready", "later", "upgrade", "exclude", "leader", "processors", "join", "leave", "actions", "dependency",
+        "probe", "accept",
+    ];
 
     /// <summary>The keys of each program of a node.</summary>
     public static readonly string[] OfProgram = ["command", "environment", "ready", "restart", "later", "upgrade"];
@@ -46,6 +48,7 @@ internal static class NodeReader
             Accepted = map.Templates("accept"),
             Join = map.ReadCommand("join"),
             Leave = map.ReadCommand("leave"),
+            Actions = ReadActions(map),
         };
         var upgrades = programs.Index().Where(static program => program.Item.Find("upgrade") is not null).ToList();
         return upgrades is [] ? host : host with { Upgrade = upgrades.Aggregate(host, Upgraded) };
@@ -68,6 +71,19 @@ internal static class NodeReader
     /// <summary>Reads the time that a node has to stop; null for the usual one.</summary>
     public static TimeSpan? ReadGrace(YamlMap map) =>
         map.Given("stop_grace_period") is null ? null : map.Time("stop_grace_period") ?? TimeSpan.Zero;
+
+    private static (string, CommandSpec)[] ReadActions(YamlMap map)
+    {
+        if (map.Find("actions") is not { } node) return [];
+        var actions = map.Within(node, "actions must give each command a name, as in `actions: {compact: ./compact}`");
+        return
+        [
+            .. actions.Node.Children.Select(entry => $"{entry.Key}" is [_, ..] name
+                && name.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_')
+                    ? (name, actions.ReadCommand(entry.Value))
+                    : throw actions.Error(entry.Key, "an action needs a name of letters, digits and `-`")),
+        ];
+    }
 
     /// <summary>Applies the key <c>upgrade</c> of a program: a command, or a mapping with an image.</summary>
     private static HostSpec Upgraded(HostSpec host, (int Place, YamlMap Map) program)

@@ -10,7 +10,8 @@ namespace Faultline.Workbench.Readers;
 internal static partial class OptionReader
 {
     /// <summary>The keys of an item of <c>search</c>.</summary>
-    public static readonly string[] OfWorkload = ["weight", "nodes", "for", "faults", "options"];
+    public static readonly string[] OfWorkload =
+        ["weight", "nodes", "clients", "for", "faults", "firstStart", "options"];
 
     private const int MaxWeight = 100;
 
@@ -80,7 +81,11 @@ internal static partial class OptionReader
             item.Value("weight", 1, Parsers.Whole(1, MaxWeight), $"a number from 1 to {MaxWeight}"),
             Parsed("nodes", Parsers.Whole(1, most), $"numbers from 1 to {most}") ?? [nodes],
             Parsed<TimeSpan>("for", IsLong, "times from 1s on, such as 10s") ?? [],
-            item.Find("faults") is null ? null : ReadFaults(item), values);
+            item.Find("faults") is null ? null : ReadFaults(item), values)
+        {
+            Clients = Parsed("clients", Parsers.Whole(1, most), $"numbers from 1 to {most}") ?? [],
+            StrikesFirstStart = item.Is("firstStart", usual: false),
+        };
 
         T[]? Parsed<T>(string key, TryParse<T> parse, string form) => item.Find(key) is null ? null :
         [

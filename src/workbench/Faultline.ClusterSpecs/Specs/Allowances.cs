@@ -11,10 +11,11 @@ internal sealed class Allowances(IReadOnlyList<string> names)
     public const string Signals = "signals", Panics = "panics", Exits = "exits", DiskCrashes = "disk-crashes";
     public const string EndlessClients = "endless-clients", NoRecovery = "no-recovery", NoSuccess = "no-success";
     public const string BadLines = "bad-lines", FailedStart = "failed-start", IdleFaults = "idle-faults";
-    public const string Unreached = "unreached", Duplicates = "duplicates";
+    public const string Unreached = "unreached", Duplicates = "duplicates", Sanitizers = "sanitizers";
 
     /// <summary>The names of the problems that break a run.</summary>
-    public static readonly string[] Findings = [Signals, Panics, Exits, DiskCrashes, EndlessClients, NoRecovery];
+    public static readonly string[] Findings =
+        [Signals, Panics, Sanitizers, Exits, DiskCrashes, EndlessClients, NoRecovery];
 
     /// <summary>All names.</summary>
     public static readonly string[] All =
@@ -22,7 +23,8 @@ internal sealed class Allowances(IReadOnlyList<string> names)
 
     /// <summary>Gets the crashes that are findings.</summary>
     public CrashKinds Forbidden => (Has(Signals) ? 0 : CrashKinds.Signal) | (Has(Panics) ? 0 : CrashKinds.Panic)
-        | (Has(Exits) ? 0 : CrashKinds.Exit) | (Has(DiskCrashes) ? 0 : CrashKinds.AfterDiskError);
+        | (Has(Exits) ? 0 : CrashKinds.Exit) | (Has(DiskCrashes) ? 0 : CrashKinds.AfterDiskError)
+        | (Has(Sanitizers) ? 0 : CrashKinds.Report);
 
     /// <summary>Gets the end of a message that says how to accept a trouble.</summary>
     public static string Hint(string name) => $" (`allow: {name}` accepts this)";
@@ -32,6 +34,7 @@ internal sealed class Allowances(IReadOnlyList<string> names)
         crash.HasFlag(CrashKinds.AfterDiskError) ? DiskCrashes
         : crash == CrashKinds.Signal ? Signals
         : crash == CrashKinds.Panic ? Panics
+        : crash == CrashKinds.Report ? Sanitizers
         : Exits;
 
     public bool Has(string? name) => names.Contains(name);

@@ -119,7 +119,14 @@ internal sealed record ClusterSpec(
 /// <param name="Values">The values of some options, in the order of their declaration.</param>
 internal sealed record WorkloadSpec(
     int Weight, IReadOnlyList<int> Nodes, IReadOnlyList<TimeSpan> Durations, string? Faults,
-    IReadOnlyDictionary<DeclaredOption, IReadOnlyList<string>> Values);
+    IReadOnlyDictionary<DeclaredOption, IReadOnlyList<string>> Values)
+{
+    /// <summary>The numbers of clients; none for that of the file.</summary>
+    public IReadOnlyList<int> Clients { get; init; } = [];
+
+    /// <summary>Whether faults may strike while the nodes start for the first time.</summary>
+    public bool StrikesFirstStart { get; init; }
+}
 
 /// <summary>Says whether faults wait until the nodes are ready and set up.</summary>
 internal enum FaultStart

@@ -52,6 +52,9 @@ internal sealed record HostSpec(
 
     public CommandSpec? Leave { get; init; }
 
+    /// <summary>The commands of an operator, with their names.</summary>
+    public IReadOnlyList<(string Name, CommandSpec Command)> Actions { get; init; } = [];
+
     /// <summary>The same hosts after a <c>deploy</c>; null if that does not change them.</summary>
     public HostSpec? Upgrade { get; init; }
 

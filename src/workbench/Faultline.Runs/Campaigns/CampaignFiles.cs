@@ -61,6 +61,12 @@ public static class CampaignFiles
                     kind.Effect])));
         }
 
+        if (tally.Strategies.Count > 0)
+        {
+            parts.Add(Markdown.Table(["strategy", "runs", "needs"], tally.Strategies.Select(static one =>
+                (string[])[one.Name, Figures.Count(one.Runs), one.Needs ?? ""])));
+        }
+
         foreach (var program in tally.Coverage ?? [])
             parts.Add($"Reached in {Markdown.Code(program.Name)}: {CoverageWords.Of(program)}.\n");
         if (tally.Growth is [.., var (run, behaviors)])

@@ -1,10 +1,12 @@
 using System.Globalization;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
+using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Campaigns;
 
@@ -44,6 +46,9 @@ public sealed record SeedReport(
     /// <summary>The result of an experiment of <c>faultline test</c>; null for other trials.</summary>
     internal Experiments.ExperimentTrial? Experiment { get; init; }
 
+    /// <summary>The strategies of this trial of a search.</summary>
+    internal IReadOnlyList<Strategy> Strategies { get; init; } = [];
+
     /// <summary>Why this trial of a search has no result; null if it has one.</summary>
     internal string? Refusal { get; init; }
 
@@ -54,6 +59,10 @@ public sealed record SeedReport(
             Refusal = error.Message + (trial.Options.Count == 0 ? "" : "\nThe options were: ")
                 + string.Join(", ", trial.Options.Select(static option => $"{option.Key}={option.Value}")),
         };
+
+    /// <summary>Creates the report of a trial of a search with the user's settings.</summary>
+    internal static SeedReport From(RunReport report, Trial trial, RunSettings asked) =>
+        From(report, ObjectiveChoice.None) with { Strategies = [.. trial.StrategiesBeside(asked)] };
 
     internal static SeedReport From(RunReport report, ObjectiveChoice objectives) => new(
         report.Settings.Seed, report.Verdict, report.TraceHash,

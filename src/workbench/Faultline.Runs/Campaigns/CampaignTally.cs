@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Points;
+using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
@@ -23,6 +24,7 @@ public sealed partial class CampaignTally(string title)
     private readonly OrderedDictionary<string, RefusedTrials> _refusals = [];
     private readonly OrderedDictionary<(NoteKind, string), (RunNote First, int Runs)> _notes = [];
     private readonly Dictionary<Verdict, int> _verdicts = [];
+    private readonly OrderedDictionary<Strategy, int> _strategies = [];
     private readonly FaultSums _sums = new();
     private readonly List<(int Run, int Behaviors)> _growth = [];
 
@@ -92,6 +94,13 @@ public sealed partial class CampaignTally(string title)
         .. _notes.Values.Select(same => same.Runs == Runs
             ? same.First
             : same.First with { Text = $"{same.First.Text} [{Figures.Count(same.Runs, "run")}]" }),
+    ];
+
+    /// <summary>Gets each strategy of a search with its runs, also if it had none. Plain seeds have none.</summary>
+    public IReadOnlyList<StrategyRuns> Strategies =>
+    [
+        .. _strategies.Select(static one =>
+            new StrategyRuns(one.Key.Name, one.Value, one is { Value: 0, Key.Needs: not "" } ? one.Key.Needs : null)),
     ];
 
     /// <summary>Gets the faults by kind, with how many had no effect.</summary>
@@ -165,6 +174,12 @@ public sealed partial class CampaignTally(string title)
     internal static CampaignTally ForSearch(string system) =>
         new($"{system}, search") { IsCampaign = true, IsSearch = true };
 
+    /// <summary>Names the strategies that a search has for its engine.</summary>
+    internal void Expect(IEnumerable<Strategy> strategies)
+    {
+        foreach (var strategy in strategies) _strategies.TryAdd(strategy, 0);
+    }
+
     /// <summary>Gets whether runs with a verdict give the campaign its own.</summary>
     internal bool IsDecidedBy(Verdict verdict) => verdict == Verdict && Counts(verdict);
 
@@ -196,6 +211,7 @@ public sealed partial class CampaignTally(string title)
         Runs++;
         Operations = new(Operations.Ok + run.Ok, Operations.Failed + run.Failed, Operations.Unknown + run.Unknown);
         _verdicts[run.Verdict] = RunsWith(run.Verdict) + 1;
+        foreach (var strategy in run.Strategies) _strategies[strategy] = _strategies.GetValueOrDefault(strategy) + 1;
         foreach (var kind in run.FaultKinds) _sums.Add(kind.Kind, kind.Count, kind.Inert, kind.Amounts);
         Assertions = AssertionCount.Sum(Assertions.Concat(run.Assertions));
         if (behaviors > _growth.LastOrDefault().Behaviors) _growth.Add((Runs, behaviors));
@@ -259,6 +275,12 @@ public sealed record RefusedTrials(string Reason, int Count)
     public override string ToString() =>
         $"{Figures.Count(Count, "trial was", "trials were")} refused: {Reason.ReplaceLineEndings(" ")}";
 }
+
+/// <summary>A strategy of a search, and how many runs had it. A run can have several.</summary>
+/// <param name="Name">Its name, such as <c>changing majorities</c>.</param>
+/// <param name="Runs">The number of runs.</param>
+/// <param name="Needs">What it needs, if no run had it; otherwise null.</param>
+public sealed record StrategyRuns(string Name, int Runs, string? Needs);
 
 /// <summary>A guarantee, and in how many runs it had each verdict.</summary>
 /// <param name="Name">Its name.</param>

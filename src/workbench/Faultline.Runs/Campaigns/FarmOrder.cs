@@ -19,6 +19,9 @@ internal sealed record FarmOrder(RunSettings Settings, ulong Seed, IReadOnlyList
 
     public bool IsSearch { get; init; }
 
+    /// <inheritdoc cref="RunSettings.HasOwnDiskModel"/>
+    public bool HasOwnDiskModel { get; init; }
+
     public TimeSpan? LeaderDecidesWithin { get; init; }
 
     /// <summary>The runs with which a search begins.</summary>

@@ -3,6 +3,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Measurement.Objectives;
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -15,6 +16,7 @@ internal sealed class SeedCodec(RunSetup campaign)
 {
     private static readonly EffectUnit[] Units = Enum.GetValues<EffectUnit>();
     private static readonly string[] Kinds = [.. FaultKinds.All.Select(static kind => kind.Name)];
+    private static readonly Strategy[] Strategies = [.. Strategy.OfPrograms];
 
     private readonly (string Name, string Statement)[] _usual =
     [
@@ -67,6 +69,7 @@ internal sealed class SeedCodec(RunSetup campaign)
             writer.Write(note.Text);
         });
         Each(report.Swarm, writer.Write);
+        Each(report.Strategies, strategy => Numbers(Array.IndexOf(Strategies, strategy)));
         Each(report.Objectives, objective =>
         {
             writer.Write(objective.Good);
@@ -123,6 +126,7 @@ internal sealed class SeedCodec(RunSetup campaign)
             Checked = Each(() => (reader.ReadString(), reader.ReadString())) ?? _usual,
             Notes = Each(() => new RunNote((NoteKind)Int(), reader.ReadString()))!,
             Swarm = Each(reader.ReadString),
+            Strategies = Each(() => Strategies[Int()])!,
             Objectives = Each(Objective)!,
             Assertions = Each(Assertion)!,
         };

@@ -18,6 +18,9 @@ internal sealed class LineEngine(SystemDefinition system, ILinePrograms lines) :
 
     public override bool IsRecorded => true;
 
+    /// <summary>Programs do not say what they tolerate, and any of them must bear partitions for a time.</summary>
+    public override int? MayBeAway(Cluster cluster) => (cluster.Members.Count - 1) / 2;
+
     public override CompletedRun Run(RunSetup setup, RunOptions options)
     {
         var steps = new Recording();

@@ -18,8 +18,6 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
 {
     private const int Slices = 400;
 
-    private string NoCalls => $"the fault call is for clusters of Linux programs, and {system.Name} is none: use loss";
-
     public override HostFeatures Features => HostFeatures.OfNodes;
 
     public override RunSettings Defaults => new()
@@ -40,7 +38,8 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
 
     /// <summary>Nodes that are objects use no file system. Those that are recorded are programs.</summary>
     public override string? Validate(RunSettings settings, FaultPlan? plan) =>
-        plan?.Faults.Any(static fault => fault is CallFault) == true ? NoCalls
+        plan?.Faults.FirstOrDefault(static fault => fault is CallFault or ActionFault) is { } other
+            ? Refusal(other.Kind)
         : IsRecorded ? null
         : settings.DiskModel != DiskModel.Ext4
             ? $"{system.Name} uses its disk without a file system, so --disk-model has no meaning: leave it out"
@@ -63,7 +62,9 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
             .. FaultKinds.OfProfile(settings.Faults, system.Tolerates(cluster))
                 .Select(kind => kind.Slower(system.FaultTimeScale)),
         ];
-        return kinds.All(kind => kind.CanStrike(Features)) ? kinds : throw new BadInputException(NoCalls);
+        return kinds.FirstOrDefault(kind => !kind.CanStrike(Features)) is { } impossible
+            ? throw new BadInputException(Refusal(impossible.Name))
+            : kinds;
     }
 
     public override TimeSpan SearchDuration(RunSettings asked, TimeSpan wanted) =>
@@ -138,6 +139,9 @@ internal class NodeEngine(SystemDefinition system) : RunEngine
             },
         };
     }
+
+    private string Refusal(string kind) => $"the fault {kind} is for clusters of Linux programs, and {system.Name} is "
+        + $"none: {(kind == CallFault.Name ? "use loss" : "leave it out")}";
 
     private static void Tell(RunOptions options, string stage, RunSetup setup, World world) =>
         options.Progress?.Invoke(new RunProgress(stage, world.Now, setup.Settings.Duration, world.Trace.Events));

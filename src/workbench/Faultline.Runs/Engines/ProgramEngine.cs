@@ -54,6 +54,9 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
                 + string.Join(" or ", system.NodeCounts);
         }
 
+        if (plan?.Faults.OfType<ActionFault>().Select(fault => ActionsIn(settings).Refusal(fault))
+            .OfType<string>().FirstOrDefault() is { } unknown)
+            return unknown;
         if (plan is { Places.Count: > 0 } && Idle(plan, settings) is { } idle) return idle;
         var taken = system.Defaults with
         {
@@ -65,7 +68,9 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
             Profile = settings.Profile,
             Swarm = settings.Swarm,
             Latency = settings.Latency,
+            Disk = settings.Disk,
             DiskModel = settings.DiskModel,
+            Schedule = settings.Schedule,
             Date = settings.Date,
             BootSeed = settings.BootSeed,
             Busy = settings.Busy,
@@ -95,11 +100,11 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
         return kinds.FirstOrDefault(kind => !CanStrike(kind) && named.Contains(kind.Name)) is { } impossible
             ? throw new BadInputException(Refusal(impossible))
             : [
-                .. kinds.Where(CanStrike)
+                .. ActionsIn(settings).AddTo(kinds, isProfile: settings.Profile is not null).Where(CanStrike)
                     .Where(kind => named.Contains(kind.Name) || !(kind.DamagesDisks || kind.Name == AbsentFault.Name))
                     .Where(kind => kind.Name != DeployFault.Name || Upgrades(settings) == 0)
                     .Select(ProgramFaults.WithAllForms)
-                    .Select(new SparedHosts(system.With(settings).Excluded).Apply)
+                    .Select(SparedHosts.In(system, settings).Apply)
                     .Select(kind => system.Usual.KnowsLeader ? ProgramFaults.AtTheLeader(kind) : kind),
             ];
     }
@@ -140,9 +145,9 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     /// <summary>Programs need the time that their file names.</summary>
     public override TimeSpan SearchDuration(RunSettings asked, TimeSpan wanted) => asked.Duration;
 
-    /// <summary>The commands of programs may fit only the numbers of hosts in their file.</summary>
+    /// <summary>Only <see cref="Searches.ProgramVariation"/> knows which hosts and disks their file allows.</summary>
     public override bool CanVary(RunSettings settings, RunSettings changed) =>
-        changed.Clients == settings.Clients && changed.Nodes == settings.Nodes;
+        (changed.Clients, changed.Nodes, changed.Disk) == (settings.Clients, settings.Nodes, settings.Disk);
 
     public override CompletedRun Run(RunSetup setup, RunOptions options)
     {
@@ -164,6 +169,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
     public override FaultCause? FindCause(CompletedRun run, RunOptions options) =>
         run.Setup.Settings.Probes is null ? ProgramCauseSearch.Find(run, options) : null;
 
+    private OperatorActions ActionsIn(RunSettings settings) => new(system.With(settings));
+
     private int Upgrades(RunSettings settings) => system.With(settings).Programs.Nodes.Max(Upgrades);
 
     private static int Upgrades(ProgramOptions node) => node.Upgrade is { } next ? 1 + Upgrades(next) : 0;
@@ -178,7 +185,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
         {
             var reason = fault.When?.Event is Moment.Report or Moment.Timer or Moment.Request
                 ? $"programs have no event `{fault.When.Event}`: wait for a line with `when: {{prints: TEXT}}`"
-                : !system.Usual.KnowsLeader && (fault.When?.Event == Moment.Election || fault.Aim == FaultAim.Leader)
+                : system.With(settings) is { KnowsLeader: false, Replicas.Count: < 2 }
+                    && (fault.When?.Event == Moment.Election || fault.Aim is FaultAim.Leader or FaultAim.Followers)
                     ? "nobody knows the leader: give the nodes an entry such as `leader: output TEXT`"
                 : null;
             if (reason is not null)

@@ -81,6 +81,9 @@ internal abstract class RunEngine
     /// <summary>Gets the duration of a run for which a search wants a certain time.</summary>
     public abstract TimeSpan SearchDuration(RunSettings asked, TimeSpan wanted);
 
+    /// <summary>Gets how many nodes a changing majority leaves out; null for as many as the system may lose.</summary>
+    public virtual int? MayBeAway(Cluster cluster) => null;
+
     /// <summary>Gets whether a search may change settings in this way.</summary>
     public virtual bool CanVary(RunSettings settings, RunSettings changed) => true;
 

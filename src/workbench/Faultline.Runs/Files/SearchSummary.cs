@@ -37,6 +37,9 @@ public sealed record SearchSummary
     /// <inheritdoc cref="CampaignSummary.Faults"/>
     public IReadOnlyList<FaultSummary>? Faults { get; init; }
 
+    /// <inheritdoc cref="CampaignTally.Strategies"/>
+    public IReadOnlyList<StrategyRuns>? Strategies { get; init; }
+
     /// <summary>The number of distinct behaviors observed.</summary>
     public required int Behaviors { get; init; }
 
@@ -70,6 +73,7 @@ public sealed record SearchSummary
             CpuSeconds = tally.CpuTime is { } used ? Math.Round(used.TotalSeconds, 3) : null,
             Operations = tally.Operations,
             Faults = [.. tally.Faults.Select(FaultSummary.From)],
+            Strategies = tally.Strategies,
             Behaviors = report.Progress.Behaviors,
             LastNew = report.Progress.LastNew,
             Assertions = tally.Assertions is [_, ..] assertions ? assertions : null,

@@ -29,19 +29,18 @@ internal static class Culprits
     private static IEnumerable<Problem> Crash(EndedRun run)
     {
         if (run.Result.Crash is not (var host, var program, var kinds, var what, var time) crash) yield break;
-        var kind = kinds.HasFlag(CrashKinds.Signal) ? FindingKind.Signal
+        var kind = kinds == CrashKinds.Report ? FindingKind.Report
+            : kinds.HasFlag(CrashKinds.Signal) ? FindingKind.Signal
             : kinds.HasFlag(CrashKinds.Panic) ? FindingKind.Panic
             : FindingKind.Exit;
         var (name, allowance) = (run.NameOf(host), Allowances.NameOf(kinds));
         var isAlone = FailedPrograms(run).All(exit => run.Spec.Allowed.Has(exit.Name));
-        yield return End(
-            host, time, kind, $"{name} {program}", crash.ExitCode,
-            $"{program} on {name} {what} at {TimeWords.Of(time)}",
-            run.Logs.Reason(host, time - JustBefore, until: time + JustBefore)) with
-        {
-            Name = allowance,
-            Remedy = isAlone ? Allowances.Hint(allowance) : "",
-        };
+        var (subject, text) = ($"{name} {program}", $"{program} on {name} {what} at {TimeWords.Of(time)}");
+        var problem = kind == FindingKind.Report
+            ? new Problem(new(FindingId.OfEnd(kind, subject, said: what), Printable.Line(text))) { Time = time }
+            : End(host, time, kind, subject, crash.ExitCode, text,
+                run.Logs.Reason(host, time - JustBefore, until: time + JustBefore));
+        yield return problem with { Name = allowance, Remedy = isAlone ? Allowances.Hint(allowance) : "" };
     }
 
     /// <summary>The reason is from the command's own output: the log also has the lines of those beside it.</summary>

@@ -28,8 +28,8 @@ internal sealed record EndedRun(
         .Zip(Result.Effects, (fault, effect) => FaultReport.Create(fault, effect, Result.VirtualTime))
         .Where(static fault => !fault.IsInert).Min(static fault => (TimeSpan?)fault.Start);
 
-    /// <summary>Gets whether a fault never ends. Nothing is promised about recovery then.</summary>
-    public bool HasEndlessFault => Setup.Plan.Faults.Any(static fault => fault.Forever);
+    /// <summary>Gets whether a fault never ends. Nodes need not recover then.</summary>
+    public bool HasEndlessFault => Setup.Plan.HasEndlessFault;
 
     /// <summary>Gets the end of a sentence that says when the faults ended; empty if there were none.</summary>
     public static string AfterFaults(TimeSpan healed) =>

@@ -13,6 +13,9 @@ internal static class FailedStart
     /// <exception cref="BadInputException">No fault has had an effect.</exception>
     public static RunEnd Judge(EndedRun run, Problem? failure)
     {
+        // A race is a bug whenever it shows.
+        if (failure is { Finding.Id.Kind: FindingKind.Report } && !run.Spec.Undecided.Has(failure.Name))
+            return new RunEnd(failure.WithRemedy, failure.Time, IsStopped: false);
         var hadFaults = run.FirstEffect is not null;
         if (failure is { Ended: var (failed, ending) })
         {

@@ -42,6 +42,9 @@ internal sealed class Liveness(BoundCluster cluster) : IWorkload
     /// <inheritdoc cref="ClusterState.Recovered"/>
     public TimeSpan Recovered { get; private set; }
 
+    /// <summary>Gets whether faults last forever, and yet the clients must be served.</summary>
+    public bool DemandsProgress { get; private set; }
+
     /// <summary>Gets what still failed when its client gave up.</summary>
     public List<Problem> Doubts { get; } = [];
 
@@ -100,9 +103,7 @@ internal sealed class Liveness(BoundCluster cluster) : IWorkload
         Doubts.Clear();
         Notes.Clear();
         Recovered = state.Recovered;
-
-        // Nothing is promised while a fault lasts.
-        if (state.Plan.Faults.Any(static fault => fault.Forever)) return false;
+        if (state.Plan.HasEndlessFault) return IsProgressOpen(state);
         var isOpen = _all.FailingFrom is not null && Judge(state, _all, null, "") == Outcome.Open;
         var outcomes = _functions.Select(one => (Name: one.Key, Outcome: Judge(state, one.Key, one.Value))).ToList();
         string Names(Outcome outcome) =>
@@ -118,6 +119,36 @@ internal sealed class Liveness(BoundCluster cluster) : IWorkload
         HasFailed = Problems.Exists(one => !allowed.Has(one.Name))
             || (state.Nodes.Any(static node => node.Trouble is not null) && !allowed.Has(Allowances.NoRecovery));
         return isOpen && !HasFailed;
+    }
+
+    /// <summary>
+    /// While a fault lasts, nothing is promised unless the file may lose a minority. Then each function must work for
+    /// some client. One that asks only the faulty nodes shows nothing.
+    /// </summary>
+    private bool IsProgressOpen(ClusterState state)
+    {
+        DemandsProgress = cluster.MayLose > 0 && state.Faulty is { } faulty && faulty.All(cluster.Replicas.Contains)
+            && 2 * faulty.Count < cluster.Replicas.Count;
+        if (!DemandsProgress) return false;
+        var outcomes = _functions.Select(one => (Name: one.Key, Outcome: Progress(one.Key, one.Value))).ToList();
+        foreach (var same in outcomes.Where(static one => one.Outcome is Outcome.Works or Outcome.NotTried)
+            .GroupBy(static one => one.Outcome, static one => Printable.Line(one.Name)))
+        {
+            Notes.Add(same.Key == Outcome.Works
+                ? new(NoteKind.Checked, $"clients are served while a minority stays faulty ({string.Join(", ", same)})")
+                : new(NoteKind.NotChecked, $"{string.Join(", ", same)} while a minority stays faulty: no client "
+                    + "asked the other nodes"));
+        }
+
+        HasFailed = Problems.Exists(one => !cluster.Spec.Allowed.Has(one.Name));
+        return !HasFailed && outcomes.Exists(static one => one.Outcome == Outcome.Open);
+
+        Outcome Progress(string name, Function function) =>
+            function.Clients.Values.Any(one => one.Served >= state.Healed && state.Now - one.Served < Suspicious)
+                ? Outcome.Works
+                : function.Clients.Where(one => state.AskingOthers.Contains(one.Key))
+                    .OrderByDescending(static one => one.Value.Served).Take(1)
+                    .Select(one => Judge(state, one.Value, one.Key, name)).FirstOrDefault(Outcome.NotTried);
     }
 
     private Outcome? Judge(ClusterState state, string name, Function function)
@@ -151,7 +182,10 @@ internal sealed class Liveness(BoundCluster cluster) : IWorkload
             kind,
             $"no {(client is { } one ? $"{Printable.Line(function)} of {cluster.NameOf(one)}" : "operation")} has "
                 + $"succeeded from {TimeWords.Of(attempts.FailingFrom!.Value)} to {TimeWords.Of(attempts.Ended)}"
-                + EndedRun.AfterFaults(state.Healed) + PrintedHistory.Quote(attempts.Error),
+                + (DemandsProgress
+                    ? $", although only {string.Join(" and ", state.Faulty!.Select(cluster.NameOf))} stayed faulty"
+                    : EndedRun.AfterFaults(state.Healed))
+                + PrintedHistory.Quote(attempts.Error),
             function);
     }
 

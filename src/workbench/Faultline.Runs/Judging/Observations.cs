@@ -20,7 +20,8 @@ internal static class Observations
 
     private static IEnumerable<RunNote> OfNodes(EndedRun run)
     {
-        if (run.HasEndlessFault) yield return new(NoteKind.NotChecked, "recovery, because a fault lasts forever");
+        if (run.HasEndlessFault && !run.Record.Liveness.DemandsProgress)
+            yield return new(NoteKind.NotChecked, "recovery, because a fault lasts forever");
         if (run.Result.BackoffEnd is var end && end > run.Setup.Settings.Duration && end <= run.Result.VirtualTime)
             yield return new(
                 NoteKind.Happened, $"TCP's backoff let a connection send again only at {TimeWords.Of(end)}");

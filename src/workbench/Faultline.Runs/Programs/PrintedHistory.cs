@@ -35,6 +35,8 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
 
     private readonly int[] _nextProcess = [.. Enumerable.Range(0, cluster.Programs.Clients.Count)];
 
+    private readonly List<string> _acknowledged = [];
+
     private long _lines;
     private string _error = "";
 
@@ -51,6 +53,9 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
     /// </summary>
     public IReadOnlyList<ScriptedOperation> Invocations => _invocations;
 
+    /// <summary>The number of operations of the workload that have succeeded, for each <c>f</c>.</summary>
+    public SortedDictionary<string, long> Successes { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The number of lines that only look like operations, and went to the log as the file allows.</summary>
     public int SkippedLines { get; private set; }
 
@@ -63,6 +68,14 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
     /// <summary>Gets the end of a sentence that quotes an error; empty if that is empty.</summary>
     public static string Quote(string error) =>
         error is "" ? "" : $"; the last error is \"{Printable.Line(Shown(error))}\"";
+
+    /// <summary>Gets the <c>f</c> of each operation that has succeeded since the last call.</summary>
+    public string[] TakeAcknowledged()
+    {
+        string[] functions = [.. _acknowledged];
+        _acknowledged.Clear();
+        return functions;
+    }
 
     /// <summary>Reads the operations so far.</summary>
     /// <param name="system">The name of the system, for messages.</param>
@@ -172,6 +185,7 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
             liveness.Add(step);
             var (name, seed) = ($"{operation["step"] ?? operation["f"]}", $"{operation["seed"]}");
             if (step.Type == "invoke") _invocations.Add(ClientScript.Step(time, step.Client, name, seed));
+            if (step.Type == "ok") Acknowledge(step.Function);
         }
 
         if (mark is not null && target is null) return;
@@ -185,6 +199,12 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
         if (target is null || step.Type != "ok") return;
         var own = _history.FindAll(line => line.Target == target)[^2..];
         _history.RemoveAll(line => line.Target == target && !own.Contains(line));
+    }
+
+    private void Acknowledge(string function)
+    {
+        _acknowledged.Add(function);
+        Successes[function] = Successes.GetValueOrDefault(function) + 1;
     }
 
     /// <summary>Names the client of an operation, and gives its result the meaning that it has in a run.</summary>

@@ -3,6 +3,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Points;
 using Faultline.Programs.Snapshots;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Tracing;
@@ -73,7 +74,10 @@ internal sealed class ProgramRecord
             Plan = future.Plan,
             Spares = (fault, node) => spared.Has(node, FaultKinds.Of(fault)),
             Latency = setup.Settings.Latency,
+            DiskLatency = new DiskLatency { Sync = setup.Settings.Disk },
             DiskModel = setup.Settings.DiskModel,
+            Schedule = setup.Settings.Schedule ?? ScheduleOf(setup.Settings),
+            TakeAcknowledged = () => Printed.TakeAcknowledged(),
             Date = setup.Settings.Date,
             Output = options.Output + Log.Add,
             Calls = options.Calls,
@@ -93,6 +97,19 @@ internal sealed class ProgramRecord
     /// <summary>Reads the operations so far.</summary>
     /// <exception cref="BadInputException">Clients print what is no history.</exception>
     public History ReadHistory() => Printed.Read(_system.Name);
+
+    /// <summary>
+    /// Whoever gives a node several processors wants its threads tested, so some seeds switch them at more places.
+    /// </summary>
+    private ThreadSchedule ScheduleOf(RunSettings run) =>
+        run.Probes is not null || _cluster.Programs.Nodes.All(static node => node.Processors.Max == 1)
+            ? ThreadSchedule.Calls
+            : (run.Seed % 5) switch
+            {
+                3 => ThreadSchedule.Locks,
+                4 => ThreadSchedule.Blocks,
+                _ => ThreadSchedule.Calls,
+            };
 
     /// <summary>Data on a node that has not recovered would seem lost, so such a run has no final read.</summary>
     private TimeSpan? PauseBeforeRead(RunSetup setup, TimeSpan now) =>

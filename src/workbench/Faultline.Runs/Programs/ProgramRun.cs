@@ -169,7 +169,7 @@ internal sealed class ProgramRun : IDisposable
         _run.Dispose();
         _record.Log.End(result.VirtualTime);
         RunPoints.CheckFunctions(system, setup.Plan, _record.Survey);
-        (options.Observer as RunFeatures)?.Reach(_record.Survey.Moments(result.VirtualTime));
+        if (options.Observer is RunFeatures features) ProgramFeatures.Add(features, _record, result.VirtualTime);
         if (options.Observer is { } observer)
             foreach (var step in _record.Steps.Entries)
                 observer.OnTrace(step);

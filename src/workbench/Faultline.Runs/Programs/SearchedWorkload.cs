@@ -15,6 +15,9 @@ internal sealed class SearchedWorkload(WorkloadSpec spec, IReadOnlyList<Declared
     /// <inheritdoc cref="WorkloadSpec.Nodes"/>
     public IReadOnlyList<int> Nodes => spec.Nodes;
 
+    /// <inheritdoc cref="WorkloadSpec.StrikesFirstStart"/>
+    public bool StrikesFirstStart => spec.StrikesFirstStart;
+
     /// <summary>Gets whether it agrees with what the user has chosen: a script, nodes, or one of some values.</summary>
     /// <param name="asked">The user's settings.</param>
     /// <param name="usual">Those of the file.</param>
@@ -31,6 +34,8 @@ internal sealed class SearchedWorkload(WorkloadSpec spec, IReadOnlyList<Declared
     {
         var drawn = Open(asked).Aggregate(
             Frame(asked, usual, random.Pick(Nodes)), (run, option) => Redraw(run, option, random));
+        if (spec.Clients.Count > 0 && asked.Clients == usual.Clients)
+            drawn = drawn with { Clients = random.Pick(spec.Clients) };
         return spec.Durations.Count > 0 && asked.Duration == usual.Duration
             ? drawn with { Duration = FaultVariation.Shorter(random.Pick(spec.Durations), asked.Duration) }
             : drawn;

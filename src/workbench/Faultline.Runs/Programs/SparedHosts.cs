@@ -1,4 +1,5 @@
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -10,9 +11,33 @@ internal sealed class SparedHosts(IReadOnlySet<(NodeId Host, string Group)> excl
 {
     private const string All = "all";
 
+    /// <summary>One run of an application out of so many can restart it.</summary>
+    private const ulong RestartShare = 3;
+
+    /// <summary>Whether the draw alone spares some hosts, so that an aim could still choose them.</summary>
+    private bool DropsAims { get; init; }
+
+    /// <summary>Gets the hosts that the drawn faults of a run spare.</summary>
+    /// <remarks>
+    /// The default faults of an application leave the disks of marked dependencies alone: its authors can mend
+    /// nothing there. And most seeds never restart the application, since that cures a stuck worker or a leaked pool
+    /// before anybody looks.
+    /// </remarks>
+    public static SparedHosts In(ProgramSystem system, RunSettings run)
+    {
+        var cluster = system.With(run);
+        if (cluster.Application is [] || run.Faults != system.Defaults.Faults) return new(cluster.Excluded);
+        var keepsRunning = run.Seed % RestartShare != 1;
+        string[] GroupsOf(NodeId node) => cluster.SpecOf(node).IsDependency ? ["disk", PowerLossFault.Name]
+            : keepsRunning && cluster.Application.Contains(node) ? ["disk", "kill", "stop"]
+            : [];
+        var more = cluster.Programs.Hosts.Nodes.SelectMany(GroupsOf, static (node, group) => (node, group));
+        return new(cluster.Excluded.Concat(more).ToHashSet()) { DropsAims = true };
+    }
+
     /// <summary>Gets whether faults of a kind must keep away from a host.</summary>
     public bool Has(NodeId host, FaultKind kind) =>
-        excluded.Contains((host, All)) || excluded.Contains((host, GroupOf(kind)));
+        Array.Exists([All, GroupOf(kind), kind.Group, kind.Name], group => excluded.Contains((host, group)));
 
     /// <summary>Gets a kind whose faults are drawn as if the spared hosts were not there.</summary>
     public FaultKind Apply(FaultKind kind) => excluded.Count == 0 ? kind : kind with
@@ -44,6 +69,7 @@ internal sealed class SparedHosts(IReadOnlySet<(NodeId Host, string Group)> excl
         // Its first node only stands for the one that the aim will choose.
         if (fault is { Aim: { } aim, First: { } first } && Has(first, kind) && Open(hosts.Nodes) is [var other, ..])
             fault = fault.AimedAt(other) with { Aim = aim };
+        if (DropsAims && Open(hosts.Nodes).Length < hosts.Nodes.Count) fault = fault with { Aim = null };
         return fault switch
         {
             HostFault some => Open(some.Nodes) is [_, ..] nodes ? some with { Nodes = nodes } : null,

@@ -58,6 +58,9 @@ internal enum FindingKind
     NoRecovery,
     Unhealthy,
     Deadlock,
+
+    /// <summary>A sanitizer has reported a bug.</summary>
+    Report,
 }
 
 /// <summary>A finding with the sentence that users read.</summary>

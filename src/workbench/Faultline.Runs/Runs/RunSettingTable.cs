@@ -13,6 +13,7 @@ public static class RunSettingTable
     private static readonly TimeSpan Min = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Max = TimeSpan.FromDays(366);
     private static readonly DiskModelConverter DiskModels = new();
+    private static readonly ThreadScheduleConverter Schedules = new();
 
     /// <summary>The seed. Commands that repeat a run always include it.</summary>
     public static RunSetting Seed { get; } = Value<ulong>(
@@ -106,7 +107,14 @@ public static class RunSettingTable
         Value<DiskModel>(
             "disk-model", "MODEL", "File system of programs, which says what a power loss may take: " + DiskModels.Form,
             "ext4", DiskModels.Form, DiskModels.TryParse, static run => DiskModels.WordOf(run.DiskModel),
-            static (run, model) => run with { DiskModel = model }, entry: "diskModel"),
+            static (run, model) => run with { DiskModel = model, HasOwnDiskModel = true }, entry: "diskModel"),
+        Value<ThreadSchedule>(
+            "schedule", "PLACES", "Where the threads of programs can switch: at system calls, also at locks, or also "
+                + "at basic blocks; " + Schedules.Form,
+            "calls; with several processors, the seed chooses", Schedules.Form, Schedules.TryParse,
+            static run => run.Schedule is { } places ? Schedules.WordOf(places) : null,
+            static (run, places) => run with { Schedule = places },
+            static run => run.Schedule is null ? null : OnlyForPrograms(run, "schedule")),
         Value<DateTimeOffset>(
             "date", "DATE", "Date in UTC at which programs begin, such as 2027-03-01 or 2027-03-01T12:00:00",
             "2026-01-01, or after the images and certificates of a compose project", ProgramDate.Form,

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Faultline.Programs;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Networks;
@@ -83,6 +84,16 @@ public sealed record RunSettings
     /// <summary>The file system of programs, whose rules say what a power loss may take. Default: ext4.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public DiskModel DiskModel { get; init; }
+
+    /// <summary>Whether the user has named the disk model, even the default one. A search then keeps it.</summary>
+    internal bool HasOwnDiskModel { get; init; }
+
+    /// <summary>
+    /// Where the threads of programs can switch. Default: null, at system calls; with several processors the seed
+    /// chooses.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ThreadSchedule? Schedule { get; init; }
 
     /// <summary>The date and time at which a run of programs begins. Default: null, 1 January 2026.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -65,7 +65,8 @@ internal static class YamlEntries
     /// <summary>The events of programs have a short form, such as <c>{write: FILE}</c>.</summary>
     private static void ExpandEvent(YamlMap when)
     {
-        string[] events = [Moment.Prints, Moment.Write, Moment.Sync, Moment.Rename, Moment.Send, Moment.Function];
+        string[] events =
+            [Moment.Prints, Moment.Write, Moment.Sync, Moment.Rename, Moment.Send, Moment.Function, Moment.Ack];
         foreach (var name in events)
         {
             if (when.Find(name) is not { } type) continue;

@@ -39,6 +39,8 @@ public static class FarmSearch
         /// <summary>Many runs read the same lesson.</summary>
         private readonly ConditionalWeakTable<Lesson, KeptTrial> _read = [];
 
+        private readonly RunSettings _asked = order.Settings with { HasOwnDiskModel = order.HasOwnDiskModel };
+
         private readonly SnapshotStore _roots = new() { KeepsOnlyRoots = true };
 
         public string Build => FarmChoice.BuildOf(system, order.Settings);
@@ -46,7 +48,7 @@ public static class FarmSearch
         public RunResult Perform(int run, IReadOnlyList<Lesson> lessons)
         {
             var random = Prng.Stream(order.Seed, "search", run);
-            var source = new TrialSource(system, order.Settings, random) { Effort = new(run, 0) };
+            var source = new TrialSource(system, _asked, random) { Effort = new(run, 0) };
             foreach (var (moments, earlier, work) in lessons.TakeLast(Lesson.Recent).Select(Read))
             {
                 source.Learn(moments.Select(static seen => (seen.Moment, seen.Count)));
@@ -59,9 +61,9 @@ public static class FarmSearch
                     source, run == order.First.Count, lessons.Count, () => Read(random.Pick(lessons)).Trial, random);
             try
             {
-                var (result, report) = Try(run, trial);
+                var (result, report) = Try(run, trial, source);
                 if (result.Failure is not null || source.Longer(trial, report) is not { } longer) return result;
-                var again = Try(run, longer).Result;
+                var again = Try(run, longer, source).Result;
                 return again with { VirtualSeconds = result.VirtualSeconds + again.VirtualSeconds };
             }
             catch (BadInputException error)
@@ -75,16 +77,17 @@ public static class FarmSearch
 
         private KeptTrial Read(Lesson lesson) => _read.GetValue(lesson, static one => KeptTrial.Parse(one.Trial));
 
-        private (RunResult Result, RunReport Report) Try(int run, Trial trial)
+        private (RunResult Result, RunReport Report) Try(int run, Trial trial, TrialSource source)
         {
             var features = new RunFeatures(ReflectedShape.Of);
             var completed = Runs.Runner.Run(
                 RunSetup.Create(system, trial.Settings, trial.Plan),
                 BugSearch.OptionsFor(run, features, _roots, default));
+            source.RefuseUnfair(completed);
             BugSearch.Hear(completed, features);
             var result = new RunResult(run, completed.Report.VirtualTime.TotalSeconds)
             {
-                Report = Encode(run, SeedReport.From(completed.Report, ObjectiveChoice.None)),
+                Report = Encode(run, SeedReport.From(completed.Report, trial, _asked)),
             };
             if (SearchFinding.Of(trial, completed, features.Elections, _options, run + 1, default) is { } found)
             {

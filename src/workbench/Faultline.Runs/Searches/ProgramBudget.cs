@@ -71,10 +71,13 @@ internal sealed class ProgramBudget
         return run.BootSeed is null ? work.Total : _boots.Learn(run, work, hasRoot);
     }
 
+    /// <summary>Gets whether the nodes of a run take long to start, or nobody knows.</summary>
+    public bool MayStartSlowly(RunSettings run) => CostsOf(run)?.IsStartSlow != false;
+
     /// <summary>Gives a run a start of its own. If that is slow, later runs share it.</summary>
     public RunSettings Boot(RunSettings run) => run with
     {
-        BootSeed = _asked.BootSeed ?? (HasSnapshots && CostsOf(run)?.IsStartSlow != false ? run.Seed : null),
+        BootSeed = _asked.BootSeed ?? (HasSnapshots && MayStartSlowly(run) ? run.Seed : null),
     };
 
     /// <summary>Gives a run the start of an earlier one, where that saves time.</summary>
@@ -115,8 +118,8 @@ internal sealed class ProgramBudget
         if (kept is [] && trial.Plan.Faults.MinBy(RestartsBy) is { } cheapest) kept.Add(cheapest);
         var plan = new FaultPlan(kept);
         var soon = RoundTime.Up(plan.HealedAt + TimeSpan.FromSeconds(_random.Pick([1, 1, 3])));
-        var canEnd = kept.Count > 0 && kept.TrueForAll(fault => !fault.Forever && fault.End <= soon);
-        return new Trial(canEnd ? QuietFrom(run, soon) : run, plan);
+        var canEnd = kept.Count > 0 && kept.TrueForAll(fault => !fault.IsEndless && fault.End <= soon);
+        return trial with { Settings = canEnd ? QuietFrom(run, soon) : run, Plan = plan };
     }
 
     /// <summary>Lets the clients of a run work hard around its faults.</summary>

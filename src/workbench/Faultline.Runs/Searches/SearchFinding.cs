@@ -1,4 +1,6 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Simulation.Disks;
+using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Objectives;
@@ -23,6 +25,13 @@ public sealed record SearchFinding(Trial Trial, string Guarantee, string Detail,
     /// <inheritdoc cref="PromiseReport.Id"/>
     internal FindingId Id { get => field ?? new(Guarantee); private init; }
 
+    /// <summary>
+    /// Gets whether it counts as another run of an earlier finding. One that may need an unusual disk model must not
+    /// hide the same failure on ext4.
+    /// </summary>
+    internal bool IsPartOf(SearchFinding known) =>
+        known.Id == Id && known.Trial.Settings.DiskModel <= Trial.Settings.DiskModel;
+
     /// <summary>Returns the assertions inside programs that have failed in a run, and its other failure.</summary>
     internal static List<SearchFinding> AllOf(
         Trial trial, CompletedRun completed, IReadOnlyList<Election> elections, SearchOptions options, int run,
@@ -46,7 +55,7 @@ public sealed record SearchFinding(Trial Trial, string Guarantee, string Detail,
         var (setup, report, objectives) = (completed.Setup, completed.Report, options.Objectives);
         if (report.Promises.FirstOrDefault(
             static guarantee => guarantee.Result.Verdict == Verdict.Broken) is { } broken)
-            return new SearchFinding(trial, broken.Name, broken.Result.Detail, run, virtualTime) { Id = broken.Id };
+            return new(trial, broken.Name, broken.Result.Detail + ModelOf(trial), run, virtualTime) { Id = broken.Id };
         if (options.LeaderDecidesWithin is { } bound && IdleLeaders.Find(setup, report, elections, bound) is { } idle)
             return new SearchFinding(trial, IdleLeaders.Guarantee, idle, run, virtualTime);
         if (objectives.Objectives.Count == 0 || !Disturbance.IsTolerated(setup)) return null;
@@ -55,4 +64,10 @@ public sealed record SearchFinding(Trial Trial, string Guarantee, string Detail,
         return missed is null ? null
             : new SearchFinding(trial, missed.Report.Objective.Name, "the objective was missed", run, virtualTime);
     }
+
+    /// <summary>Names a disk model that may be to blame, and that the search may have chosen.</summary>
+    private static string ModelOf(Trial trial) =>
+        trial.Settings.DiskModel != DiskModel.Ext4 && trial.Plan.Faults.Any(static fault => fault is PowerLossFault)
+            ? $" (with --disk-model {new DiskModelConverter().WordOf(trial.Settings.DiskModel)})"
+            : "";
 }

@@ -57,6 +57,7 @@ public sealed class SearchSource : CampaignSource
             Effort = options.Earlier,
             FreshWork = Math.Max(LeastFirstWork, (long)work),
         };
+        Tally.Expect(system is ProgramSystem ? Strategy.OfPrograms : Strategy.OfNodes);
         _earlier = new Queue<Trial>(options.Corpus);
         _course = new SearchCourse<Trial>(_trials, [], Prng.Stream(_seed, "search"));
         if (system is ProgramSystem && options.Futures > 0)
@@ -77,6 +78,7 @@ public sealed class SearchSource : CampaignSource
     internal override FarmOrder Order => new(Setup.Settings, _seed, _options.Objectives.Words)
     {
         IsSearch = true,
+        HasOwnDiskModel = Setup.Settings.HasOwnDiskModel,
         LeaderDecidesWithin = _options.LeaderDecidesWithin,
         First = _options.Corpus,
     };
@@ -138,7 +140,11 @@ public sealed class SearchSource : CampaignSource
                 run = _store.Confirm(run, setup, options);
             }
 
-            if (run is not null) BugSearch.Hear(run, features);
+            if (run is not null)
+            {
+                lock (Gate) _trials.RefuseUnfair(run);
+                BugSearch.Hear(run, features);
+            }
         }
         catch (BadInputException error)
         {
@@ -161,7 +167,7 @@ public sealed class SearchSource : CampaignSource
         lock (Gate)
         {
             return SearchFinding.AllOf(trial, run, [], _options, 0, default)
-                .Exists(found => !_findings.Exists(known => known.Id == found.Id));
+                .Exists(found => !_findings.Exists(found.IsPartOf));
         }
     }
 
@@ -175,7 +181,7 @@ public sealed class SearchSource : CampaignSource
         var hasFailed = found.Exists(static one => !RunAssertions.IsOne(one.Guarantee));
         if (!hasFailed && _trials.Longer(trial, run.Report) is { } longer) _course.Try(longer);
         _course.Learn(trial, features.Met, features.Moments(), hasFailed);
-        Tally.Add($"run {_course.Runs}", run.Report, _course.Behaviors);
+        Tally.Add(SeedReport.From(run.Report, trial, Setup.Settings), $"run {_course.Runs}", _course.Behaviors);
         foreach (var finding in found) Keep(finding, run);
         Tell(new(_course.Runs, time, _course.Behaviors, _course.LastNew, _course.KeptCount, _findings.Count)
         {
@@ -187,7 +193,7 @@ public sealed class SearchSource : CampaignSource
     {
         IsOver |= !_options.KeepGoing;
         if (!RunAssertions.IsOne(finding.Guarantee)) _trials.Avoid(finding);
-        if (_findings.Find(known => known.Id == finding.Id) is { } same)
+        if (_findings.Find(finding.IsPartOf) is { } same)
         {
             same.Count++;
             return;

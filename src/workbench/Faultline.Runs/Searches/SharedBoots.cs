@@ -55,7 +55,7 @@ internal sealed class SharedBoots(ProgramSystem system, Func<RunSettings, RunSet
 
     /// <summary>Gets whether two runs have the same start, if they have the same boot seed.</summary>
     private bool HaveOneStart(RunSettings one, RunSettings other) =>
-        (one.Nodes, one.Clients, one.Latency, one.DiskModel)
-            == (other.Nodes, other.Clients, other.Latency, other.DiskModel)
+        (one.Nodes, one.Clients, one.Latency, one.Disk, one.DiskModel)
+            == (other.Nodes, other.Clients, other.Latency, other.Disk, other.DiskModel)
         && SharedStart.Of(system, one).Options.SequenceEqual(SharedStart.Of(system, other).Options);
 }

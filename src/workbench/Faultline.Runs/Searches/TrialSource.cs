@@ -63,6 +63,10 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     public ProgramBudget? Budget =>
         field ??= system is ProgramSystem programs ? new ProgramBudget(programs, asked, _workloads, random) : null;
 
+    /// <summary>Varies what only programs have; null for other systems.</summary>
+    private ProgramVariation? Programs =>
+        field ??= system is ProgramSystem programs ? new ProgramVariation(programs, asked, random) : null;
+
     /// <summary>What this search and those before it have spent.</summary>
     public SearchEffort Effort { get; set; }
 
@@ -78,7 +82,26 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     /// <summary>Learns what a run of programs has cost.</summary>
     public void Learn(Trial trial, ProgramWork? work)
     {
-        if (work is not null) Effort = Effort with { Calls = Effort.Calls + Budget!.Learn(trial, work) };
+        if (work is null) return;
+        Effort = Effort with { Calls = Effort.Calls + Budget!.Learn(trial, work) };
+        Programs!.Learn(work);
+    }
+
+    /// <summary>
+    /// Refuses a run whose clients have failed by themselves, when there were more than their file has.
+    /// </summary>
+    /// <remarks>Their commands may rely on their number, and that would be no fault of the system.</remarks>
+    /// <exception cref="BadInputException">It is such a run.</exception>
+    public void RefuseUnfair(CompletedRun run)
+    {
+        if (run.Setup.Settings.Clients <= asked.Clients || _workloads.HasAny
+            || run.Exits.FirstOrDefault(static exit => exit is { Host.IsClient: true, ExitCode: not 0 }) is not { } end
+            || ((ProgramSystem)system).Spec.Clients[^1].Programs[0].Client is not null)
+            return;
+        Programs!.AreCrowdsRefused = true;
+        throw new BadInputException($"{run.Setup.Naming.NameOf(end.Host)} ended with exit code {end.ExitCode} in a run "
+            + $"with {run.Setup.Settings.Clients} clients, and the file has {asked.Clients}. If more are possible, "
+            + "list their numbers under `search: {clients: [...]}`");
     }
 
     public void Learn(IEnumerable<(Moment Moment, long Count)> moments)
@@ -102,14 +125,31 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     {
         var settings = NextSettings(OrdinaryDuration);
         settings = Budget?.Boot(settings) ?? settings;
-        return Fit(new Trial(settings, RunSetup.Create(system, settings).Plan));
+        return Fit(new Trial(settings, RunSetup.Create(system, settings).Plan) { Strategy = Strategy.Ordinary });
     }
 
     public Trial Fresh()
     {
         Effort = Effort with { NewRuns = Effort.NewRuns + 1 };
-        return Fit(
-            random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } run ? run : Swarm());
+        return Programs is not null ? Fit(OfPrograms())
+            : random.Below(SwarmShare) > 0 && ChangingMajority() is { Plan.Faults.Count: > 0 } run ? run
+            : Swarm();
+    }
+
+    private Trial OfPrograms()
+    {
+        var settings = Programs!.Resize(Variation.Draw(system, NextSettings(asked.Duration)));
+        var (faults, rest) = (FaultsOf(settings), NextRest());
+        var strategy = faults.PickStrategy(FrameOf(settings, rest));
+        settings = Programs.Draw(settings, faults.Kinds, Budget!.MayStartSlowly(settings));
+        if (strategy != Strategy.FirstStart) settings = Budget.Share(settings);
+        settings = Budget.Shorten(settings);
+        var plan = faults.Draw(strategy, settings.Seed, FrameOf(settings, rest));
+
+        // Only a power loss tells the models apart. A shared start keeps its own.
+        if (settings.BootSeed is null && !plan.Faults.Any(static fault => fault is PowerLossFault))
+            settings = settings with { DiskModel = asked.DiskModel };
+        return new Trial(settings, plan) { Strategy = strategy };
     }
 
     private Trial Fit(Trial trial) => Budget?.Load(Budget.Limit(trial)) ?? trial;
@@ -128,7 +168,10 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         settings = isPeaceful ? Variation.LowerThresholds(system, asked, settings, random) : Stress(settings);
         var frame = FrameOf(settings, rest);
         if (isPeaceful) frame = frame with { Start = frame.Start + (frame.Length / 3) };
-        return new Trial(settings, FaultsOf(settings).DrawChangingMajority(settings.Seed, frame));
+        return new Trial(settings, FaultsOf(settings).DrawChangingMajority(settings.Seed, frame))
+        {
+            Strategy = Strategy.Majorities,
+        };
     }
 
     /// <summary>A short run with a few kinds of faults.</summary>
@@ -136,8 +179,8 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     {
         var (time, rest) = (TimeSpan.FromSeconds(random.Pick([8, 18, 38])), NextRest());
         var settings = Stress(Variation.Draw(system, NextSettings((time * system.FaultTimeScale) + rest)));
-        settings = Budget?.Shorten(Budget.Share(settings)) ?? settings;
-        return new Trial(settings, FaultsOf(settings).Draw(settings.Seed, FrameOf(settings, rest)));
+        var plan = FaultsOf(settings).Draw(settings.Seed, FrameOf(settings, rest));
+        return new Trial(settings, plan) { Strategy = Strategy.Random };
     }
 
     /// <summary>Settings in which more happens at once.</summary>
@@ -150,6 +193,9 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     public Trial Vary(Trial kept, Trial other)
     {
         if (_workloads.HasAny && Effort.NewRuns < FreshWorkloads && Effort.Calls < FreshWork) return Fresh();
+
+        // What is new in runs of programs says little of their bugs, so they get half as many variations.
+        if (Programs is not null && random.Below(2) == 0) return Fresh();
         var (settings, faults) = (kept.Settings, kept.Plan.Faults.ToList());
         if (other.Settings.Faults != settings.Faults) other = kept;
         if (random.Below(8) == 0)
@@ -182,7 +228,10 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
         // A run with a slow start keeps it, if it still has a snapshot.
         if (settings.BootSeed is not null) settings = Budget!.Share(settings);
-        var varied = new Trial(settings, FaultVariation.Possible(faults, FrameOf(settings, rest), settings.Duration));
+        var varied = new Trial(settings, FaultVariation.Possible(faults, FrameOf(settings, rest), settings.Duration))
+        {
+            Strategy = Strategy.Variations,
+        };
         return Budget is null || random.Below(2) == 0 ? varied : Budget.Load(varied);
     }
 
@@ -245,7 +294,8 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     /// <summary>The kinds that the user has asked for, and delays by the type of messages.</summary>
     private static FaultKind[] KindsOf(SystemDefinition system, RunSettings asked)
     {
-        var setup = RunSetup.Create(system, asked);
+        // The frame of each run spares its own hosts, and the first seed spares the fewest.
+        var setup = RunSetup.Create(system, system is ProgramSystem ? asked with { Seed = 1 } : asked);
         var kinds = setup.Kinds;
         var ordering = kinds.Any(static kind => kind.Group == "network")
             ? FaultKinds.All.Where(kind =>
@@ -287,12 +337,23 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         {
             Graph = setup.Graph,
             Tolerance = system.Tolerates(setup.Cluster),
-            Programs = (system as ProgramSystem)?.With(settings) is { } programs
-                ? new ProgramLimits(programs.Spec.Recovery, programs.MayLose)
-                {
-                    Narrow = fault => new SparedHosts(programs.Excluded).Narrow(fault, setup.Hosts),
-                }
-                : null,
+            MayBeAway = _engine.MayBeAway(setup.Cluster),
+            Programs = system is ProgramSystem programs ? LimitsOf(programs, settings, setup.Hosts) : null,
+        };
+    }
+
+    private ProgramLimits LimitsOf(ProgramSystem programs, RunSettings settings, Cluster hosts)
+    {
+        var (cluster, spared) = (programs.With(settings), SparedHosts.In(programs, settings));
+        return new ProgramLimits(cluster.Spec.Recovery, cluster.MayLose)
+        {
+            Narrow = fault => spared.Narrow(fault, hosts),
+            Replicas = cluster.Replicas,
+            Failover = Programs!.Failover,
+            AimsAtLeader = cluster.KnowsLeader,
+            HasThreads = Programs.HasThreads,
+            HasWorkloads = _workloads.HasAny,
+            MayStrikeFirstStart = _workloads.StrikesFirstStart(settings),
         };
     }
 }

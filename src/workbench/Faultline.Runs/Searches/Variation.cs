@@ -16,7 +16,8 @@ public static class Variation
     private static readonly TimeSpan?[] Bursts =
         [null, TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(2)];
 
-    private static readonly LatencyRange SlowDisk = new(TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(40));
+    /// <summary>A disk whose syncs are so slow that faults strike in them.</summary>
+    internal static readonly LatencyRange SlowDisk = new(TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(40));
 
     /// <summary>Draws the settings of one seed.</summary>
     /// <param name="system">The system.</param>
@@ -102,6 +103,8 @@ public static class Variation
             Bursts = asked.Bursts ?? earlier.Bursts,
             Latency = asked.Latency == usual.Latency ? earlier.Latency : asked.Latency,
             Disk = asked.Disk == usual.Disk ? earlier.Disk : asked.Disk,
+            DiskModel = asked.HasOwnDiskModel ? asked.DiskModel : earlier.DiskModel,
+            Schedule = asked.Schedule ?? earlier.Schedule,
             BootSeed = asked.BootSeed ?? earlier.BootSeed,
             Busy = asked.Busy ?? earlier.Busy,
             QuietFrom = asked.QuietFrom ?? earlier.QuietFrom,
@@ -140,7 +143,7 @@ public static class Variation
         };
     }
 
-    private static LatencyDistribution Latency(int least, int most) =>
+    internal static LatencyDistribution Latency(int least, int most) =>
         new LatencyRange(TimeSpan.FromMilliseconds(least), TimeSpan.FromMilliseconds(most));
 
     private static IEnumerable<SystemOption> OptionsOf(SystemDefinition system, RunSettings asked) =>

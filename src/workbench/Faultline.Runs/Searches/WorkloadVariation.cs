@@ -52,6 +52,9 @@ internal sealed class WorkloadVariation(SystemDefinition system, RunSettings ask
     /// <summary>Gets whether one workload can have drawn two runs, or none has drawn either.</summary>
     public bool AreAlike(RunSettings one, RunSettings other) => Of(one) == Of(other);
 
+    /// <summary>Gets whether the workload of a run lets faults strike the first start of its nodes.</summary>
+    public bool StrikesFirstStart(RunSettings run) => Of(run)?.StrikesFirstStart == true;
+
     /// <summary>Combines an earlier run with the user's settings; null if its faults no longer go with them.</summary>
     public Trial? Adopt(Trial earlier)
     {

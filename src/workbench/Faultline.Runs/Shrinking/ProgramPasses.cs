@@ -1,3 +1,4 @@
+using Faultline.Programs;
 using Faultline.Simulation.Clients;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Specs;
@@ -19,6 +20,18 @@ internal static class ProgramPasses
         Passes.FewerOperations,
         new("fewer clients", static search => search.Simplify(FewerClients)),
     ];
+
+    /// <summary>The usual threads, disks and links, as far as the failure stays with them.</summary>
+    public static Pass UsualMachines(ProgramSystem system) => new("usual machines", search =>
+    {
+        var usual = system.Scenario.Settings;
+        search.Simplify(run => new[]
+        {
+            run.Settings with { DiskModel = usual.DiskModel },
+            run.Settings with { Schedule = run.Settings.Schedule is null ? null : ThreadSchedule.Calls },
+            run.Settings with { Disk = usual.Disk },
+        }.Where(settings => settings != run.Settings).Select(settings => run with { Settings = settings }));
+    }, OtherSeeds: 0);
 
     /// <summary>Fewer nodes and simpler options, but only such as keep the guarantees: others would fail anyway.</summary>
     public static Pass SimplerOptions(ProgramSystem system) => new("simpler options", search =>

@@ -32,6 +32,7 @@ internal sealed class ProgramShrinkRules(ProgramSystem system) : ShrinkRules
         if (oracle.NoticedAt is { } time)
             Run(search, [new("shorter run", one => one.Take(TimePasses.EndsSoonAfter(one.Current, time)))], 0);
         Run(search, ProgramPasses.Removals, otherSeeds: 0);
+        Run(search, [ProgramPasses.UsualMachines(system)], otherSeeds: 0);
         Run(search, [ProgramPasses.SimplerOptions(system), .. ProgramPasses.Removals], OtherSeeds[0]);
         RunUntilNothingGoes(search, oracle, 0, ProgramPasses.Removals);
     }

@@ -16,6 +16,7 @@ internal static class SharedStart
             Swarm = false,
             Check = null,
             Busy = null,
+            Schedule = null,
             Options = new SortedDictionary<string, string>(
                 run.Options.Where(option => Shapes(system, run, option.Key)).ToDictionary(), StringComparer.Ordinal),
         };
@@ -28,7 +29,13 @@ internal static class SharedStart
     public static RunSettings With(ProgramSystem system, RunSettings run, RunSettings other) => system.Declared
         .Where(option => Shapes(system, run, option.Option.Name) || Shapes(system, other, option.Option.Name))
         .Aggregate(
-            run with { BootSeed = other.BootSeed, Latency = other.Latency, DiskModel = other.DiskModel },
+            run with
+            {
+                BootSeed = other.BootSeed,
+                Latency = other.Latency,
+                Disk = other.Disk,
+                DiskModel = other.DiskModel,
+            },
             (changed, option) => option.Set(changed, option.WrittenIn(other)));
 
     /// <summary>Gets what the hosts of clients have before their programs start.</summary>

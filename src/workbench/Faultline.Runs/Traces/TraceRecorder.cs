@@ -37,7 +37,15 @@ public static class TraceRecorder
     {
         ArgumentNullException.ThrowIfNull(run);
         var cause = run.Report.IsReal ? null : run.Setup.Engine.FindCause(run, options);
-        run = run with { Report = run.Report with { Cause = cause } };
+        return AddDiskModel(run with { Report = run.Report with { Cause = cause } }, options);
+    }
+
+    /// <summary>Repeats a run with the disk models that promise more, and adds the first with which it fails.</summary>
+    /// <inheritdoc cref="Explain" path="/param|/exception"/>
+    /// <returns>The run with <see cref="RunReport.NeededDiskModel"/>.</returns>
+    public static CompletedRun AddDiskModel(CompletedRun run, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(run);
         return run with { Report = run.Report with { NeededDiskModel = DiskCause.NeededModel(run, options) } };
     }
 

@@ -3,6 +3,7 @@ using Faultline.Maelstrom;
 using Faultline.Model.Operations;
 using Faultline.Programs;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 using Faultline.Simulation.Networks;
 using Faultline.Simulation.Tracing;
 
@@ -84,6 +85,7 @@ public static class TraceWords
             NodeEventKind.Decided => $"decides {said.Text ?? Digest(said.Digest)} for {index}",
             NodeEventKind.Promised => $"promises ballot {NodeEvent.NameOfBallot(said.Digest)}{Instance(said)}",
             NodeEventKind.Accepted => $"accepts in ballot {NodeEvent.NameOfBallot(said.Digest)}{Instance(said)}",
+            NodeEventKind.BecameLeader when said == Moment.GuessedElection => $"seems to lead, by {said.Text}",
             NodeEventKind.BecameLeader => $"becomes leader in {said.Text ?? index}",
             NodeEventKind.SteppedDown => $"is no longer leader in {said.Text ?? index}",
             NodeEventKind.Recovered => $"started, with everything up to {index} from its disk",

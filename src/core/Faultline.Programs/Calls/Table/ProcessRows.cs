@@ -44,7 +44,9 @@ internal static class ProcessRows
         new(getrusage, 98, 165, Partial, ClockCalls.Getrusage, Note: "All numbers but the user time are fixed."),
         new(sysinfo, 99, 179, Partial, ClockCalls.Sysinfo, Note: "All numbers but the uptime are fixed."),
         new(times, 100, 153, Full, ClockCalls.Times),
-        new(ptrace, 101, 117, Missing, MachineCalls.Forbid, Note: Forbidden),
+        new(ptrace, 101, 117, Partial, TraceCalls.Ptrace,
+            Note: "Only stops threads that share the caller's memory and reads their registers, as LeakSanitizer does. "
+                + "All else fails with `EPERM`."),
         new(getuid, 102, 174, Kernel, Emulated: Emulated.Identity),
         new(syslog, 103, 116, Missing, MachineCalls.Forbid, Note: Forbidden),
         new(getgid, 104, 176, Kernel, Emulated: Emulated.Identity),
