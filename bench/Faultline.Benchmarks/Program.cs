@@ -63,6 +63,9 @@ if (args is [BugsBenchmark.Name, .. var more])
     return new BugsBenchmark(more.FirstOrDefault("artifacts/bugs"), limit).Run([.. more.Skip(2)]) ? Met : Missed;
 }
 
+if (args is [BlindBenchmark.Name, .. var blind])
+    return new BlindBenchmark(blind.FirstOrDefault("artifacts/blind")).Run([.. blind.Skip(1)]) ? Met : Missed;
+
 if (args is [ScenarioRecorder.Name, .. var parts])
 {
     var tries = parts is [var number, ..] ? int.Parse(number, CultureInfo.InvariantCulture) : 200;
@@ -139,6 +142,7 @@ Console.Error.WriteLine(
     + "outages, quorum, stores, text, testing, databases, ids, objectives, back, feedback, gossip, mail, dns, phone, speech, arena, "
     + "programs, images, all; or finding FILE [MINUTES], which keeps its results in FILE and goes on from there; "
     + "or bugs [FOLDER [MINUTES [SYSTEM...]]], which keeps its results in FOLDER; "
+    + "or blind [FOLDER [PART...]], which does too; "
     + "or record [RUNS [PATH-PART...]], which finds new seeds for scenarios that no longer break; "
     + "or test FILE, or test SERVICES for a project with that number of them; "
     + "or branches [SECONDS [PART...]]; or work [SECONDS [PART...]]; "

@@ -24,7 +24,7 @@ internal sealed class BugsBenchmark(string folder, int minutes)
     /// <summary>Searches all versions, or those whose names begin with one of some texts.</summary>
     public bool Run(IReadOnlyList<string> only)
     {
-        var (seed, clock) = (SeedOfFolder(), new ProcessorClock());
+        var (seed, clock) = (KeptSeed.Of(_folder), new ProcessorClock());
         Console.WriteLine($"""
             work:     faultline search SYSTEM --program OLD --keep-going --threads 1 --seed {seed},
                       until it has found all bugs of that version, or for {minutes} minutes
@@ -60,14 +60,6 @@ internal sealed class BugsBenchmark(string folder, int minutes)
         requirements.Exactly("fixed versions that fail", "0", $"{_failedControls}");
         requirements.Print();
         return requirements.AreMet;
-    }
-
-    /// <summary>A new folder gets a new seed, so that no workload is tuned to the seeds of the figures.</summary>
-    private ulong SeedOfFolder()
-    {
-        var file = Path.Combine(_folder, "seed");
-        if (!File.Exists(file)) File.WriteAllText(file, $"{DateTimeOffset.UtcNow.ToUnixTimeSeconds()}");
-        return ulong.Parse(File.ReadAllText(file), CultureInfo.InvariantCulture);
     }
 
     private void Report(PublishedBug[] bugs, VersionSearch search)

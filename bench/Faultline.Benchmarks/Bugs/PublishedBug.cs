@@ -50,12 +50,10 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         new("12578", DebianEtcd, "still waits")
         {
             Trigger = static run => run.Logs(@"(?s)lastindex: 0,(?!.*voters=\(\d)"),
-            IsRare = true,
         },
         new("17780", DebianEtcd, "revision has gone back|different revisions", NewEtcd)
         {
             Trigger = static run => run.Uses("compact"),
-            IsRare = true,
         },
         new("11414", OldEtcd, "refuses the password", new("etcd", "3.4.7")),
         new("11613", OldEtcd, "deleted role .* has returned", new("etcd", "3.4.7"))
@@ -89,9 +87,6 @@ internal sealed record PublishedBug(string Id, SystemVersion Buggy, string Sympt
         },
         new("g2-item", new("postgres", "12.3"), "^serializable", new("postgres", "13.2")),
     ];
-
-    /// <summary>Whether searches seldom find it. They then do not go on for its sake.</summary>
-    public bool IsRare { get; private init; }
 
     /// <summary>Says whether a run has what the bug needs. Default: each run has.</summary>
     private Func<FailedRun, bool> Trigger { get; init; } = static _ => true;

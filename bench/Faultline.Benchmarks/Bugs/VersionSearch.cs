@@ -40,7 +40,7 @@ internal sealed record VersionSearch(int Runs, double Seconds, IReadOnlyList<Tim
             Found = Keep,
             Progress = _ =>
             {
-                if (missing.TrueForAll(static bug => bug.IsRare) || clock.Seconds - start >= seconds) end.Cancel();
+                if (missing is [] || clock.Seconds - start >= seconds) end.Cancel();
             },
         });
         var search = new VersionSearch(report.Progress.Runs, clock.Seconds - start, findings);
