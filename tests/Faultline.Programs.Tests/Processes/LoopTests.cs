@@ -41,6 +41,31 @@ public sealed class LoopTests : IDisposable
         Assert.InRange(result.VirtualTime.TotalSeconds, 3600.5, 3600.52);
     }
 
+    /// <summary>The loop has its lock nearly all the time, so it is held with it, as Go's scheduler can be.</summary>
+    [Fact]
+    public void A_loop_that_is_held_with_a_lock_lets_others_get_it()
+    {
+        var program = _compiler.Compile("""
+            #include <pthread.h>
+            #include <unistd.h>
+            static volatile int count;
+            static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+            static int look(void) { for (volatile int i = 0; i < 70; i++) {} return count; }
+            static void *add(void *unused) {
+              for (int i = 0; i < 8; i++) usleep(1), pthread_mutex_lock(&lock), count++, pthread_mutex_unlock(&lock);
+            }
+            int main(void) {
+              pthread_t other; pthread_create(&other, 0, add, 0);
+              for (int seen = 0; seen < 8; pthread_mutex_unlock(&lock)) pthread_mutex_lock(&lock), seen = look();
+            }
+            """);
+
+        var (result, _) = Simulated.Run(new ProgramOptions(program));
+
+        Assert.Equal((0, null), (result.ExitCode, result.Warning));
+        Assert.InRange(result.VirtualTime.TotalMilliseconds, 0, 6);
+    }
+
     /// <summary>A thread stops only after 1,000 readings, which take 3 ms. Erlang waits in this way.</summary>
     [Fact]
     public void A_thread_that_reads_the_clock_in_a_loop_gives_way_at_each_stop()

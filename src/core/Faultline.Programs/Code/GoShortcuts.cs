@@ -24,6 +24,9 @@ internal static class GoShortcuts
     private const long NoDescriptor = long.MinValue;
     private const byte NoOperation = 0x90;
 
+    /// <summary>Fills the note of a woken thread, so that the next wake stops.</summary>
+    private const ulong NoRoom = 1;
+
     private static readonly ulong Address = ClockPage.Address + 0x20000;
 
     public static readonly byte[] Code = Convert.FromBase64String(
@@ -77,8 +80,11 @@ internal static class GoShortcuts
         var isQuiet = process.Files[process.PolledList] is ReadinessList { Readiness: Readiness.Nothing };
         var used = thread.Int(0);
         var isEmpty = process.Files[used] is InternetStream { IsNonblocking: true, HasNothingToRead: true };
+
+        // A loop has no next stop. If it is held with a lock again before the waiter runs, that never gets the lock.
+        var woken = thread.Spin is null ? 0 : NoRoom;
         process.ClockPage!.Shortcuts = new ShortcutNotes(
-            Woken: 0, isQuiet ? process.PolledList : NoDescriptor, isEmpty ? used : NoDescriptor);
+            woken, isQuiet ? process.PolledList : NoDescriptor, isEmpty ? used : NoDescriptor);
     }
 
     /// <summary>Gets whether a thread has made its present call in one of the functions.</summary>
@@ -93,7 +99,7 @@ internal static class GoShortcuts
     public static void Settle(ProgramThread thread)
     {
         ref var notes = ref thread.Process.ClockPage!.Shortcuts;
-        if (notes.Woken == 0) return;
+        if (notes.Woken is 0 or NoRoom) return;
         thread.Machine.Futexes.Wake(new FutexKey(thread.Process.Memory, notes.Woken), count: 1);
         notes = notes with { Woken = 0 };
     }

@@ -15,6 +15,10 @@ namespace Faultline.Programs.Machines;
 /// on it computes in slices that take virtual time. If its instructions repeat, each slice ends at the same one. So
 /// only the number of rounds is chance, which most programs never show. The result says that the run may not repeat.
 /// </para>
+/// <para>
+/// A loop beside a paused thread most likely waits for that, as Go's scheduler does. It is held until the pause ends:
+/// each look at it costs up to half a second of real time, and would gain almost no virtual time.
+/// </para>
 /// </remarks>
 internal sealed class LoopDetector(Machine machine)
 {
@@ -64,6 +68,8 @@ internal sealed class LoopDetector(Machine machine)
     /// <returns>Why it stopped, if it did so meanwhile.</returns>
     public WaitStatus? LookAgain(ProgramThread thread, Spin spin)
     {
+        // It may have been held with a lock. If its next call wakes a waiter, that must have a chance to get it.
+        machine.HasYielded = true;
         thread.Spend(machine.Now - spin.HeldAt);
         if (spin.Round is not { } round) return null;
         var steps = new LoopSteps(thread.Tracee);
@@ -80,6 +86,7 @@ internal sealed class LoopDetector(Machine machine)
         foreach (var other in _waiting)
         {
             if (other == thread || other.Process.Host != thread.Process.Host || other.Spin is not { } spin) continue;
+            if (IsBesidePaused(other)) continue;
             ReleaseAt(other, spin, spin.HeldAt + Math.Clamp((spin.HeldAt - spin.Began) / 8, MinPause, MaxPause));
         }
     }
@@ -100,7 +107,9 @@ internal sealed class LoopDetector(Machine machine)
     {
         if (!thread.IsKnownToCompute) Interrupted.Add((thread.Process.Name, Describe(thread)));
         thread.IsKnownToCompute = true;
-        Hold(thread, new Spin(machine.Now, Round: null), Slice);
+        var waits = IsBesidePaused(thread);
+        Hold(thread, new Spin(machine.Now, Round: null), waits ? QuietPause : Slice);
+        if (waits && !_waiting.Contains(thread)) _waiting.Add(thread);
         machine.Log.Add(machine.Now, thread.Index, LogEvent.Loop, 0);
     }
 
@@ -128,6 +137,9 @@ internal sealed class LoopDetector(Machine machine)
             if (ReferenceEquals(thread.Spin, spin) && spin.Until == time) thread.Release(RunState.Spins);
         });
     }
+
+    private static bool IsBesidePaused(ProgramThread thread) =>
+        thread.Process.Threads.Any(static other => other.IsKeptBack);
 
     private static string Describe(ProgramThread thread)
     {

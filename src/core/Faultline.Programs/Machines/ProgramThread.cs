@@ -174,6 +174,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
         _delayedAt = Waits;
     }
 
+    /// <summary>Gets whether it would run if it were not paused alone.</summary>
+    public bool IsKeptBack => _holds is [_, ..] && IsRunnable;
+
     /// <summary>A fault keeps the scheduler from choosing the thread. Its waits go on, and can end.</summary>
     /// <returns>Ends that. The fault has had an effect if the thread could have run.</returns>
     public Action Pause(FaultEffect fault)
