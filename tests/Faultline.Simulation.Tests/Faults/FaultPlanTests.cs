@@ -18,7 +18,9 @@ public sealed class FaultPlanTests
     /// <summary>A network in which every kind of fault can happen.</summary>
     private static readonly NetworkGraph Sites = GraphOf(new Topology(TopologyShape.Datacenters, 5), Five)!;
 
-    public static TheoryData<string> Kinds => [.. FaultKinds.All.Select(static kind => kind.Name)];
+    /// <summary>Only the file of a cluster has actions to draw.</summary>
+    public static TheoryData<string> Kinds =>
+        [.. FaultKinds.All.Select(static kind => kind.Name).Except([ActionFault.Name])];
 
     [Fact]
     public void A_plan_drawn_twice_is_equal()

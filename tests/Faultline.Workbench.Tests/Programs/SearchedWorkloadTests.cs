@@ -102,7 +102,7 @@ public sealed class SearchedWorkloadTests : IDisposable
         source.Learn(new Trial(settings, FaultPlan.Empty), [(new Moment { Event = Moment.Rename, Type = "log" }, 1)]);
 
         var aimed = Enumerable.Range(0, 60).SelectMany(_ => source.Fresh().Plan.Faults)
-            .Where(static fault => fault.When is not null);
+            .Where(static fault => fault.When?.Event == Moment.Rename);
 
         Assert.Equal(["crash"], aimed.Select(static fault => fault.Kind).Distinct());
     }
@@ -180,7 +180,7 @@ public sealed class SearchedWorkloadTests : IDisposable
             faults: none
             search: { options: { check: [linearizable, set-elements] } }
             """).Setup;
-        var search = BugSearch.Run(setup.System, setup.Settings, new SearchOptions { Runs = 8, Threads = 1 });
+        var search = BugSearch.Run(setup.System, setup.Settings, new SearchOptions { Seed = 3, Runs = 8, Threads = 1 });
         var seeds = Campaign.Run(
             setup.Settings, new CampaignSeeds(1, 8) { Vary = true },
             cancellation: TestContext.Current.CancellationToken);

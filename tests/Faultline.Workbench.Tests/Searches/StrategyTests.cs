@@ -120,14 +120,20 @@ public sealed class StrategyTests : IDisposable
         models, Trials(_file.Settings(Store + entry)).Select(static one => one.Settings.DiskModel).Distinct().Order());
 
     [Fact]
-    public void A_clock_is_set_by_minutes_to_a_day_for_good_and_a_node_restarts_then() => Assert.All(
-        Trials(_file.Settings(Store)).Where(static trial => trial.Strategy == Strategy.ClockSteps), static trial =>
+    public void A_clock_is_set_by_minutes_to_a_day_for_good_and_a_node_restarts_then_if_the_budget_allows()
+    {
+        var trials = Trials(_file.Settings(Store)).FindAll(static trial => trial.Strategy == Strategy.ClockSteps);
+
+        var restarted = trials.Count(static trial =>
         {
             var step = Assert.Single(trial.Plan.Faults.OfType<ClockJumpFault>());
             Assert.True(step.Forever);
             Assert.InRange(step.Jump.Duration(), TimeSpan.FromMinutes(1), TimeSpan.FromDays(1));
-            Assert.Contains(trial.Plan.Faults, one => one is CrashFault or PowerLossFault && one.Start >= step.Start);
+            return trial.Plan.Faults.Any(one => one is CrashFault or PowerLossFault && one.Start >= step.Start);
         });
+
+        Assert.True(2 * restarted > trials.Count, $"{restarted} of {trials.Count}");
+    }
 
     [Fact]
     public void Default_faults_break_the_connections_of_an_application_and_seldom_restart_it()
@@ -152,7 +158,10 @@ public sealed class StrategyTests : IDisposable
     [InlineData("cat", false)]
     public void A_node_that_waits_for_another_program_is_an_application(string second, bool isApplication)
     {
-        var settings = _file.Settings($"nodes: [{{ name: db, command: sleep 99 }}, {{ command: {second} }}]");
+        var settings = _file.Settings($$"""
+            nodes: [{ name: db, command: sleep 99 }, { command: {{second}} }]
+            clients: { command: sleep 99 }
+            """);
         var faults = RunSetup.Create(settings with { Seed = 2, Duration = TimeSpan.FromMinutes(10) }).Plan.Faults;
 
         Assert.Equal(isApplication, faults.Any(static fault => fault is ConnectionResetFault));

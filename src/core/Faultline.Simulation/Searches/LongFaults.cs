@@ -160,7 +160,8 @@ internal sealed class LongFaults(Prng random)
                 _ => draw.At<CrashFault>(node),
             };
             var restart = random.Between(start + ((end - start) / 2), end);
-            if (restarts) yield return new CrashFault { Start = restart, End = restart + Moment, Nodes = others };
+            var back = FaultVariation.Shorter(restart + Moment, frame.End);
+            if (restarts) yield return new CrashFault { Start = restart, End = back, Nodes = others };
             start = end + (restarts ? Seconds(2, 4) : Seconds(0, 1));
         }
     }
