@@ -54,6 +54,14 @@ public sealed class Faultline : IDisposable
         return Run(start);
     }
 
+    /// <summary>Runs a tool of this machine in the folder.</summary>
+    public Outcome RunTool(string tool, params string[] arguments) => Run(new ProcessStartInfo(tool, arguments)
+    {
+        WorkingDirectory = Folder,
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+    });
+
     /// <summary>Runs the command as an unprivileged user.</summary>
     public Outcome RunWithoutPrivileges(params string[] arguments) => Environment.IsPrivilegedProcess
         ? RunBehind(["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"], arguments)

@@ -158,6 +158,9 @@ public sealed record ProgramCluster
     /// </summary>
     internal ulong? BootSeed { get; init; }
 
+    /// <summary>Gets how the programs run on the real kernel, in real time; null to simulate both.</summary>
+    internal Live.LiveRun? Live { get; init; }
+
     /// <summary>Gets when the clients should hardly pause, as the plan counts the time; null for never.</summary>
     internal BusyPeriods? Busy { get; init; }
 

@@ -16,4 +16,7 @@ public sealed record ProgramWatch
 
     /// <summary>Gets what takes the points at which faults could strike; null for nothing.</summary>
     public Points.PointSurvey? Survey { get; init; }
+
+    /// <summary>Gets what takes each packet that a host sends, with its time; null for nothing.</summary>
+    internal Action<TimeSpan, NodeId, Simulation.Transport.IpPacket>? Sent { get; init; }
 }

@@ -31,6 +31,7 @@ public static class FaultlineApp
             new("prove", ProveCommand.Help, ProveCommand.Create),
             new("check", CheckCommand.Help, CheckCommand.Create),
             new("replay", ReplayCommand.Help, ReplayCommand.Create),
+            new("confirm", ConfirmCommand.Help, ConfirmCommand.Create),
         ]),
         new("Test any program",
         [

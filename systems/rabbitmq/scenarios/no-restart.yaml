@@ -1,8 +1,8 @@
-summary: A new server does not sync its file of feature flags, so after a power loss it cannot start
+summary: A server is killed between emptying and writing its file of feature flags, and then cannot start
 system: rabbitmq
 options:
   script: 12s c1 add
 faults:
-  - { kind: power-loss, start: 15s, end: 16s, nodes: [n1, n2, n3], keeps: nothing }
+  - { kind: crash, start: 0s, end: 20s, nodes: [n1], when: { write: "*feature_flags" }, lasts: 100ms }
 for: 30s
 expect: undecided

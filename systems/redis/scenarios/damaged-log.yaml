@@ -7,6 +7,7 @@ options:
   persistence: everysec
   script: 2.1s c1 add, 2.2s c1 multi, 2.3s c1 multi, 2.4s c1 multi, 2.5s c1 multi, 2.6s c1 rewrite
 faults:
-  - { kind: power-loss, start: 2s, end: 4s, nodes: [n1], when: { write: temp-rewriteaof-*.aof }, lasts: 100ms }
+  - { kind: power-loss, start: 2.6s, end: 4s, nodes: [n1], keeps: metadata, lasts: 100ms,
+      when: { sync: appendonlydir/appendonly.aof.1.incr.aof } }
 for: 15s
 expect: broken

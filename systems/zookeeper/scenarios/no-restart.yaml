@@ -1,4 +1,4 @@
-summary: A new server does not sync its first snapshot, so after a power loss it refuses to start
+summary: A new follower does not sync its first snapshot, so after a power loss it refuses to start
 system: zookeeper
 options:
   script: 6s c1 put, 16s c1 get

@@ -10,11 +10,14 @@ namespace Faultline.Programs.Tests.Disks;
 public sealed class ContractTests : IDisposable
 {
     /// <summary>The ways to write and to sync that only programs have, and folders.</summary>
-    private static readonly DiskContract[] Own =
+    internal static readonly DiskContract[] Own =
     [
         new("O_DSYNC in reserved room", "write a 0 o | allocate a 2; dsync a 0 n", "a=n0"),
         new("O_DSYNC is for its own pages", "write a 0 ooooooooo | write a 8 m; dsync a 0 n", "a=noooooooo, a=nooooooom"),
         new("O_SYNC with O_TRUNC", "write a 0 oo | rewrite a 0 n", "a=n"),
+        new("O_DSYNC saves no name", "write a 0 o; write b 0 o | remove a; dsync b 0 n", "a=o b=n, b=n"),
+        new("written zeros are no hole", "write a 0 o; write b 0 o; resize b 2 | remove a; dsync b 1 n",
+            "a=o b=on, b=on"),
         new("RWF_DSYNC", "write a 0 o | rwf a 0 nn", "a=nn"),
         new("O_APPEND", "write a 0 o | append a 0 n", "a=o, a=o0, a=on", Posix: "a=o?"),
         new("a map", "write a 0 oo | map a 0 nn", "a=oo, a=no, a=on, a=nn"),
@@ -55,7 +58,7 @@ public sealed class ContractTests : IDisposable
             Arguments =
             [
                 $"{Rounds.Length}",
-                .. cases.Select(static one => string.Join(';', one.Steps.Select(static step => string.Join(' ', step)))),
+                .. cases.Select(static one => one.Words),
             ],
         };
         var faults = cases.SelectMany(one => Rounds.Select(keeps => (one, keeps)))

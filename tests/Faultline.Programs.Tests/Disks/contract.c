@@ -1,5 +1,6 @@
 // Runs one script of the disk's contract each minute, and prints what the power loss has left of the one before.
 // Usage: contract ROUNDS-OF-EACH SCRIPT...
+// On a real disk, in the present folder: contract do SCRIPT, and contract show
 #define _GNU_SOURCE
 #include <dirent.h>
 #include <fcntl.h>
@@ -17,6 +18,7 @@
 #define IS(name) (strcmp(word[0], name) == 0)
 enum { SECTOR = 512 };
 static time_t minute;
+static int is_real;
 static char bytes[64 * SECTOR];
 
 static void sleep_until(int second, long nanoseconds) {
@@ -54,8 +56,10 @@ static void submit(int file, int command, long offset, long count) {
 }
 
 static void step(char **word) {
-  if (IS("settle")) return sync();
-  if (IS("wait")) return sleep_until(atoi(word[1]), 0);
+  if (IS("settle")) return (void)syncfs(open(".", O_RDONLY));
+  if (IS("wait")) return is_real ? (void)sleep(atoi(word[1])) : sleep_until(atoi(word[1]), 0);
+  if (IS("close")) return (void)close_range(3, ~0, 0);
+  if (IS("datasync")) return (void)fdatasync(open(word[1], O_RDONLY));
   if (IS("rename")) return (void)rename(word[1], word[2]);
   if (IS("exchange")) return (void)renameat2(AT_FDCWD, word[1], AT_FDCWD, word[2], RENAME_EXCHANGE);
   if (IS("link")) return (void)link(word[1], word[2]);
@@ -83,8 +87,24 @@ static void step(char **word) {
   else pwrite(file, bytes, count, offset);
 }
 
+static void run(char *script) {
+  char *steps, *words;
+  for (char *one = strtok_r(script, ";", &steps); one; one = strtok_r(0, ";", &steps)) {
+    char *word[4] = {strtok_r(one, " ", &words)};
+    for (int i = 1; i < 4; i++) word[i] = strtok_r(0, " ", &words);
+    step(word);
+  }
+}
+
 int main(int count, char **arguments) {
-  char folder[30], *steps, *words;
+  char folder[30];
+  is_real = atoi(arguments[1]) == 0;
+  if (is_real) {
+    minute = time(0) + 1;
+    if (count > 2) run(arguments[2]);
+    else printf(show(".", 0) ? "" : "none");
+    return 0;
+  }
   minute = time(0) / 60 * 60;
   int round = minute / 60 % 1440, script = 2 + round / atoi(arguments[1]);
   sprintf(folder, "/tmp/%d.d", round - 1);
@@ -94,10 +114,6 @@ int main(int count, char **arguments) {
   sprintf(folder, "/tmp/%d.d", round);
   mkdir(folder, 0700);
   chdir(folder);
-  for (char *one = strtok_r(arguments[script], ";", &steps); one; one = strtok_r(0, ";", &steps)) {
-    char *word[4] = {strtok_r(one, " ", &words)};
-    for (int i = 1; i < 4; i++) word[i] = strtok_r(0, " ", &words);
-    step(word);
-  }
+  run(arguments[script]);
   pause();
 }

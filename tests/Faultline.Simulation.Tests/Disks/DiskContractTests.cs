@@ -128,6 +128,13 @@ public sealed class DiskContractTests
                     disk.Finish(BeginSync(name));
                     disk.Impairments.Clear();
                     break;
+                case ["datasync", var name]:
+                    var request = BeginSync(name);
+                    disk.Finish(request with { Opened = request.Opened! with { IsDataOnly = true } });
+                    break;
+                case ["close"]:
+                    foreach (var name in disk.Names) disk.Find(name)!.Close();
+                    break;
                 case ["begin", var name]:
                     BeginSync(name);
                     break;

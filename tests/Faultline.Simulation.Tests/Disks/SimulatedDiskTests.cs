@@ -292,7 +292,7 @@ public sealed class SimulatedDiskTests
     }
 
     [Theory]
-    [InlineData(false, "new old")]
+    [InlineData(false, "\0\0\0 new old")]
     [InlineData(true, "new")]
     public void After_a_power_loss_a_name_leads_to_the_old_file_or_to_the_one_that_has_replaced_it(bool syncs, string survivors)
     {

@@ -14,7 +14,9 @@ internal static class SdkCalls
     /// <summary>Each host has this folder, everybody may write there, and no fault of a disk strikes it.</summary>
     public const string OutputFolder = "/dev/shm";
 
-    private const string OutputFile = OutputFolder + "/sdk.jsonl", FormerOutputFile = OutputFolder + "/sdk.json";
+    public const string OutputFile = OutputFolder + "/sdk.jsonl";
+
+    private const string FormerOutputFile = OutputFolder + "/sdk.json";
     private const string LibraryName = "/libvoidstar.so", Library = "/usr/lib" + LibraryName;
 
     /// <summary>Adds the variables that name the file. With other values, failures would go unnoticed.</summary>
@@ -64,15 +66,14 @@ internal static class SdkCalls
         var content = new byte[Math.Min(length, InputLimits.PrintedLineBytes)];
         if (thread.Tracee.Read(address, content) < content.Length) return -EFAULT;
         thread.Machine.Log.Add(content);
-        if (content.Length > 0) Take(thread, SdkMessage.Parse(content) ?? [SdkMessage.OfOther(content)]);
+        if (content.Length > 0) Take(thread.Process, SdkMessage.Parse(content) ?? [SdkMessage.OfOther(content)]);
         return content.Length;
     }
 
-    /// <summary>Acts on the messages of a thread.</summary>
-    public static void Take(ProgramThread thread, IReadOnlyList<SdkMessage> messages)
+    /// <summary>Acts on the messages of a process.</summary>
+    public static void Take(ProgramProcess process, IReadOnlyList<SdkMessage> messages)
     {
-        var (table, process) = (thread.Machine.Assertions, thread.Process);
-        var host = process.Host.Host.Id;
+        var (table, host) = (process.Machine.Assertions, process.Host.Host.Id);
         foreach (var message in messages)
         {
             switch (message)

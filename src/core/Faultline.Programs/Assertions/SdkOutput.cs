@@ -24,7 +24,7 @@ internal sealed class SdkOutput(Machine machine) : OpenFile(machine)
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];
         if (thread.Tracee.Gather(memory, content) < 0) return -EFAULT;
         Machine.Log.Add(content);
-        SdkCalls.Take(thread, _lines.Add(content));
+        SdkCalls.Take(thread.Process, _lines.Add(content));
         return content.Length;
     }
 }

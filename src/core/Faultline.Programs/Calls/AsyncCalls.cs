@@ -98,7 +98,9 @@ internal static class AsyncCalls
         if (syncs || (writes && result > 0
             && (open.SyncsEachWrite || (request.WriteFlags & (RWF_DSYNC | RWF_SYNC)) != 0)))
         {
-            var part = syncs ? new FileRange(file) : new FileRange(file, start, start + result);
+            var part = syncs
+                ? new FileRange(file) { IsDataOnly = request.Command == IOCB_CMD_FDSYNC }
+                : new FileRange(file, start, start + result) { IsDataOnly = !open.SyncsAll(request.WriteFlags) };
             process.AsyncRequests.Add(context);
             DiskCalls.BeginSync(thread, file is null ? [] : [part], fd, hasFailed =>
             {

@@ -59,7 +59,8 @@ internal static class DiskCalls
         });
         if (!hasRun) return written;
         var syncs = written > 0 && (open.SyncsEachWrite || (flags & (RWF_DSYNC | RWF_SYNC)) != 0);
-        return syncs ? Sync(thread, [new FileRange(file, start, start + written)], fd, result: written) : Answer.Done;
+        var range = new FileRange(file, start, start + written) { IsDataOnly = !open.SyncsAll(flags) };
+        return syncs ? Sync(thread, [range], fd, result: written) : Answer.Done;
     }
 
     public static Answer CopyFileRange(ProgramThread thread)
@@ -124,7 +125,11 @@ internal static class DiskCalls
     {
         var fd = thread.Int(0);
         if (thread.RunInKernel() < 0) return Answer.Done;
-        return Sync(thread, thread.Process.Host.Disk?.Find(thread, fd) is { } file ? [new FileRange(file)] : [], fd);
+        var whole = new FileRange(thread.Process.Host.Disk?.Find(thread, fd))
+        {
+            IsDataOnly = thread.Call == SystemCall.fdatasync,
+        };
+        return Sync(thread, whole.File is null ? [] : [whole], fd);
     }
 
     /// <summary>
@@ -148,7 +153,7 @@ internal static class DiskCalls
             if (start >= end || !region.IsShared || !files.IsOnDisk(region.Path)) continue;
             var offset = (long)(region.Offset + (start - region.Memory.Address));
             if (disk.Find(files.OpenChanged(files.PathOf(region.Path))) is { } file)
-                parts.Add(new FileRange(file, offset, offset + (long)(end - start)));
+                parts.Add(new FileRange(file, offset, offset + (long)(end - start)) { IsDataOnly = true });
         }
 
         return Sync(thread, parts);

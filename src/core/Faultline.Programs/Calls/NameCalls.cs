@@ -27,7 +27,7 @@ internal static class NameCalls
             return Answer.Done;
         }
 
-        if ((flags & O_TRUNC) == 0 || state is not { IsFile: true, Size: > 0 }) return DiskCalls.Pass(thread);
+        if ((flags & O_TRUNC) == 0 || !state.IsFile) return DiskCalls.Pass(thread);
 
         // An overlay gives a file of the machine another number when it is changed for the first time.
         if (disk.Find(files.OpenOwn(path, follows: true)) is not { } former) return DiskCalls.Pass(thread);
@@ -44,8 +44,9 @@ internal static class NameCalls
     {
         if (Begin(thread) is not { } disk) return DiskCalls.Pass(thread);
         var path = FileTimes.PathsOf(thread)[0];
+        var isLink = thread.Call is SystemCall.link or SystemCall.linkat;
         if (Run(thread) == 0 && EntryOf(thread, path) is { } entry && FileAt(thread, path) is { } file)
-            disk.Named(new NameChange(file, null, entry));
+            disk.Named(new NameChange(file, null, entry) { IsLink = isLink });
         return Answer.Done;
     }
 

@@ -113,7 +113,7 @@ internal static class SignalCalls
             return;
         if (signal == SIGKILL) CpuTime.Count(process);
         _ = Libc.Kill(process.Id, signal);
-        Arrive(process);
+        if (process.Machine.Live is null) Arrive(process);
     }
 
     /// <summary>

@@ -123,9 +123,10 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         if (_files.Count <= _maxFiles) return;
         foreach (var (id, file) in _files.ToList())
         {
-            var isNeeded = (file.Map is not null || file.Reserved.Count > 0 || file.Uninformed.Count > 0)
-                && file.Path is not null;
+            var isNeeded = (_cache.AwaitingClose.Contains(file) || file.Map is not null || file.Reserved.Count > 0
+                || file.Uninformed.Count > 0) && file.Path is not null;
             if (isNeeded || !file.IsClean || _syncs.Exists(sync => sync.File == file)) continue;
+            _cache.Closed(file, Ticks);
             file.Dispose();
             _files.Remove(id);
         }
@@ -149,13 +150,6 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         _failing.Add(sync);
         fault.Add(EffectUnit.RequestsFailed, 1);
         NoteFailure(fault, DiskOperation.Sync, file);
-    }
-
-    /// <summary>A fault lets a request fail, such as "a write of `log`".</summary>
-    public void NoteFailure(FaultEffect fault, string request)
-    {
-        _host.DiskError = fault;
-        fault.Describe($"{_host.Host.Id}: {request} failed {PowerFailure.At(Ticks)}");
     }
 
     /// <summary>Gets whether a full disk has no room for a range of a file.</summary>
@@ -209,6 +203,12 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     /// <param name="before">The new length, what was cut off, and the former length.</param>
     public void Resized(RealFile file, Overwritten before)
     {
+        if (before.Offset == 0)
+        {
+            _cache.Emptied(file);
+            file.Writers.Clear();
+        }
+
         if (before.Offset == before.Length) return;
         _paths.Add(file.Path);
         var change = new LengthChange(file, before);
@@ -239,6 +239,14 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         if (Tell(change.File, isSync: false)) _awaited = $"right after {change}";
     }
 
+    /// <summary>A thread of its host has had a turn, in which it may have closed a file.</summary>
+    public void AfterTurn()
+    {
+        for (var i = _cache.AwaitingClose.Count - 1; i >= 0; i--)
+            if (_cache.AwaitingClose[i] is RealFile { IsClosedByWriters: true } file)
+                _cache.Closed(file, Ticks);
+    }
+
     /// <summary>A program can write to a file through a shared map from now on.</summary>
     public void Mapped(RealFile file)
     {
@@ -251,9 +259,10 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     public (CacheSync Sync, bool Fails) BeginSync(FileRange range)
     {
         var (file, start, end) = range;
+        AfterTurn();
         if (file is null) CompareAll();
         else Compare(file, start, end);
-        _syncs.Add(new CacheSync(file, _cache.Issued, start, end));
+        _syncs.Add(new CacheSync(file, _cache.Issued, start, end) { Time = Ticks, IsDataOnly = range.IsDataOnly });
         if (Tell(file, isSync: true)) _awaited = $"during {WordsOf(DiskOperation.Sync, file)}";
         return (_syncs[^1], file is not null && Fails(DiskOperation.Sync, file));
     }
@@ -329,7 +338,7 @@ internal sealed class HostDisk : IRenumbered, IDisposable
 
     private void NoteFailure(FaultEffect fault, DiskOperation operation, RealFile? file)
     {
-        NoteFailure(fault, WordsOf(operation, file));
+        _host.NoteDiskError(fault, WordsOf(operation, file));
         if (operation == DiskOperation.Sync && file is { State.IsFolder: true })
         {
             fault.Describe($"{_host.Host.Id}: this assumes that the file system stays writable. After a failed sync "
@@ -395,4 +404,8 @@ internal sealed class HostDisk : IRenumbered, IDisposable
 /// <param name="File">The file; null for all files.</param>
 /// <param name="Start">The first byte.</param>
 /// <param name="End">The byte after the last one.</param>
-internal readonly record struct FileRange(RealFile? File, long Start = 0, long End = long.MaxValue);
+internal readonly record struct FileRange(RealFile? File, long Start = 0, long End = long.MaxValue)
+{
+    /// <summary>Gets whether its sync leaves out the times and the names of the file.</summary>
+    public bool IsDataOnly { get; init; }
+}

@@ -30,6 +30,8 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
 
     public override long Length => State is { IsFile: true } state ? state.Size : 0;
 
+    public override bool IsFolder => State.IsFolder;
+
     /// <summary>Gets its path from the root of the sandbox; null if it has been removed.</summary>
     public string? Path => host.Sandbox.Files.PathOf(SandboxFiles.PathOf(_place)) is var path
         && !path.EndsWith(Deleted, StringComparison.Ordinal) ? path : null;
@@ -169,6 +171,11 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         return Uninformed.Remove(asker) || hasFailed;
     }
 
+    /// <summary>Gets whether it has had writers since its last sync, and each has closed its descriptor.</summary>
+    public bool IsClosedByWriters => Writers.Count > 0 && Writers.All(writer =>
+        writer.Process.Threads is not [.., var one]
+        || SandboxFiles.StateOf(one.Tracee.DescriptorLink(writer.Descriptor), follows: true)?.Id != State.Id);
+
     /// <summary>Sets the time of its last change.</summary>
     public void SetDate(long date) => FileTimes.Set(_place, date);
 
@@ -204,6 +211,9 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         _place.Dispose();
         _reader = null;
     }
+
+    protected override bool HasBlocks(long start, long end) =>
+        Libc.Call(SystemCall.lseek, Reader.DangerousGetHandle(), start, SEEK_HOLE) >= end;
 
     [LibraryImport("libc", EntryPoint = "linkat", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int LinkAt(int folder, string path, int newFolder, string newPath, int flags);

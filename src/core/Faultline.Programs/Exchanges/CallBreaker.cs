@@ -118,9 +118,9 @@ internal sealed class CallBreaker
         Deliver(call.Caller, call.Callee, reset with
         {
             Kind = SegmentKind.End,
-            Sequence = end.Inbound.Received,
-            Acknowledged = end.Outbound.Highest,
-            Window = end.Options.BufferBytes,
+            Sequence = end.Received,
+            Acknowledged = end.Sent,
+            Window = ushort.MaxValue,
             Bytes = ServiceUnavailable,
         });
         Deliver(call.Callee, call.Caller, reset.Refusal());

@@ -33,7 +33,7 @@ internal sealed class CallTracker
     }
 
     /// <summary>Gets the end that a host has of the connection of a call; null if it has none.</summary>
-    public TcpConnection? EndOf(NodeId host, RemoteCall call) => NetworkStack.Of(_machine.World, host).Ports.Connections
+    public IConnectionEnd? EndOf(NodeId host, RemoteCall call) => NetworkStack.Of(_machine.World, host).Ends
         .FirstOrDefault(end => end.Id == call.Connection && (end.Key.Local.Port == call.Port) == (host == call.Callee));
 
     private void OnRequested(RemoteCall call)

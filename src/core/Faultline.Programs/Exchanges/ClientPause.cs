@@ -20,8 +20,8 @@ internal static class ClientPause
             void Await(RemoteCall call, int glances)
             {
                 if (glances < MaxGlances
-                    && machine.Calls.EndOf(client, call) is { Owner: not null, Inbound: var inbound }
-                    && (inbound.Received <= call.ResponseSequence || inbound.Unread > 0))
+                    && machine.Calls.EndOf(client, call) is { HasOwner: true } end
+                    && (end.Received <= call.ResponseSequence || end.HasUnread))
                     machine.After(Glance, () => Await(call, glances + 1));
                 else
                     Pause();

@@ -13,6 +13,9 @@ internal sealed record FileInformation(long Position, long Flags)
     /// <summary>Gets whether each write is durable when it returns.</summary>
     public bool SyncsEachWrite => (Flags & O_DSYNC) != 0;
 
+    /// <summary>Gets whether a write with flags of <c>pwritev2</c> syncs all metadata of the file too.</summary>
+    public bool SyncsAll(int writeFlags) => (Flags & O_SYNC) == O_SYNC || (writeFlags & RWF_SYNC) != 0;
+
     public bool Appends => (Flags & O_APPEND) != 0;
 
     public bool CanRead => (Flags & O_PATH) == 0 && (Flags & O_ACCMODE) != O_WRONLY;
@@ -22,7 +25,8 @@ internal sealed record FileInformation(long Position, long Flags)
     /// <summary>Describes an open file of the kernel, with few system calls because each write needs it.</summary>
     public static FileInformation Of(ProgramThread thread, int descriptor)
     {
-        using var file = SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fdinfo/{descriptor}")), O_RDONLY)!;
+        using var file = SandboxFiles.OpenLink(thread.Tracee.ProcessFile(Invariant($"fdinfo/{descriptor}")), O_RDONLY)
+            ?? throw new FileNotFoundException(Invariant($"descriptor {descriptor} is closed"));
         Span<byte> bytes = stackalloc byte[64];
 
         // The first lines are pos and flags.

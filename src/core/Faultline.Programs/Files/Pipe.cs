@@ -32,6 +32,9 @@ internal sealed class Pipe
     /// <summary>Gets whether the simulator writes to it, so that it never ends.</summary>
     public bool IsFed { get; init; }
 
+    /// <summary>Gets or sets what takes the bytes in its place, because its reader has a real pipe.</summary>
+    public Action<ReadOnlyMemory<byte>>? Diversion { get; set; }
+
     /// <summary>Gets whether programs open it by a path.</summary>
     public bool HasName { get; init; }
 
@@ -56,6 +59,12 @@ internal sealed class Pipe
     /// <param name="isPacket">Whether each page is read by itself.</param>
     public void Add(ReadOnlyMemory<byte> content, int inLastPage = 0, bool isPacket = false)
     {
+        if (Diversion is { } real)
+        {
+            real(content);
+            return;
+        }
+
         if (inLastPage > 0)
         {
             byte[] joined = [.. _pages[^1].Content.Span, .. content.Span[..inLastPage]];

@@ -56,11 +56,17 @@ internal sealed class StandardOutput(Machine machine, Action<ReadOnlyMemory<byte
     {
         var content = new byte[Math.Min(Length(memory), MaxAtOnce)];
         if (thread.Tracee.Gather(memory, content) < 0) return -EFAULT;
+        Take(thread.Process, content);
+        return content.Length;
+    }
+
+    /// <summary>Takes what a process has written.</summary>
+    public void Take(ProgramProcess writer, byte[] content)
+    {
         Machine.Log.Add(content);
         write(content);
         if (content is [.., var last]) _isInLine = last != '\n';
-        SdkCalls.Take(thread, _messages.Add(content));
-        return content.Length;
+        SdkCalls.Take(writer, _messages.Add(content));
     }
 
     protected override void Close()

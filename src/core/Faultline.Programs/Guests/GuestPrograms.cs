@@ -37,7 +37,8 @@ public sealed class GuestPrograms : WorldObserver, IDisposable
         if (MachineCheck.Result.Obstacle is { } obstacle) throw new ProgramException(obstacle);
         _runLater = runLater;
         _hosts = new ProgramHosts(world, output, calls: null, CancellationToken.None, SimulatedClock.Epoch);
-        _hosts.Machine.Turns = _turns = new WorldTurns(_hosts.Machine, _hosts.Runner, _hosts.Do, TellEnds);
+        _hosts.Machine.Turns = _turns =
+            new WorldTurns(_hosts.Machine, (ThreadRunner)_hosts.Runner, _hosts.Do, TellEnds);
         world.Observe(this);
     }
 

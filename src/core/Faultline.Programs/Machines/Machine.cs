@@ -59,7 +59,7 @@ internal sealed class Machine(World world, CallLog log)
     public CallLog Log { get; } = log;
 
     /// <summary>Gets the date on which the run begins for its programs, in nanoseconds since 1970.</summary>
-    public required long Epoch { get; init; }
+    public required long Epoch { get; set; }
 
     /// <summary>Gets when the run began in real time, in seconds since 1970. The kernel's clock for files is a little late.</summary>
     public long RealStart { get; } = RealClock.Date - 1;
@@ -84,6 +84,9 @@ internal sealed class Machine(World world, CallLog log)
 
     /// <summary>Gets or sets the hosts whose disks faults can strike; null if the plan decides.</summary>
     public IReadOnlyList<NodeId>? WatchedDisks { get; set; }
+
+    /// <summary>Gets or sets what runs the programs on the real kernel; null if they are simulated.</summary>
+    public Live.LiveRunner? Live { get; set; }
 
     /// <summary>Gets or sets what gives the programs their turns, if other code drives the world.</summary>
     public WorldTurns? Turns { get; set; }
@@ -190,9 +193,7 @@ internal sealed class Machine(World world, CallLog log)
         _hasLimit = limit < TimeArguments.Never;
         while (true)
         {
-            World.RunUntil(new TimeSpan(Now / Tick));
-            if (World.Finding is { } finding)
-                throw new ProgramException(finding.Message) { IsInternal = World.HasBrokenOwnRule };
+            RunWorld();
             if (isDone()) return ProgramEnd.Exited;
             if (Now >= limit) return ProgramEnd.TimeLimit;
             if (TakeTurn(runner)) continue;
@@ -201,6 +202,14 @@ internal sealed class Machine(World world, CallLog log)
             Invariant.Holds(next >= Now || World.IsStopped, $"virtual time never goes back: {next} ns after {Now} ns");
             Now = Now < StopsAt ? Math.Min(next, StopsAt) : next;
         }
+    }
+
+    /// <summary>Takes the events of the world that are due.</summary>
+    public void RunWorld()
+    {
+        World.RunUntil(new TimeSpan(Now / Tick));
+        if (World.Finding is { } finding)
+            throw new ProgramException(finding.Message) { IsInternal = World.HasBrokenOwnRule };
     }
 
     /// <summary>Lets one thread run for some steps, if there is one that can.</summary>
@@ -225,6 +234,7 @@ internal sealed class Machine(World world, CallLog log)
         while (thread.IsReady && !HasYielded && !IsEventDue && _choices.Below(StopsPerTurn) > 0);
         HasYielded = false;
         thread.Process.Host.RealFiles.AfterTurn();
+        thread.Process.Host.Disk?.AfterTurn();
         thread.Process.Host.TellSharers();
         return true;
     }

@@ -6,6 +6,7 @@ using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
+using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
 using Faultline.Simulation.Worlds;
@@ -44,11 +45,15 @@ internal sealed class ProgramHost : IDisposable
         string[] folders =
             Container is null ? [.. program.LikelyFolders.Select(AsRecorded), view.Paths.RealHome ?? ""] : [];
         (Paths, var stopsAtReads) = (view.Paths, HostDisk.MayFailReads(machine.World.Plan, id));
+        Live = machine.Live?.Add(this);
         _createSandbox = () => machine.HasNamespaces
-            ? new KernelSandbox(Name, _names, fileSpace, view, table, folders, place) { StopsAtReads = stopsAtReads }
+            ? new KernelSandbox(Name, _names, fileSpace, view, table, folders, place, Live?.Sandbox)
+            {
+                StopsAtReads = stopsAtReads,
+            }
             : new EmulatedSandbox(Name, _names, view, table) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
-        Disk = hasDiskFaults ? new HostDisk(machine, this) : null;
+        Disk = hasDiskFaults && Live is null ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
         Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
         Stack.LoopsBackAtOnce = true;
@@ -62,6 +67,9 @@ internal sealed class ProgramHost : IDisposable
     }
 
     public Machine Machine { get; }
+
+    /// <summary>Gets its real network and disk; null if they are simulated.</summary>
+    public Live.LiveHost? Live { get; }
 
     /// <summary>Gets the number of processors that its programs believe to have.</summary>
     public int Processors { get; }
@@ -159,7 +167,8 @@ internal sealed class ProgramHost : IDisposable
     public (ProgramOptions Program, string File, Identity Identity) Prepare(ProgramOptions program)
     {
         var variables = program.Environment.ToDictionary();
-        variables[StartVariable] = FormattableString.Invariant($"{Machine.Epoch / Machine.Second}");
+        var start = Live is null ? Machine.Epoch / Machine.Second : Machine.Epoch / (decimal)Machine.Second;
+        variables[StartVariable] = FormattableString.Invariant($"{start}");
         if (program.Busy is { } busy) variables[BusyPeriods.Variable] = busy.InSeconds;
         program = program with { Environment = variables };
         if (Container is not { Image: var image, Program: var main })
@@ -192,6 +201,7 @@ internal sealed class ProgramHost : IDisposable
         if (!isNew || Container is null) return;
         Disk?.Dispose();
         Container.Renew(version);
+        Live?.RenewContainer();
         RenewSandbox();
     }
 
@@ -225,7 +235,15 @@ internal sealed class ProgramHost : IDisposable
         var (old, next) = (LineStartOf(Address), Address + 1);
         while (Stack.FindHost(next) is not null || (byte)next is byte.MinValue or byte.MaxValue) next++;
         Stack.Move(next);
+        Live?.TakeAddress();
         WriteNames($"\n{_names}".Replace($"\n{old}", $"\n{LineStartOf(next)}", StringComparison.Ordinal));
+    }
+
+    /// <summary>A fault of its disk lets a request fail, such as "a write of `log`".</summary>
+    public void NoteDiskError(FaultEffect fault, string request)
+    {
+        DiskError = fault;
+        fault.Describe($"{Host.Id}: {request} failed {PowerFailure.At(Machine.Now / Machine.Tick)}");
     }
 
     /// <summary>A thread that could run has to wait for the end of a pause.</summary>
@@ -236,6 +254,15 @@ internal sealed class ProgramHost : IDisposable
     {
         Container?.LoseDisk();
         RenewSandbox();
+    }
+
+    /// <summary>Gets a new sandbox. None of its programs runs.</summary>
+    public void RenewSandbox()
+    {
+        Sandbox.Dispose();
+        Sandbox = _createSandbox();
+        WriteNames();
+        Live?.Connect();
     }
 
     /// <summary>Gets a sandbox without programs and changes, because this is a copy.</summary>
@@ -251,15 +278,9 @@ internal sealed class ProgramHost : IDisposable
         Disk?.Dispose();
         RealFiles.Dispose();
         Sandbox.Dispose();
+        Live?.Dispose();
         Container?.Dispose();
     }
 
     private static string LineStartOf(uint address) => $"{Endpoint.OfV4(address, 0).ToIPEndPoint().Address} ";
-
-    private void RenewSandbox()
-    {
-        Sandbox.Dispose();
-        Sandbox = _createSandbox();
-        WriteNames();
-    }
 }

@@ -22,7 +22,7 @@ namespace Faultline.Programs.Machines;
 /// which has to give way, and one that is held or struck at a breakpoint (<see cref="FunctionEntries"/>).
 /// </para>
 /// </remarks>
-internal sealed class ThreadRunner : IDisposable
+internal sealed class ThreadRunner : IRunner
 {
     private readonly Machine _machine;
     private readonly FileTimes _times;
@@ -48,11 +48,9 @@ internal sealed class ThreadRunner : IDisposable
 
     public Watchdog Watchdog { get; private set; }
 
-    /// <summary>Gets the names of programs whose run may not repeat.</summary>
     public IReadOnlyCollection<string> Unrepeatable =>
         [.. _loops.Interrupted.Select(static thread => thread.Program).Distinct().Order(StringComparer.Ordinal)];
 
-    /// <summary>Gets a sentence that says why the run may not repeat, and what to do; null if it does.</summary>
     public string? Warning =>
         _loops.Interrupted is [var (_, first), ..] all
             ? $"this run may not repeat: {first}{(all.Count > 1 ? $" and {all.Count - 1} more" : "")} had to be "
@@ -74,7 +72,10 @@ internal sealed class ThreadRunner : IDisposable
             _functions ??= new FunctionEntries(_machine, _survey);
     }
 
-    /// <summary>Lets threads switch at more places from now on.</summary>
+    public ProgramEnd Run(long limit, Func<bool> isDone) => _machine.Run(this, limit, isDone);
+
+    public void ThrowIfCancelled() => Watchdog.ThrowIfCancelled();
+
     public void Follow(ThreadSchedule schedule)
     {
         if (schedule == ThreadSchedule.Calls) return;
@@ -103,7 +104,6 @@ internal sealed class ThreadRunner : IDisposable
         ProcessFamily.TellParent(process);
     }
 
-    /// <summary>Ends all programs of a host.</summary>
     public void Kill(ProgramHost host)
     {
         _times.Settle();

@@ -33,6 +33,12 @@ internal static class ThreadStarts
         process.Leader = machine.AddThread(tracee, process);
         process.OwnId = process.Leader.OwnId = ReadNumber(process.Leader);
         AddFeatures(process, program);
+        if (machine.Live is { } live)
+        {
+            live.Threads.Adopt(process);
+            return process;
+        }
+
         if (host.Sandbox is KernelSandbox sandbox && sandbox.IsReadOnly(host.Program.Folder))
             process.Leader.Differs(host.Program.Folder, "is read-only");
         if (host.Container is null

@@ -36,32 +36,18 @@ internal static class CallPoints
         return true;
     }
 
-    private static int Fail(
-        ProgramThread thread, ProgramPoint point, TcpConnection? connection, HostFault fault, FaultEffect effect)
+    /// <summary>Counts a call that a fault of the disk lets fail, and gets its error.</summary>
+    public static int FailOnDisk(ProgramHost host, ProgramPoint point, HostFault fault, FaultEffect effect)
     {
-        var host = thread.Process.Host;
-        if (connection is not null)
-        {
-            // The socket then answers by itself.
-            host.CatchUp();
-            connection.Abort(TcpError.ECONNRESET);
-            host.Stack.Flush();
-            effect.Add(EffectUnit.ConnectionsReset, 1);
-            return 0;
-        }
-
         effect.Add(fault is DiskFullFault ? EffectUnit.WritesRefused : EffectUnit.RequestsFailed, 1);
-        host.Disk!.NoteFailure(effect, $"a {point.Event} of `{point.Other ?? point.Name}`");
+        host.NoteDiskError(effect, $"a {point.Event} of `{point.Other ?? point.Name}`");
         return fault is DiskFullFault ? ENOSPC : EIO;
     }
 
-    private static TcpConnection? ConnectionOf(ProgramThread thread) =>
-        thread.Call is write or writev or sendto or sendmsg or sendmmsg or sendfile
-        && thread.Process.Files[thread.Int(0)] is InternetStream { Tcp.Connection: { State: not TcpState.Close } open }
-            ? open
-            : null;
-
-    private static ProgramPoint? PointOf(ProgramThread thread, TcpConnection? connection)
+    /// <summary>Gets the point of the call at which a thread stands; null if it is none.</summary>
+    /// <param name="thread">The thread.</param>
+    /// <param name="connection">The connection on which it sends; null for none.</param>
+    public static ProgramPoint? PointOf(ProgramThread thread, IConnectionEnd? connection)
     {
         if (connection?.Key is var (local, remote))
         {
@@ -80,7 +66,31 @@ internal static class CallPoints
         };
     }
 
-    private static ProgramPoint? OfFile(ProgramThread thread, string what) =>
+    private static int Fail(
+        ProgramThread thread, ProgramPoint point, TcpConnection? connection, HostFault fault, FaultEffect effect)
+    {
+        var host = thread.Process.Host;
+        if (connection is not null)
+        {
+            // The socket then answers by itself.
+            host.CatchUp();
+            connection.Abort(TcpError.ECONNRESET);
+            host.Stack.Flush();
+            effect.Add(EffectUnit.ConnectionsReset, 1);
+            return 0;
+        }
+
+        return FailOnDisk(host, point, fault, effect);
+    }
+
+    private static TcpConnection? ConnectionOf(ProgramThread thread) =>
+        thread.Call is write or writev or sendto or sendmsg or sendmmsg or sendfile
+        && thread.Process.Files[thread.Int(0)] is InternetStream { Tcp.Connection: { State: not TcpState.Close } open }
+            ? open
+            : null;
+
+    /// <summary>Gets the point of a call with a descriptor; null if its file is not on the disk.</summary>
+    public static ProgramPoint? OfFile(ProgramThread thread, string what) =>
         thread.Process.Files[thread.Int(0)] is null
         && SandboxFiles.PathOf(thread.Tracee, thread.Int(0)) is ['/', ..] path && thread.Process.Host.IsOnDisk(path)
             ? new ProgramPoint(what, NameOf(thread, thread.Sandbox.Files.PathOf(path)))

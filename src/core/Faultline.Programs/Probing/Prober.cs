@@ -85,7 +85,7 @@ internal sealed class Prober
     private IEnumerable<ServedRequest> Unanswered => !CallFaults.Any() ? [] : _machine.Calls.Open.Where(request =>
         request.Time >= _faults().Begin && request.Time < _faults().End
         && (request.Call.Caller.IsClient || request.Call.Caller == request.Call.Callee)
-        && _machine.Calls.EndOf(request.Call.Callee, request.Call) is { State: TcpState.Established, Owner: not null });
+        && _machine.Calls.EndOf(request.Call.Callee, request.Call) is { State: TcpState.Established, HasOwner: true });
 
     private IEnumerable<ProbeState> OfTraffic => _storms.Found is { } storm ? [storm] : !IsOver ? [] : Unanswered
         .Where(_ => Now >= _recovery!.Deadline).DistinctBy(static request => request.Call.Callee)

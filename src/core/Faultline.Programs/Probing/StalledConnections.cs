@@ -12,7 +12,7 @@ internal sealed class StalledConnections
     /// <summary>The default of keep-alive, over two hours, is an outage that lasts.</summary>
     private static readonly TimeSpan LongestKeepAlive = TimeSpan.FromMinutes(20);
 
-    private readonly List<(TcpConnection Connection, bool IsOfCaller)> _open;
+    private readonly List<(IConnectionEnd Connection, bool IsOfCaller)> _open;
     private readonly TimeSpan _healed;
 
     public StalledConnections(Supervisor[] nodes, TimeSpan healed)
@@ -20,9 +20,9 @@ internal sealed class StalledConnections
         (_healed, Until, CallersUntil) = (healed, healed, healed);
         _open =
         [
-            .. nodes.Select(static node => node.Host.Stack).SelectMany(static stack => stack.Ports.Connections
+            .. nodes.Select(static node => node.Host.Stack).SelectMany(static stack => stack.Ends
                 .Where(one => one.Peer != stack.Id && !one.Peer.IsClient)
-                .Select(one => (one, stack.Ports.FindListener(one.Key) is null))),
+                .Select(static one => (one, one.IsCaller))),
         ];
     }
 
@@ -35,13 +35,9 @@ internal sealed class StalledConnections
     public void Look(TimeSpan now)
     {
         var sinceHealed = (now - _healed).Ticks;
-        _open.RemoveAll(one => one.Connection is { Owner: null } or { State: TcpState.Close or TcpState.TimeWait }
+        _open.RemoveAll(one => one.Connection is { HasOwner: false } or { State: TcpState.Close or TcpState.TimeWait }
             || one.Connection.Silence < sinceHealed);
-        foreach (var (_, isOfCaller) in _open.Where(static one => Waits(one.Connection)))
+        foreach (var (_, isOfCaller) in _open.Where(static one => one.Connection.WouldNoticeLoss(LongestKeepAlive)))
             (Until, CallersUntil) = (now, isOfCaller ? now : CallersUntil);
     }
-
-    private static bool Waits(TcpConnection connection) =>
-        connection.RoundTrip.BackOffs > 0 || (connection.Options is { KeepsAlive: true } options
-            && options.KeepIdle + (options.KeepCount * options.KeepInterval) <= LongestKeepAlive);
 }

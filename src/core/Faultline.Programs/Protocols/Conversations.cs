@@ -24,7 +24,7 @@ internal sealed class Conversations
     public string? ProtocolAt(NodeId server, int port) => _protocols.GetValueOrDefault((server, port));
 
     /// <inheritdoc cref="NetworkStack.Tap"/>
-    public IStreamTap? Tap(NodeId host, TcpConnection end) => end.State == TcpState.SynSent
+    public IStreamTap? Tap(NodeId host, IConnectionEnd end) => end.State == TcpState.SynSent
         ? Open(host, end.Peer, end.Key.Remote.Port, end.Id).Requests
         : _opened.GetValueOrDefault(end.Id)?.Responses;
 

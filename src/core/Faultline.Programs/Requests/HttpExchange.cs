@@ -1,5 +1,4 @@
 using Faultline.Programs.Machines;
-using Faultline.Programs.Sockets;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Requests;
@@ -9,7 +8,7 @@ namespace Faultline.Programs.Requests;
 internal sealed class HttpExchange
 {
     private readonly ProgramHost _host;
-    private readonly TcpSocket _socket;
+    private readonly IRequestSocket _socket;
     private readonly byte[] _request;
     private int _sent;
     private bool _isClosed;
@@ -21,7 +20,8 @@ internal sealed class HttpExchange
     public HttpExchange(ProgramHost host, HttpRequest request, int maxBody)
     {
         (_host, _request, Url) = (host, request.ToBytes(), request.Url);
-        (_socket, Response) = (new(host.Stack, new TcpOptions()), new(request.Method == "HEAD", maxBody));
+        _socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
+        Response = new(request.Method == "HEAD", maxBody);
     }
 
     public Uri Url { get; }
@@ -39,11 +39,8 @@ internal sealed class HttpExchange
     /// <param name="changed">Is called when <see cref="Proceed"/> has something to do.</param>
     public void Open(Endpoint server, Action changed)
     {
-        _socket.Changed = changed;
         _host.CatchUp();
-        if (_host.RouteTo(default, server) is not { Error: 0, Peer: { } peer } route
-            || _socket.Connect(peer, route.Source.Address, route.Target) != TcpError.EINPROGRESS)
-            Error = WordsOf(TcpError.EHOSTUNREACH);
+        if (!_socket.Connect(server, changed)) Error = WordsOf(TcpError.EHOSTUNREACH);
         _host.Stack.Flush();
     }
 
@@ -52,14 +49,9 @@ internal sealed class HttpExchange
     {
         if (_isClosed || Error is not null) return;
         _host.CatchUp();
-        if (_sent < _request.Length && _socket.State == TcpState.Established)
-        {
-            _socket.Send(_request.AsSpan(_sent), out var sent);
-            _sent += sent;
-        }
-
+        if (_sent < _request.Length) _sent += _socket.Send(_request.AsSpan(_sent));
         Span<byte> bytes = stackalloc byte[8192];
-        while (!_isClosed && _socket.Receive(bytes, peeks: false, out var count) is var error and not TcpError.EAGAIN)
+        while (!_isClosed && _socket.Receive(bytes, out var count) is var error and not TcpError.EAGAIN)
         {
             Response.Add(bytes[..count]);
             if (count > 0 && !Response.IsForeign) continue;

@@ -66,6 +66,7 @@ internal sealed partial class KernelSandbox : Sandbox
     private readonly List<(string Place, bool HasLayer)> _places = [];
 
     private readonly FixedPaths _paths;
+    private readonly LiveSandbox? _live;
     private NumberTable? _numbers;
 
     /// <summary>Creates the sandbox.</summary>
@@ -76,12 +77,13 @@ internal sealed partial class KernelSandbox : Sandbox
     /// <param name="table">What they see of these files, or the container that it shows instead.</param>
     /// <param name="folders">Where programs are likely to write.</param>
     /// <param name="place">Where the run was recorded; null for here.</param>
+    /// <param name="live">What differs for programs that run on the real kernel; null for simulated ones.</param>
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
     public KernelSandbox(
         string hostName, string names, int memory, FileView view, FileTable table, IEnumerable<string> folders,
-        RecordedPlace? place = null) : base(table)
+        RecordedPlace? place = null, LiveSandbox? live = null) : base(table)
     {
-        _paths = view.Paths;
+        (_paths, _live) = (view.Paths, live);
         if (Container is { Program.Features: not ContainerFeatures.None }) _numbers = new NumberTable(keeper: 1);
         var asRoot = RecordedPlace.Present.User == 0;
         var parts = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET
@@ -99,9 +101,11 @@ internal sealed partial class KernelSandbox : Sandbox
                 .Where(way => !Array.Exists(view.Hidden, hidden => SandboxFiles.IsIn(way, hidden))),
         ];
         _first.Mount("/", null, null, MS_PRIVATE | MS_REC, null);
-        _first.Mount(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
+        if (live?.Device is var (device, type)) _first.Mount(Workshop, device, type, 0, null);
+        else _first.Mount(Workshop, "tmpfs", "tmpfs", 0, $"size={memory}m,mode=755");
         _first.MakeFolder(Root);
-        var image = Container is null ? null : new ImageMounts(_first, Container, LayerOf(0));
+        var image = Container is null ? null
+            : new ImageMounts(_first, Container, ImageLayer, IsInMemory ? null : Workshop + "/volume");
         if (image is null) SetUpFiles(memory, view, names, ownsMachine, ways);
         else _places.Add(("/", true));
         AddKernelFolders();
@@ -111,7 +115,7 @@ internal sealed partial class KernelSandbox : Sandbox
         image?.Finish(hostName, names);
         copies?.Mount();
         if (image is null) AddFixedPaths(memory);
-        DropRights(mayChangeRoot: asRoot || Container is not null);
+        if (live?.KeepsRights != true) DropRights(mayChangeRoot: asRoot || Container is not null);
         _first.Call(SystemCall.sethostname, _first.Text(hostName), hostName.Length);
         _first.IgnoreChildren();
         Files = new MountedFiles(_first.Process, _paths);
@@ -124,7 +128,14 @@ internal sealed partial class KernelSandbox : Sandbox
 
     public override NumberTable? Numbers => _numbers;
 
-    protected override byte[] UsualFilter => _numbers is null ? OwnFilter : EngineFilter;
+    /// <summary>Gets a process with its user's rights, whose network namespace may change.</summary>
+    public Launcher Outer => _outer;
+
+    protected override byte[] UsualFilter => _live?.Filter ?? (_numbers is null ? OwnFilter : EngineFilter);
+
+    private bool IsInMemory => _live?.Device is null;
+
+    private string ImageLayer => LayerOf(IsInMemory ? 0 : _live!.Generation);
 
     public override Tracee Start(string path, ProgramOptions program)
     {
@@ -147,7 +158,7 @@ internal sealed partial class KernelSandbox : Sandbox
     public override IEnumerable<string> ChangedPaths()
     {
         var layers = _places.Select(
-            static (one, i) => (Place: one.Place.TrimEnd('/'), Layer: LayerOf(i) + "/changes"))
+            (one, i) => (Place: one.Place.TrimEnd('/'), Layer: (i == 0 ? ImageLayer : LayerOf(i)) + "/changes"))
             .Append((Place: "", Layer: Copies + "/changes"))
             .Append((Place: FileView.TemporaryFolder, Layer: Temporary));
         var disk = SandboxFiles.StateOf(Outside(Temporary))?.Device;
@@ -173,7 +184,8 @@ internal sealed partial class KernelSandbox : Sandbox
 
         while (left.Count > 0 && Tracee.WaitAny(out var status) is var ended and >= 0)
         {
-            if (status.HasEnded) left.Remove(ended);
+            if (!left.Contains(ended)) _live?.Stray(ended, status);
+            else if (status.HasEnded) left.Remove(ended);
         }
     }
 
@@ -245,7 +257,7 @@ internal sealed partial class KernelSandbox : Sandbox
     private void AddFixedPaths(int memory)
     {
         _first.MakeFolder(FixedPaths.Top);
-        _first.Mount(FixedPaths.Top, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=755");
+        if (IsInMemory) _first.Mount(FixedPaths.Top, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=755");
         foreach (var (real, seen) in _paths.Mounts)
         {
             _first.MakeFolders(seen);
@@ -299,8 +311,8 @@ internal sealed partial class KernelSandbox : Sandbox
     /// <summary>Covers <c>/tmp</c> with an empty folder, which gets some of its entries.</summary>
     private void AddTemporaryFolder(int memory, string[] entries)
     {
-        _first.MakeFolder(Temporary);
-        _first.Mount(Temporary, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
+        _first.MakeFolder(Temporary, 0b1_111_111_111);
+        if (IsInMemory) _first.Mount(Temporary, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=1777");
         foreach (var entry in entries)
         {
             if (SandboxFiles.LinkTarget(entry) is { } target)
@@ -330,8 +342,18 @@ internal sealed partial class KernelSandbox : Sandbox
 
         foreach (var (name, target) in DeviceLinks) _first.MakeLink($"{devices}/{name}", target);
         foreach (var folder in (string[])["shm", "pts"]) _first.MakeFolder($"{devices}/{folder}");
+        if (_live?.KeepsRights == true) AddLoopDevices(devices);
         _first.TryMount(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
         _first.TryMount(devices + "/pts", "devpts", "devpts", 0, "newinstance,ptmxmode=0666,mode=0620");
+    }
+
+    /// <summary>Only root can make these. The numbers are those of <c>devices.txt</c>.</summary>
+    private void AddLoopDevices(string devices)
+    {
+        const int loop = 7 << 8, control = (10 << 8) | 237, count = 64, mode = 0b110_000_000;
+        _first.Call(SystemCall.mknodat, AT_FDCWD, _first.Text(devices + "/loop-control"), S_IFCHR | mode, control);
+        for (var i = 0; i < count; i++)
+            _first.Call(SystemCall.mknodat, AT_FDCWD, _first.Text($"{devices}/loop{i}"), S_IFBLK | mode, loop + i);
     }
 
     /// <summary>Takes away what would let programs of root change the real machine, such as its clock. They cannot get it back.</summary>

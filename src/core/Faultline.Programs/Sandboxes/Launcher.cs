@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
+using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Sandboxes;
 
@@ -134,6 +135,24 @@ internal sealed class Launcher
         Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
         var code = Put(filter.Length / 8, Put<byte>(filter));
         Check(Call(SystemCall.seccomp, SECCOMP_SET_MODE_FILTER, 0, code), "system calls cannot be filtered (seccomp)");
+    }
+
+    /// <summary>Gets a descriptor of this process for a file that the launcher has open.</summary>
+    /// <exception cref="ProgramException">The kernel does not allow it.</exception>
+    public SafeFileHandle Share(long descriptor)
+    {
+        using var process = OwnCalls.Open(SystemCall.pidfd_open, Process.Id);
+        return OwnCalls.Open(SystemCall.pidfd_getfd, process.Number, descriptor);
+    }
+
+    /// <summary>Gets a socket of the launcher's network namespace for this process. It never waits.</summary>
+    /// <exception cref="ProgramException">The kernel does not allow it.</exception>
+    public SafeFileHandle CreateSocket(AddressFamily family, int kind, int protocol = 0)
+    {
+        var own = Must(SystemCall.socket, (int)family, kind | SOCK_NONBLOCK, protocol);
+        var socket = Share(own);
+        Call(SystemCall.close, own);
+        return socket;
     }
 
     /// <summary>Opens a pipe to put behind a simulated file: programs must learn that they cannot seek in it.</summary>

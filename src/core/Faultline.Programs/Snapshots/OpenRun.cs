@@ -51,6 +51,13 @@ public sealed class OpenRun : IDisposable
     /// <returns>Whether other runs would save time by a snapshot of this moment.</returns>
     internal bool RunToRoot(TimeSpan? latest) => _run.RunToRoot(latest ?? TimeSpan.MaxValue);
 
+    /// <summary>Runs the nodes and the set-up.</summary>
+    /// <returns>The time at which the clients have started; null if they never do.</returns>
+    internal TimeSpan? RunToClients() => _run.RunToClients();
+
+    /// <summary>Gets the node that has become the leader last; none if no node has.</summary>
+    internal NodeId Leader => _run.Hosts.Machine.World.Observers.Leader;
+
     /// <summary>Saves the run now, or within the <see cref="Patience"/> if a program is just too busy.</summary>
     /// <param name="copy">Copies the simulator's state.</param>
     /// <param name="own">What the caller wants back with each copy, such as what takes the output; may be null.</param>

@@ -42,6 +42,10 @@ internal sealed class ContainerNetworks(Prng random, IPAddress usersMachine)
         return all;
     }
 
+    /// <summary>Gets the ports that are published on a host: all on the user's machine, and none elsewhere.</summary>
+    public IEnumerable<int> PublishedOn(ProgramHost host) => Find(host.Host.Id).Options is not null ? [] : _members
+        .SelectMany(static member => member.Options?.Ports ?? []).Select(static port => port.Published).Distinct();
+
     /// <summary>Gets where a connection to a published port leads; null if an address is none.</summary>
     public Endpoint? Forward(ProgramHost host, Endpoint target)
     {

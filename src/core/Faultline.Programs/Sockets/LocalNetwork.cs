@@ -24,7 +24,7 @@ internal sealed class LocalNetwork
     /// <summary>Gets whether a program accepts connections from other hosts.</summary>
     /// <param name="host">Its host.</param>
     /// <param name="port">The port; null for any.</param>
-    public bool IsListening(ProgramHost host, int? port) => _bound.Exists(socket =>
+    public bool IsListening(ProgramHost host, int? port) => host.Live?.Ports.Has(port) ?? _bound.Exists(socket =>
         socket.Host == host && socket.IsListening && IsPublic(socket) && (port is null || socket.Own.Port == port));
 
     /// <summary>Gets a name for a Unix socket whose program does not care.</summary>

@@ -80,11 +80,12 @@ internal sealed class ClusterRun : IDisposable
         _world.Observe(_lasting);
         _hosts = new ProgramHosts(
             _world, cluster.Output + Hear, cluster.Calls, cancellation, cluster.Date, cluster.Watch,
-            place: cluster.Place, emulates: cluster.EmulatesSandbox);
+            place: cluster.Place, emulates: cluster.EmulatesSandbox, live: cluster.Live);
         (_meter, _isBooting) = (new WorkMeter(_hosts.Machine), cluster.BootSeed is not null);
         _hosts.Machine.WatchedDisks =
             _isBooting ? [.. cluster.Hosts.Nodes, .. cluster.Hosts.Clients] : cluster.Probes?.Disks;
-        _world.Observers.Translator = new ProgramTraffic(_world.Observers, cluster.Watch?.Packets).Translate;
+        _world.Observers.Translator =
+            new ProgramTraffic(_world.Observers, cluster.Watch?.Packets, cluster.Watch?.Sent).Translate;
         if (cluster.Visit is { } visit) Expect(visit);
         if (cluster.Observer is { } observer) _world.Observe(observer);
         if (!_isBooting) FollowSeed();
@@ -134,6 +135,13 @@ internal sealed class ClusterRun : IDisposable
     {
         Run(latest < StartLimit ? latest : StartLimit, () => IsOver || IsAtRoot || !_isBooting);
         return IsAtRoot && !IsOver && !_world.HaveFaultsBegun && _meter.Work.Start >= ProgramWork.WorthASnapshot;
+    }
+
+    /// <inheritdoc cref="OpenRun.RunToClients"/>
+    public TimeSpan? RunToClients()
+    {
+        Start();
+        return _phase >= RunPhase.Serving ? _served : null;
     }
 
     /// <summary>Runs the programs a little further, but not past their root.</summary>
@@ -338,7 +346,7 @@ internal sealed class ClusterRun : IDisposable
     /// <summary>Does what is due between two turns of programs.</summary>
     private void Step()
     {
-        _hosts.Runner.Watchdog.ThrowIfCancelled();
+        _hosts.Runner.ThrowIfCancelled();
         if (_world.Now >= _nextProgress)
         {
             _cluster.Progress(_world.Now, _world.Trace.Events);

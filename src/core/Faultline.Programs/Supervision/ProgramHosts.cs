@@ -1,4 +1,5 @@
 using Faultline.Programs.Disks;
+using Faultline.Programs.Live;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Disks;
@@ -27,9 +28,11 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="watch">How somebody follows the run; null if nobody does.</param>
     /// <param name="place">Where the run was recorded; null for here.</param>
     /// <param name="emulates">Whether to do without namespaces even if this machine allows them.</param>
+    /// <param name="live">How the programs run on the real kernel; null to simulate it.</param>
     public ProgramHosts(
         World world, Action<ProgramOutput> output, TextWriter? calls, CancellationToken cancellation,
-        DateTimeOffset? epoch = null, ProgramWatch? watch = null, RecordedPlace? place = null, bool emulates = false)
+        DateTimeOffset? epoch = null, ProgramWatch? watch = null, RecordedPlace? place = null, bool emulates = false,
+        LiveRun? live = null)
     {
         _output = output;
         var hasNamespaces = !emulates && MachineCheck.Result.RemedyForNamespaces is null;
@@ -41,14 +44,16 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
             Place = hasNamespaces ? place : null,
         };
         Machine.Assertions.Log = output;
-        Runner = Do(() => new ThreadRunner(Machine, cancellation, watch?.Survey));
-        if (watch?.Notice is { } notice) Runner.Watchdog.Standstill = new Standstill(notice);
+        Runner = Do<IRunner>(() => live is null
+            ? new ThreadRunner(Machine, cancellation, watch?.Survey)
+            : new LiveRunner(Machine, live, cancellation));
+        if (watch?.Notice is { } notice) (Runner as ThreadRunner)?.Watchdog.Standstill = new Standstill(notice);
         world.Observe(this);
     }
 
     public Machine Machine { get; }
 
-    public ThreadRunner Runner { get; }
+    public IRunner Runner { get; }
 
     /// <summary>Gets the supervisor of each host that has a program.</summary>
     public IReadOnlyDictionary<NodeId, Supervisor> Programs => _programs;
@@ -72,7 +77,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <summary>Runs programs and world until a condition holds, or up to a virtual time.</summary>
     /// <returns>Why it ended.</returns>
     public ProgramEnd Run(TimeSpan limit, Func<bool> isDone) =>
-        Do(() => Machine.Run(Runner, Math.Min(limit.Ticks, long.MaxValue / Machine.Tick) * Machine.Tick, isDone));
+        Do(() => Runner.Run(Math.Min(limit.Ticks, long.MaxValue / Machine.Tick) * Machine.Tick, isDone));
 
     /// <summary>Does something with programs at the world's time, or a little later if they are ahead.</summary>
     public void Do(Action action) => _tracer.Do(() =>
@@ -86,7 +91,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     {
         _tracer = new TracerThread();
         Machine.Hosts.Clear();
-        _tracer.Do(() => Runner.Attach(cancellation));
+        _tracer.Do(() => ((ThreadRunner)Runner).Attach(cancellation));
     }
 
     /// <summary>Ends all programs, and removes their files.</summary>

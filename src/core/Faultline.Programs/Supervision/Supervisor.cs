@@ -21,7 +21,7 @@ internal sealed class Supervisor
     private const long CleanUp = 4 * Machine.Second / 10;
 
     private readonly Machine _machine;
-    private readonly ThreadRunner _runner;
+    private readonly IRunner _runner;
     private readonly List<Service> _services = [];
 
     /// <summary>The places of the programs that have served before a fault ended them.</summary>
@@ -46,7 +46,7 @@ internal sealed class Supervisor
     private int _everStarted;
 
     /// <summary>Takes over a host, on which nothing runs yet.</summary>
-    public Supervisor(ThreadRunner runner, ProgramHost host, Action<ProgramOutput> log)
+    public Supervisor(IRunner runner, ProgramHost host, Action<ProgramOutput> log)
     {
         (_machine, _runner, Host, Version) = (host.Machine, runner, host, host.Program);
         (Commands, Health, _life, Turn) = (new(host, log), new(this), new(_machine), new(_machine));

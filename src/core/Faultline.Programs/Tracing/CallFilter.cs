@@ -15,7 +15,7 @@ internal static class CallFilter
     private const uint NotImplemented = SECCOMP_RET_ERRNO | ENOSYS;
 
     /// <summary>Where <c>seccomp_data</c> has these. For memory, the third argument is the protection.</summary>
-    private const uint CallNumber = 0, Architecture = 4, ThirdArgument = 32, FourthArgument = 40;
+    private const uint CallNumber = 0, Architecture = 4, FirstArgument = 16, ThirdArgument = 32, FourthArgument = 40;
 
     /// <summary>Gets whether a call at which a thread has stopped is one that the simulation has to answer.</summary>
     public static bool Selects(in Registers call) => call.Call == SystemCall.mmap
@@ -78,6 +78,32 @@ internal static class CallFilter
         return [.. MemoryMarshal.AsBytes(code.AsSpan()), .. filter];
     }
 
+    /// <summary>Gets the instructions of a filter that stops only at some calls, and allows all others.</summary>
+    public static byte[] Only(IEnumerable<CallRule> rules)
+    {
+        List<Instruction> code =
+        [
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 1, 0, Processor.Own.Layout.Architecture),
+            new(BPF_RET, 0, 0, SECCOMP_RET_ALLOW),
+        ];
+        foreach (var rule in rules.Where(static rule => Processor.Own.NumberOf(rule.Call) is not null))
+        {
+            Instruction[] test = rule.Argument is not { } argument ? [] :
+            [
+                new(Load, 0, 0, FirstArgument + (8 * (uint)argument)),
+                new(rule.IsMask ? JumpIfAnySet : JumpIfEqual, 0, 1, (uint)rule.Value),
+            ];
+            code.AddRange(
+            [
+                new(Load, 0, 0, CallNumber), new(JumpIfEqual, 0, (byte)(test.Length + 1), NumberOf(rule.Call)),
+                .. test, new(BPF_RET, 0, 0, SECCOMP_RET_TRACE),
+            ]);
+        }
+
+        code.Add(new(BPF_RET, 0, 0, SECCOMP_RET_ALLOW));
+        return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
+    }
+
     private static bool AlwaysStops(SystemCallRow row) =>
         row is { Handler: not null, Call: not (SystemCall.mmap or SystemCall.pread64 or SystemCall.preadv) }
             or { Support: Support.Missing };
@@ -87,3 +113,10 @@ internal static class CallFilter
     /// <summary>An instruction of the kernel's packet filter.</summary>
     private readonly record struct Instruction(ushort Code, byte WhenTrue, byte WhenFalse, uint Value);
 }
+
+/// <summary>Selects a system call.</summary>
+/// <param name="Call">The call.</param>
+/// <param name="Argument">The place of an argument that must have the value; null for any arguments.</param>
+/// <param name="Value">The value.</param>
+/// <param name="IsMask">Whether any bit of the value is enough.</param>
+internal readonly record struct CallRule(SystemCall Call, int? Argument = null, int Value = 0, bool IsMask = false);

@@ -50,8 +50,10 @@ internal static unsafe partial class Libc
     public static partial int Kill(int process, int signal);
 
     /// <summary>Makes a <see cref="SystemCall"/>.</summary>
-    public static long Call(SystemCall call, long first = 0, long second = 0, long third = 0, long fourth = 0) =>
-        CallByNumber(Processor.Own.NumberOf(call)!.Value, first, second, third, fourth);
+    public static long Call(
+        SystemCall call, long first = 0, long second = 0, long third = 0, long fourth = 0, long fifth = 0,
+        long sixth = 0) =>
+        CallByNumber(Processor.Own.NumberOf(call)!.Value, first, second, third, fourth, fifth, sixth);
 
     [LibraryImport("libc", EntryPoint = "sigaction")]
     public static partial int SetHandler(int signal, void* action, void* previous);
@@ -63,7 +65,8 @@ internal static unsafe partial class Libc
     public static partial int GetProcessors(int thread, ulong length, ulong* mask);
 
     [LibraryImport("libc", EntryPoint = "syscall")]
-    private static partial long CallByNumber(long number, long first, long second, long third, long fourth);
+    private static partial long CallByNumber(
+        long number, long first, long second, long third, long fourth, long fifth, long sixth);
 }
 
 /// <summary>A range of memory, as the kernel's <c>iovec</c>.</summary>

@@ -12,6 +12,9 @@ internal abstract class CachedFile
     /// <summary>Its length in bytes.</summary>
     public abstract long Length { get; }
 
+    /// <summary>Whether it is a folder.</summary>
+    public abstract bool IsFolder { get; }
+
     /// <summary>Whether a power loss would leave it alone.</summary>
     public bool IsClean => Writes.Count == 0 && Entries == 0;
 
@@ -51,15 +54,23 @@ internal abstract class CachedFile
         var length = Length;
         var bytes = new byte[Math.Clamp(length - offset, 0, count)];
         if (bytes.Length > 0) Read(offset, bytes);
-        return new Overwritten(offset, bytes, length);
+        var isAllocated = !bytes.Contains((byte)0) || HasBlocks(offset, offset + bytes.Length);
+        return new Overwritten(offset, bytes, length) { IsAllocated = isAllocated };
     }
+
+    /// <summary>Gets whether it is known that a range has no hole, and no room that is only reserved.</summary>
+    protected virtual bool HasBlocks(long start, long end) => false;
 }
 
 /// <summary>A part of a file before a change.</summary>
 /// <param name="Offset">Where the change begins.</param>
 /// <param name="Bytes">What was there, up to the end of the file.</param>
 /// <param name="Length">The length of the file.</param>
-internal readonly record struct Overwritten(long Offset, ReadOnlyMemory<byte> Bytes, long Length);
+internal readonly record struct Overwritten(long Offset, ReadOnlyMemory<byte> Bytes, long Length)
+{
+    /// <summary>Whether its zeros have been written, too. Otherwise they may be holes.</summary>
+    public bool IsAllocated { get; init; }
+}
 
 /// <summary>The part of a write that is in one page.</summary>
 /// <param name="Number">The number of the write among all changes.</param>
@@ -75,6 +86,9 @@ internal readonly record struct PageWrite(long Number, long Time, long Offset, i
 
     /// <summary>Whether a sync has failed to write it. Only a later write to its page takes it to the disk.</summary>
     public bool HasFailed { get; init; }
+
+    /// <summary>Whether it may have gone to a hole, for which the file system has yet to record a block.</summary>
+    public bool FillsHole { get; init; }
 
     /// <summary>Gets the part before a place in the file.</summary>
     public PageWrite Until(long end)

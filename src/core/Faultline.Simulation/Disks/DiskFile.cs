@@ -98,7 +98,11 @@ public sealed class DiskFile
         Cut(length);
         if (before?.Length != length)
             Opened?.Owner.Cache.Changed(new LengthChange(Opened, before!.Value), Opened.Owner.Now);
+        if (length == 0) Opened?.Owner.Cache.Emptied(Opened);
     }
+
+    /// <summary>A program has closed it. If it was emptied before, ext4 then begins to write it back.</summary>
+    public void Close() => Opened?.Owner.Cache.Closed(Opened, Opened.Owner.Now);
 
     /// <summary>Replaces the whole content, atomically.</summary>
     public void Replace(ReadOnlyMemory<byte> bytes)

@@ -41,6 +41,19 @@ internal sealed record LengthChange(CachedFile File, Overwritten Before) : Journ
     }
 }
 
+/// <summary>
+/// The write-back of a file has begun: its earlier writes have their blocks, and the file its length.
+/// </summary>
+/// <param name="File">The file.</param>
+internal sealed record Allocation(CachedFile File) : JournalEntry(File)
+{
+    public override CachedFile[] Files => [File];
+
+    public override object[] Changes => [File];
+
+    public override object[] Needs => [File];
+}
+
 /// <summary>A file or folder has got a name, has lost one, or both.</summary>
 /// <param name="File">The file or folder.</param>
 /// <param name="From">The name that it has lost; null for none.</param>
@@ -50,7 +63,10 @@ internal sealed record NameChange(CachedFile File, FolderEntry? From, FolderEntr
     /// <summary>What had the new name before; null for nothing.</summary>
     public CachedFile? Replaced { get; init; }
 
-    /// <summary>Whether that has got the old name in return.</summary>
+    /// <summary>Whether it is a further name of a file that existed.</summary>
+    public bool IsLink { get; init; }
+
+    /// <summary>Whether the replaced file has got the old name in return.</summary>
     public bool Exchanges { get; init; }
 
     public override CachedFile[] Files =>

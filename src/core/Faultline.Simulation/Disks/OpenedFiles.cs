@@ -34,6 +34,7 @@ internal sealed class OpenedFiles(SortedDictionary<string, DiskFile> files, Disk
     public void Named(DiskFile file, string? from, string? to, DiskFile? replaced = null) => Cache.Changed(
         new NameChange(Of(file), from is null ? null : EntryOf(from), to is null ? null : EntryOf(to))
         {
+            IsLink = from is null && _files.Values.Count(other => other == file) > 1,
             Replaced = replaced is { Exists: true } ? Of(replaced) : null,
         },
         Now);
@@ -55,8 +56,10 @@ internal sealed class OpenedFiles(SortedDictionary<string, DiskFile> files, Disk
 
         public override long Length => _content?.Length ?? 0;
 
+        public override bool IsFolder => _content is null;
+
         /// <summary>Begins a sync of all that has changed so far.</summary>
-        public CacheSync BeginSync() => new(this, owner.Cache.Issued);
+        public CacheSync BeginSync() => new(this, owner.Cache.Issued) { Time = owner.Now };
 
         public override void Read(long offset, Span<byte> bytes) => _content!.ReadAt(offset, bytes);
 

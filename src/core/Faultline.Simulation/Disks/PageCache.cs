@@ -11,9 +11,10 @@ namespace Faultline.Simulation.Disks;
 /// <list type="number">
 /// <item>A sync makes durable, when it ends, what was written before it began, and the length of the file.</item>
 /// <item>Names and lengths go through a journal. On ext4 and XFS it reaches the disk in order.</item>
-/// <item>On ext4 each sync commits the whole journal, and on XFS up to the last change of its file. POSIX needs a sync
-/// of the folder for a name.</item>
-/// <item>On ext4, a rename that replaces a file takes the data along (<c>auto_da_alloc</c>).</item>
+/// <item>On ext4 a sync commits the whole journal if metadata of its own file waits, and on XFS up to the last change
+/// of its file. POSIX needs a sync of the folder for a name.</item>
+/// <item>On ext4, a rename that replaces a file begins the write-back of its data, and so does the close of a file that
+/// was emptied (<c>auto_da_alloc</c>). A commit after the end of that write-back makes the data durable.</item>
 /// <item>Linux writes back old changes by itself, and all of them if they take too much memory.</item>
 /// <item>A failed sync marks its pages clean: readers still see them, and later syncs leave them out.</item>
 /// </list>
@@ -37,7 +38,15 @@ internal sealed class PageCache(DiskModel model)
     /// <summary>The default of ext4's mount option <c>commit</c>.</summary>
     private const long CommitAge = 5 * TimeSpan.TicksPerSecond;
 
+    /// <summary>The time that a write-back may take on a busy disk.</summary>
+    private const long WriteBackTime = 100 * TimeSpan.TicksPerMillisecond;
+
     private readonly List<CachedFile> _written = [];
+    private readonly List<CachedFile> _emptied = [];
+
+    /// <summary>The write-backs that have begun by themselves, and whose end no commit has recorded.</summary>
+    private readonly List<CacheSync> _begun = [];
+
     private readonly List<JournalEntry> _journal = [];
     private long _nextWriteBack;
 
@@ -46,6 +55,9 @@ internal sealed class PageCache(DiskModel model)
 
     /// <summary>The memory for all changes in bytes, at most. It is counted anew at each write-back.</summary>
     public long Bytes { get; private set; }
+
+    /// <summary>The files whose write-back begins when they are closed.</summary>
+    public IReadOnlyList<CachedFile> AwaitingClose => _emptied;
 
     /// <summary>Whether a power loss could take something back at a time in ticks.</summary>
     public bool HasChanges(long now)
@@ -71,7 +83,11 @@ internal sealed class PageCache(DiskModel model)
             var offset = before.Offset + done;
             part = Math.Min(count - done, PageBytes - (offset % PageBytes));
             var old = before.Bytes[(int)Math.Min(done, before.Bytes.Length)..];
-            file.Writes.Add(new PageWrite(Issued, now, offset, (int)part, old[..(int)Math.Min(part, old.Length)]));
+            old = old[..(int)Math.Min(part, old.Length)];
+            file.Writes.Add(new PageWrite(Issued, now, offset, (int)part, old)
+            {
+                FillsHole = !before.IsAllocated && !old.Span.ContainsAnyExcept((byte)0),
+            });
             Bytes += WriteBytes;
         }
 
@@ -89,7 +105,20 @@ internal sealed class PageCache(DiskModel model)
 
         _journal.Add(entry with { Number = ++Issued, Time = now });
         Bytes += BytesOf(entry);
+        if (BeginsWriteBack(entry)) _begun.Add(new CacheSync(entry.File, Issued) { Time = now });
         WriteBackIfDue(now);
+    }
+
+    /// <summary>A file that existed has been cut to no bytes.</summary>
+    public void Emptied(CachedFile file)
+    {
+        if (model == DiskModel.Ext4 && !_emptied.Contains(file)) _emptied.Add(file);
+    }
+
+    /// <summary>A program has closed a file.</summary>
+    public void Closed(CachedFile file, long now)
+    {
+        if (_emptied.Remove(file) && file.Writes.Count > 0) Changed(new Allocation(file), now);
     }
 
     /// <summary>A sync has ended well.</summary>
@@ -103,11 +132,21 @@ internal sealed class PageCache(DiskModel model)
         }
 
         // The blocks for new data are chosen only now, which is the newest entry of the journal.
-        var commitsAll = model == DiskModel.Ext4
-            || (model == DiskModel.Xfs
-            && file.Writes.Exists(write => sync.Covers(write) && write.End > file.DurableLength));
-        if (commitsAll) Commit(entry => entry.Number <= sync.UpTo);
-        else if (file.Entries > 0) Commit(entry => entry.Number <= sync.UpTo && IsSyncedWith(entry, file));
+        var needsBlocks = file.Writes.Exists(write =>
+            sync.Covers(write) && (write.FillsHole || write.End > file.DurableLength));
+        if (model == DiskModel.Ext4 ? needsBlocks || HasWaitingMetadata(sync) : model == DiskModel.Xfs && needsBlocks)
+        {
+            Commit(entry => entry.Number <= sync.UpTo);
+
+            // The disk writes the data of this sync after what it has been given before.
+            var hasData = file.Writes.Exists(sync.Covers);
+            EndWriteBacks(begun => begun.UpTo <= sync.UpTo && (hasData || begun.Time <= sync.Time - WriteBackTime));
+        }
+        else if (file.Entries > 0 && (model == DiskModel.Posix || HasWaitingMetadata(sync)))
+        {
+            Commit(entry => entry.Number <= sync.UpTo && IsSyncedWith(entry, file));
+        }
+
         Settle(file, sync);
     }
 
@@ -151,6 +190,8 @@ internal sealed class PageCache(DiskModel model)
 
         _written.Clear();
         _journal.Clear();
+        _emptied.Clear();
+        _begun.Clear();
         Bytes = 0;
     }
 
@@ -159,7 +200,7 @@ internal sealed class PageCache(DiskModel model)
     {
         LengthChange change => change.Before.Bytes.Length,
         NameChange { To: null } removal => removal.File.DurableLength,
-        _ => ((NameChange)entry).Replaced?.DurableLength ?? 0,
+        _ => (entry as NameChange)?.Replaced?.DurableLength ?? 0,
     };
 
     /// <summary>
@@ -180,6 +221,24 @@ internal sealed class PageCache(DiskModel model)
         });
     }
 
+    private bool BeginsWriteBack(JournalEntry entry) =>
+        model == DiskModel.Ext4 && entry is Allocation or NameChange { Replaced: not null };
+
+    /// <summary>
+    /// Gets whether a sync has to commit the journal. Each write changes the time of a file, and so does each change of
+    /// its names. A sync of data alone leaves those out, but not the creation of the file.
+    /// </summary>
+    private bool HasWaitingMetadata(CacheSync sync) => sync.File is { } file && (file.IsFolder || (sync.IsDataOnly
+        ? file.Entries > 0 && _journal.Exists(entry =>
+            entry.File == file && entry is not NameChange or NameChange { From: null, IsLink: false })
+        : !file.IsClean));
+
+    private void EndWriteBacks(Predicate<CacheSync> haveEnded)
+    {
+        foreach (var begun in _begun.FindAll(haveEnded)) Settle(begun.File!, begun);
+        _begun.RemoveAll(haveEnded);
+    }
+
     private bool IsSyncedWith(JournalEntry entry, CachedFile file) =>
         model == DiskModel.Posix ? entry.Changes.Contains(file) : entry.Files.Contains(file);
 
@@ -194,6 +253,7 @@ internal sealed class PageCache(DiskModel model)
         if (model != DiskModel.Posix)
         {
             Commit(entry => entry.Time <= now - (model == DiskModel.Ext4 ? CommitAge : WriteBackAge));
+            EndWriteBacks(begun => begun.Time <= now - CommitAge);
             foreach (var file in _written)
             {
                 var old = file.Writes.TakeWhile(write => write.Time <= now - WriteBackAge).LastOrDefault();
@@ -246,9 +306,10 @@ internal sealed class PageCache(DiskModel model)
                 file.Writes[i] = file.Writes[i].Until(change.Length);
             file.Writes.RemoveAll(static write => write.Count == 0);
         }
-        else if (model == DiskModel.Ext4 && entry is NameChange { Replaced: not null })
+        else if (BeginsWriteBack(entry))
         {
-            Settle(file, new CacheSync(file, entry.Number));
+            foreach (var write in file.Writes.TakeWhile(write => write.Number < entry.Number))
+                file.DurableLength = Math.Max(file.DurableLength, write.End);
         }
     }
 }
@@ -260,6 +321,12 @@ internal sealed class PageCache(DiskModel model)
 /// <param name="End">The byte after the last one.</param>
 internal sealed record CacheSync(CachedFile? File, long UpTo, long Start = 0, long End = long.MaxValue)
 {
+    /// <summary>When it began, in ticks.</summary>
+    public long Time { get; init; }
+
+    /// <summary>Whether it is for no metadata but what a reader of the data needs, as <c>fdatasync</c> is.</summary>
+    public bool IsDataOnly { get; init; }
+
     /// <summary>Whether it writes the page of a write.</summary>
     public bool Covers(PageWrite write) => write.Number <= UpTo
         && write.Page >= Start / PageCache.PageBytes && write.Page <= (End - 1) / PageCache.PageBytes;

@@ -114,7 +114,7 @@ public sealed class SimulatedDisk(DiskLatency latency, Prng random, Prng faults)
     /// <summary>Makes the changes of names in the folder of a file durable, at once.</summary>
     /// <param name="name">The name of the file, which need not exist.</param>
     public void SyncFolderOf(string name) =>
-        Opened.Cache.Complete(new CacheSync(Opened.EntryOf(name).Folder, Opened.Cache.Issued));
+        Opened.Cache.Complete(((OpenedFiles.OpenedFile)Opened.EntryOf(name).Folder).BeginSync());
 
     /// <summary>Makes all changes of names and lengths durable, at once. Call it when a folder comes or goes.</summary>
     public void CommitJournal() => _opened?.Cache.CommitJournal();

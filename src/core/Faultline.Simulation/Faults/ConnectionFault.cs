@@ -76,7 +76,7 @@ public sealed record ConnectionResetFault : ConnectionFault
         var forgotten = new HashSet<ulong>();
         if (Silent)
             world.Messages.Install((_, _, message) => message is Segment one && forgotten.Contains(one.Connection));
-        foreach (var idle in (Idle ? host.Stack?.Ports.Connections ?? [] : [])
+        foreach (var idle in (Idle ? host.Stack?.Ends ?? [] : [])
             .Where(one => one.State == TcpState.Established && one.Peer != host.Id && (Peer ?? one.Peer) == one.Peer)
             .OrderBy(static one => one.Id))
             Break(host, world.Hosts[idle.Peer], PathReset.SegmentOf(idle));

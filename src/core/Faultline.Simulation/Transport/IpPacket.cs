@@ -13,6 +13,9 @@ internal abstract record IpPacket(int FromPort, int ToPort, ReadOnlyMemory<byte>
 
     public UInt128 ToAddress { get; init; }
 
+    /// <summary>Gets the packet as a real kernel has sent it; null for a simulated one. It is not encoded.</summary>
+    public byte[]? Frame { get; init; }
+
     public Endpoint From() => new(FromAddress, FromPort);
 
     public Endpoint To() => new(ToAddress, ToPort);

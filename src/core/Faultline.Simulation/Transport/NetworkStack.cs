@@ -99,7 +99,13 @@ internal sealed class NetworkStack
     public Func<Segment, bool>? Gateway { get; set; }
 
     /// <summary>Gets or sets what taps an end of a connection of this host, before its first segment.</summary>
-    public Func<NodeId, TcpConnection, IStreamTap?>? Tap { get; set; }
+    public Func<NodeId, IConnectionEnd, IStreamTap?>? Tap { get; set; }
+
+    /// <summary>Gets or sets the real kernel that takes the host's packets; null if this code does.</summary>
+    public IWire? Wire { get; set; }
+
+    /// <summary>Gets the host's ends of connections.</summary>
+    public IEnumerable<IConnectionEnd> Ends => Wire?.Ends ?? Ports.Connections;
 
     /// <summary>Gets the stack of a host.</summary>
     public static NetworkStack Of(World world, NodeId id) => world.Hosts[id].Stack ??= new(world, world.Hosts[id]);
@@ -177,7 +183,8 @@ internal sealed class NetworkStack
         if (Hears?.Invoke(from) == false) return;
         if (packet is Datagram && from != Id && !Of(_world, from).Callers.ContainsKey(Id))
             Callers.TryAdd(from, packet.ToPort);
-        if (packet is Segment segment) Take(from, segment);
+        if (Wire is { } wire) wire.Deliver(from, packet);
+        else if (packet is Segment segment) Take(from, segment);
         else if (packet is Datagram { IsRefusal: true } refusal) Refusals?.Invoke(refusal);
         else Datagrams?.Invoke(from, (Datagram)packet);
         Flush();

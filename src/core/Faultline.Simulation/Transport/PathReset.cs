@@ -6,7 +6,7 @@ namespace Faultline.Simulation.Transport;
 internal static class PathReset
 {
     /// <summary>Gets a segment that one end of a connection could send.</summary>
-    public static Segment SegmentOf(TcpConnection end) =>
+    public static Segment SegmentOf(IConnectionEnd end) =>
         new(end.Key.Local.Port, end.Key.Remote.Port, end.Id, SegmentKind.None, 0, 0, 0, default)
         {
             FromAddress = end.Key.Local.Address,

@@ -146,6 +146,7 @@ internal sealed class OpenFile
     {
         Unmap();
         _file.Users.Remove(this);
+        if (IsAlive) _file.Content.Close();
         if (_file.Users.Count > 0) return;
         _files.Forget(_file);
         if (IsTemporary && _file.Name is { } name && IsAlive) _files.Disk.Delete(name);

@@ -3,6 +3,7 @@ using Faultline.App.Screens;
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Bundles;
+using Faultline.Workbench.Confirming;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Shrinking;
@@ -50,6 +51,7 @@ internal static class BundleCommand
 
         using var draft = new BundleDraft();
         run = ProgressLine.DuringRun(options => draft.Take(run, options), cancellation);
+        var repeated = run;
         var isSmall = Path.GetFileName(
             Path.GetDirectoryName(Path.GetFullPath(opened.Path))) == ShrinkCommand.FolderName;
         if (run.Report.Verdict == Verdict.Broken && !isSmall && !Shrinker.IsMinimal(run) && timeLimit != TimeSpan.Zero)
@@ -59,6 +61,13 @@ internal static class BundleCommand
             run = ProgressLine.During(line => Shrinker.Shrink(run, options with { Progress = line.Show })).Run;
         }
 
+        // A run that was confirmed before it was shrunk has the same symptom.
+        var hash = opened.File.Result.TraceHash;
+        draft.Confirmation = Confirmation.Beside(opened.Path, hash) ?? (opened.Path == smaller && File.Exists(path)
+            ? Confirmation.Beside(path, RunFile.Read(path).Result.TraceHash)
+            : null);
+        draft.AddScript(run, ReferenceEquals(run, repeated) ? hash : null, new() { Cancellation = cancellation });
+        run = draft.Confirmation?.AddTo(run) ?? run;
         run = await RunFiles.WriteAsync(run, draft.Folder, cancellation).ConfigureAwait(false);
         draft.Folder.WriteLog(run);
         draft.Write(run, output);
@@ -77,6 +86,8 @@ internal static class BundleCommand
         facts.Add("run", $"{RunSummary.NameOf(report.Verdict)}, with {Figures.Count(report.Faults.Count, "fault")} and "
             + $"{Figures.Count(report.History.Entries.Count, "operation")}; trace hash {report.TraceHash}");
         facts.Add("pages", "README.md for a bug tracker, report.html, and the logs");
+        if (draft.Script is { } script) facts.Add("script", script);
+        if (draft.Confirmation is { } real) facts.Add("real kernel", real.Answer);
         if (draft.Variables.Count > 0) facts.Add("variables", string.Join(", ", draft.Variables));
         facts.Show();
         if (draft.Files is [_, ..] files)

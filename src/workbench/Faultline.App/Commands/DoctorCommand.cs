@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Programs;
+using Faultline.Workbench.Confirming;
 
 namespace Faultline.App.Commands;
 
@@ -47,6 +48,10 @@ internal static class DoctorCommand
                 "note: this virtual machine lets generated code read the processor's cycle counter, so runs of Java and Node may differ");
         }
 
+        Terminal.Line(Words.Text(
+            Confirmer.Obstacle(withPowerLoss: false) is { } reason ? $"note: `faultline confirm` cannot run: {reason}"
+            : Confirmer.Obstacle(withPowerLoss: true) is { } lack ? $"note: `faultline confirm` can run, but {lack}"
+            : "yes: `faultline confirm` can repeat a failure on the real kernel, also with a power loss"));
         return ExitCode.Held;
     }
 

@@ -18,7 +18,7 @@ internal static class ClientScript
     public const string Empty = "none";
 
     /// <summary>Linux refuses arguments and variables of 128 KiB.</summary>
-    private const int MaxLength = 100_000;
+    public const int MaxLength = 100_000;
 
     /// <summary>Reads a script.</summary>
     /// <param name="text">The script.</param>

@@ -1,10 +1,12 @@
 using System.Text.Json;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
+using Faultline.Workbench.Confirming;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scripts;
 
 namespace Faultline.Workbench.Bundles;
 
@@ -36,6 +38,12 @@ public sealed class BundleDraft : IDisposable
 
     /// <summary>Gets the images that its receiver needs. Those without an origin must be sent along.</summary>
     public IReadOnlyList<RecordedImage> Images { get; private set; } = [];
+
+    /// <summary>Gets or sets what the real kernel has shown of its failure; null if nobody has tried.</summary>
+    public Confirmation? Confirmation { get; set; }
+
+    /// <summary>Gets a few words about its shell script, or why it has none; null if its run cannot have one.</summary>
+    public string? Script { get; private set; }
 
     private string Copy => Path.Combine(Folder.Path, BundleManifest.FilesFolder);
 
@@ -81,6 +89,31 @@ public sealed class BundleDraft : IDisposable
             + "give it `variables: fixed` and the `environment` that it needs, and run it again");
     }
 
+    /// <summary>Adds a script that shows the failure of a run of programs without Faultline, if one can.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="original">The hash of the recorded run that it repeats; null if it has been shrunk since.</param>
+    /// <param name="options">Progress and cancellation.</param>
+    /// <exception cref="BadInputException">It cannot be written.</exception>
+    public void AddScript(CompletedRun run, string? original, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        ArgumentNullException.ThrowIfNull(options);
+        if (run is not { Setup.System: ProgramSystem, Report.Verdict: Verdict.Broken }) return;
+        if (Confirmation is { Script: MaintainerScript.Fails } real && real.TraceHash == original)
+        {
+            Script = "none: it has not shown the failure on the real kernel";
+            return;
+        }
+
+        var transcript = new Transcript();
+        if (run.Setup.Settings.Nodes == 1) Runner.Run(run.Setup, options with { Sent = transcript.Take });
+        var script = MaintainerScript.Of(run, transcript, run.Setup.Settings);
+        var works = Confirmation is { Script: MaintainerScript.Works } && Confirmation.TraceHash == original;
+        Script = script.Text is null ? $"none: {script.Obstacle}"
+            : $"{MaintainerScript.FileName}, which {(works ? "has shown the failure" : "has not been tried")}";
+        if (script.Text is not null) Folder.WriteText(MaintainerScript.FileName, output => output.Write(script.Text));
+    }
+
     /// <summary>Adds the manifest and the page for a bug tracker, and writes the archive.</summary>
     /// <param name="run">The run in <see cref="Folder"/>, with its explanation.</param>
     /// <param name="path">The archive.</param>
@@ -97,6 +130,7 @@ public sealed class BundleDraft : IDisposable
 
         Folder.WriteText(BundleManifest.Name,
             output => output.Write(JsonSerializer.Serialize(_manifest, BundleJson.Default.BundleManifest)));
+        if (Confirmation is { } real) Folder.WriteText(Confirmation.FileName, output => output.Write(real.ToJson()));
         Folder.WriteText(IssuePage.Name, output => output.Write(IssuePage.Of(run, this, Path.GetFileName(path))));
         RunFolder.WriteFile(path, output => BundleArchive.Write(Folder.Path, output));
     }

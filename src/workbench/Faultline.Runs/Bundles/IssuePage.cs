@@ -21,7 +21,7 @@ internal static partial class IssuePage
         var report = run.Report;
         var failed = report.Promises.Where(static one => one.Result.Verdict != Verdict.Held).ToList();
         var what = failed is [var first, ..] ? $"{Markdown.Code(first.Name)} does not hold" : "every guarantee holds";
-        string[] verbs = report.Programs is null ? ["replay", "logs"] : ["replay", "logs", "debug"];
+        string[] verbs = report.Programs is null ? ["replay", "logs"] : ["replay", "logs", "debug", "confirm"];
         string?[] story =
         [
             .. failed.Select(static one => $"{one.Name}: {one.Result.Detail}"), FailureCause.Of(report),
@@ -32,6 +32,7 @@ internal static partial class IssuePage
             $"# {Markdown.Code(report.Settings.System)}: {what}\n",
             "Faultline has run this in its deterministic simulator. All times are virtual.\n",
             Section("What happened", story.OfType<string>().SelectMany(static text => Wrap(text).Append(""))),
+            Section("On a real kernel", (RunNote.TextsOf(report.Notes, NoteKind.RealKernel) ?? []).SelectMany(Wrap)),
             Section("Stack", report.Stack),
             Section("Faults",
                 LogLine.Of(report.Faults).OrderBy(static line => line.Time).Select(static line => $"{line}")),
@@ -46,6 +47,7 @@ internal static partial class IssuePage
             Section("In the bundle",
             [
                 "README.md, report.html, run.json, history.jsonl, the logs, and bundle.json with the hashes of all other used files",
+                .. bundle.Script is { } script ? (string[])[$"a script that needs no Faultline: {script}"] : [],
                 .. bundle.Variables.Count > 0 ? (string[])[$"the variables {string.Join(", ", bundle.Variables)}"] : [],
                 .. bundle.Files.Select(static path => BundleManifest.FilesFolder + path),
             ]),

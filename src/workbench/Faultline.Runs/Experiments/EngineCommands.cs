@@ -1,5 +1,6 @@
 using Faultline.Programs;
 using Faultline.Programs.Probing;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Readers;
@@ -14,6 +15,38 @@ internal sealed class EngineCommands(BoundCluster cluster, string system)
 {
     private readonly string _compose = "docker compose" + (ClusterReader.IsProjectHere(system) ? ""
         : string.Concat(FileList.Split(system).Select(static file => $" -f {CommandWords.Join([file])}")));
+
+    /// <summary>Gets the command of Compose for the project.</summary>
+    public string Compose => _compose;
+
+    /// <summary>Gets the commands that begin a fault, and those that end it; none if there are no such.</summary>
+    public (string[] Begin, string[] End) Of(Fault fault)
+    {
+        string[] Each(IEnumerable<NodeId> hosts, Func<NodeId, string> line) =>
+            [.. hosts.Where(static host => !host.IsClient).Select(line)];
+        (string[], string[]) Down(HostFault some, string stop, string start) =>
+            (Each(some.Nodes, node => Do(stop, node)), Each(some.Nodes, node => Do(start, node)));
+        string[] Cut(PartitionFault cut, string verb) =>
+        [
+            .. cut.Side.Where(static one => !one.IsClient).SelectMany(node =>
+                Each(cut.Other, other => $"{NetOf(node)} iptables {verb} OUTPUT -d {AddressOf(other)} -j DROP")),
+        ];
+        string[] Names(HostFault some, string verb) =>
+            Each(some.Nodes, node => $"{NetOf(node)} iptables {verb} OUTPUT -d 127.0.0.11 -j REJECT");
+        return fault switch
+        {
+            { When: not null } or { Aim: not null } => ([], []),
+            CrashFault crash => Down(crash, "kill", "start"),
+            PauseFault { OneThread: false } pause => Down(pause, "pause", "unpause"),
+            AbsentFault or DeployFault => Down((HostFault)fault, "stop", "start"),
+            PartitionFault cut => (Cut(cut, "-I"), Cut(cut, "-D")),
+            DnsOutageFault names => (Names(names, "-I"), Names(names, "-D")),
+            ConnectionResetFault { Silent: false } reset => (Each(reset.Nodes, node =>
+                $"{NetOf(node)} ss -Kt" + (reset.Peer is { IsClient: false } peer ? $" dst {AddressOf(peer)}" : "")),
+                []),
+            _ => ([], []),
+        };
+    }
 
     public string[] Outage(string stop, string start, NodeId node, int seconds) =>
         Lines(() => [$"{Do(stop, node)}; sleep {seconds}; {Do(start, node)}"]);
@@ -52,7 +85,13 @@ internal sealed class EngineCommands(BoundCluster cluster, string system)
     private static string Undo(int seconds) => $"sleep {seconds}; $net iptables -D OUTPUT 1";
 
     private string[] Inside(ServiceLink link, params string[] lines) => Lines(() =>
-        [$"net=\"sudo nsenter -n -t $(docker inspect -f '{{{{.State.Pid}}}}' {IdOf(link.Caller)})\"", .. lines]);
+        [$"net=\"{NetOf(link.Caller)}\"", .. lines]);
+
+    private string NetOf(NodeId node) => $"sudo nsenter -n -t $(docker inspect -f '{{{{.State.Pid}}}}' {IdOf(node)})";
+
+    private string AddressOf(NodeId node) =>
+        "$(docker inspect -f '{{range .NetworkSettings.Networks}}{{println .IPAddress}}{{end}}' "
+        + $"{IdOf(node)} | head -1)";
 
     private string[] Lines(Func<string[]> lines) => cluster.Spec.Section is null ? [] : lines();
 

@@ -63,9 +63,7 @@ public sealed class RunFolder(string path)
         Write(TraceName, stream => stream.Write(MemoryMarshal.AsBytes(run.Fingerprints.AsSpan())));
         Write(HistoryName, stream => draft.WriteTo(run.Report.History, stream));
         WriteText(RunName, output => output.Write(RunFile.From(run).ToJson()));
-        foreach (var (host, log) in run.Logs)
-            foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())
-                WriteText(name + ".log", output => output.Write(log));
+        WriteHostLogs(run);
         foreach (var (client, path, content) in run.Written)
         {
             WriteFile(
@@ -86,6 +84,17 @@ public sealed class RunFolder(string path)
     {
         foreach (var line in RunLog.Of(run)) output.Write($"{line}\n");
     });
+
+    /// <summary>Writes the history and the logs of a run of programs that cannot be repeated.</summary>
+    /// <param name="run">The run.</param>
+    /// <exception cref="BadInputException">The folder is not writable.</exception>
+    public void WriteLogs(CompletedRun run)
+    {
+        using var nothing = new HistoryDraft();
+        Write(HistoryName, stream => nothing.WriteTo(run.Report.History, stream));
+        WriteHostLogs(run);
+        WriteLog(run);
+    }
 
     /// <summary>Writes a file anywhere, and its folder if that is missing.</summary>
     /// <param name="path">The file.</param>
@@ -118,6 +127,13 @@ public sealed class RunFolder(string path)
     {
         var path = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(runFile))!, TraceName);
         return File.Exists(path) ? InputFile.ReadNumbers(path, InputLimits.TraceBytes) : null;
+    }
+
+    private void WriteHostLogs(CompletedRun run)
+    {
+        foreach (var (host, log) in run.Logs)
+            foreach (var name in new[] { host, run.Setup.Naming.Rename(host) }.Distinct())
+                WriteText(name + ".log", output => output.Write(log));
     }
 
     private string Write(string name, Action<Stream> write)

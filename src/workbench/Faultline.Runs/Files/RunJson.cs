@@ -22,6 +22,7 @@ namespace Faultline.Workbench.Files;
     ])]
 [JsonSerializable(typeof(RunFile))]
 [JsonSerializable(typeof(CorpusFile))]
+[JsonSerializable(typeof(Confirming.Confirmation))]
 [JsonSerializable(typeof(Campaigns.FarmOrder))]
 [JsonSerializable(typeof(Experiments.ExperimentTrial))]
 [JsonSerializable(typeof(Searches.FailedTrial))]

@@ -62,7 +62,8 @@ internal sealed class ProgramRecord
         var programs = cluster.Programs with
         {
             ReadyBy = future.ReadyBy,
-            EmulatesSandbox = !_system.HasNamespaces,
+            EmulatesSandbox = !_system.HasNamespaces && options.Live is null,
+            Live = options.Live,
             IsUnsettled = state => Liveness.IsOpen(state, setup.Promises.Count == 0 && !cluster.Programs.StopsClients),
             FinalRead = cluster.Programs.FinalRead is { } read
                 ? read with { NextPause = now => PauseBeforeRead(setup, now) }
@@ -86,6 +87,7 @@ internal sealed class ProgramRecord
                 Notice = options.Notice,
                 Results = options.Results,
                 Packets = options.Packets,
+                Sent = options.Sent,
                 Survey = Survey,
             },
             Observer = Steps,

@@ -121,6 +121,12 @@ internal sealed class ProgramRun : IDisposable
     /// <inheritdoc cref="OpenRun.RunUntil"/>
     public bool RunUntil(TimeSpan time) => Guard(() => _run.RunUntil(time));
 
+    /// <inheritdoc cref="OpenRun.RunToClients"/>
+    public TimeSpan? RunToClients() => Guard(_run.RunToClients);
+
+    /// <inheritdoc cref="OpenRun.Leader"/>
+    public NodeId Leader => _run.Leader;
+
     /// <summary>Runs up to a time, and adds a snapshot to the store, unless the run has begun there or later.</summary>
     /// <returns>The snapshot; null if there is none.</returns>
     public RunSnapshot? SaveAt(TimeSpan time)

@@ -33,8 +33,9 @@ internal sealed partial record FindingId(
         : $"{Guarantee}: {$"{Kind} {Subject}".TrimEnd()}{(Code == 0 ? "" : $" ({Code})")}: {Evidence}"
             .TrimEnd(' ', ':');
 
-    /// <summary>Numbers, times, addresses and ids differ from run to run.</summary>
-    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?")]
+    /// <summary>Numbers, dates, times, addresses and ids differ from run to run.</summary>
+    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?"
+        + @"|\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)(?= +[0-9])|\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b")]
     private static partial Regex Number();
 }
 

@@ -13,6 +13,7 @@ public sealed record RunNote(NoteKind Kind, string Text)
         NoteKind.Checked => "checked",
         NoteKind.NotChecked => "not checked",
         NoteKind.Ignored => "ignored",
+        NoteKind.RealKernel => "real kernel",
         _ => "happened",
     };
 
@@ -40,4 +41,7 @@ public enum NoteKind
 
     /// <summary>Settings of the system that the run lacks, and with which its verdict could differ.</summary>
     Ignored,
+
+    /// <summary>Whether <c>faultline confirm</c> has seen the failure.</summary>
+    RealKernel,
 }

@@ -51,6 +51,12 @@ public sealed record RunOptions
     /// <remarks>A run whose calls, output, packets or coverage are wanted uses none.</remarks>
     public Snapshots.SnapshotStore? Snapshots { get; init; }
 
+    /// <summary>Takes each packet that a host of Linux programs sends, with its time; null for nobody.</summary>
+    internal Action<TimeSpan, NodeId, Simulation.Transport.IpPacket>? Sent { get; init; }
+
+    /// <summary>How Linux programs run on the real kernel; null to simulate it.</summary>
+    internal Faultline.Programs.Live.LiveRun? Live { get; init; }
+
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;
 

@@ -12,8 +12,11 @@ internal sealed class ImageMounts
     /// <param name="launcher">The first process of the sandbox.</param>
     /// <param name="container">The container.</param>
     /// <param name="layer">A new folder for what programs change in the image.</param>
+    /// <param name="volumes">
+    /// How the folders for changes of its own volumes begin; null if these change where they are.
+    /// </param>
     /// <exception cref="ProgramException">The kernel allows no layer over the cache.</exception>
-    public ImageMounts(Launcher launcher, Container container, string layer)
+    public ImageMounts(Launcher launcher, Container container, string layer, string? volumes)
     {
         var image = container.Image;
 
@@ -24,7 +27,20 @@ internal sealed class ImageMounts
             $"{image.Name} cannot be mounted from {image.Root}: set XDG_CACHE_HOME to a folder on a local disk");
         _launcher = launcher;
         _volumes = [.. container.Mounts.Select(mount =>
-            (mount, launcher.Call(SystemCall.openat, AT_FDCWD, launcher.Text(mount.Volume.Real), O_PATH, 0)))];
+            (mount, launcher.Call(SystemCall.openat, AT_FDCWD, launcher.Text(SourceOf(mount)), O_PATH, 0)))];
+
+        string SourceOf(MountedVolume mount)
+        {
+            var volume = mount.Volume;
+            if (volumes is null || volume is not { IsFolder: true, Users: [_] } || !volume.IsOnDiskOf(container))
+                return volume.Real;
+            var own = volumes + mount.Target.Replace('/', '-').Replace(',', '-').Replace(':', '-');
+            launcher.MakeFolder(own);
+            launcher.MakeFolder(own + "/changes", SandboxFiles.StateOf(volume.Real)!.Value.Mode);
+            launcher.Call(SystemCall.chdir, launcher.Text(volume.Real));
+            Launcher.Check(launcher.TryLayer(own, ".", own), $"{mount.Target} cannot be put on a recorded disk");
+            return own;
+        }
     }
 
     /// <summary>

@@ -1,0 +1,74 @@
+using Faultline.Checking.Verdicts;
+using Faultline.Programs;
+using Faultline.Programs.Live;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Scripts;
+
+/// <summary>A shell script that shows a failure without Faultline, or the reason why there is none.</summary>
+/// <param name="Text">The script; null for none.</param>
+internal sealed record MaintainerScript(string? Text)
+{
+    /// <summary>The name of its file in a bundle.</summary>
+    public const string FileName = "reproduce.sh";
+
+    /// <summary>What <see cref="Run"/> says of a script that works, and of one that does not.</summary>
+    public const string Works = "it shows the failure", Fails = "it does not show the failure";
+
+    /// <summary>The time that a script may take beyond that of its run.</summary>
+    private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(2);
+
+    /// <summary>Gets why there is none.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>Gets whether it has the commands of <c>docker compose</c>.</summary>
+    public bool NeedsEngine { get; private init; }
+
+    private (ProgramOptions Server, TimeSpan Length) Origin { get; init; }
+
+    /// <summary>Writes the script for a failed run of programs.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="transcript">What its clients have sent.</param>
+    /// <param name="settings">Its settings, perhaps with other options.</param>
+    public static MaintainerScript Of(CompletedRun run, Transcript transcript, RunSettings settings)
+    {
+        var system = (ProgramSystem)run.Setup.System;
+        var cluster = system.With(settings);
+        var failure = run.Report.Promises.First(static one => one.Result.Verdict == Verdict.Broken);
+        var summary = Printable.Line($"{failure.Name}: {failure.Result.Detail}");
+        if (cluster.Spec.Section is not null) return new(
+            ComposeScript.Of(run, cluster, summary)) { NeedsEngine = true };
+        if (cluster.Programs.Nodes is not [{ Image: null, Beside: [] } server])
+            return new(Text: null) { Obstacle = "the run has several servers, or an image" };
+        var script = new NodeScript(run, system.Origin?.Place?.AsSeen(server) ?? server, transcript, failure)
+        {
+            Folder = server.Folder,
+            Program = system.Declared.FirstOrDefault(static one => one.Option.Name == "program")?.WrittenIn(settings),
+        };
+        return new(script.Obstacle is null ? script.Write(summary) : null)
+        {
+            Obstacle = script.Obstacle,
+            Origin = (server, run.Report.VirtualTime),
+        };
+    }
+
+    /// <summary>Runs it on the real kernel, in a sandbox.</summary>
+    /// <returns>What it has shown, in a few words.</returns>
+    public string Run(CancellationToken cancellation)
+    {
+        var (server, length) = Origin;
+        var variables = new Dictionary<string,
+            string>(server.Environment) { [NodeScript.ProjectVariable] = server.Folder };
+        var (code, output) =
+            LiveScript.Run(Text!, server with { Environment = variables }, length + Overtime, cancellation);
+        var lines = output.TrimEnd().Split('\n');
+        return (code, lines[^1]) switch
+        {
+            (1, NodeScript.Seen) => Works,
+            (0, NodeScript.NotSeen) => Fails,
+            (null, _) => "it does not end",
+            _ => $"it cannot run here: {Printable.Line(lines[^1])}",
+        };
+    }
+}
