@@ -125,8 +125,8 @@ internal sealed unsafe class LiveThreads(Machine machine)
     private void BeginProgram(ProgramThread thread)
     {
         // Whoever starts a program gets the number of the first thread, and no end is told of its own.
-        if (thread.Tracee.ReadMessage() is var former && former != thread.Tracee.Id && _all.ContainsKey(former))
-            Remove(_all[former]);
+        var former = thread.Tracee.ReadMessage();
+        if (former != thread.Tracee.Id && _all.TryGetValue(former, out var starter)) Remove(starter);
         var process = thread.Process;
         process.Name = Path.GetFileName(thread.Tracee.ReadText(StartVector.Read(thread.Tracee)[AT_EXECFN]));
         (process.Identity, process.ActedAt) = (process.Identity.In(process.Name), machine.Now);

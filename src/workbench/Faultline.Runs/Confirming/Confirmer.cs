@@ -68,7 +68,7 @@ public sealed class Confirmer
     /// <exception cref="BadInputException">The programs cannot run.</exception>
     public Confirmation Run()
     {
-        var start = _settings.Probes is null ? (TimeToStart(live: null), TimeToStart(new LiveRun(0))) : default;
+        var start = _settings.Probes is null ? MeasureStart() : default;
         var result = new Confirmation(
             Simulated.Report.TraceHash, $"Linux {File.ReadAllText("/proc/sys/kernel/osrelease").Trim()}", Symptom,
             _tries, [.. LiveNeeds.StandIns(ProgramsOf(Simulated.Setup))])
@@ -106,14 +106,19 @@ public sealed class Confirmer
         setup.Settings is { Probes: null, Nodes: > 1 and var all } && _system.With(setup.Settings).KnowsLeader
         && setup.Plan.Faults.Any(fault => fault.Aim is null && (fault as HostFault)?.Nodes.Count != all);
 
+    /// <summary>What starts only in the simulator would fail in each try, and not for its faults.</summary>
+    private (TimeSpan Virtual, TimeSpan Real) MeasureStart() => TimeToStart(live: null) is not { } simulated
+        ? default
+        : (simulated, TimeToStart(new LiveRun(0)) ?? throw new BadInputException(
+            $"{_system.Name} does not start on the real kernel, even without faults: check its programs"));
+
     /// <summary>Starts the nodes without faults. On the real kernel this also fills its caches.</summary>
-    private TimeSpan TimeToStart(LiveRun? live)
+    private TimeSpan? TimeToStart(LiveRun? live)
     {
-        var settings = (live is null ? Simulated.Setup.Settings : _settings with { Date = null, BootSeed = null })
-            with { Duration = Simulated.Setup.Settings.Duration + StartLimit };
-        using var run =
-            new ProgramRun(RunSetup.Create(_system, settings, FaultPlan.Empty), OptionsOf(live, "starting"));
-        return run.RunToClients() ?? TimeSpan.Zero;
+        var settings = live is null ? Simulated.Setup.Settings : _settings with { Date = null, BootSeed = null };
+        var setup = RunSetup.Create(_system, settings with { Duration = settings.Duration + StartLimit }, new([]));
+        using var run = new ProgramRun(setup, OptionsOf(live, "starting"));
+        return run.RunToClients();
     }
 
     private RunOptions OptionsOf(LiveRun? live, string stage) => _options.Runs with

@@ -37,8 +37,8 @@ internal sealed record MaintainerScript(string? Text)
         var cluster = system.With(settings);
         var failure = run.Report.Promises.First(static one => one.Result.Verdict == Verdict.Broken);
         var summary = Printable.Line($"{failure.Name}: {failure.Result.Detail}");
-        if (cluster.Spec.Section is not null) return new(
-            ComposeScript.Of(run, cluster, summary)) { NeedsEngine = true };
+        if (cluster.Spec.Section is not null)
+            return new(ComposeScript.Of(run, cluster, summary)) { NeedsEngine = true };
         if (cluster.Programs.Nodes is not [{ Image: null, Beside: [] } server])
             return new(Text: null) { Obstacle = "the run has several servers, or an image" };
         var script = new NodeScript(run, system.Origin?.Place?.AsSeen(server) ?? server, transcript, failure)
@@ -58,8 +58,8 @@ internal sealed record MaintainerScript(string? Text)
     public string Run(CancellationToken cancellation)
     {
         var (server, length) = Origin;
-        var variables = new Dictionary<string,
-            string>(server.Environment) { [NodeScript.ProjectVariable] = server.Folder };
+        var variables = server.Environment.ToDictionary();
+        variables[NodeScript.ProjectVariable] = server.Folder;
         var (code, output) =
             LiveScript.Run(Text!, server with { Environment = variables }, length + Overtime, cancellation);
         var lines = output.TrimEnd().Split('\n');
