@@ -31,11 +31,11 @@ public static class FaultlineApp
             new("prove", ProveCommand.Help, ProveCommand.Create),
             new("check", CheckCommand.Help, CheckCommand.Create),
             new("replay", ReplayCommand.Help, ReplayCommand.Create),
-            new("confirm", ConfirmCommand.Help, ConfirmCommand.Create),
         ]),
         new("Test any program",
         [
             new("doctor", DoctorCommand.Help, DoctorCommand.Create),
+            new("confirm", ConfirmCommand.Help, ConfirmCommand.Create),
             new("maelstrom", MaelstromCommand.Help, MaelstromCommand.Create),
             new("grade", GradeCommand.Help, GradeCommand.Create),
         ]) { IsBrief = true },
