@@ -55,11 +55,8 @@ internal static class CallExtensions
     }
 
     /// <summary>Reads a duration or time in seconds and nanoseconds.</summary>
-    public static long ReadTime(this ProgramThread thread, ulong address)
-    {
-        var time = thread.Tracee.Read<TimeValue>(address);
-        return (time.Seconds * Machine.Second) + time.Fraction;
-    }
+    public static long ReadTime(this ProgramThread thread, ulong address) =>
+        thread.Tracee.Read<TimeValue>(address).ToNanoseconds();
 }
 
 /// <summary>The kernel's <c>timespec</c> or <c>timeval</c>.</summary>
@@ -70,6 +67,9 @@ internal readonly record struct TimeValue(long Seconds, long Fraction)
     public static TimeValue Nanoseconds(long time) => new(time / Machine.Second, time % Machine.Second);
 
     public static TimeValue Microseconds(long time) => new(time / Machine.Second, time % Machine.Second / Machine.Microsecond);
+
+    /// <summary>Gets the time of a <c>timespec</c>.</summary>
+    public long ToNanoseconds() => (Seconds * Machine.Second) + Fraction;
 }
 
 /// <summary>The kernel's <c>itimerspec</c> or <c>itimerval</c>.</summary>

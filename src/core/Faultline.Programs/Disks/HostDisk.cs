@@ -64,7 +64,7 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     /// <summary>Gets whether a planned fault can strike the disk of a host, or waits for it.</summary>
     public static bool IsNeeded(FaultPlan plan, NodeId host) => plan.Faults.Any(fault =>
         (fault is PowerLossFault or DiskFault or DiskCorruptionFault or DiskLossFault
-            && (((HostFault)fault).Nodes.Contains(host) || (fault.Aim is not null && !host.IsClient)))
+            && ((HostFault)fault).MayStrike(host))
         || (fault.When is { Event: Moment.Sync or Moment.Disk } moment && (moment.Node ?? host) == host));
 
     /// <summary>Gets whether a planned fault lets reads of a host fail.</summary>

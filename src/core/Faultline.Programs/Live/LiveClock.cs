@@ -12,7 +12,7 @@ namespace Faultline.Programs.Live;
 internal static class LiveClock
 {
     /// <summary>Gets the nanoseconds since 1970 on this machine.</summary>
-    public static long RealDate => NanosecondsOf(RealClock.Read(CLOCK_REALTIME));
+    public static long RealDate => RealClock.Read(CLOCK_REALTIME).ToNanoseconds();
 
     /// <summary>Gets the calls at which the programs of a host have to stop for this.</summary>
     public static CallRule[] RulesFor(ProgramHost host) => !WillJump(host) ? [] :
@@ -64,9 +64,7 @@ internal static class LiveClock
     }
 
     private static bool WillJump(ProgramHost host) => host.Machine.World.Plan.Faults.OfType<ClockJumpFault>()
-        .Any(fault => fault.Nodes.Contains(host.Host.Id) || (fault.Aim is not null && !host.Host.Id.IsClient));
-
-    private static long NanosecondsOf(TimeValue value) => (value.Seconds * Machine.Second) + value.Fraction;
+        .Any(fault => fault.MayStrike(host.Host.Id));
 
     /// <summary>Gives the kernel a deadline by its own clock, and the program its own one back.</summary>
     private static void WaitUntil(LiveThread live, ulong place, long shift)
@@ -78,7 +76,7 @@ internal static class LiveClock
             return;
         }
 
-        tracee.Write(place, TimeValue.Nanoseconds(Math.Max(0, NanosecondsOf(deadline) - shift)));
+        tracee.Write(place, TimeValue.Nanoseconds(Math.Max(0, deadline.ToNanoseconds() - shift)));
         live.Pass(_ => tracee.Write(place, deadline));
     }
 }

@@ -17,7 +17,6 @@ internal static class LiveFaultCalls
 {
     private static readonly SystemCall[] Syncs = [fsync, fdatasync, sync, syncfs];
     private static readonly SystemCall[] Writes = [write, writev, pwrite64, pwritev, pwritev2, sendfile, fallocate];
-    private static readonly SystemCall[] Sends = [write, writev, sendto, sendmsg, sendmmsg, sendfile];
 
     /// <summary>Gets the calls at which the programs of a host have to stop for its faults.</summary>
     public static IEnumerable<CallRule> RulesFor(ProgramHost host)
@@ -25,7 +24,7 @@ internal static class LiveFaultCalls
         var faults = host.Machine.World.Plan.Faults;
         var strikesWrites = faults.Any(static fault => fault is DiskFullFault or PowerLossFault { AtWrite: true }
             or IoErrorFault { Operations: not null } or { When.Event: Moment.Write or Moment.Disk });
-        return Syncs.Concat(strikesWrites ? Writes : []).Concat(AwaitsSends(host) ? Sends : [])
+        return Syncs.Concat(strikesWrites ? Writes : []).Concat(AwaitsSends(host) ? CallPoints.Sends : [])
             .Select(static call => new CallRule(call));
     }
 
@@ -43,7 +42,7 @@ internal static class LiveFaultCalls
             return;
         }
 
-        var connection = Sends.Contains(thread.Call) && AwaitsSends(host) ? ConnectionOf(thread) : null;
+        var connection = CallPoints.Sends.Contains(thread.Call) && AwaitsSends(host) ? ConnectionOf(thread) : null;
         var point = thread.Call == fallocate ? CallPoints.OfFile(thread, Moment.Write)
             : CallPoints.PointOf(thread, connection);
         if (point is null)

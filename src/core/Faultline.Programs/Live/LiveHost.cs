@@ -43,7 +43,7 @@ internal sealed class LiveHost : IRealFiles, IDisposable
     };
 
     private bool WillLosePower => _host.Machine.World.Plan.Faults.OfType<PowerLossFault>()
-        .Any(fault => fault.Nodes.Contains(_host.Host.Id) || (fault.Aim is not null && !_host.Host.Id.IsClient));
+        .Any(fault => fault.MayStrike(_host.Host.Id));
 
     /// <summary>The run begins. Only now is it known which volumes other hosts share.</summary>
     public void Begin()

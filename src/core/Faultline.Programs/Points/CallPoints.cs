@@ -13,6 +13,9 @@ namespace Faultline.Programs.Points;
 /// <summary>Stops threads before the writes, renames and sends for which faults wait, and lets these fail.</summary>
 internal static class CallPoints
 {
+    /// <summary>The calls that can send on a connection.</summary>
+    public static readonly SystemCall[] Sends = [write, writev, sendto, sendmsg, sendmmsg, sendfile];
+
     /// <summary>Sees a call before its handler does.</summary>
     /// <param name="thread">The thread that has stopped at it.</param>
     /// <param name="survey">Takes what is seen.</param>
@@ -84,7 +87,7 @@ internal static class CallPoints
     }
 
     private static TcpConnection? ConnectionOf(ProgramThread thread) =>
-        thread.Call is write or writev or sendto or sendmsg or sendmmsg or sendfile
+        Sends.Contains(thread.Call)
         && thread.Process.Files[thread.Int(0)] is InternetStream { Tcp.Connection: { State: not TcpState.Close } open }
             ? open
             : null;

@@ -22,6 +22,9 @@ public abstract record HostFault : Fault
     internal override NodeId? First =>
         (this is OutageFault || Calls is not null) && Nodes is [{ IsClient: false } first, ..] ? first : null;
 
+    /// <summary>Gets whether it names a host, or its aim can choose that host.</summary>
+    internal bool MayStrike(NodeId host) => Nodes.Contains(host) || (Aim is not null && !host.IsClient);
+
     public override IEnumerable<Fault> Simpler(Cluster cluster)
     {
         if (Nodes.Count > 1)

@@ -24,7 +24,7 @@ internal static partial class IssuePage
         string[] verbs = report.Programs is null ? ["replay", "logs"] : ["replay", "logs", "debug", "confirm"];
         string?[] story =
         [
-            .. failed.Select(static one => $"{one.Name}: {one.Result.Detail}"), FailureCause.Of(report),
+            .. failed.Select(static one => one.Words), FailureCause.Of(report),
             .. DiskCause.Sentences(report, most: 8), DiskCause.ModelSentence(report),
         ];
         string?[] parts =

@@ -55,7 +55,7 @@ public sealed class Confirmer
     public CompletedRun Simulated { get; }
 
     /// <summary>Gets the failure that is looked for; null for any.</summary>
-    public string? Symptom => FailuresOf(Simulated).Select(WordsOf).FirstOrDefault();
+    public string? Symptom => FailuresOf(Simulated).FirstOrDefault()?.Words;
 
     /// <summary>Gets why this machine can try no run, or no power loss; null if it can.</summary>
     /// <param name="withPowerLoss">Whether the run has a power loss.</param>
@@ -90,8 +90,6 @@ public sealed class Confirmer
 
     private static IEnumerable<PromiseReport> FailuresOf(CompletedRun run) =>
         run.Report.Promises.Where(static one => one.Result.Verdict == Verdict.Broken);
-
-    private static string WordsOf(PromiseReport failure) => $"{failure.Name}: {failure.Result.Detail}";
 
     private static TimeSpan FirstFault(RunSetup setup) => setup.Plan.Faults.Min(static fault => fault.Start);
 
@@ -151,8 +149,8 @@ public sealed class Confirmer
         if (_settings.Probes is null && hasQuietStart && real.Work?.ReadyAt > schedule.ClientsBy)
             return (TryOutcome.Missed, "the nodes were ready too late");
         var (wanted, found) = (FailuresOf(Simulated).FirstOrDefault()?.Id, FailuresOf(real).ToList());
-        if (found.Find(one => (wanted ?? one.Id) == one.Id) is { } same) return (TryOutcome.Seen, WordsOf(same));
-        if (found is [var other, ..]) return (TryOutcome.Other, WordsOf(other));
+        if (found.Find(one => (wanted ?? one.Id) == one.Id) is { } same) return (TryOutcome.Seen, same.Words);
+        if (found is [var other, ..]) return (TryOutcome.Other, other.Words);
         var lost = Simulated.Report.Faults.Where(static fault => !fault.IsInert).Select(static fault => fault.Kind)
             .ToList();
         foreach (var fault in real.Report.Faults.Where(static fault => !fault.IsInert)) lost.Remove(fault.Kind);

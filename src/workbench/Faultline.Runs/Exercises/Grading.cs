@@ -54,7 +54,7 @@ public static class Grading
             var first = failed.NotHeld
                 .OrderBy(static guarantee => (guarantee.Name != "protocol", guarantee.Result.Verdict != Verdict.Broken))
                 .FirstOrDefault();
-            var reason = first is null ? "a run failed" : $"{first.Name}: {first.Result.Detail}";
+            var reason = first?.Words ?? "a run failed";
             return new PartResult(part, 0, reason, settings with { Seed = failed.Seed });
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)

@@ -13,11 +13,9 @@ namespace Faultline.Workbench.Experiments;
 /// <param name="system">Its files, as the user has named them.</param>
 internal sealed class EngineCommands(BoundCluster cluster, string system)
 {
-    private readonly string _compose = "docker compose" + (ClusterReader.IsProjectHere(system) ? ""
-        : string.Concat(FileList.Split(system).Select(static file => $" -f {CommandWords.Join([file])}")));
-
     /// <summary>Gets the command of Compose for the project.</summary>
-    public string Compose => _compose;
+    public string Compose { get; } = "docker compose" + (ClusterReader.IsProjectHere(system) ? ""
+        : string.Concat(FileList.Split(system).Select(static file => $" -f {CommandWords.Join([file])}")));
 
     /// <summary>Gets the commands that begin a fault, and those that end it; none if there are no such.</summary>
     public (string[] Begin, string[] End) Of(Fault fault)
@@ -54,7 +52,7 @@ internal sealed class EngineCommands(BoundCluster cluster, string system)
     /// <summary>Docker gives out the lowest free address, so another container takes the old one.</summary>
     public string[] NewAddress(NodeId node) => Lines(() =>
     [
-        Do("kill", node), $"{_compose} run -d --rm --no-deps --entrypoint sleep {ServiceOf(node)} 600",
+        Do("kill", node), $"{Compose} run -d --rm --no-deps --entrypoint sleep {ServiceOf(node)} 600",
         Do("start", node),
     ]);
 
@@ -65,7 +63,7 @@ internal sealed class EngineCommands(BoundCluster cluster, string system)
         $"docker start $id; sleep {seconds}; {Do("start", needed)}",
     ]);
 
-    public string[] Reboot() => Lines(() => [$"ids=$({_compose} ps -q); docker stop $ids; docker start $ids"]);
+    public string[] Reboot() => Lines(() => [$"ids=$({Compose} ps -q); docker stop $ids; docker start $ids"]);
 
     public string[] Reset(ServiceLink link) => Inside(link, ResetLine(link));
 
@@ -97,10 +95,10 @@ internal sealed class EngineCommands(BoundCluster cluster, string system)
 
     private string Do(string verb, NodeId node) => cluster.SpecOf(node).Service!.Replica is { } container
         ? $"docker {verb} {container}"
-        : $"{_compose} {verb} {ServiceOf(node)}";
+        : $"{Compose} {verb} {ServiceOf(node)}";
 
     private string IdOf(NodeId node) =>
-        cluster.SpecOf(node).Service!.Replica ?? $"$({_compose} ps -q {ServiceOf(node)})";
+        cluster.SpecOf(node).Service!.Replica ?? $"$({Compose} ps -q {ServiceOf(node)})";
 
     private string ServiceOf(NodeId node) => cluster.SpecOf(node).Service!.Name;
 }

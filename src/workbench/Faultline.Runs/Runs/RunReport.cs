@@ -164,6 +164,9 @@ public sealed record PromiseReport(string Name, string Statement, CheckResult Re
 {
     /// <summary>What it has in common with other findings of the same bug.</summary>
     internal FindingId Id { get => field ?? new(Name); init; }
+
+    /// <summary>Its name and the detail of its result, as one phrase.</summary>
+    internal string Words => $"{Name}: {Result.Detail}";
 }
 
 /// <summary>The effects of all faults of one kind.</summary>

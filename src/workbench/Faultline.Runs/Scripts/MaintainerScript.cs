@@ -36,7 +36,7 @@ internal sealed record MaintainerScript(string? Text)
         var system = (ProgramSystem)run.Setup.System;
         var cluster = system.With(settings);
         var failure = run.Report.Promises.First(static one => one.Result.Verdict == Verdict.Broken);
-        var summary = Printable.Line($"{failure.Name}: {failure.Result.Detail}");
+        var summary = Printable.Line(failure.Words);
         if (cluster.Spec.Section is not null)
             return new(ComposeScript.Of(run, cluster, summary)) { NeedsEngine = true };
         if (cluster.Programs.Nodes is not [{ Image: null, Beside: [] } server])

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs;
-using Faultline.Simulation.Disks;
+using Faultline.Programs.Live.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Runs;
 using static Faultline.Programs.CommandWords;
@@ -94,7 +94,7 @@ internal sealed partial class NodeScript(
 
         if (Has<PowerLossFault>())
         {
-            var type = run.Setup.Settings.DiskModel == DiskModel.Xfs ? "xfs" : "ext4";
+            var type = RecordedDisk.TypeOf(run.Setup.Settings.DiskModel);
             yield return $"truncate -s 1G \"$work/disk\" && mkfs.{type} -q \"$work/disk\" || exit 2";
             yield return "mount -o loop \"$work/disk\" \"$work/data\" || exit 2";
         }

@@ -62,7 +62,7 @@ internal static class ScriptFaults
     }
 
     /// <summary>Gets the commands that follow the call for which a fault has waited.</summary>
-    public static string AfterCall(Fault fault) => fault switch
+    private static string AfterCall(Fault fault) => fault switch
     {
         CrashFault => "crash; start",
         PowerLossFault => "crash; lose_power; start",

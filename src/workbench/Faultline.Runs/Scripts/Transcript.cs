@@ -25,15 +25,15 @@ internal sealed class Transcript
         var known = _lengths.GetValueOrDefault(key);
         if (segment.Sequence + length <= known || segment.Sequence > known
             || (latest is null && !sender.IsClient)) return;
-        var bytes = segment.Bytes.Span[(int)(known - segment.Sequence)..];
-        _lengths[key] = known + bytes.Length;
+        var fresh = Encoding.Latin1.GetString(segment.Bytes.Span[(int)(known - segment.Sequence)..]);
+        _lengths[key] = known + fresh.Length;
         if (sender.IsClient && latest is not { Response.Length: 0 })
             Exchanges.Add(latest = _latest[segment.Connection] = new(time, segment.Connection, segment.ToPort));
-        var text = (sender.IsClient ? latest!.Request : latest!.Response).Append(Encoding.Latin1.GetString(bytes));
+        var text = (sender.IsClient ? latest!.Request : latest!.Response).Append(fresh);
         if (!sender.IsClient) latest.Answered = time;
         Obstacle = Exchanges.Count > MaxExchanges ? $"its clients send more than {MaxExchanges} requests: shrink it"
             : text.Length > MaxBytes ? $"a request or a response has more than {Figures.Count(MaxBytes)} bytes"
-            : Encoding.Latin1.GetString(bytes).Any(static one => one is (< ' ' and not ('\r' or '\n' or '\t')) or > '~')
+            : fresh.Any(static one => one is (< ' ' and not ('\r' or '\n' or '\t')) or > '~')
                 ? "its clients speak a binary protocol"
             : null;
     }
