@@ -81,6 +81,22 @@ public sealed class OtherMachineTests : IDisposable
         Assert.EndsWith(" from beside", log[^2], StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ramfs", "project")]
+    [InlineData("tmpfs", "my project")]
+    public void A_project_is_seen_on_any_file_system(string type, string name)
+    {
+        SkipUnlessRootWithNamespaces();
+        string[] mounted =
+        [
+            "unshare", "--mount", "sh", "-ec", $"mount -t {type} none \"$0\"; cd \"$0\"; echo seen >file; exec \"$@\"",
+            Directory.CreateDirectory(_faultline.PathOf(name)).FullName,
+        ];
+
+        Assert.All((string[][])[[], Nobody], user => Assert.Equal(
+            "seen\n", _faultline.RunBehind([.. mounted, .. user], "run", "--", "cat", "file").Output));
+    }
+
     [Fact]
     public void Absolute_and_far_paths_lead_to_the_same_files()
     {

@@ -28,7 +28,7 @@ internal sealed partial class KernelSandbox : Sandbox
     private const string Copies = Workshop + "/copies";
     private const string Temporary = Workshop + FileView.TemporaryFolder;
 
-    /// <summary>File systems that hold files of users; others belong to the kernel.</summary>
+    /// <summary>File systems that are known to hold files of users. Most others belong to the kernel.</summary>
     private static readonly string[] DiskTypes =
         ["ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "overlay", "tmpfs", "9p", "virtiofs", "nfs", "nfs4"];
 
@@ -106,7 +106,7 @@ internal sealed partial class KernelSandbox : Sandbox
         _first.MakeFolder(Root);
         var image = Container is null ? null
             : new ImageMounts(_first, Container, ImageLayer, IsInMemory ? null : Workshop + "/volume");
-        if (image is null) SetUpFiles(memory, view, names, ownsMachine, ways);
+        if (image is null) SetUpFiles(memory, view, names, ownsMachine, ways, folders);
         else _places.Add(("/", true));
         AddKernelFolders();
         var copies = place is null ? null : new PlaceMounts(_first, place, Copies);
@@ -216,9 +216,10 @@ internal sealed partial class KernelSandbox : Sandbox
     }
 
     /// <summary>Gives the sandbox a copy of all files that costs nothing: what programs change is kept in memory.</summary>
-    private void SetUpFiles(int memory, FileView view, string names, bool asRoot, string[] ways)
+    private void SetUpFiles(
+        int memory, FileView view, string names, bool asRoot, string[] ways, IEnumerable<string> folders)
     {
-        var places = Disks();
+        var places = Disks([.. folders.Concat(_paths.Mounts.Select(static one => one.Real)).SelectMany(WayTo)]);
         var masks = view.Hidden.ToDictionary(static path => path, static string? (_) => null);
         foreach (var (path, text) in AccountFiles()) masks[path] = text;
         if (!asRoot) places = new RootFrame(_first, ways, view.Temporary, masks).Make(places);
@@ -383,15 +384,17 @@ internal sealed partial class KernelSandbox : Sandbox
     }
 
     /// <summary>Gets the mount points with files of users, parents first.</summary>
-    private static List<string> Disks()
+    /// <param name="needed">The folders that lead to a project. Their file systems count, whatever their type.</param>
+    private static List<string> Disks(HashSet<string> needed)
     {
         var disks = new List<string>();
         foreach (var line in File.ReadLines("/proc/self/mountinfo"))
         {
             var halves = line.Split(" - ");
             var (place, type) = (halves[0].Split(' ')[4], halves[1].Split(' ')[0]);
-            if (!DiskTypes.Contains(type) || !Directory.Exists(place) || place.Contains('\\', StringComparison.Ordinal)) continue;
-            if (!SandboxFiles.IsKernels(place)) disks.Add(place);
+            place = place.Replace(@"\040", " ", StringComparison.Ordinal);
+            if (!DiskTypes.Contains(type) && !needed.Contains(place) && place != "/") continue;
+            if (Directory.Exists(place) && !SandboxFiles.IsKernels(place)) disks.Add(place);
         }
 
         return [.. disks.Distinct().Order(StringComparer.Ordinal)];

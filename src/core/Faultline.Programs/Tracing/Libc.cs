@@ -13,6 +13,10 @@ internal static unsafe partial class Libc
     [SuppressGCTransition]
     public static partial long Trace(long order, long thread, void* address, void* data);
 
+    /// <summary>As <see cref="Trace"/>, but keeps the error number, which frequent orders cannot afford.</summary>
+    [LibraryImport("libc", EntryPoint = "ptrace", SetLastError = true)]
+    public static partial long Seize(long order, long thread, void* address, void* data);
+
     [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
     public static partial int Wait(int thread, out int status, int options);
 

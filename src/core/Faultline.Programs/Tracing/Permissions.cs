@@ -22,7 +22,11 @@ internal static class Permissions
             : "use root, or allow user namespaces";
 
     /// <summary>Gets what to do where the kernel refuses to trace.</summary>
-    public static string RemedyForTracing => Read("kernel.yama.ptrace_scope") is { } scope and not ("0" or "1")
+    /// <param name="error">The error number of <c>ptrace</c>.</param>
+    public static string RemedyForTracing(int error) => error == ENOSYS
+        ? "it has no ptrace, as in a container for another CPU: use an image for this machine's own CPU, "
+            + "such as linux/arm64 on a Mac with Apple silicon"
+        : Read("kernel.yama.ptrace_scope") is { } scope and not ("0" or "1")
         ? $"kernel.yama.ptrace_scope is {scope}, and 1 is needed: change it in /etc/sysctl.d, and start the machine again"
         : "allow ptrace: another debugger, or a rule of this container, may keep it from this process";
 

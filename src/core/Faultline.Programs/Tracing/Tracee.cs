@@ -85,8 +85,9 @@ internal sealed unsafe class Tracee(int id)
     /// <exception cref="ProgramException">The kernel does not allow it.</exception>
     public void Seize()
     {
-        if (Libc.Trace(PTRACE_SEIZE, Id, null, (void*)Options) < 0)
-            throw new ProgramException($"this machine allows no tracing of programs: {Permissions.RemedyForTracing}");
+        if (Libc.Seize(PTRACE_SEIZE, Id, null, (void*)Options) >= 0) return;
+        var remedy = Permissions.RemedyForTracing(Marshal.GetLastPInvokeError());
+        throw new ProgramException($"this machine allows no tracing of programs: {remedy}");
     }
 
     /// <summary>Stops the thread as soon as possible, wherever it is.</summary>
