@@ -21,6 +21,7 @@ public sealed class ToolTests(Packages packages)
         await packages.SucceedAsync(work, $"{tool} run scenarios/kv-async-partition.yaml --require-expected");
         if (!OperatingSystem.IsLinux()) return;
 
+        Assert.True(File.GetUnixFileMode(tool.Trim('"')).HasFlag(UnixFileMode.OtherExecute), "others cannot start it");
         try
         {
             await packages.SucceedAsync(work, $"{tool} cluster up kv-paxos");
