@@ -33,7 +33,8 @@ internal static class ChatProgram
     {
         if (Self.Become([.. Find(), .. args]) is { } code) return code;
         Console.Error.WriteLine(
-            $"`faultline {args[0]}` needs the tool {Name}, whose package is not published: in a checkout, run "
+            $"`faultline {args[0]}` needs the tool {Name}: unpack the archive faultline-extras where you have "
+            + "unpacked faultline, or in a checkout, run "
             + $"`dotnet pack apps/Chat/{Project} -c Release -o packages`, then "
             + $"`dotnet tool install --global {Project} --source packages`");
         return ExitCode.BadInput;

@@ -5,7 +5,8 @@ public static class FarmTool
 {
     /// <summary>The sentence for a user who has not installed the tool.</summary>
     public const string Missing =
-        "campaigns on many machines need the tool faultline-farm, whose package is not published: in a checkout, run "
+        "campaigns on many machines need the tool faultline-farm: unpack the archive faultline-extras where you have "
+        + "unpacked faultline, or in a checkout, run "
         + "`dotnet pack src/workbench/Faultline.Farm -c Release -o packages`, then "
         + "`dotnet tool install --global Faultline.Farm --source packages`";
 

@@ -13,7 +13,7 @@ namespace Faultline.App;
 public static class FaultlineApp
 {
     /// <summary>The commands as the help groups them. The first group is all that a new user sees.</summary>
-    private static readonly CommandGroup[] Groups =
+    internal static readonly CommandGroup[] Groups =
     [
         new("Start here",
         [

@@ -27,9 +27,12 @@ internal static class FarmCommands
 
     private static readonly Option<string> On = Text("--on", "HOST", "Coordinator, as HOST or HOST:PORT");
 
+    public static RootCommand Create() =>
+        new("Run campaigns and searches on many machines.") { Coordinate(), Work(), List(), Serve() };
+
     public static async Task<int> RunAsync(string[] args)
     {
-        var root = new RootCommand("Run campaigns and searches on many machines.") { Coordinate(), Work(), List(), Serve() };
+        var root = Create();
         ((HelpAction)root.Options.OfType<HelpOption>().Single().Action!).MaxWidth = HelpWidth;
         var parsed = root.Parse(args.Length == 0 ? ["--help"] : args);
         try

@@ -76,7 +76,7 @@ public sealed class LayerTests
         var friends = Checkout.Files("src", ".csproj").Concat(Checkout.Files("apps", ".csproj")).SelectMany(path =>
             XDocument.Load(path).Descendants("InternalsVisibleTo").Select(friend => friend.Attribute("Include")!.Value)
                 .Where(static friend => !friend.EndsWith(".Tests", StringComparison.Ordinal) && !friend.EndsWith(".Benchmarks", StringComparison.Ordinal)
-                    && friend is not ("Faultline.Sweeps" or "Faultline.Fuzzer"))
+                    && friend is not ("Faultline.Sweeps" or "Faultline.Fuzzer" or "Faultline.Manual"))
                 .Select(friend => $"{Path.GetFileNameWithoutExtension(path)} to {friend}"));
 
         Assert.Equal(

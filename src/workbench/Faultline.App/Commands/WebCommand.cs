@@ -33,7 +33,8 @@ internal static class WebCommand
         var run = link?.IndexOf('#', StringComparison.Ordinal) switch
         {
             null => null,
-            < 0 when Scenario.IsFile(link) => WebWorkbench.LinkTo(Scenario.Read(Path.GetFullPath(link))),
+            < 0 when Scenario.IsFile(link) =>
+                WebWorkbench.LinkTo(Scenario.Read(File.Exists(link) ? Path.GetFullPath(link) : link)),
             < 0 => throw new BadInputException($"\"{link}\" is not a link to a run: copy it again with \"Copy link\""),
             { } start => link[start..],
         };

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Runtime.InteropServices;
 using System.Threading.Channels;
 
 namespace Faultline.Farm.Working;
@@ -24,10 +23,6 @@ internal sealed class SentProgram : IRunningProgram
 
     public ChannelReader<RunResult> Results => _results.Reader;
 
-    /// <summary>The host of the runtime, which is three folders above shared/Microsoft.NETCore.App/VERSION.</summary>
-    private static string Dotnet => Path.GetFullPath(
-        Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
-
     /// <summary>Starts the program, and checks its build.</summary>
     /// <param name="job">The job.</param>
     /// <param name="folder">The folder with its files.</param>
@@ -36,7 +31,8 @@ internal sealed class SentProgram : IRunningProgram
     /// <exception cref="FarmException">It cannot run here, or is another build.</exception>
     public static async Task<IRunningProgram> StartAsync(Job job, string folder, int threads, CancellationToken cancellation)
     {
-        var program = new SentProgram(Start([.. Mount(job.MountAt, folder), Dotnet, .. job.Arguments], folder));
+        var program = new SentProgram(
+            Start([.. Mount(job.MountAt, folder), .. DotnetHost.Command(job.Arguments, folder)], folder));
         try
         {
             program.Write(new JobLine { Order = job.Order, Threads = threads });
