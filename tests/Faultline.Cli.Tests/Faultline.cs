@@ -105,7 +105,17 @@ public sealed class Faultline : IDisposable
     public void Dispose()
     {
         Leftovers.Stop(Folder);
-        Directory.Delete(Folder, recursive: true);
+        while (Directory.Exists(Folder))
+        {
+            try
+            {
+                Directory.Delete(Folder, recursive: true);
+            }
+            catch (DirectoryNotFoundException)
+            {
+                // If TMPDIR is in here, a shell that outlives the tool removes its scratch directory at the same time.
+            }
+        }
     }
 }
 

@@ -3,6 +3,7 @@ namespace Faultline.Programs.Linux;
 /// <summary>Signals (<c>signal(7)</c>), their origins and actions (<c>sigaction(2)</c>).</summary>
 internal static class SignalConstants
 {
+    public const int SIGINT = 2, SIGQUIT = 3;
     public const int SIGILL = 4, SIGTRAP = 5, SIGABRT = 6, SIGBUS = 7, SIGFPE = 8, SIGKILL = 9, SIGSEGV = 11;
     public const int SIGPIPE = 13, SIGALRM = 14, SIGTERM = 15, SIGSYS = 31;
     public const int SIGSTKFLT = 16, SIGCHLD = 17, SIGCONT = 18, SIGSTOP = 19, SIGTSTP = 20, SIGTTIN = 21, SIGTTOU = 22;

@@ -201,8 +201,7 @@ internal sealed class Launcher
     private static Tracee StartTraced()
     {
         // The shell waits until it is traced, and then begins anew: from there on the tracer sees all that it does.
-        var process = Shell.Start("kill -STOP $$; exec /bin/sh");
-        _ = Libc.Wait(process, out _, WUNTRACED);
+        var process = Shell.StartStopped("exec /bin/sh");
         var shell = new Tracee(process);
         shell.Seize();
         _ = Libc.Kill(process, SIGCONT);

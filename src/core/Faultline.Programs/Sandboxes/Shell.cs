@@ -32,4 +32,24 @@ internal static unsafe class Shell
         Machines.RealLimits.AfterClone(-error);
         return error == 0 ? process : throw new ProgramException($"/bin/sh cannot be started: {Marshal.GetPInvokeErrorMessage(error)}");
     }
+
+    /// <summary>Starts a shell that stops before its script, and waits until it has stopped.</summary>
+    /// <remarks>
+    /// Ctrl+C and <c>timeout</c> signal the whole process group, and so can end a shell that has only just started.
+    /// Another one takes its place, because the signal is for this process to handle.
+    /// </remarks>
+    /// <returns>The number of its process.</returns>
+    /// <exception cref="ProgramException">It does not start.</exception>
+    public static int StartStopped(string script)
+    {
+        while (true)
+        {
+            var process = Start($"kill -STOP $$; {script}");
+            if (Libc.Wait(process, out var value, WUNTRACED) < 0) return process;
+            var status = new WaitStatus(value);
+            if (!status.HasEnded) return process;
+            if (status.FatalSignal is not (SIGINT or SIGQUIT or SIGTERM))
+                throw new ProgramException($"/bin/sh has ended at its start, with exit code {status.ExitCode}");
+        }
+    }
 }
