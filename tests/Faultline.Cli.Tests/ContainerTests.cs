@@ -145,6 +145,32 @@ public sealed class ContainerTests : IDisposable
 
     public void Dispose() => _faultline.Dispose();
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_host_has_its_files_beside_those_of_the_project_also_after_it_has_lost_its_disk(bool isEmulated)
+    {
+        _faultline.Write("conf/old", "old\n");
+        _faultline.Write("own", "real\n");
+        _faultline.Write("hosts.yaml", """
+            nodes:
+              command: echo $(cat conf/* own deep/er/file); echo changed >own; sleep 99
+              ready: started
+              files: { conf/new: "{name}\\n", own: "mine\\n", deep/er/file: 7 }
+            clients: { command: sleep 4 }
+            check: none
+            faults: [{ kind: disk-loss, start: 1s, end: 2s, nodes: [n1] }]
+            """);
+
+        var run = _faultline.RunBehind(isEmulated ? Inside : ["env"], "run", "hosts.yaml", "--out", "out");
+
+        Assert.True(run.ExitCode == 0, run.Output + run.Errors);
+        var log = File.ReadAllLines(_faultline.PathOf("out", "n1.log"));
+        Assert.Equal(2, log.Count(static line => line.EndsWith(" n1 old mine 7", StringComparison.Ordinal)));
+        Assert.Equal("real\n", File.ReadAllText(_faultline.PathOf("own")));
+        Assert.False(Path.Exists(_faultline.PathOf("conf", "new")));
+    }
+
     private void AssertRepeats(params string[] program)
     {
         var first = _faultline.RunBehind(Inside, ["run", "--", .. program]);

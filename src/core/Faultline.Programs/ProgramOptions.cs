@@ -159,8 +159,14 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets this program, and then all others that can run on its host.</summary>
     public IEnumerable<ProgramOptions> WithOthers => Beside.Concat(Commands)
         .Concat(Actions.Select(static action => action.Command))
-        .Concat(new[] { Later, Upgrade, ReadyCommand, LeaderCommand, Join, Leave }.OfType<ProgramOptions>())
+        .Concat(new[] { Later, Upgrade, ReadyCommand, LeaderCommand, Join, Leave, Setup }.OfType<ProgramOptions>())
         .SelectMany(static other => other.WithOthers).Prepend(this);
+
+    /// <summary>Gets a command that runs once on a node when all nodes are ready; null for none.</summary>
+    internal ProgramOptions? Setup { get; init; }
+
+    /// <summary>Gets the files that its host has from the start, by their paths below <see cref="Folder"/>.</summary>
+    internal IReadOnlyList<(string Name, string Text)> Files { get; init; } = [];
 
     /// <summary>Gets the commands that the run starts on its host.</summary>
     internal IReadOnlyList<ProgramOptions> Commands { get; init; } = [];

@@ -105,7 +105,11 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
 /// <param name="Host">Its host.</param>
 /// <param name="ExitCode">Its exit code, or 128 and the number of the signal that ended it.</param>
 /// <param name="Time">The virtual time.</param>
-public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time);
+public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time)
+{
+    /// <summary>Gets whether it is not the program of a node that has ended, but the node's set-up.</summary>
+    internal bool IsOfNodeSetup { get; init; }
+}
 
 /// <summary>Something that a program has used, and that does not do what it does on Linux.</summary>
 /// <param name="Program">The name of the program.</param>

@@ -33,6 +33,26 @@ public sealed class MachineTests : IDisposable
             ProgramDifferences.Describe([.. result.Differences.Where(static one => !one.IsProbe)]));
     }
 
+    [Fact, Slow]
+    public void The_real_machine_does_not_decide_which_pages_are_in_memory()
+    {
+        var program = _compiler.Compile("""
+            #include <errno.h>
+            #include <stdio.h>
+            #include <sys/mman.h>
+            int main(void) {
+              unsigned char marks[4] = { 7, 7, 7, 7 };
+              char *pages = mmap(0, 3 * 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+              mincore(pages, 2 * 4096 + 1, marks);
+              munmap(pages, 3 * 4096);
+              int result = mincore(pages, 4096, marks + 3);
+              printf("%d%d%d%d %d", marks[0], marks[1], marks[2], marks[3], result < 0 && errno == ENOMEM);
+            }
+            """);
+
+        Assert.Equal("1117 1", Simulated.Run(new ProgramOptions(program)).Output);
+    }
+
     [Fact]
     public void A_program_does_not_inherit_the_signals_that_the_simulator_ignores()
     {

@@ -21,7 +21,7 @@ internal sealed record BuiltInClient(string Step, Request Change, Request Read, 
     public override void Start(BuiltInProcess process)
     {
         var (turns, operations) = (new ClientTurns(process, this), new Operations(process, IsSet, Timeout));
-        var trialReads = IsSet ? MaxTrialReads : 0;
+        var trialReads = IsSet && !Read.Takes ? MaxTrialReads : 0;
         turns.Next(Perform);
 
         void Perform(string kind, long number)
@@ -41,7 +41,7 @@ internal sealed record BuiltInClient(string Step, Request Change, Request Read, 
         }
 
         // A first read shows that reading works. If the final one fails, the server is to blame, and not the request.
-        void TryReading() => operations.Read(Read, new JsonObject { [Operations.Mark] = "trial" }, hasValue =>
+        void TryReading() => operations.Read(Read, new JsonObject { [Operations.Mark] = Operations.Trial }, hasValue =>
         {
             trialReads = hasValue ? 0 : trialReads - 1;
             turns.Next(Perform);

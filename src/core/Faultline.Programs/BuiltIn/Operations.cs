@@ -10,16 +10,18 @@ namespace Faultline.Programs.BuiltIn;
 /// <param name="timeout">The longest wait for an answer.</param>
 internal sealed partial class Operations(BuiltInProcess process, bool isSet, TimeSpan timeout)
 {
-    /// <summary>How the error for an answer without a value begins.</summary>
-    public const string CannotRead = "cannot read the answer";
-
     /// <summary>The field that marks a read outside the workload. A final read has the place of its target.</summary>
     public const string Mark = "builtInRead";
+
+    /// <summary>The mark of a read that only shows that reading works.</summary>
+    public const string Trial = "trial";
 
     private const int NotFound = 404;
 
     private readonly HttpSender _http = new(process, timeout);
     private readonly CommandRunner _commands = new(process, timeout);
+
+    private KnownElements Known => process.Host.Machine.Elements;
 
     /// <summary>Reads the object.</summary>
     /// <param name="request">The request.</param>
@@ -29,12 +31,12 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
     public void Read(Request request, JsonObject fields, Action<bool> done, bool mayBeOther = false)
     {
         Print("invoke", "read", null, fields);
-        Ask(request, isMissingEmpty: !mayBeOther, reply =>
+        var reader = new ObjectReader(request, isSet, Known, (one, take) => Ask(one, !mayBeOther, take));
+        reader.Read($"{fields[Mark]}" == Trial, (numbers, error) =>
         {
-            var (numbers, error) = reply.Error is null ? NumbersIn(reply.Text.Trim(), request) : ([], reply.Error);
             var value = isSet ? $"[{string.Join(',', numbers)}]" : numbers.FirstOrDefault("0");
             Print(error is null ? "ok" : "fail", "read", error is null ? JsonNode.Parse(value) : null, fields, error);
-            done(numbers.Length > 0);
+            done(numbers.Count > 0);
         });
     }
 
@@ -47,26 +49,15 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
     public void Change(Request request, string function, long value, JsonObject fields, Action<bool> done)
     {
         Print("invoke", function, value, fields);
-        Ask(request.With(FormattableString.Invariant($"{value}")), isMissingEmpty: false, reply =>
+        Ask(request.With(value), isMissingEmpty: false, reply =>
         {
             var error = reply.Error ?? (request.Answer?.Matches(reply.Text) == false
                 ? $"the answer does not match: {Reply.LastLine(reply.Text)}"
                 : null);
+            if (error is null && isSet) Known.Added.Add(value);
             Print(error is null ? "ok" : reply.IsUnsent ? "fail" : "info", function, value, fields, error);
             done(error is null);
         });
-    }
-
-    private (string[] Numbers, string? Error) NumbersIn(string answer, Request request)
-    {
-        try
-        {
-            return (AnswerRule.NumbersIn(answer, request.Answer, isSet), null);
-        }
-        catch (FormatException error)
-        {
-            return ([], $"{CannotRead} ({error.Message}): {Reply.Cut(answer)}");
-        }
     }
 
     private void Ask(Request request, bool isMissingEmpty, Action<Reply> done)
@@ -92,7 +83,8 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
 
         void Judge(Reply reply) => done(
             reply.Status == NotFound && isMissingEmpty ? new Reply("")
-            : reply.Status >= 300 ? Reply.Failure($"HTTP {reply.Status}: {Reply.LastLine(reply.Text)}")
+            : reply.Status >= 300
+                ? Reply.Failure($"HTTP {reply.Status}: {Reply.LastLine(reply.Text)}") with { Status = reply.Status }
             : AnswerRule.IsError(reply.Text) ? Reply.Failure(Reply.LastLine(reply.Text))
             : reply);
     }

@@ -13,12 +13,19 @@ internal sealed record Request(IReadOnlyList<string> Words, bool IsCommand)
     /// <summary>Gets where the values are in its answer, or what a success looks like; null for the default.</summary>
     public AnswerRule? Answer { get; init; }
 
+    /// <summary>Gets whether it is a read that removes what it returns, as from a queue.</summary>
+    public bool Takes { get; init; }
+
+    /// <summary>Gets whether it sends the number of an operation.</summary>
+    public bool HasValue => Text.Contains(Value, StringComparison.Ordinal);
+
     /// <summary>Gets all that is sent, to compare two requests.</summary>
     public string Text => string.Join('\0', Words.Concat(Headers.Select(static one => $"{one.Name}: {one.Value}")));
 
     /// <summary>Gets the request for an operation with a number.</summary>
-    public Request With(string value)
+    public Request With(long number)
     {
+        var value = FormattableString.Invariant($"{number}");
         string Fill(string text) => text.Replace(Value, value, StringComparison.Ordinal);
         return this with
         {

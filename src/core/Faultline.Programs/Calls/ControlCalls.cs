@@ -67,7 +67,7 @@ internal static class ControlCalls
                 });
             case var _ when file is Terminal terminal:
                 _ = thread.RunInKernel();
-                if (request != TCGETS) terminal.Change(maySignal: true);
+                if (request is not (TCGETS or TCGETS2)) terminal.Change(maySignal: true);
                 return Answer.Done;
             case var _ when file.Teletype?.Control(thread) is { } answer:
                 return answer;
@@ -80,7 +80,7 @@ internal static class ControlCalls
                 return thread.Tracee.TryWrite(value, file.Available) ? 0 : -EFAULT;
             default:
                 // Programs ask any file whether it is a terminal, which Linux refuses too.
-                var isQuestion = request is TCGETS or TIOCGWINSZ or TIOCGPGRP or FIONREAD;
+                var isQuestion = request is TCGETS or TCGETS2 or TIOCGWINSZ or TIOCGPGRP or FIONREAD;
                 if (!isQuestion && file is not (PipeEnd or StandardInput or StandardOutput))
                     thread.Differs(FormattableString.Invariant($"ioctl 0x{request:x}"), "fails with ENOTTY");
                 return file is RandomDevice or ReadinessList ? -EINVAL : -ENOTTY;

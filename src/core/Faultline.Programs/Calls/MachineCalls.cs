@@ -26,10 +26,18 @@ internal static class MachineCalls
         return -EINVAL;
     }
 
+    /// <summary>The kernel checks the arguments. Its cache belongs to the real machine, and stays hidden.</summary>
     public static Answer Mincore(ProgramThread thread)
     {
-        thread.Differs("mincore", "shows which pages the real machine has in memory");
-        return Answer.Kernel;
+        const int pagesAtOnce = 1 << 16;
+        (_, ulong length, ulong marks) = thread.Arguments;
+        thread.Differs("mincore", "says that every page is in memory");
+        if (thread.RunInKernel() != 0) return Answer.Done;
+        var pages = (length + (ulong)Environment.SystemPageSize - 1) / (ulong)Environment.SystemPageSize;
+        var present = Enumerable.Repeat<byte>(1, (int)Math.Min(pages, pagesAtOnce)).ToArray();
+        for (ulong page = 0; page < pages; page += pagesAtOnce)
+            thread.Tracee.Write(marks + page, present.AsSpan(0, (int)Math.Min(pages - page, pagesAtOnce)));
+        return Answer.Done;
     }
 
     /// <summary>Answers <c>getrlimit</c>, <c>setrlimit</c> and <c>prlimit64</c>.</summary>

@@ -9,7 +9,7 @@ namespace Faultline.Programs.Files;
 internal sealed class Teletype(ProgramProcess leader, OpenFile screen)
 {
     private const uint Set = 0x5402, SetDrained = 0x5403, SetFlushed = 0x5404, SetGroup = 0x5410, SetSize = 0x5414;
-    private const uint GetWithSpeeds = 0x802c542a, SetWithSpeeds = 0x402c542b, Flush = 0x540b, Drain = 0x5409;
+    private const uint SetWithSpeeds = 0x402c542b, Flush = 0x540b, Drain = 0x5409;
     private const int PlainLength = 36;
 
     /// <summary>The kernel's <c>termios2</c>, as a new terminal has it.</summary>
@@ -35,7 +35,7 @@ internal sealed class Teletype(ProgramProcess leader, OpenFile screen)
         bool? isValid = request switch
         {
             TCGETS => tracee.Write(value, _settings.AsSpan(0, PlainLength)),
-            GetWithSpeeds => tracee.Write(value, _settings.AsSpan()),
+            TCGETS2 => tracee.Write(value, _settings.AsSpan()),
             Set or SetDrained or SetFlushed => tracee.Read(value, _settings.AsSpan(0, PlainLength)) == PlainLength,
             >= SetWithSpeeds and <= SetWithSpeeds + 2 => tracee.Read(value, _settings) == _settings.Length,
             TIOCGPGRP => tracee.TryWrite(value, _group),

@@ -27,6 +27,7 @@ internal static class DescriptorConstants
 
     // ioctl_tty(2), termios(3)
     public const int O_NOCTTY = 0x100, TCGETS = 0x5401, TIOCGPGRP = 0x540f, TIOCGWINSZ = 0x5413;
+    public const uint TCGETS2 = 0x802c542a;
     public const int TIOCGPTPEER = 0x5441, ICANON = 2, VTIME = 5, VMIN = 6;
 
     // inotify(7)

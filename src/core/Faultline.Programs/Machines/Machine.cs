@@ -98,6 +98,9 @@ internal sealed class Machine(World world, CallLog log)
 
     public Conversations Conversations { get; } = new();
 
+    /// <summary>Gets what the built-in clients know together about their set.</summary>
+    public BuiltIn.KnownElements Elements { get; } = new();
+
     /// <summary>Gets the causes of calls, which are followed from the first time that somebody asks.</summary>
     public CallTracker Calls => field ??= new CallTracker(this);
 

@@ -53,6 +53,7 @@ internal sealed class ProgramHost : IDisposable
             }
             : new EmulatedSandbox(Name, _names, view, table) { StopsAtReads = stopsAtReads };
         Sandbox = _createSandbox();
+        WriteOwnFiles();
         Disk = hasDiskFaults && Live is null ? new HostDisk(machine, this) : null;
         var (fewest, most) = (program.Processors.Min, program.Processors.Max);
         Processors = fewest + (int)machine.World.Random($"processors {id}").Below(most - fewest + 1);
@@ -261,6 +262,7 @@ internal sealed class ProgramHost : IDisposable
     {
         Sandbox.Dispose();
         Sandbox = _createSandbox();
+        WriteOwnFiles();
         WriteNames();
         Live?.Connect();
     }
@@ -280,6 +282,19 @@ internal sealed class ProgramHost : IDisposable
         Sandbox.Dispose();
         Live?.Dispose();
         Container?.Dispose();
+    }
+
+    private void WriteOwnFiles()
+    {
+        foreach (var (name, text) in Program.Files)
+        {
+            var path = Path.Combine(Folder, name);
+            Sandbox.MakeFolders(Path.GetDirectoryName(path)!);
+            Sandbox.WriteFile(path, text);
+        }
+
+        // A real disk must have them before its first power loss.
+        if (Live is not null && Program.Files.Count > 0) Sandbox.Keeper.Sync(Folder);
     }
 
     private static string LineStartOf(uint address) => $"{Endpoint.OfV4(address, 0).ToIPEndPoint().Address} ";

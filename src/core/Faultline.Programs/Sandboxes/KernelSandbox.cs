@@ -153,7 +153,7 @@ internal sealed partial class KernelSandbox : Sandbox
         _places.FindLast(one => (folder + "/").StartsWith(one.Place.TrimEnd('/') + "/", StringComparison.Ordinal))
             is { Place: not null, HasLayer: false };
 
-    public override void WriteNames(string names) => _first.WriteFile(NamesFile, OwnNames + names);
+    public override void WriteFile(string path, string text) => _first.WriteFile(path, text);
 
     public override IEnumerable<string> ChangedPaths()
     {

@@ -15,6 +15,14 @@ internal static class LauncherFiles
         launcher.Call(SystemCall.close, file);
     }
 
+    /// <summary>Makes all changes durable on the file system of a folder.</summary>
+    public static void Sync(this Launcher launcher, string folder)
+    {
+        var file = launcher.Call(SystemCall.openat, AT_FDCWD, launcher.Text(folder), O_RDONLY);
+        launcher.Call(SystemCall.syncfs, file);
+        launcher.Call(SystemCall.close, file);
+    }
+
     public static void MakeFolder(this Launcher launcher, string path, int mode = 0b111_101_101) =>
         launcher.Call(SystemCall.mkdirat, AT_FDCWD, launcher.Text(path), mode);
 

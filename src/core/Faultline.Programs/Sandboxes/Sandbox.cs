@@ -81,8 +81,11 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
     /// <exception cref="ProgramException">The kernel cannot start it.</exception>
     public abstract Tracee Start(string path, ProgramOptions program);
 
+    /// <summary>Creates or replaces a file in a folder that exists. No fault of a disk undoes that.</summary>
+    public abstract void WriteFile(string path, string text);
+
     /// <summary>Changes the names of hosts that programs find.</summary>
-    public abstract void WriteNames(string names);
+    public void WriteNames(string names) => WriteFile(NamesFile, OwnNames + names);
 
     /// <summary>Gets the paths of the files and folders that its programs may have created or changed.</summary>
     public abstract IEnumerable<string> ChangedPaths();

@@ -41,13 +41,13 @@ internal sealed class ClusterClients(Supervisor[] all)
         .FirstOrDefault(static exit => exit is { ExitCode: not (0 or 128 + SIGTERM) });
 
     /// <summary>Runs a command on a client, by default the first.</summary>
-    public void Run(ProgramOptions command, Action succeeded, NodeId? id = null)
+    public void Run(ProgramOptions command, Action succeeded, NodeId? id = null) =>
+        RunOn(Array.Find(all, one => one.Id == id) ?? all[0], command, succeeded);
+
+    /// <summary>Runs a command of the test on any host.</summary>
+    public void RunOn(Supervisor host, ProgramOptions command, Action succeeded) => host.Run(command, exitCode =>
     {
-        var client = Array.Find(all, one => one.Id == id) ?? all[0];
-        client.Run(command, exitCode =>
-        {
-            if (exitCode == 0) succeeded();
-            else FailedCommand = new ProgramExit(client.Id, exitCode, client.Host.Machine.World.Now);
-        });
-    }
+        if (exitCode == 0) succeeded();
+        else FailedCommand = new(host.Id, exitCode, host.Host.Machine.World.Now) { IsOfNodeSetup = !host.Id.IsClient };
+    });
 }

@@ -466,7 +466,15 @@ internal sealed class ClusterRun : IDisposable
         }
 
         _phase = RunPhase.SettingUp;
-        if (_cluster.Setup is { } setup) _clients.Run(setup, PrepareTest);
+        SetUpFrom(0);
+    }
+
+    /// <summary>Runs the set-up of each node from some place on, and then that of the clients.</summary>
+    private void SetUpFrom(int place)
+    {
+        var next = Array.FindIndex(_nodes, place, static node => node.IsUp && node.Version.Setup is not null);
+        if (next >= 0) _clients.RunOn(_nodes[next], _nodes[next].Version.Setup!, () => SetUpFrom(next + 1));
+        else if (_cluster.Setup is { } setup) _clients.Run(setup, PrepareTest);
         else PrepareTest();
     }
 

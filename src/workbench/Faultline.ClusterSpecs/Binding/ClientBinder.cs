@@ -11,18 +11,19 @@ internal static class ClientBinder
     public static BuiltInClient Bind(ClientSpec client, Placeholders values)
     {
         var (name, change) = (client.Object.Change, Bind(client.Change, values));
-        if (name is "write" or "add" && !change.Text.Contains(Request.Value, StringComparison.Ordinal))
+        if (name is "write" or "add" && !change.HasValue)
         {
             throw client.Change.Position.Error(
                 $"`{name}` must send the number of its operation: put {Request.Value} into it");
         }
 
+        string[] kinds = client.Read.Takes ? [name] : [name, "read"];
         var script = values.Fill("{script}");
         return new BuiltInClient(name, change, Bind(client.Read, values), client.Timeout, client.Pause)
         {
             Script = script == ClientScript.Random ? null :
             [
-                .. ClientScript.Parse(script, [name, "read"], ClusterSpec.MaxHosts).Select(static step =>
+                .. ClientScript.Parse(script, kinds, ClusterSpec.MaxHosts).Select(static step =>
                     new ScriptStep(step.Time, step.Client, $"{step.Operation}", ClientScript.SeedOf(step))),
             ],
         };
@@ -37,10 +38,15 @@ internal static class ClientBinder
             {
                 Headers = [.. headers.Select(header => (header.Name, values.Fill(header.Value!)))],
                 Answer = request.Answer,
+                Takes = request.Takes,
             };
         }
 
         var command = values.Fill(request.Command!, new ProgramOptions(""));
-        return new Request([command.Name, .. command.Arguments], IsCommand: true) { Answer = request.Answer };
+        return new Request([command.Name, .. command.Arguments], IsCommand: true)
+        {
+            Answer = request.Answer,
+            Takes = request.Takes,
+        };
     }
 }

@@ -61,7 +61,9 @@ internal sealed class HostBinder
         {
             HostName = _spec.HostName ?? name,
             Processors = _spec.Processors,
+            Files = [.. _spec.Files.Select(file => (file.Name, Values.Fill(file.Text)))],
             Beside = programs[1..],
+            Setup = Bind(_spec.Setup),
             Join = Bind(_spec.Join),
             Leave = Bind(_spec.Leave),
             Actions = [.. _spec.Actions.Select(action => (action.Name, Bind(action.Command)!))],

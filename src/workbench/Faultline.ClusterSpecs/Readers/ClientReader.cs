@@ -10,7 +10,7 @@ namespace Faultline.Workbench.Readers;
 internal static partial class ClientReader
 {
     /// <summary>The keys of such a client.</summary>
-    public static readonly string[] Keys = ["write", "add", "increment", "read", "timeout", "pause"];
+    public static readonly string[] Keys = ["write", "add", "increment", "read", "take", "timeout", "pause"];
 
     /// <summary>The keys of a request that is more than a line.</summary>
     public static readonly string[] OfRequest = ["request", "answer", "headers"];
@@ -29,11 +29,14 @@ internal static partial class ClientReader
         if (map.Find("command") is not null)
             throw map.ErrorAt(
                 first, $"`{first}` is for the built-in client, and this one has a command: remove one of them");
+        var takes = map.Find("take") is not null;
+        if (takes && (map.Find("add") is null || map.Find("read") is not null))
+            throw map.ErrorAt("take", "`take` empties a queue, in place of `read`: give the client `add` and `take`");
         if (OnlyOne(map, Objects.Where(one => map.Find(one.Change) is not null)) is not { } used
-            || map.Find("read") is null)
+            || (!takes && map.Find("read") is null))
             throw map.ErrorAt(first, "the built-in client needs `read`, and one of `write`, `add` and `increment`");
-        return new ClientSpec(
-            used, Request(map, used.Change), Request(map, "read"), Time(map, "timeout", 2), Time(map, "pause", 0.25));
+        var (change, read) = (Request(map, used.Change), Request(map, takes ? "take" : "read") with { Takes = takes });
+        return new ClientSpec(used, change, read, Time(map, "timeout", 2), Time(map, "pause", 0.25));
     }
 
     /// <summary>Gets the object that some clients use; null for none.</summary>
@@ -66,11 +69,13 @@ internal static partial class ClientReader
         null => null,
         ["match", var expression] =>
             request.PositionOf("answer").At(() => AnswerRule.Matching(expression.Trim())),
-        ["json", var path] when key == "read" => new(IsJson: true, path.Trim()),
+        ["json", var path] when IsRead(key) => new(IsJson: true, path.Trim()),
         _ => throw request.Refusal(
             "answer",
-            $"`match` and a regular expression{(key == "read" ? ", or `json` and a path such as a.0.b" : "")}"),
+            $"`match` and a regular expression{(IsRead(key) ? ", or `json` and a path such as a.0.b" : "")}"),
     };
+
+    private static bool IsRead(string key) => key is "read" or "take";
 
     [GeneratedRegex(@"^(?<method>[A-Z]+) +(?<url>https?://\S+)\s*(?<body>.*)$", RegexOptions.Singleline)]
     private static partial Regex Http();

@@ -15,12 +15,12 @@ internal static partial class HostReader
     public static readonly string[] OfNode =
     [
         "name", "count", .. NodeReader.OfProgram.Union(NodeReader.Keys), "programs", "after", "healthcheck",
-        "stop_grace_period", .. OfImage,
+        "stop_grace_period", "files", .. OfImage,
     ];
 
     /// <summary>The keys of a client.</summary>
     public static readonly string[] OfClient =
-        ["name", "count", "command", "environment", "processors", .. ClientReader.Keys, .. OfImage];
+        ["name", "count", "command", "environment", "files", "processors", .. ClientReader.Keys, .. OfImage];
 
     /// <summary>Reads the nodes of a cluster file.</summary>
     public static List<HostSpec> ReadNodes(YamlMap file) => ReadAll(file, "nodes", static (map, above) =>
@@ -104,7 +104,20 @@ internal static partial class HostReader
             Count = map.Value(
                 "count", 1, Parsers.Whole(1, ClusterSpec.MaxHosts), $"a number from 1 to {ClusterSpec.MaxHosts}"),
             Processors = NodeReader.ReadProcessors(map),
+            Files = ReadFiles(map),
         };
+
+    private static (string, Template)[] ReadFiles(YamlMap host)
+    {
+        var files = host.Texts("files");
+        if (files.Count > 0 && host.Find("image") is not null)
+            throw host.ErrorAt("files", "`files` is for a host without an image: mount them with `volumes`");
+        if (files.Keys.FirstOrDefault(name => !FileName.IsMatch(name) || files.Keys.Any(IsBelow(name))) is { } bad)
+            throw host.ErrorAt("files", $"a file cannot be called \"{bad}\": write a path such as conf/server.toml");
+        return [.. files.Select(file => (file.Key, new Template(file.Value, host.PositionOf("files"))))];
+
+        static Func<string, bool> IsBelow(string name) => other => other.StartsWith($"{name}/", StringComparison.Ordinal);
+    }
 
     private static ImageSpec? ReadImage(YamlMap map)
     {
@@ -153,4 +166,8 @@ internal static partial class HostReader
     /// <summary>Names such as n1 are taken.</summary>
     [GeneratedRegex("^(?![nc][0-9]*$)[a-zA-Z][a-zA-Z0-9-]{0,50}$")]
     private static partial Regex OwnName { get; }
+
+    /// <summary>A relative path without <c>.</c> and <c>..</c> as its parts.</summary>
+    [GeneratedRegex(@"\A(?!(.*/)?\.\.?(/|\z))[^/\0\n]+(/[^/\0\n]+)*\z")]
+    private static partial Regex FileName { get; }
 }

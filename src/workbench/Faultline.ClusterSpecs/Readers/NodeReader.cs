@@ -12,7 +12,7 @@ internal static class NodeReader
     public static readonly string[] Keys =
     [
         "ready", "later", "upgrade", "exclude", "leader", "processors", "join", "leave", "actions", "dependency",
-        "probe", "accept",
+        "probe", "accept", "setup",
     ];
 
     /// <summary>The keys of each program of a node.</summary>
@@ -46,6 +46,7 @@ internal static class NodeReader
             IsDependency = map.Is("dependency", host.IsDependency),
             GetsRequests = map.Is("probe", usual: true),
             Accepted = map.Templates("accept"),
+            Setup = map.ReadCommand("setup"),
             Join = map.ReadCommand("join"),
             Leave = map.ReadCommand("leave"),
             Actions = ReadActions(map),

@@ -20,6 +20,9 @@ internal sealed record HostSpec(
 
     public ProcessorCount Processors { get; init; } = ProcessorCount.One;
 
+    /// <summary>The files that they have from the start, by their paths below the folder of the cluster file.</summary>
+    public IReadOnlyList<(string Name, Template Text)> Files { get; init; } = [];
+
     /// <summary>How they are supervised, as far as neither the image nor an option has a say.</summary>
     public ContainerOptions Policy { get; init; } = ContainerOptions.Plain;
 
@@ -47,6 +50,9 @@ internal sealed record HostSpec(
     public ServiceOrigin? Service { get; init; }
 
     public ProbeSpec? Leader { get; init; }
+
+    /// <summary>The command that runs once on each of them, when all nodes are ready.</summary>
+    public CommandSpec? Setup { get; init; }
 
     public CommandSpec? Join { get; init; }
 
@@ -130,7 +136,11 @@ internal sealed record ClientSpec(
 internal sealed record ClientObject(string Change, string Model, string Check, string? Initial);
 
 /// <summary>A request of the built-in client: a command, or else HTTP.</summary>
-internal sealed record RequestSpec(Position Position, AnswerRule? Answer, CommandSpec? Command, HttpSpec? Http);
+internal sealed record RequestSpec(Position Position, AnswerRule? Answer, CommandSpec? Command, HttpSpec? Http)
+{
+    /// <summary>Whether it is a read that removes what it returns.</summary>
+    public bool Takes { get; init; }
+}
 
 internal sealed record HttpSpec(
     string Method, Template Url, Template Body, IReadOnlyList<(string Name, Template? Value)> Headers);

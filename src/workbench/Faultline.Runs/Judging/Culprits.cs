@@ -55,9 +55,11 @@ internal static class Culprits
 
     private static IEnumerable<Problem> FailedPrograms(EndedRun run)
     {
-        foreach (var (host, code, time) in run.Result.Exits.Where(static exit => exit.ExitCode != 0))
+        foreach (var exit in run.Result.Exits.Where(static exit => exit.ExitCode != 0))
         {
-            var command = !host.IsClient ? null
+            var (host, code, time) = exit;
+            var command = exit.IsOfNodeSetup ? $"`setup` of {run.NameOf(host)}"
+                : !host.IsClient ? null
                 : run.Result.Phase == RunPhase.SettingUp ? "`setup`"
                 : run.Result.Phase == RunPhase.Finishing ? "`finally`"
                 : null;
@@ -66,7 +68,7 @@ internal static class Culprits
                 host, time, FindingKind.Exit, command ?? run.NameOf(host), code,
                 $"{program} ended at {Duration.Format(time)} with exit code {code}", run.Logs.Reason(host)) with
             {
-                Name = host.IsClient ? null : Allowances.Exits,
+                Name = host.IsClient || exit.IsOfNodeSetup ? null : Allowances.Exits,
             };
         }
     }

@@ -66,6 +66,8 @@ internal static class FailedStart
         if (result.Phase != RunPhase.Starting)
         {
             return result.Commands is [{ Command: var first }] ? (first.Host, $"{first.Name} did not end", "")
+                : programs.Nodes.Index().FirstOrDefault(static node => node.Item.Setup is not null) is
+                    (var place, not null) ? (NodeId.Node(place + 1), "`setup` did not end", "")
                 : run.Spec.Setup is not null ? (NodeId.Client(1), "`setup` did not end", "")
                 : (programs.TestCommands[0].Host, "the first_ command did not start", ": keep its container up");
         }
@@ -78,7 +80,9 @@ internal static class FailedStart
             : needed == ContainerState.Completed ? (host, $"{name} did not complete", "")
             : needed == ContainerState.Healthy ? (host, $"{name} did not get healthy", probe)
             : (host, $"{string.Join(" and ", result.NotReady.Select(run.NameOf))} did not get ready",
-                probe != "" ? probe : ": a node is ready when it listens at a port, or as its `healthcheck` or `ready` "
+                probe != "" ? probe
+                : programs.Nodes[host.Number - 1].ReadyCommand is not null ? ", and `ready` prints nothing"
+                : ": a node is ready when it listens at a port, or as its `healthcheck` or `ready` "
                     + $"says. To not wait for it, write {run.Spec.Quote("ready: started")}");
     }
 }

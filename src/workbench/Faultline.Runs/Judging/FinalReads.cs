@@ -68,7 +68,7 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
     {
         _hasWorked |= answer is not null;
         _hasReadValue |= answer is not (null or "0" or "0 elements");
-        if (line.Error.StartsWith(Operations.CannotRead, StringComparison.Ordinal)
+        if (line.Error.StartsWith(ObjectReader.CannotRead, StringComparison.Ordinal)
             && !(target is { } other && cluster.ReadTargets[other].IsOptional))
             _unreadable = Printable.Line(line.Error);
         if (target is { } place) _targets[place] = (answer ?? _targets[place].Answer, line.Error);

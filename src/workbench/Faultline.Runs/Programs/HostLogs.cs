@@ -115,12 +115,19 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         const int most = 10_000;
         var lines = LinesOf(_logs.GetValueOrDefault(host.ToString())?.ToString() ?? "").TakeLast(most)
             .Where(line => line.Text.Length > 0 && !(line.Time > until) && !Frame.IsMatch(line.Text)).ToList();
-        return
+        return WithoutUsage(
         [
             .. lines.Where(line => line.Time >= since && line.Time >= lines[^1].Time - TimeSpan.FromSeconds(1))
                 .Select(static line => Shorten(line.Text)),
-        ];
+        ]);
     }
+
+    /// <summary>Many programs follow their last error with the list of their options.</summary>
+    private static List<string> WithoutUsage(List<string> lines) =>
+        lines.FindLastIndex(Usage.IsMatch) is > 0 and var place && Complaint.IsMatch(lines[place - 1])
+            && !lines.Skip(place).Any(static line => Panic.IsMatch(line) || Exception.IsMatch(line))
+            ? lines[..place]
+            : lines;
 
     private static string Shorten(string line) => line.Length > ShownLetters ? line[..ShownLetters] + "..." : line;
 
@@ -153,6 +160,9 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     /// <summary>A part of a stack in Go, Java or .NET, which can follow the reason by hundreds of lines.</summary>
     [GeneratedRegex(@"^(\t|\s+at |goroutine \d+ |created by |\S+\(.*\)$)")]
     private static partial Regex Frame { get; }
+
+    [GeneratedRegex(@"^(?i)usage( of \S+)?:")]
+    private static partial Regex Usage { get; }
 
     /// <summary>A line that names a trouble, or has the level of one as glog writes it.</summary>
     [GeneratedRegex(

@@ -19,7 +19,7 @@ internal static class ProcessRows
         new(rt_sigprocmask, 14, 135, Kernel),
         new(rt_sigreturn, 15, 139, Kernel),
         new(sched_yield, 24, 124, Full, ClockCalls.SchedYield),
-        new(mincore, 27, 232, Kernel, MachineCalls.Mincore, Note: "Shows the real machine, so a run may not repeat."),
+        new(mincore, 27, 232, Partial, MachineCalls.Mincore, Note: "Every mapped page is in memory."),
         new(madvise, 28, 233, Kernel),
         new(pause, 34, null, Full, SignalCalls.Pause),
         new(nanosleep, 35, 101, Partial, ClockCalls.Nanosleep,

@@ -73,7 +73,7 @@ internal sealed partial class EmulatedSandbox : Sandbox
 
     public override void MakeFolders(string path) => _files.MakeFolders(path);
 
-    public override void WriteNames(string names) => _files.Write(NamesFile, OwnNames + names);
+    public override void WriteFile(string path, string text) => _files.Write(path, text);
 
     public override IEnumerable<string> ChangedPaths() => _files.OwnPaths()
         .Except([NamesFile, ResolverFile, .. Container is null ? AccountFiles().Select(static one => one.Path) : []]);
