@@ -66,6 +66,9 @@ public enum CrashKinds
 
     /// <summary>A sanitizer or Go's race detector reports a bug. The process may go on.</summary>
     Report = 16,
+
+    /// <summary>A process is killed because its host has exceeded its <see cref="HostLimits.Memory"/>.</summary>
+    OutOfMemory = 32,
 }
 
 /// <summary>Says when a program that has ended starts again, a second later.</summary>

@@ -100,6 +100,9 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets the memory that each of its processes may use, in MB. Default: 0, any.</summary>
     public int Memory { get; init; }
 
+    /// <summary>Gets the limits of its host. Those of the host's first program count. Default: none stated.</summary>
+    public HostLimits Limits { get; init; } = HostLimits.Default;
+
     /// <summary>Gets the number of processors that it believes to have. Default: one.</summary>
     public ProcessorCount Processors { get; init; } = ProcessorCount.One;
 

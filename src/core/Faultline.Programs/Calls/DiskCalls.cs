@@ -203,16 +203,22 @@ internal static class DiskCalls
     /// <summary>
     /// Lets the kernel allocate only the last byte of a range. No program can see that the rest is missing.
     /// </summary>
-    /// <remarks>A range that may not fit on the disk is left as it is, so that the call can fail.</remarks>
+    /// <remarks>A range that may not fit on the disk is left as it is, and counts for the host's limit.</remarks>
     private static long AllocateSparsely(ProgramThread thread)
     {
-        const ulong longest = RealLimits.DiskSize / 16;
+        const ulong longest = HostLimits.DefaultDisk / 16;
         var arguments = thread.Arguments;
-        (_, int mode, ulong offset, ulong length) = arguments;
+        (int fd, int mode, ulong offset, ulong length) = arguments;
         if ((mode & ~FALLOC_FL_KEEP_SIZE) == 0 && length is > 0 and <= longest && offset <= longest)
         {
             (arguments[2], arguments[3]) = (offset + length - 1, 1);
             thread.Tracee.Registers.Arguments = arguments;
+        }
+        else if ((mode & ~(FALLOC_FL_KEEP_SIZE | FALLOC_FL_ZERO_RANGE)) == 0 && length > longest
+            && (offset | length) <= HostLimits.MaxSize
+            && Sandboxes.SandboxFiles.StateOf(thread.Tracee.DescriptorLink(fd), follows: true) is { IsFile: true } file)
+        {
+            thread.Process.Host.DiskLimit.Check(more: (long)length - (offset < (ulong)file.Size ? file.Allocated : 0));
         }
 
         return thread.RunInKernel();

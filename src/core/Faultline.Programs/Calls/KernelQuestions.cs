@@ -14,7 +14,7 @@ internal static class KernelQuestions
     public const int BufferSize = 1 << 20;
 
     /// <summary>Behind the <see cref="ClockPage"/> and the code that uses it.</summary>
-    private const ulong BufferAddress = 0x100000100000;
+    public const ulong BufferAddress = 0x100000100000;
 
     /// <summary>Lets the kernel run a call.</summary>
     /// <returns>Its result; a negative error number for a failure.</returns>

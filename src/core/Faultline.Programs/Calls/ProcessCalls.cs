@@ -8,9 +8,6 @@ namespace Faultline.Programs.Calls;
 /// <summary>Calls that create, end and await processes and threads. The kernel runs them, one after another.</summary>
 internal static class ProcessCalls
 {
-    /// <summary>A program that creates threads or processes without end gets an error, as on a real machine.</summary>
-    private const int MaxThreads = 4_096;
-
     private const int Namespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID
         | CLONE_NEWNET | CLONE_NEWCGROUP;
 
@@ -30,12 +27,7 @@ internal static class ProcessCalls
         if ((flags & Namespaces) != 0) return MachineCalls.Forbid(thread, "clone with namespaces");
         if ((flags & (CLONE_THREAD | CLONE_FILES)) == CLONE_THREAD)
             return MachineCalls.Lack(thread, "CLONE_THREAD without CLONE_FILES");
-        if (thread.Machine.Threads.Count >= MaxThreads)
-        {
-            thread.Differs($"{thread.Call}", "fails with EAGAIN at 4,096 threads in a run");
-            return -EAGAIN;
-        }
-
+        if (thread.Process.Host.ProcessLimit.Refuses(thread.Process)) return -EAGAIN;
         if ((flags & CLONE_UNTRACED) == 0) return Answer.Kernel;
 
         // The flag means nothing to a program without a debugger, and its child must not leave the simulation.
@@ -119,7 +111,9 @@ internal static class ProcessCalls
             return MachineCalls.Lack(
                 thread, option == PR_SET_TSC ? nameof(PR_SET_TSC) : nameof(PR_SET_SYSCALL_USER_DISPATCH));
         if (option == PR_SET_CHILD_SUBREAPER) thread.Process.AdoptsOrphans = value != 0;
-        return Answer.Kernel;
+
+        // Huge pages would make the charged memory depend on the machine.
+        return option == PR_SET_THP_DISABLE && thread.Process.Host.OomKiller is not null ? 0 : Answer.Kernel;
     }
 
     /// <summary>Lets the kernel look for a child, but not wait.</summary>

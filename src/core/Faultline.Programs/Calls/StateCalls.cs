@@ -79,13 +79,13 @@ internal static class StateCalls
     }
 
     /// <summary>
-    /// Answers <c>statfs</c> and <c>fstatfs</c>: each disk has 4 GiB, all free unless a fault fills it.
+    /// Answers <c>statfs</c> and <c>fstatfs</c>: each disk has its host's limit, all free unless a fault fills it.
     /// </summary>
     public static Answer Statfs(ProgramThread thread)
     {
         // The size of a block is followed by all, free and available blocks, and by all and free files.
         const ulong sizesAt = 8, blocksAt = 16, idAt = 56, nameAt = 64;
-        const long blocks = RealLimits.DiskSize / BlockSize;
+        var blocks = thread.Process.Host.Limits.Disk / BlockSize;
         var (tracee, place) = (thread.Tracee, thread.Arguments[1]);
         if (thread.RunInKernel() != 0) return Answer.Done;
         tracee.Write(place + idAt, 0L);

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
 using static System.FormattableString;
@@ -21,13 +22,13 @@ internal static partial class FixedText
 
     private const string BootId = "/proc/sys/kernel/random/boot_id";
     private const string HostName = "/proc/sys/kernel/hostname";
-    private const string Limits = "/proc/PID/limits";
+    private const string Limits = "/proc/PID/limits", Groups = "/proc/cgroups";
     private const string AllIds = "         0          0 4294967295\n", NoId = "4294967295";
 
     /// <summary>The files that would show the control groups, the login or the namespace of the real user.</summary>
     private static readonly Dictionary<string, string> Constant = new()
     {
-        ["/proc/cgroups"] = "#subsys_name\thierarchy\tnum_cgroups\tenabled\n",
+        [Groups] = "#subsys_name\thierarchy\tnum_cgroups\tenabled\n",
         ["/proc/PID/cgroup"] = "0::/\n",
         ["/proc/PID/cpuset"] = "/\n",
         ["/proc/PID/uid_map"] = AllIds,
@@ -48,7 +49,7 @@ internal static partial class FixedText
         if (!SandboxFiles.IsKernels(path)) return null;
         var name = OfProcess().Replace(Path.GetFullPath(path), "/proc/PID/")
             .Replace("/PID/net/", "/net/", StringComparison.Ordinal);
-        if (MountTexts.Has(name) || Constant.ContainsKey(name) || name == Limits) return name;
+        if (MountTexts.Has(name) || Constant.ContainsKey(name) || name == Limits || GroupFiles.Has(name)) return name;
         if (Changing().IsMatch(name) || ProcessorFiles.Has(name) || SocketTable.Has(name))
             return thread.Sandbox.Files.StateAt(path) is { IsFolder: true } ? null : name;
         if (OfRealMachine().Match(name) is { Success: true } real)
@@ -85,6 +86,8 @@ internal static partial class FixedText
     private static string Fix(ProgramProcess reader, string path, string content)
     {
         if (MountTexts.Has(path)) return MountTexts.Of(reader.Host.Sandbox, path, content);
+        if (GroupFiles.Has(path)) return GroupFiles.Text(reader.Host, path);
+        if (path == Groups && reader.Host.Sandbox.Table.HasGroup) return GroupFiles.Controllers;
         if (Constant.TryGetValue(path, out var constant)) return constant;
         if (path == Limits) return reader.Limits.Describe(content);
         if (SocketTable.Has(path)) return SocketTable.Text(reader, path, content);
@@ -160,7 +163,7 @@ internal static partial class FixedText
     /// <summary>Gets whether the fixed content says nothing false about the simulated host.</summary>
     private static bool IsTrue(string path) =>
         ProcessorFiles.Has(path) || SocketTable.Has(path) || MountTexts.Has(path) || Constant.ContainsKey(path)
-        || path is RandomId or BootId or HostName or "/proc/uptime" or Limits;
+        || GroupFiles.Has(path) || path is RandomId or BootId or HostName or "/proc/uptime" or Limits;
 
     private static ProgramThread? FindThread(ProgramProcess reader, string number) =>
         reader.Machine.Threads.Find(

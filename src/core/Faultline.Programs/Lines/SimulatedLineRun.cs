@@ -9,8 +9,6 @@ namespace Faultline.Programs.Lines;
 /// <summary>Connects nodes with programs that run in the virtual time of their world.</summary>
 internal sealed class SimulatedLineRun : LineRun
 {
-    private const int FileSpace = 1024;
-
     private readonly ProgramHosts _hosts;
     private readonly CancellationToken _cancellation;
 
@@ -23,7 +21,7 @@ internal sealed class SimulatedLineRun : LineRun
         _hosts = new ProgramHosts(world, output, calls: null, cancellation);
         try
         {
-            foreach (var id in cluster.Nodes) _hosts.Add(id, system.ProgramOf(cluster, id), names: "", FileSpace);
+            foreach (var id in cluster.Nodes) _hosts.Add(id, system.ProgramOf(cluster, id), names: "");
         }
         catch
         {

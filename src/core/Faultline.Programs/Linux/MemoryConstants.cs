@@ -13,6 +13,7 @@ internal static class MemoryConstants
     public const int PROT_BTI = 0x10;
 
     // madvise(2)
+    public const int MADV_DONTNEED = 4, MADV_FREE = 8;
     public const int MADV_DONTFORK = 10, MADV_HUGEPAGE = 14, MADV_NOHUGEPAGE = 15, MADV_WIPEONFORK = 18;
 
     // shmget(2), shmctl(2)

@@ -22,6 +22,7 @@ internal static class ProcessConstants
     public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3;
     public const int RLIMIT_CORE = 4, RLIMIT_NPROC = 6, RLIMIT_SIGPENDING = 11;
     public const int PR_SET_PDEATHSIG = 1, PR_GET_PDEATHSIG = 2, PR_SET_MM = 35, PR_SET_MM_MAP = 14;
+    public const int PR_SET_THP_DISABLE = 41;
 
     // membarrier(2), getpriority(2)
     public const int MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED = 16, PRIO_PROCESS = 0;

@@ -56,6 +56,9 @@ internal static class LiveNeeds
         .Append(cluster.Nodes.Any(static node => node.Features.HasFlag(ContainerFeatures.ReadOnly))
             ? "read_only: the program can write its image"
             : null)
+        .Append(cluster.Nodes.Concat(cluster.Clients).Any(static host => host.Limits.HasGroup)
+            ? "mem_limit and pids_limit: they are not applied, and programs do not see them"
+            : null)
         .Append(cluster.Date is null ? null : "date: the run has today's date")
         .OfType<string>().Distinct();
 

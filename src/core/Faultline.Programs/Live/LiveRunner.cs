@@ -1,5 +1,6 @@
 using Faultline.Programs.Machines;
 using Faultline.Programs.Points;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Live;
@@ -14,6 +15,7 @@ internal sealed class LiveRunner : IRunner
 {
     private readonly Machine _machine;
     private readonly CancellationToken _cancellation;
+    private readonly DefaultLimits _defaults = new();
 
     /// <summary>The time of the monotonic clock at which the run has begun; null until then.</summary>
     private long? _origin;
@@ -52,6 +54,7 @@ internal sealed class LiveRunner : IRunner
             if (isDone()) return ProgramEnd.Exited;
             if (_machine.Now >= limit) return ProgramEnd.TimeLimit;
             Threads.FollowPauses();
+            if (_defaults.IsDue) _defaults.Look([.. _machine.Hosts]);
 
             // Each host has a timer, so there is always an event.
             Bell.Set(origin + Math.Min(limit, _machine.World.Events.NextTime * Machine.Tick));

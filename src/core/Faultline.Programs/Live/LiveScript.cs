@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
@@ -25,7 +24,7 @@ internal static unsafe class LiveScript
     {
         var (view, end) = (FileView.Of(program, null, null), RealClock.SinceBoot + limit);
         using var sandbox = new KernelSandbox(
-            "n1", "", (int)(RealLimits.DiskSize >> 20), view, FileTable.Of(view, null), program.LikelyFolders,
+            "n1", "", (int)(HostLimits.DefaultDisk >> 20), view, FileTable.Of(view, null), program.LikelyFolders,
             live: new LiveSandbox(CallFilter.Only([]), static (_, _) => { }) { KeepsRights = true });
         sandbox.Keeper.WriteFile(Script, text);
         var shell = program with

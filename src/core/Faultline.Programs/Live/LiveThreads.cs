@@ -20,6 +20,7 @@ internal sealed unsafe class LiveThreads(Machine machine)
     public void Adopt(ProgramProcess process)
     {
         var live = _all[process.Id] = new LiveThread(process.Leader!);
+        process.Memory = machine.CountMemory();
         process.Host.Live!.Outputs.Add(new LiveOutput(process));
         LiveClock.Begin(live.Thread);
         live.GoOn();
@@ -89,7 +90,8 @@ internal sealed unsafe class LiveThreads(Machine machine)
         switch (status.Event)
         {
             case PTRACE_EVENT_CLONE or PTRACE_EVENT_FORK or PTRACE_EVENT_VFORK:
-                if (live.Thread.Tracee.ReadMessage() is > 0 and var created) AddCreated(live.Thread.Process, created);
+                if (live.Thread.Tracee.ReadMessage() is > 0 and var created)
+                    AddCreated(live.Thread.Process, created, sharesMemory: status.Event == PTRACE_EVENT_VFORK);
                 break;
             case PTRACE_EVENT_EXEC:
                 BeginProgram(live.Thread);
@@ -103,7 +105,7 @@ internal sealed unsafe class LiveThreads(Machine machine)
         live.GoOn(status.Event == TraceEvent.None ? status.Signal : 0);
     }
 
-    private void AddCreated(ProgramProcess process, int id)
+    private void AddCreated(ProgramProcess process, int id, bool sharesMemory)
     {
         if (!Directory.Exists(FormattableString.Invariant($"/proc/{process.Id}/task/{id}")))
         {
@@ -113,6 +115,7 @@ internal sealed unsafe class LiveThreads(Machine machine)
                 Name = process.Name,
                 Identity = process.Identity,
                 OwnId = id,
+                Memory = sharesMemory ? process.Memory : machine.CountMemory(),
             };
         }
 
@@ -120,6 +123,7 @@ internal sealed unsafe class LiveThreads(Machine machine)
         process.Leader ??= thread;
         _all[id] = new LiveThread(thread);
         if (_early.Remove(id, out var status)) Postpone(id, status);
+        process.Host.ProcessLimit.Guard(process, HostLimits.DefaultProcesses + (process.Host.Limits.Processes ?? 0));
     }
 
     private void BeginProgram(ProgramThread thread)
@@ -130,6 +134,7 @@ internal sealed unsafe class LiveThreads(Machine machine)
         var process = thread.Process;
         process.Name = Path.GetFileName(thread.Tracee.ReadText(StartVector.Read(thread.Tracee)[AT_EXECFN]));
         (process.Identity, process.ActedAt) = (process.Identity.In(process.Name), machine.Now);
+        process.Memory = machine.CountMemory();
         LiveClock.Begin(thread);
     }
 

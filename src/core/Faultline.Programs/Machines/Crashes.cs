@@ -46,6 +46,7 @@ internal sealed class Crashes
         var time = TimeSpan.FromTicks(process.EndedAt / Machine.Tick);
         var isPanic = _panicking.Remove(process, out var panic) && process.EndedAt - panic.Time < Machine.Second
             && process.ExitCode != 0 && process.FatalSignal is 0 or SIGABRT;
+        if (process.OomKill is { } words) return ExitOf(process) with { Kind = CrashKinds.OutOfMemory, What = words };
         var signal = NameOf(process.FatalSignal, process.Root == process);
         if (!isPanic && signal is null) return null;
         var (kind, what) = isPanic ? (CrashKinds.Panic, panic.What) : (CrashKinds.Signal, $"died of {signal}");

@@ -1,11 +1,13 @@
 using Faultline.Programs.Disks;
 using Faultline.Programs.Files;
 using Faultline.Programs.Ipc;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Sandboxes.Emulation;
 using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Sockets;
+using Faultline.Programs.Tracing;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
@@ -28,10 +30,8 @@ internal sealed class ProgramHost : IDisposable
     /// <param name="program">What will run on it.</param>
     /// <param name="names">The names of other hosts, as lines of <c>/etc/hosts</c>.</param>
     /// <param name="hasDiskFaults">Whether a fault can strike its disk.</param>
-    /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public ProgramHost(
-        Machine machine, NodeId id, ProgramOptions program, string names, bool hasDiskFaults, int fileSpace)
+    public ProgramHost(Machine machine, NodeId id, ProgramOptions program, string names, bool hasDiskFaults)
     {
         (Machine, Host, Program) = (machine, machine.World.Hosts[id], program);
         if (program is { Image: null } and ({ Mounts.Count: > 0 } or { User: not null }))
@@ -44,14 +44,21 @@ internal sealed class ProgramHost : IDisposable
         var table = Container ?? FileTable.Of(view, place);
         string[] folders =
             Container is null ? [.. program.LikelyFolders.Select(AsRecorded), view.Paths.RealHome ?? ""] : [];
-        (Paths, var stopsAtReads) = (view.Paths, HostDisk.MayFailReads(machine.World.Plan, id));
-        Live = machine.Live?.Add(this);
+        (Paths, Live) = (view.Paths, machine.Live?.Add(this));
+        (ProcessLimit, DiskLimit, table.HasGroup) = (new(this), new(this), Limits.HasGroup && Live is null);
+        if (Live is null && Limits.Memory + Limits.Swap is { } bytes) OomKiller = new OomKiller(this, bytes);
+
+        // Reads with an offset are too frequent to stop at, unless a fault can let them fail.
+        CallRule[] stops = HostDisk.MayFailReads(machine.World.Plan, id)
+            ? [new(SystemCall.pread64), new(SystemCall.preadv)]
+            : [];
+        if (OomKiller is not null) stops = [.. stops, .. OomKiller.Stops];
         _createSandbox = () => machine.HasNamespaces
-            ? new KernelSandbox(Name, _names, fileSpace, view, table, folders, place, Live?.Sandbox)
+            ? new KernelSandbox(Name, _names, DiskLimit.Room, view, table, folders, place, Live?.Sandbox)
             {
-                StopsAtReads = stopsAtReads,
+                MoreStops = stops,
             }
-            : new EmulatedSandbox(Name, _names, view, table) { StopsAtReads = stopsAtReads };
+            : new EmulatedSandbox(Name, _names, view, table) { MoreStops = stops };
         Sandbox = _createSandbox();
         WriteOwnFiles();
         Disk = hasDiskFaults && Live is null ? new HostDisk(machine, this) : null;
@@ -103,7 +110,27 @@ internal sealed class ProgramHost : IDisposable
     /// <inheritdoc cref="NetworkStack.Address"/>
     public uint Address => Stack.Address;
 
-    public Sandbox Sandbox { get; private set; }
+    public Sandbox Sandbox
+    {
+        get;
+        private set
+        {
+            field = value;
+            OomKiller?.Begin(value);
+        }
+    }
+
+    public HostLimits Limits => Program.Limits;
+
+    /// <summary>Gets what applies its stated memory limit; null if nothing does.</summary>
+    public OomKiller? OomKiller { get; }
+
+    public ProcessLimit ProcessLimit { get; }
+
+    public DiskLimit DiskLimit { get; }
+
+    /// <summary>Gets or sets what adds a line of Faultline to its log.</summary>
+    public Action<string>? Say { get; set; }
 
     public HostClock Clock { get; }
 

@@ -20,10 +20,16 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     public ProgramHost Host { get; } = host;
 
-    public int Id { get; set => (field, CountedTime) = (value, TimeSpan.Zero); } = id;
+    public int Id { get; set => (field, CountedTime, CountedFaults) = (value, TimeSpan.Zero, 0); } = id;
 
     /// <summary>Gets or sets the part of its real processor time that <see cref="CpuTime"/> has.</summary>
     public TimeSpan CountedTime { get; set; }
+
+    /// <summary>Gets or sets the number of its real page faults that its host's memory limit has.</summary>
+    public long CountedFaults { get; set; }
+
+    /// <summary>Gets or sets the words for its end if a memory limit has killed it; otherwise null.</summary>
+    public string? OomKill { get; set; }
 
     /// <summary>Gets what runs in it if that is the simulator's own code. It then has no threads.</summary>
     public BuiltIn.BuiltInProcess? BuiltIn { get; init; }
@@ -145,6 +151,20 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
 
     /// <summary>Gets or sets the name of the program that it has last tried to start.</summary>
     public string? NextName { get; set; }
+
+    /// <summary>Reads something about it in <c>/proc</c>; the default if the kernel has ended it.</summary>
+    public T? Ask<T>(Func<Tracee, T> read)
+    {
+        try
+        {
+            // A first thread that has ended has no memory and no files.
+            return Threads.Find(static one => one.State != RunState.Zombie) is { } live ? read(live.Tracee) : default;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return default;
+        }
+    }
 
     /// <summary>Lets the <see cref="Lender"/> go on, unless it has been killed meanwhile.</summary>
     public void ReturnMemory()

@@ -8,9 +8,6 @@ namespace Faultline.Programs.Machines;
 /// <remarks>Each method throws a <see cref="ProgramException"/> that names the limit and the remedy.</remarks>
 internal static class RealLimits
 {
-    /// <summary>The bytes that programs believe each disk to have.</summary>
-    public const long DiskSize = 4L << 30;
-
     /// <summary>Lets the kernel run a call now, if only its result would show such a limit.</summary>
     public static void BeforeTurn(ProgramThread thread)
     {
@@ -31,7 +28,7 @@ internal static class RealLimits
         if (call is SystemCall.write or SystemCall.pwrite64 && result >= 0 && (ulong)result < thread.Arguments[2])
             CheckRoom(thread);
         if (result is not (-ENOSPC or -EDQUOT) || call is SystemCall.shmget
-            || (call == SystemCall.fallocate && thread.Arguments[2] + thread.Arguments[3] > DiskSize))
+            || (call == SystemCall.fallocate && thread.Arguments[2] + thread.Arguments[3] > HostLimits.MaxSize))
             return;
 
         // With namespaces, only volumes are there. The rest has the size of the simulated disk.

@@ -70,6 +70,7 @@ internal static class ThreadEnds
         (process.HasEnded, process.ExitCode, process.EndedAt) = (true, status.ExitCode, thread.Machine.Now);
         thread.Machine.Log.Add(thread.Machine.Now, thread.Index, LogEvent.Exit, status.ExitCode);
         process.Files.Release();
+        process.Host.ProcessLimit.OnEnded();
         TimerCalls.StopAll(process);
         process.FatalSignal = status.FatalSignal;
         process.Ended?.Invoke();

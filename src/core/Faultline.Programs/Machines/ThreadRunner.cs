@@ -3,6 +3,7 @@ using Faultline.Programs.Calls;
 using Faultline.Programs.Code;
 using Faultline.Programs.Files;
 using Faultline.Programs.Points;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Moments;
 
@@ -24,7 +25,11 @@ namespace Faultline.Programs.Machines;
 /// </remarks>
 internal sealed class ThreadRunner : IRunner
 {
+    /// <summary>More virtual time than a thread can spend on readings of clocks before it stops.</summary>
+    private const long OomKillTime = 4_000 * Machine.Microsecond;
+
     private readonly Machine _machine;
+    private readonly DefaultLimits _defaults = new();
     private readonly FileTimes _times;
     private readonly LoopDetector _loops;
     private readonly PointSurvey _survey;
@@ -33,6 +38,9 @@ internal sealed class ThreadRunner : IRunner
     private FunctionEntries? _functions;
 
     private TracerProcessor? _processor;
+
+    /// <summary>The virtual time at which the running thread went on.</summary>
+    private long _resumedAt;
 
     /// <summary>Makes the present thread the tracer of a simulation.</summary>
     /// <param name="machine">The simulation.</param>
@@ -91,7 +99,7 @@ internal sealed class ThreadRunner : IRunner
         _machine.Log.Text?.BeforeTurn(thread);
         RealLimits.BeforeTurn(thread);
         thread.Sandbox.BeforeTurn(thread);
-        var (now, clock, process) = (_machine.Now, thread.Clock, thread.Process);
+        var (now, clock, process) = (_resumedAt = _machine.Now, thread.Clock, thread.Process);
         process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
         GoShortcuts.BeforeTurn(thread);
         _functions?.BeforeTurn(thread);
@@ -99,6 +107,7 @@ internal sealed class ThreadRunner : IRunner
         if (!thread.IsReady) return;
         RunToStop(thread, stop);
         _loops.AfterTurn(thread);
+        if (_defaults.IsDue) _defaults.Look(process.Host);
         if (!process.IsContinuing) return;
         process.IsContinuing = false;
         ProcessFamily.TellParent(process);
@@ -177,6 +186,14 @@ internal sealed class ThreadRunner : IRunner
                 continue;
             }
 
+            // At the other events, a new thread or program is not known yet.
+            if (status.Event is TraceEvent.None or PTRACE_EVENT_STOP or PTRACE_EVENT_SECCOMP
+                && thread.Process.Host.OomKiller?.IsExceeded(thread, status.Event == PTRACE_EVENT_SECCOMP) == true)
+            {
+                KillForMemory(thread);
+                if (thread.State == RunState.Ended) return;
+            }
+
             ReadClock(thread);
             if (status is { Event: PTRACE_EVENT_STOP, Signal: SIGTRAP })
             {
@@ -211,6 +228,15 @@ internal sealed class ThreadRunner : IRunner
 
             if (stop is null) GoOn(thread);
         }
+    }
+
+    /// <summary>This ends a fixed time after the thread went on, so it does not matter how far it came.</summary>
+    private void KillForMemory(ProgramThread thread)
+    {
+        _times.Settle();
+        var page = thread.Process.ClockPage!;
+        Pass(thread, page.Reading = page.Reading with { Now = _resumedAt += OomKillTime });
+        thread.Process.Host.OomKiller!.Enforce();
     }
 
     private void GoOn(ProgramThread thread) => thread.Tracee.Resume(isStep: _machine.Debugger?.Steps(thread) == true);
@@ -277,6 +303,14 @@ internal sealed class ThreadRunner : IRunner
             if (id == 0)
             {
                 watch.Examine();
+                if (!_defaults.IsDue) continue;
+                if (ended is [] && thread.Process.Host.OomKiller?.Dooms(thread) == true)
+                {
+                    KillForMemory(thread);
+                    return null;
+                }
+
+                _defaults.Look(thread.Process.Host);
                 continue;
             }
 
@@ -319,9 +353,10 @@ internal sealed class ThreadRunner : IRunner
 
     private ProgramThread? Find(int id) => _machine.Threads.Find(thread => thread.Tracee.Id == id);
 
-    private void ReadClock(ProgramThread thread)
+    private void ReadClock(ProgramThread thread) => Pass(thread, thread.Process.ClockPage!.Reading);
+
+    private void Pass(ProgramThread thread, ClockReading reading)
     {
-        var reading = thread.Process.ClockPage!.Reading;
         if (reading.Now <= _machine.Now) return;
         var time = reading.Now - _machine.Now;
         _machine.Now = reading.Now;

@@ -19,6 +19,9 @@ internal readonly struct FileState
     [FieldOffset(48)]
     public readonly long Size;
 
+    [FieldOffset(64)]
+    private readonly long _sectors;
+
     /// <summary>The last reading, in seconds since 1970.</summary>
     [FieldOffset(72)]
     public readonly long Accessed;
@@ -39,6 +42,9 @@ internal readonly struct FileState
 
     /// <summary>Gets the real time of the last change of any kind (<c>ctime</c>), which no program can set.</summary>
     public (long Seconds, long Nanoseconds) Touched => (_touchedSeconds, _touchedNanoseconds);
+
+    /// <summary>Gets the number of bytes that it takes on its disk.</summary>
+    public long Allocated => _sectors * 512;
 
     public FileNumber Id => new(Device, Number);
 

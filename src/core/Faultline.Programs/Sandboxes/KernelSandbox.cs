@@ -131,6 +131,10 @@ internal sealed partial class KernelSandbox : Sandbox
     /// <summary>Gets a process with its user's rights, whose network namespace may change.</summary>
     public Launcher Outer => _outer;
 
+    public override IEnumerable<string> FileSystems =>
+        new[] { Workshop, Temporary, Root + "/dev", Root + "/dev/shm" }
+            .Concat(Container is null && IsInMemory ? [Root + FixedPaths.Top] : []).Select(Outside);
+
     protected override byte[] UsualFilter => _live?.Filter ?? (_numbers is null ? OwnFilter : EngineFilter);
 
     private bool IsInMemory => _live?.Device is null;
@@ -272,6 +276,7 @@ internal sealed partial class KernelSandbox : Sandbox
         _first.Mount(Root + "/proc", "proc", "proc", 0, null);
         _first.TryMount(Root + "/sys", "/sys", null, MS_BIND | MS_REC, null);
         _first.TryMount(Root + GroupFolder, "tmpfs", "tmpfs", 0, "mode=755");
+        foreach (var path in Table.HasGroup ? Resources.GroupFiles.Paths : []) _first.WriteFile(Root + path, "");
         _first.Protect(Root + "/sys");
         foreach (var file in KernelSettings)
         {

@@ -19,7 +19,7 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
     protected const string ResolverFile = "/etc/resolv.conf";
     protected const string OwnNames = "127.0.0.1 localhost\n::1 localhost\n";
 
-    /// <summary>Is empty for programs: they are in no control group, and have none of its limits.</summary>
+    /// <summary>Is empty for programs, unless their host has a stated limit.</summary>
     public const string GroupFolder = "/sys/fs/cgroup";
 
     /// <summary>Folders that the kernel fills.</summary>
@@ -39,13 +39,19 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
     /// <summary>Gets a process that outlives its programs, and can hold descriptors for them.</summary>
     public abstract Launcher Keeper { get; }
 
-    /// <summary>Gets whether its programs stop at each read of a file, because a fault can let it fail.</summary>
-    public bool StopsAtReads { get; init; }
+    /// <summary>Gets a path on each file system that holds nothing but its changed files.</summary>
+    public virtual IEnumerable<string> FileSystems => [];
+
+    /// <summary>Gets the folder of this machine that holds them instead; null for none.</summary>
+    public virtual string? TemporaryFolder => null;
+
+    /// <summary>Gets the calls at which its programs stop besides the usual ones.</summary>
+    public CallRule[] MoreStops { get; init; } = [];
 
     /// <summary>Gets the filter that selects the calls at which its programs stop.</summary>
-    public byte[] Filter => StopsAtReads ? CallFilter.WithReads(UsualFilter) : UsualFilter;
+    public byte[] Filter => MoreStops is [] ? UsualFilter : CallFilter.With(MoreStops, UsualFilter);
 
-    /// <summary>Gets that filter where no read can fail.</summary>
+    /// <summary>Gets that filter without <see cref="MoreStops"/>.</summary>
     protected abstract byte[] UsualFilter { get; }
 
     /// <summary>Gets the files that each container has in place of its image's.</summary>

@@ -14,6 +14,9 @@ internal static class ScratchFolders
     /// <summary>Gets whether their disk has next to no room. A file system keeps some for itself.</summary>
     public static bool IsFull => Parent.IsValueCreated && new DriveInfo(Parent.Value).AvailableFreeSpace < 1 << 20;
 
+    /// <summary>Gets what all files on their disk take; null while there is no such folder.</summary>
+    public static DiskUse? Use => Parent.IsValueCreated ? DiskUse.Of(Parent.Value) : null;
+
     /// <summary>Creates a folder. All have paths of the same length, without links.</summary>
     /// <exception cref="ProgramException">There is no place for temporary files.</exception>
     public static string Create() =>

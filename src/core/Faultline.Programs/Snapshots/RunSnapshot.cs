@@ -4,6 +4,7 @@ using Faultline.Programs.Disks;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Points;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Supervision;
@@ -42,6 +43,11 @@ public sealed class RunSnapshot
         if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
             throw new SnapshotException("snapshots need x64");
         if (machine.Place is not null) throw new SnapshotException("the run comes from a bundle");
+
+        // Each restored process has pages of its own, which a limit would count several times.
+        foreach (var host in machine.Hosts.Where(static host => host.OomKiller is not null))
+            if (new ChargedMemory(host).Sharer is { } sharer)
+                throw SnapshotException.Of(sharer, "shares memory since a fork, under a limit", isPassing: true);
         var threads = machine.Threads.ToDictionary(static thread => thread, static thread => new SavedThread(thread));
         (_copy, Time, IsRoot) = (copy, run.PlanTime, run.IsAtRoot);
         (_state, var parts) = Copy(new State(run, own));

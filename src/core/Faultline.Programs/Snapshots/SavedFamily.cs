@@ -26,8 +26,7 @@ internal sealed class SavedFamily
         foreach (var process in processes)
         {
             _members.Add(MemberOf(process.Host.Sandbox, process.Leader!.Tracee, process.Parent?.OwnId ?? Keeper));
-            var children = process.Threads.SelectMany(static thread => KernelText.Numbers(
-                KernelText.Of(thread.Tracee, FormattableString.Invariant($"task/{thread.Tracee.Id}/children"))));
+            var children = process.Threads.SelectMany(static thread => KernelText.ChildrenOf(thread.Tracee));
             foreach (var id in children.Except(processes.Select(static one => one.Id)))
             {
                 var ended = new Tracee(id);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Resources;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
@@ -41,19 +42,23 @@ internal sealed class SavedMemory
         var tracee = process.Leader!.Tracee;
         using var pages = Open(tracee, "pagemap");
         using var memory = Open(tracee, "mem");
-        foreach (var (place, flags, hasOwnPages, isSwapped) in RegionsOf(tracee))
+        foreach (var use in RegionUse.Of(tracee))
         {
+            var (place, hasOwnPages, isSwapped) = (use.Region, use.Size > 0, use.Swapped > 0);
+
+            // A limit counts a page of zeros that was written, and not one that was only read.
+            var isCharged = process.Host.OomKiller is not null && ChargedMemory.Counts(use);
             var isFile = place.Path.StartsWith('/') && !place.Path.StartsWith(Segment, StringComparison.Ordinal);
             if (place.IsShared && !place.IsKernels && !place.Path.StartsWith('/'))
                 throw SnapshotException.Of(process, $"has a map of {place.Path}");
             if (hasOwnPages && place.Memory.Length > LargestRegion)
                 throw SnapshotException.Of(process, "has a map of over 1 TiB, as sanitizers make them");
-            var region = new Region(place, flags, isFile ? files.Hold(process.Host.Sandbox, place) : null);
+            var region = new Region(place, use.Flags, isFile ? files.Hold(process.Host.Sandbox, place) : null);
             int Read(ulong address, Span<byte> bytes) =>
                 place.Rights[0] == 'r' ? tracee.Read(address, bytes) : ReadHidden(memory, address, bytes);
             if (hasOwnPages && !place.IsShared)
-                foreach (var run in OwnPages(pages, place.Memory))
-                    region.Content.Add(run, Read, keepsZeros: isFile || place.IsKernels);
+                foreach (var run in OwnPages(pages, place.Memory, isCharged))
+                    region.Content.Add(run, Read, keepsZeros: isFile || place.IsKernels || isCharged);
             if (region.File?.Nameless is { HasContent: false } file
                 && read.Add((file, place.Memory with { Address = place.Offset })))
                 Fill(file, place, isSwapped ? [place.Memory] : ExistingPages(tracee, place), Read);
@@ -155,35 +160,20 @@ internal sealed class SavedMemory
                 SystemCall.pread64, memory.DangerousGetHandle(), (long)start, bytes.Length, (long)address));
     }
 
-    private static IEnumerable<(MemoryRegion, string Flags, bool HasOwnPages, bool IsSwapped)> RegionsOf(Tracee process)
-    {
-        var text = KernelText.Of(process, "smaps");
-        for (var start = 0; start < text.Length;)
-        {
-            var region = MemoryRegion.Parse(text[start..text.IndexOf('\n', start)]);
-            var (hasOwn, isSwapped) = (Line("Anonymous:").Trim() != "0 kB", Line("Swap:").Trim() != "0 kB");
-            var flags = Line("VmFlags:");
-            start++;
-            yield return (region, flags, hasOwn || isSwapped, isSwapped);
-
-            string Line(string name)
-            {
-                var first = text.IndexOf('\n' + name, start, StringComparison.Ordinal) + 1 + name.Length;
-                return text[first..(start = text.IndexOf('\n', first))];
-            }
-        }
-    }
-
     /// <summary>Gets the pages of a private region that are in memory or swapped, and not those of a file.</summary>
-    private static IEnumerable<Block> OwnPages(SafeFileHandle map, Block region)
+    /// <param name="map">The <c>pagemap</c> of its process.</param>
+    /// <param name="region">The region.</param>
+    /// <param name="mustBeExclusive">Whether to leave out those that others have too, as the kernel's zeros.</param>
+    private static IEnumerable<Block> OwnPages(SafeFileHandle map, Block region, bool mustBeExclusive)
     {
         const ulong isPresent = 1UL << 63, isSwapped = 1UL << 62, isOfFile = 1UL << 61, atOnce = 1 << 15;
+        var inMemory = isPresent | (mustBeExclusive ? 1UL << 56 : 0);
+        bool IsOwn(ulong word) => ((word & inMemory) == inMemory || (word & isSwapped) != 0) && (word & isOfFile) == 0;
         for (var page = region.Address / Page; page < (region.Address + region.Length) / Page; page += atOnce)
         {
             var words = new ulong[Math.Min(atOnce, ((region.Address + region.Length) / Page) - page)];
             RandomAccess.Read(map, MemoryMarshal.AsBytes(words.AsSpan()), (long)page * sizeof(ulong));
-            foreach (var (first, count) in SparseBytes.Runs(
-                words.Length, i => (words[i] & (isPresent | isSwapped)) != 0 && (words[i] & isOfFile) == 0))
+            foreach (var (first, count) in SparseBytes.Runs(words.Length, i => IsOwn(words[i])))
                 yield return new Block((page + (ulong)first) * Page, (ulong)count * Page);
         }
     }

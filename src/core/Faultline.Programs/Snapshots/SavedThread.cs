@@ -68,12 +68,13 @@ internal sealed unsafe class SavedThread
         }
     }
 
-    /// <summary>Lets a thread outside its call make one that writes a value, which borrows its stack.</summary>
+    /// <summary>Lets a thread outside its call make one that writes a value.</summary>
+    /// <remarks>It borrows the end of the clock's page. On a stack, it could add a page to its process.</remarks>
     public static T Ask<T>(Tracee thread, Func<long, long> call)
         where T : unmanaged
     {
-        var address = thread.Registers.Stack - (ulong)sizeof(T);
-        if (!thread.TryRead<T>(address, out var borrowed)) borrowed = thread.Read<T>(address = thread.Registers.Stack);
+        var address = ClockPage.Address + ClockPage.Size - (ulong)sizeof(T);
+        var borrowed = thread.Read<T>(address);
         var result = call((long)address);
         var value = thread.Read<T>(address);
         thread.Write(address, borrowed);

@@ -62,11 +62,10 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     /// <param name="id">The host.</param>
     /// <param name="program">The program.</param>
     /// <param name="names">The names of hosts, as lines of <c>/etc/hosts</c>.</param>
-    /// <param name="fileSpace">The space in MiB for files that its programs change.</param>
     /// <exception cref="ProgramException">There is no such program, or this machine allows no sandbox.</exception>
-    public Supervisor Add(NodeId id, ProgramOptions program, string names, int fileSpace = 4096) => Do(() =>
+    public Supervisor Add(NodeId id, ProgramOptions program, string names) => Do(() =>
     {
-        var host = new ProgramHost(Machine, id, program, names, HasDiskFaults(id), fileSpace);
+        var host = new ProgramHost(Machine, id, program, names, HasDiskFaults(id));
         if (host.Disk is { } disk) host.Host.Disk.RealFiles = new TracedDisk(this, disk);
         host.Stack.DnsChanged = () => Do(() => host.WriteNames());
         if (host.Stack.DnsOutages.Count > 0) host.WriteNames();

@@ -51,6 +51,7 @@ internal sealed class Supervisor
         (_machine, _runner, Host, Version) = (host.Machine, runner, host, host.Program);
         (Commands, Health, _life, Turn) = (new(host, log), new(this), new(_machine), new(_machine));
         (Crashes, Ports, host.ProcessEnded) = (new(_machine), new(host), OnProcessEnded);
+        host.Say = Commands.Say;
     }
 
     public ProgramHost Host { get; }

@@ -63,29 +63,14 @@ internal static class CallFilter
         return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
     }
 
-    /// <summary>
-    /// Gets a filter that also stops at reads with an offset, which are too frequent to stop at otherwise.
-    /// </summary>
-    public static byte[] WithReads(byte[] filter)
-    {
-        Instruction[] code =
-        [
-            new(Load, 0, 0, Architecture), new(JumpIfEqual, 0, 4, Processor.Own.Layout.Architecture),
-                new(Load, 0, 0, CallNumber),
-            new(JumpIfEqual, 1, 0, NumberOf(SystemCall.pread64)), new(JumpIfEqual, 0, 1, NumberOf(SystemCall.preadv)),
-            new(BPF_RET, 0, 0, SECCOMP_RET_TRACE),
-        ];
-        return [.. MemoryMarshal.AsBytes(code.AsSpan()), .. filter];
-    }
-
     /// <summary>Gets the instructions of a filter that stops only at some calls, and allows all others.</summary>
-    public static byte[] Only(IEnumerable<CallRule> rules)
+    public static byte[] Only(IEnumerable<CallRule> rules) =>
+        With(rules, MemoryMarshal.AsBytes([new Instruction(BPF_RET, 0, 0, SECCOMP_RET_ALLOW)]));
+
+    /// <summary>Gets a filter that also stops at some more calls.</summary>
+    public static byte[] With(IEnumerable<CallRule> rules, ReadOnlySpan<byte> filter)
     {
-        List<Instruction> code =
-        [
-            new(Load, 0, 0, Architecture), new(JumpIfEqual, 1, 0, Processor.Own.Layout.Architecture),
-            new(BPF_RET, 0, 0, SECCOMP_RET_ALLOW),
-        ];
+        List<Instruction> code = [];
         foreach (var rule in rules.Where(static rule => Processor.Own.NumberOf(rule.Call) is not null))
         {
             Instruction[] test = rule.Argument is not { } argument ? [] :
@@ -100,8 +85,12 @@ internal static class CallFilter
             ]);
         }
 
-        code.Add(new(BPF_RET, 0, 0, SECCOMP_RET_ALLOW));
-        return MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)).ToArray();
+        code.InsertRange(0,
+        [
+            new(Load, 0, 0, Architecture), new(JumpIfEqual, 1, 0, Processor.Own.Layout.Architecture),
+            new(BPF_JMP, 0, 0, (uint)code.Count),
+        ]);
+        return [.. MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)), .. filter];
     }
 
     private static bool AlwaysStops(SystemCallRow row) =>

@@ -21,7 +21,8 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <summary>After so many readings in a turn, the next one stops.</summary>
     public const int MaxReadings = 1_000;
 
-    private const int Size = 4096;
+    public const int Size = 4096;
+
     private const int ProgramHeaderSize = 56;
     private const int SymbolSize = 24;
 
@@ -39,7 +40,7 @@ internal sealed unsafe class ClockPage : SafeHandle
     public static ulong Address => Processor.Own is Arm64Processor ? 0xaaaa00000000UL : 0x550000000000UL;
 
     /// <summary>Gets the address behind the page, however large pages are on this machine.</summary>
-    private static ulong CodeAddress => Address + 0x10000;
+    public static ulong CodeAddress => Address + 0x10000;
 
     public override bool IsInvalid => handle == -1;
 

@@ -39,6 +39,9 @@ internal sealed unsafe class Tracee(int id)
     /// <summary>Gets or sets whether its readings of the cycle counter fail (<c>PR_SET_TSC</c>).</summary>
     public bool HasTrap { get; set; }
 
+    /// <summary>Gets or sets whether it has got an order since this was cleared, and so may have run.</summary>
+    public bool HasOrders { get; set; }
+
     /// <summary>Gets or sets the signals that it does not want now.</summary>
     public ulong Blocked
     {
@@ -400,7 +403,7 @@ internal sealed unsafe class Tracee(int id)
     {
         // From another thread the order would fail as if the program had been killed.
         Invariant.Holds(TracerThread.IsCurrent, $"only the tracer's thread gives orders: {order} for thread {Id}");
-        _read = null;
+        (_read, HasOrders) = (null, true);
         if (Libc.Trace(order, Id, address, data) >= 0) return;
         var error = Marshal.GetLastSystemError();
 

@@ -27,11 +27,17 @@ internal static class ProgramCommand
             "--processors", "N", "Number of processors that the program sees, or a range such as 1..8 (default: 1)");
         var date = CommandOption.Create<string?>(
             "--date", "DATE", "Date in UTC at which the program begins, such as 2027-03-01 (default: 2026-01-01)");
+        var memory = CommandOption.Create<string?>(
+            "--mem-limit", "SIZE", "Memory above which a process is killed, such as 512m (default: stop at 2g)");
+        var processes = CommandOption.Create<string?>(
+            "--pids-limit", "N", "Number of processes and threads at which fork fails (default: stop at 4096)");
+        var disk = CommandOption.Create<string?>(
+            "--disk-limit", "SIZE", "Size of changed files at which the run stops (default: 4g)");
         var json = JsonOutput.Option();
         var arguments = CommandArgument.OneOrMore("PROGRAM", "The program and its arguments, after --");
         var command = new Command("run", "Run a Linux program in virtual time: the same run from the same seed.")
         {
-            seed, seeds, duration, date, processors, calls.Calls, calls.Twice, json, arguments,
+            seed, seeds, duration, date, processors, memory, processes, disk, calls.Calls, calls.Twice, json, arguments,
         };
         command.SetAction((parsed, cancellation) =>
         {
@@ -43,6 +49,12 @@ internal static class ProgramCommand
                 Arguments = words[1..],
                 Environment = ProgramOptions.InheritedVariables,
                 Processors = Processors(parsed.GetValue(processors) ?? "1"),
+                Limits = new HostLimits
+                {
+                    Memory = Size(parsed, memory),
+                    Processes = Processes(parsed.GetValue(processes)),
+                    Disk = Size(parsed, disk) ?? HostLimits.DefaultDisk,
+                },
                 Input = Console.IsInputRedirected && !asked.Twice ? Console.OpenStandardInput() : Stream.Null,
             };
             var options = new ProgramCluster
@@ -68,6 +80,15 @@ internal static class ProgramCommand
     private static ProcessorCount Processors(string text) => ProcessorCount.TryParse(text, out var count)
         ? count
         : throw new BadInputException($"--processors cannot be \"{text}\": write {ProcessorCount.Form}");
+
+    private static int? Processes(string? text) => text is null ? null
+        : Parsers.Whole(1)(text, out var count) ? count
+        : throw new BadInputException($"--pids-limit cannot be \"{text}\": write a number such as 100");
+
+    private static long? Size(ParseResult parsed, Option<string?> option) =>
+        parsed.GetValue(option) is not { } text ? null
+        : HostLimits.TryParseSize(text, out var bytes) && bytes > 0 ? bytes
+        : throw new BadInputException($"{option.Name} cannot be \"{text}\": write {HostLimits.SizeForm}");
 
     /// <summary>Runs seeds until the program fails with one.</summary>
     /// <returns>The lowest seed that fails; null if none does.</returns>

@@ -62,6 +62,7 @@ internal sealed class HostBinder
             HostName = _spec.HostName ?? name,
             Processors = _spec.Processors,
             Files = [.. _spec.Files.Select(file => (file.Name, Values.Fill(file.Text)))],
+            Limits = _spec.Limits,
             Beside = programs[1..],
             Setup = Bind(_spec.Setup),
             Join = Bind(_spec.Join),

@@ -107,7 +107,10 @@ internal static class ComposeHosts
                     .. VolumesFrom.SharedOf(file, service).Select(one => new SharedImage(one.Name, ImageOf(file, one))),
                 ],
                 Features = service.Features,
-            });
+            })
+        {
+            Limits = service.Limits,
+        };
     }
 
     private static ImageSpec ImageOf(ComposeFile file, ComposeService service) =>

@@ -17,7 +17,8 @@ internal sealed partial class ComposeService
         "image", "build", "command", "entrypoint", "environment", "env_file", "user", "working_dir", "hostname",
         "container_name", "networks", "network_mode", "links", "depends_on", "healthcheck", "restart", "volumes",
         "tmpfs", "secrets", "configs", "post_start", "stop_signal", "profiles", "init", "labels", "ports", "expose",
-        "deploy", "stop_grace_period", "scale", "extra_hosts", "stdin_open", "tty", "read_only", "volumes_from",
+        "stop_grace_period", "scale", "extra_hosts", "stdin_open", "tty", "read_only", "volumes_from",
+        .. LimitReader.OfCompose,
     ];
 
     /// <summary>The keys that can name a service whose namespace it joins.</summary>
@@ -43,6 +44,7 @@ internal sealed partial class ComposeService
         Networks = [.. map.Named("networks")];
         Address = Networks.Select(static network => AddressIn(network.Settings)).OfType<IPAddress>().FirstOrDefault();
         (Restart, MaxRestarts) = ReadRestart();
+        Limits = LimitReader.Read(map, Own);
     }
 
     public string Name { get; }
@@ -86,6 +88,8 @@ internal sealed partial class ComposeService
 
     public int MaxRestarts { get; }
 
+    public HostLimits Limits { get; }
+
     /// <summary>The number of its containers, unless it is a client.</summary>
     public int Replicas { get; }
 
@@ -99,7 +103,8 @@ internal sealed partial class ComposeService
 
     /// <summary>The keys that have no effect.</summary>
     public IEnumerable<string> Ignored => Map.OtherKeys("", Known)
-        .Concat(Map.Part("deploy").OtherKeys("deploy.", "restart_policy", "replicas"))
+        .Concat(Map.Part("deploy").OtherKeys("deploy.", "restart_policy", "replicas", "resources"))
+        .Concat(LimitReader.Ignored(Map))
         .Except(Map.Word("pull_policy") is "never" or "build" or "missing" or "if_not_present" ? ["pull_policy"] : [])
         .Concat(
             Networks.SelectMany(static network => network.Settings.OtherKeys("networks.", "ipv4_address", "aliases")))

@@ -15,12 +15,15 @@ internal static partial class HostReader
     public static readonly string[] OfNode =
     [
         "name", "count", .. NodeReader.OfProgram.Union(NodeReader.Keys), "programs", "after", "healthcheck",
-        "stop_grace_period", "files", .. OfImage,
+        "stop_grace_period", "files", .. LimitReader.OfCompose, .. OfImage,
     ];
 
     /// <summary>The keys of a client.</summary>
     public static readonly string[] OfClient =
-        ["name", "count", "command", "environment", "files", "processors", .. ClientReader.Keys, .. OfImage];
+    [
+        "name", "count", "command", "environment", "files", "processors", .. LimitReader.OfCompose, LimitReader.Disk,
+        .. ClientReader.Keys, .. OfImage,
+    ];
 
     /// <summary>Reads the nodes of a cluster file.</summary>
     public static List<HostSpec> ReadNodes(YamlMap file) => ReadAll(file, "nodes", static (map, above) =>
@@ -72,6 +75,7 @@ internal static partial class HostReader
                 Programs = [new ProgramSpec(program.Position, map.ReadCommand("command") ?? program.Command)],
                 Environment = [.. other.Environment, .. own.Environment],
                 Image = other.Image,
+                Limits = other.Limits,
                 Policy = other.Policy,
             };
         });
@@ -105,6 +109,7 @@ internal static partial class HostReader
                 "count", 1, Parsers.Whole(1, ClusterSpec.MaxHosts), $"a number from 1 to {ClusterSpec.MaxHosts}"),
             Processors = NodeReader.ReadProcessors(map),
             Files = ReadFiles(map),
+            Limits = LimitReader.Read(map),
         };
 
     private static (string, Template)[] ReadFiles(YamlMap host)

@@ -12,7 +12,7 @@ internal static class NodeReader
     public static readonly string[] Keys =
     [
         "ready", "later", "upgrade", "exclude", "leader", "processors", "join", "leave", "actions", "dependency",
-        "probe", "accept", "setup",
+        "probe", "accept", "setup", LimitReader.Disk,
     ];
 
     /// <summary>The keys of each program of a node.</summary>

@@ -12,10 +12,11 @@ internal sealed class Allowances(IReadOnlyList<string> names)
     public const string EndlessClients = "endless-clients", NoRecovery = "no-recovery", NoSuccess = "no-success";
     public const string BadLines = "bad-lines", FailedStart = "failed-start", IdleFaults = "idle-faults";
     public const string Unreached = "unreached", Duplicates = "duplicates", Sanitizers = "sanitizers";
+    public const string OomKills = "oom-kills";
 
     /// <summary>The names of the problems that break a run.</summary>
     public static readonly string[] Findings =
-        [Signals, Panics, Sanitizers, Exits, DiskCrashes, EndlessClients, NoRecovery];
+        [Signals, Panics, Sanitizers, Exits, OomKills, DiskCrashes, EndlessClients, NoRecovery];
 
     /// <summary>All names.</summary>
     public static readonly string[] All =
@@ -24,7 +25,7 @@ internal sealed class Allowances(IReadOnlyList<string> names)
     /// <summary>Gets the crashes that are findings.</summary>
     public CrashKinds Forbidden => (Has(Signals) ? 0 : CrashKinds.Signal) | (Has(Panics) ? 0 : CrashKinds.Panic)
         | (Has(Exits) ? 0 : CrashKinds.Exit) | (Has(DiskCrashes) ? 0 : CrashKinds.AfterDiskError)
-        | (Has(Sanitizers) ? 0 : CrashKinds.Report);
+        | (Has(Sanitizers) ? 0 : CrashKinds.Report) | (Has(OomKills) ? 0 : CrashKinds.OutOfMemory);
 
     /// <summary>Gets the end of a message that says how to accept a trouble.</summary>
     public static string Hint(string name) => $" (`allow: {name}` accepts this)";
@@ -35,6 +36,7 @@ internal sealed class Allowances(IReadOnlyList<string> names)
         : crash == CrashKinds.Signal ? Signals
         : crash == CrashKinds.Panic ? Panics
         : crash == CrashKinds.Report ? Sanitizers
+        : crash == CrashKinds.OutOfMemory ? OomKills
         : Exits;
 
     public bool Has(string? name) => names.Contains(name);

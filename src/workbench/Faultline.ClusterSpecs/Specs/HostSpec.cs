@@ -23,6 +23,8 @@ internal sealed record HostSpec(
     /// <summary>The files that they have from the start, by their paths below the folder of the cluster file.</summary>
     public IReadOnlyList<(string Name, Template Text)> Files { get; init; } = [];
 
+    public HostLimits Limits { get; init; } = HostLimits.Default;
+
     /// <summary>How they are supervised, as far as neither the image nor an option has a say.</summary>
     public ContainerOptions Policy { get; init; } = ContainerOptions.Plain;
 

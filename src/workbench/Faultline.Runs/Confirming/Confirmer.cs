@@ -48,6 +48,9 @@ public sealed class Confirmer
         using var run = new ProgramRun(setup, options.Runs with { Sent = _transcript.Take });
         if (DependsOnLeader(setup) && run.RunUntil(FirstFault(setup))) _leader = run.Leader;
         Simulated = run.Finish();
+        if (FailuresOf(Simulated).FirstOrDefault()?.Id is { Kind: FindingKind.OutOfMemory })
+            throw new BadInputException(
+                "this run fails at a memory limit, which `confirm` does not apply: try it on a container engine");
         _settings = Simulated.Setup.Settings with { Options = changed.Options };
     }
 

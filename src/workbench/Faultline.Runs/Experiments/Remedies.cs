@@ -53,6 +53,7 @@ internal static class Remedies
             (HarmKind.Exit, { } exited) when !isOwn
                 || cluster.Programs.Nodes[exited.Number - 1].Restart != RestartRule.Never
                 => $"{RestartPolicy(cluster, exited)}, or {inCode}",
+            (HarmKind.OutOfMemory, _) => $"bound what {name} keeps in memory, or raise its `mem_limit`",
             (HarmKind.NotListening, _) when !isOwn =>
                 $"{inCode}; or let it exit with its server, under a restart policy",
             _ => inCode,

@@ -64,6 +64,9 @@ public enum HarmKind
 
     /// <summary>A guarantee about the operations of clients, or an assertion, has failed.</summary>
     WrongData,
+
+    /// <summary>A process is killed for exceeding the memory limit of its host.</summary>
+    OutOfMemory,
 }
 
 /// <summary>What the probes of one run have shown.</summary>

@@ -22,14 +22,16 @@ internal static class Culprits
             .. Unrecovered(run), .. run.Record.Liveness.Problems, .. run.Record.FinalReads.Unanswered(run),
             .. Overdue(run), .. Deadlock(run),
         ];
-        return Crash(run).Concat(FailedCommand(run)).Concat(FailedPrograms(run))
+        return run.OomKills.Append(run.Result.Crash).OfType<ProgramCrash>().Select(crash => Crash(run, crash))
+            .Concat(FailedCommand(run)).Concat(FailedPrograms(run))
             .Concat(run.HasFormed ? lasting.Select(one => one with { Time = run.Result.VirtualTime }) : []);
     }
 
-    private static IEnumerable<Problem> Crash(EndedRun run)
+    private static Problem Crash(EndedRun run, ProgramCrash crash)
     {
-        if (run.Result.Crash is not (var host, var program, var kinds, var what, var time) crash) yield break;
+        var (host, program, kinds, what, time) = crash;
         var kind = kinds == CrashKinds.Report ? FindingKind.Report
+            : kinds == CrashKinds.OutOfMemory ? FindingKind.OutOfMemory
             : kinds.HasFlag(CrashKinds.Signal) ? FindingKind.Signal
             : kinds.HasFlag(CrashKinds.Panic) ? FindingKind.Panic
             : FindingKind.Exit;
@@ -39,8 +41,8 @@ internal static class Culprits
         var problem = kind == FindingKind.Report
             ? new Problem(new(FindingId.OfEnd(kind, subject, said: what), Printable.Line(text))) { Time = time }
             : End(host, time, kind, subject, crash.ExitCode, text,
-                run.Logs.Reason(host, time - JustBefore, until: time + JustBefore));
-        yield return problem with { Name = allowance, Remedy = isAlone ? Allowances.Hint(allowance) : "" };
+                kind == FindingKind.OutOfMemory ? "" : run.Logs.Reason(host, time - JustBefore, time + JustBefore));
+        return problem with { Name = allowance, Remedy = isAlone ? Allowances.Hint(allowance) : "" };
     }
 
     /// <summary>The reason is from the command's own output: the log also has the lines of those beside it.</summary>

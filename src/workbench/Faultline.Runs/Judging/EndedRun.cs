@@ -31,6 +31,13 @@ internal sealed record EndedRun(
     /// <summary>Gets whether a fault never ends. Nodes need not recover then.</summary>
     public bool HasEndlessFault => Setup.Plan.HasEndlessFault;
 
+    /// <summary>
+    /// Gets the processes that a memory limit has killed while the run went on, unless the file allows that. No program
+    /// means to be killed, so neither a parent nor a restart policy excuses it.
+    /// </summary>
+    public IEnumerable<ProgramCrash> OomKills => Result.Survived.Select(static one => one.First)
+        .Where(one => one.Kind == CrashKinds.OutOfMemory && !Spec.Allowed.Has(Allowances.OomKills));
+
     /// <summary>Gets the end of a sentence that says when the faults ended; empty if there were none.</summary>
     public static string AfterFaults(TimeSpan healed) =>
         healed > TimeSpan.Zero ? $", although the last fault ended at {TimeWords.Of(healed)}" : "";

@@ -21,6 +21,8 @@ internal static class FailedBaseline
     private static (NodeId Host, string What) Failure(EndedRun run)
     {
         var (result, probed) = (run.Result, run.Result.Probed!);
+        if (run.OomKills.FirstOrDefault() is { } kill)
+            return (kill.Host, $"{run.NameOf(kill.Host)} {ProbeVerdict.OomSymptom(kill)}");
         if (result.Exits.FirstOrDefault(exit => exit.ExitCode != 0 && (!exit.Host.IsClient || probed.Probes is []))
             is { } exit)
         {

@@ -75,6 +75,7 @@ internal static class Observations
                 CrashHandler.Parent => new(NoteKind.Happened, $"{what}, and its parent went on"),
                 CrashHandler.RestartPolicy => new(NoteKind.Happened, $"{what}, and its restart policy applied"),
                 CrashHandler.DiskRestart => new(NoteKind.Happened, $"{what}, and was restarted after a disk error"),
+                _ when run.OomKills.Contains(first) => new(NoteKind.Happened, what),
                 _ => Allowed(Allowances.NameOf(first.Kind), what),
             };
         }

@@ -11,8 +11,9 @@ namespace Faultline.Workbench.Judging;
 
 /// <summary>The rule by which an experiment gets its verdict, besides the checks of its history.</summary>
 /// <remarks>
-/// What fails without faults is bad input. After the faults, only a probe that keeps failing breaks the run. Of
-/// services that fail together, one that calls another is taken to suffer from it, unless it has exited itself.
+/// What fails without faults is bad input. After the faults, only a probe that keeps failing, or an OOM kill, breaks
+/// the run. Of services that fail together, one that calls another is taken to suffer from it, unless it has exited
+/// itself.
 /// </remarks>
 internal static partial class ProbeVerdict
 {
@@ -20,15 +21,24 @@ internal static partial class ProbeVerdict
     public static RunEnd Of(EndedRun run)
     {
         var probed = run.Result.Probed!;
-        if (probed.BaselineEnd is null) throw FailedBaseline.Of(run);
+        if (probed.BaselineEnd is null || run.OomKills.Any(one => one.Time < probed.Begun))
+            throw FailedBaseline.Of(run);
         var lasting = probed.Probes.Where(static probe => probe.Standing == Standing.Lasting).ToList();
+        var killed = run.OomKills.DistinctBy(static one => one.Host).ToList();
         Victim[] victims =
         [
-            .. Causes(lasting, probed.Links).Select(probe => VictimOf(run, probe)), .. OfEnding(run), .. Deceived(run),
+            .. killed.Select(one => new Victim(run.NameOf(one.Host), HarmKind.OutOfMemory, OomSymptom(one))
+            {
+                IsDependency = !one.Host.IsClient && run.Cluster.SpecOf(one.Host).IsDependency,
+            }),
+            .. Causes(lasting, probed.Links).Where(probe => !killed.Exists(one => one.Host == probe.Host))
+                .Select(probe => VictimOf(run, probe)),
+            .. OfEnding(run), .. Deceived(run),
         ];
         var recovery = probed.Probes.Max(probe => probe.PassingSince - probed.Healed) ?? TimeSpan.Zero;
         var finding = victims is not [var first, ..] ? null : new RunFinding(
-            FindingId.OfEnd(FindingKind.NoRecovery, $"{first.Name} {first.Harm}"),
+            FindingId.OfEnd(
+                killed is [] ? FindingKind.NoRecovery : FindingKind.OutOfMemory, $"{first.Name} {first.Harm}"),
             string.Join("; ", victims.Select(static one => $"{one}{(one.Log is { } line ? $": {line}" : "")}"))
             + $" (at {TimeWords.Of(run.Result.VirtualTime)}{EndedRun.AfterFaults(run.Result.Healed)})");
         return new RunEnd(finding, lasting.Min(static probe => probe.FirstFailure?.Time.Until), IsStopped: false)
@@ -56,6 +66,9 @@ internal static partial class ProbeVerdict
     /// <summary>Gets the name by which a user knows the host of a probe.</summary>
     public static string SubjectOf(EndedRun run, ProbeState probe) =>
         probe.Kind == ProbeKind.Workload ? "clients" : run.NameOf(probe.Host);
+
+    /// <summary>Gets the words that follow the name of its host.</summary>
+    public static string OomSymptom(ProgramCrash kill) => $"runs out of memory: {kill.Program} {kill.What}";
 
     private static IEnumerable<ProbeState> Causes(List<ProbeState> lasting, IReadOnlyList<ServiceLink> links)
     {

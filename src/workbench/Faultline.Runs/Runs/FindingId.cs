@@ -62,6 +62,9 @@ internal enum FindingKind
 
     /// <summary>A sanitizer has reported a bug.</summary>
     Report,
+
+    /// <summary>A memory limit has killed a process.</summary>
+    OutOfMemory,
 }
 
 /// <summary>A finding with the sentence that users read.</summary>

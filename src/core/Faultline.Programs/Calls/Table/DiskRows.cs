@@ -8,7 +8,7 @@ internal static class DiskRows
 {
     private const string States =
         "`ctime` is the same as `mtime`, which writes through a map set to the start of the run. Folders have one link.";
-    private const string Disks = "Each disk has 4 GiB, all free unless a fault fills it.";
+    private const string Disks = "Each disk has 4 GiB or `disk_limit`, all free unless a fault fills it.";
 
     public static readonly SystemCallRow[] All =
     [

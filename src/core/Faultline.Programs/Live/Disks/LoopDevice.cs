@@ -15,7 +15,7 @@ internal sealed unsafe class LoopDevice : IDisposable
     /// <exception cref="ProgramException">This machine does not allow it.</exception>
     public LoopDevice(RecordedBlocks blocks)
     {
-        _file = new FuseFile(blocks, (long)Machines.RealLimits.DiskSize);
+        _file = new FuseFile(blocks, HostLimits.DefaultDisk);
         try
         {
             (Path, _device) = Attach(_file.Path);

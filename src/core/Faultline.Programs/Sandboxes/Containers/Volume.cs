@@ -41,6 +41,9 @@ internal sealed class Volume
 
     public bool IsFolder { get; }
 
+    /// <summary>Gets the number of bytes with which a bind mount begins; 0 for others.</summary>
+    public long FirstSize => _bytes;
+
     public Inodes Inodes { get; private set; }
 
     /// <summary>Gets whether it is a volume that begins without files of an image.</summary>

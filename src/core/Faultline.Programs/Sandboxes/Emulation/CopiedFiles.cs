@@ -106,6 +106,15 @@ internal sealed class CopiedFiles : SandboxFiles
         _mounts.AddRange(_container.Mounts);
     }
 
+    /// <summary>Fills the folder of the cgroup, which is empty otherwise.</summary>
+    public void AddGroup()
+    {
+        Directory.CreateDirectory(_root + Sandbox.GroupFolder);
+        Adopt(Sandbox.GroupFolder);
+        foreach (var path in Resources.GroupFiles.Paths) File.Create(_root + path).Dispose();
+        _kernel.HasGroup = true;
+    }
+
     /// <summary>Creates a folder and those above it, as far as that is possible.</summary>
     public void MakeFolders(string path)
     {
@@ -140,7 +149,8 @@ internal sealed class CopiedFiles : SandboxFiles
 
     /// <summary>Gets the paths of all that belongs to the sandbox.</summary>
     public IEnumerable<string> OwnPaths() =>
-        ChangedFiles.Below(_root).Where(path => !_standIns.Contains(path) && !IsIn(path, "/proc"));
+        ChangedFiles.Below(_root)
+            .Where(path => !_standIns.Contains(path) && !IsIn(path, "/proc") && !IsIn(path, "/sys"));
 
     /// <summary>Replaces a file.</summary>
     public void Write(string path, string content)

@@ -41,6 +41,7 @@ internal sealed partial class EmulatedSandbox : Sandbox
         _launcher = CreateLauncher();
         _numbers = new ProcessNumbers(_launcher.Process);
         _files = new CopiedFiles(_numbers, view, Container);
+        if (table.HasGroup) _files.AddGroup();
         _paths = new PathCalls(_files);
         if (Container is not null)
         {
@@ -60,6 +61,8 @@ internal sealed partial class EmulatedSandbox : Sandbox
     public override Launcher Keeper => _launcher;
 
     public override NumberTable Numbers => _numbers;
+
+    public override string TemporaryFolder => _files.Root;
 
     protected override byte[] UsualFilter => OwnFilter;
 

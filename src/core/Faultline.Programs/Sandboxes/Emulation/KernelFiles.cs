@@ -12,6 +12,9 @@ internal sealed class KernelFiles(ProcessNumbers processes)
 
     private static readonly string[] DeviceNames = [.. Sandbox.Devices, "fd", "stdin", "stdout", "stderr", "ptmx", "pts", "shm"];
 
+    /// <summary>Gets or sets whether the sandbox has its own folder for a cgroup, in place of an empty one.</summary>
+    public bool HasGroup { get; set; }
+
     /// <summary>Gets whether a path is about a process, so that it is no file of this machine.</summary>
     public static bool IsOfProcess(string path) => path.Split('/') is ["", "proc", [>= '1' and <= '9', ..], ..];
 
@@ -31,7 +34,7 @@ internal sealed class KernelFiles(ProcessNumbers processes)
     public string? RealName(ProgramThread? thread, string folder, string name, bool followsLink) => folder switch
     {
         Devices => DeviceNames.Contains(name) ? name : null,
-        Sandbox.GroupFolder => null,
+        Sandbox.GroupFolder when !HasGroup => null,
         Processes when thread is null => null,
         Processes when followsLink && name is "self" or "thread-self" => Text(name == "self" ? thread.Process.Id : thread.Tracee.Id),
         _ when HasNumbers(folder) && int.TryParse(name, out var own) => processes.Find(own) is { } real ? Text(real) : null,
@@ -50,7 +53,7 @@ internal sealed class KernelFiles(ProcessNumbers processes)
 
     /// <summary>Gets the entries that programs see in a real folder; null if they see those that it has.</summary>
     public string[]? Entries(string folder) => folder == Devices ? DeviceNames
-        : folder == Sandbox.GroupFolder ? []
+        : folder == Sandbox.GroupFolder && !HasGroup ? []
         : HasNumbers(folder) ? [.. Directory.GetDirectories(folder).Select(OwnNumber).OfType<int>().Order().Select(Text)]
         : null;
 

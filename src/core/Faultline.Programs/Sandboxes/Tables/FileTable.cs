@@ -23,6 +23,9 @@ internal class FileTable(Inodes inodes)
     /// <summary>Gets its mounts, each after those above it.</summary>
     public List<MountedVolume> Mounts { get; } = [];
 
+    /// <summary>Gets or sets whether a cgroup is mounted.</summary>
+    public bool HasGroup { get; set; }
+
     /// <summary>Gets the entries of folders that exist only because of where the run was started.</summary>
     public string[] Unlisted { get; private init; } = [];
 

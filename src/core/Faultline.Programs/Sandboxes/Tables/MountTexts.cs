@@ -45,6 +45,7 @@ internal static partial class MountTexts
             "overlay" => 0x794c7630,
             "proc" => 0x9fa0,
             "sysfs" => 0x62656572,
+            "cgroup2" => 0x63677270,
             "tmpfs" => 0x01021994,
             _ => 0xef53,
         }, mode == "ro");
@@ -54,6 +55,7 @@ internal static partial class MountTexts
     [
         ("/", "overlay", table is Containers.Container { IsReadOnly: true } ? "ro" : "rw"), ("/proc", "proc", "rw"),
         ("/dev", "tmpfs", "rw"), ("/dev/shm", "tmpfs", "rw"), ("/sys", "sysfs", "ro"),
+        .. table.HasGroup ? [(Sandbox.GroupFolder, "cgroup2", "ro")] : Array.Empty<(string, string, string)>(),
         .. table.Mounts.Select(static mount => (
             mount.Target, mount.Volume.Mount.Kind == MountKind.Tmpfs ? "tmpfs" : "ext4",
             mount.IsReadOnly ? "ro" : "rw")),

@@ -16,12 +16,20 @@ internal static class TableCalls
     {
         SystemCall.getdents64 => FolderListing.Answer(call, table),
         SystemCall.fsync or SystemCall.fdatasync or SystemCall.syncfs => SkipSync(call),
+        SystemCall.madvise when call.Int(2) == MADV_FREE => FreeAtOnce(call),
         var name when IsChown(name) => OwnerCalls.Chown(call),
         _ => ReadOnlyRoot.Answer(call) ?? Identity.Answer(call),
     };
 
     private static bool IsChown(SystemCall call) =>
         call is SystemCall.chown or SystemCall.lchown or SystemCall.fchown or SystemCall.fchownat;
+
+    /// <summary>Linux would take such pages back before it kills a process. Only limited hosts stop for this.</summary>
+    private static long FreeAtOnce(KernelCall call)
+    {
+        call.Arguments[2] = MADV_DONTNEED;
+        return call.Run();
+    }
 
     /// <summary>No temporary file has to reach the real disk. For anything else the kernel knows the error.</summary>
     private static long? SkipSync(KernelCall call) =>

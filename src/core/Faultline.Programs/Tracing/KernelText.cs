@@ -1,8 +1,7 @@
 using System.Globalization;
 using Faultline.Programs.Sandboxes;
-using Faultline.Programs.Tracing;
 
-namespace Faultline.Programs.Snapshots;
+namespace Faultline.Programs.Tracing;
 
 /// <summary>Reads what the kernel says of a thread below <c>/proc</c>.</summary>
 internal static class KernelText
@@ -29,6 +28,15 @@ internal static class KernelText
     /// <summary>Gets the fields of its <c>stat</c>, at the numbers that <c>proc_pid_stat(5)</c> gives them.</summary>
     public static string[] FieldsOf(Tracee thread) =>
         Of(thread, "stat") is var text ? ["", "", .. text[text.LastIndexOf(')')..].TrimEnd().Split(' ')] : [];
+
+    /// <summary>Gets the number of page faults of its process.</summary>
+    public static long FaultsOf(Tracee thread) => FieldsOf(thread) is var fields
+        ? long.Parse(fields[10], CultureInfo.InvariantCulture) + long.Parse(fields[12], CultureInfo.InvariantCulture)
+        : 0;
+
+    /// <summary>Gets the real numbers of the processes that it has created or adopted, including zombies.</summary>
+    public static int[] ChildrenOf(Tracee thread) =>
+        Numbers(Of(thread, FormattableString.Invariant($"task/{thread.Id}/children")));
 
     /// <summary>Gets the numbers in a text.</summary>
     public static int[] Numbers(string text) => Array.ConvertAll(
