@@ -119,11 +119,11 @@ public sealed class ServiceTests : IDisposable
     public void A_verdict_names_the_ignored_keys_that_could_change_it(int exitCode)
     {
         var screen = _project.With($$"""
-            services: { db: { image: BOX, command: sh -c 'exit {{exitCode}}', mem_limit: 1g, attach: false } }
+            services: { db: { image: BOX, command: sh -c 'exit {{exitCode}}', shm_size: 1g, attach: false } }
             x-faultline: { for: 1s, faults: none }
             """).Run(exitCode);
 
-        Assert.Matches(@"\n +ignored +mem_limit, so the verdict", screen);
+        Assert.Matches(@"\n +ignored +shm_size, so the verdict", screen);
         Assert.NotNull(_project.Recorded("out")["result"]!["ignored"]);
     }
 

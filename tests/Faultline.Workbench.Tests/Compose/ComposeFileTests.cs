@@ -55,10 +55,10 @@ public sealed class ComposeFileTests
 
     [Fact]
     public void Only_a_key_that_programs_could_notice_is_held_against_the_verdict() => Assert.Equal(
-        ["ipc", "mem_limit"],
+        ["ipc", "shm_size"],
         ComposeHosts.Read(Read("""
             services:
-              a: { image: x, mem_limit: 1g, logging: { driver: none }, deploy: { mode: x } }
+              a: { image: x, shm_size: 1g, logging: { driver: none }, deploy: { mode: x } }
               b: { image: x, ipc: "service:a" }
             """)).IgnoredKeys);
 
