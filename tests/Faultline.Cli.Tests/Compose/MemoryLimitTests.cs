@@ -9,7 +9,8 @@ namespace Faultline.Cli.Tests.Compose;
 public sealed class MemoryLimitTests : IDisposable
 {
     private const string Killed = "sh on relay was killed for exceeding the memory limit of 16 MiB";
-    private const string Outage = "x-faultline: { for: 60s, faults: [{ kind: crash, start: 5s, end: 50s, nodes: [web] }] }";
+    private const string Outage =
+        "x-faultline: { for: 60s, faults: [{ kind: crash, start: 5s, end: 50s, nodes: [web] }] }";
 
     private readonly ComposeProject _project = new();
 

@@ -113,7 +113,8 @@ public sealed class LimitTests(LimitTests.Compiled program) : IClassFixture<Limi
         var shell = new ProgramOptions("/bin/sh") { Arguments = ["-c", script], Limits = Small with { Processes = 9 } };
 
         Assert.Equal(
-            "67108864\n0\n9\n2\ncgroup2fs\n1\n1\n", Run(new() { Clients = [shell], EmulatesSandbox = emulates }).Output);
+            "67108864\n0\n9\n2\ncgroup2fs\n1\n1\n",
+            Run(new() { Clients = [shell], EmulatesSandbox = emulates }).Output);
     });
 
     [Theory]
@@ -178,7 +179,7 @@ public sealed class LimitTests(LimitTests.Compiled program) : IClassFixture<Limi
         private readonly Compiler _compiler = new();
 
         public string Path => field ??= _compiler.Compile(
-            File.ReadAllText(System.IO.Path.Combine(Checkout.Root, "tests/Faultline.Programs.Tests/Resources/limits.c")));
+            File.ReadAllText($"{Checkout.Root}/tests/Faultline.Programs.Tests/Resources/limits.c"));
 
         public void Dispose() => _compiler.Dispose();
     }

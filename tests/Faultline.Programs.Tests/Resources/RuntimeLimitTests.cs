@@ -42,7 +42,8 @@ public sealed class RuntimeLimitTests : IDisposable
     private void Build(string tool, string? command)
     {
         Assert.SkipUnless(File.Exists(tool), $"{tool} is not installed");
-        foreach (var file in Directory.GetFiles(Sources)) File.Copy(file, Path.Combine(_folder, Path.GetFileName(file)));
+        foreach (var file in Directory.GetFiles(Sources))
+            File.Copy(file, Path.Combine(_folder, Path.GetFileName(file)));
         if (command is null) return;
         using var build = Process.Start(new ProcessStartInfo("sh", ["-c", command]) { WorkingDirectory = _folder })!;
         build.WaitForExit();

@@ -50,7 +50,8 @@ public sealed class LimitKeyTests
     private static string[] Files(string keys) =>
     [
         $"nodes: {{ command: a, {keys} }}\nclients: {{ command: b, {keys} }}",
-        $"services: {{ a: {{ image: x, {keys} }}, b: {{ image: x, {keys} }} }}\nx-faultline: {{ clients: {{ service: b }} }}",
+        $"services: {{ a: {{ image: x, {keys} }}, b: {{ image: x, {keys} }} }}\n"
+            + "x-faultline: { clients: { service: b } }",
     ];
 
     private static ClusterSpec Read(string text) =>

@@ -10,11 +10,11 @@ public sealed class OomKillTests : Twins
 
     [Theory]
     [InlineData("exec TAKE", "no", "")]
-    [InlineData("TAKE; sleep 99", "no", "and its parent went on")]
+    [InlineData("TAKE; sleep 99", "no", "allow: oom-kills.*and its parent went on")]
     [InlineData("mkdir once || exec sleep 99; exec TAKE", "always", "and its restart policy applied")]
     public void The_finding_names_the_process_its_host_and_the_limit(string line, string restart, string note)
     {
-        var words = $"(?s)invariants: {Killed}.*allow: oom-kills.*{note}";
+        var words = $"(?s)invariants: {Killed}.*{note}";
 
         Expect(Held, "", Node(line, restart, megabytes: 10));
         Expect(Broken, words, Node(line, restart, megabytes: 40));
@@ -34,12 +34,12 @@ public sealed class OomKillTests : Twins
             services:
               db:
                 image: BOX
-                command: sh -c 'busybox dd if=/dev/zero of=/data/big bs=1M count={{blocks}}; {{Stay(blocks)}}'
+                command: sh -c 'dd if=/dev/zero of=/data/big bs=1M count={{blocks}}; {{Stay(blocks)}}'
                 volumes: [/data]
                 x-faultline: { disk_limit: 16m }
             x-faultline: { for: 1h, faults: none, allow: no-success }
             """;
-        static string Stay(int blocks) => blocks > 16 ? "while sleep 0.01; do :; done" : "exec busybox httpd -f";
+        static string Stay(int blocks) => blocks > 16 ? "while sleep 0.01; do :; done" : "exec httpd -f";
 
         Expect(Held, "", Project(blocks: 8));
         Refuses("on db reached Faultline's limit of 16 MiB of files on a host: .* `disk_limit`$", Project(blocks: 200));

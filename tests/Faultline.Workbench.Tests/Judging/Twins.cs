@@ -25,7 +25,7 @@ public abstract class Twins : IDisposable
         """;
 
     private static readonly string[] Applets =
-        ["sh", "sleep", "cat", "date", "mkdir", "rmdir", "grep", "nc", "httpd", "chown", "sync", "touch"];
+        ["sh", "sleep", "cat", "date", "mkdir", "rmdir", "grep", "nc", "httpd", "chown", "sync", "touch", "dd"];
 
     private readonly ClusterFile _file = new();
     private int _clients;

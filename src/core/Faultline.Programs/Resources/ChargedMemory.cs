@@ -31,8 +31,9 @@ internal sealed class ChargedMemory
     /// <summary>Gets the process with the most pages; of equal ones, the oldest.</summary>
     public ProgramProcess Largest => _processes.MaxBy(static one => one.Size).Process;
 
-    /// <summary>Gets a process that has pages in common with another; null if none has.</summary>
-    public ProgramProcess? Sharer => _processes.Find(static one => one.Share != one.Size).Process;
+    /// <summary>Gets the processes that have pages in common with others, the oldest first.</summary>
+    public List<ProgramProcess> Sharers =>
+        [.. _processes.Where(static one => one.Share != one.Size).Select(static one => one.Process)];
 
     /// <summary>Gets whether the pages of a region count.</summary>
     /// <remarks>

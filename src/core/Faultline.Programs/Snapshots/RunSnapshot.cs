@@ -46,8 +46,10 @@ public sealed class RunSnapshot
 
         // Each restored process has pages of its own, which a limit would count several times.
         foreach (var host in machine.Hosts.Where(static host => host.OomKiller is not null))
-            if (new ChargedMemory(host).Sharer is { } sharer)
-                throw SnapshotException.Of(sharer, "shares memory since a fork, under a limit", isPassing: true);
+            if (new ChargedMemory(host).Sharers is [_, var child, ..])
+                throw SnapshotException.Of(
+                    child, "shares pages since a fork, and has a memory limit",
+                    isPassing: host.Clock.SinceBoot - child.Started < 2 * Machine.Second);
         var threads = machine.Threads.ToDictionary(static thread => thread, static thread => new SavedThread(thread));
         (_copy, Time, IsRoot) = (copy, run.PlanTime, run.IsAtRoot);
         (_state, var parts) = Copy(new State(run, own));
