@@ -8,6 +8,9 @@ public sealed class ProgramException(string message, Exception? cause = null) : 
     /// <summary>Gets whether an assertion of Faultline has failed, which no program or input is to blame for.</summary>
     public bool IsInternal { get; internal init; }
 
+    /// <summary>Gets whether the programs of a host have reached a limit that protects this machine.</summary>
+    internal bool IsPastLimit { get; init; }
+
     /// <summary>Gets the error for a broken assertion of the tracer. A world would take that for a finding.</summary>
     internal static ProgramException Of(InvariantViolationException violation) => new(
         $"the simulator breaks a rule of its own: {violation.Message}. This is a bug in Faultline, not in the program: "

@@ -19,6 +19,7 @@ internal sealed class SimulatedLineRun : LineRun
     {
         _cancellation = cancellation;
         _hosts = new ProgramHosts(world, output, calls: null, cancellation);
+        Machine.LimitSetting = static key => key == "mem_limit" ? "the option `memory`" : null;
         try
         {
             foreach (var id in cluster.Nodes) _hosts.Add(id, system.ProgramOf(cluster, id), names: "");

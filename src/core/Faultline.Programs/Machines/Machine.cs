@@ -91,6 +91,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets or sets what gives the programs their turns, if other code drives the world.</summary>
     public WorldTurns? Turns { get; set; }
 
+    /// <summary>Gets or sets what names the user's setting for the YAML key of a limit; null for none.</summary>
+    public Func<string, string?> LimitSetting { get; set; } = static _ => "`ProgramOptions.Limits`";
+
     /// <summary>Gets a hash of all that programs did and of all faults.</summary>
     public ulong Hash => StableHash.Mix(Log.Hash, World.Trace.Hash);
 

@@ -25,13 +25,17 @@ internal sealed class DefaultLimits
     /// <param name="who">The program, or what else has reached it.</param>
     /// <param name="host">Its host.</param>
     /// <param name="limit">The limit in words.</param>
-    /// <param name="key">The YAML key that raises it. A single program has an option with the same name.</param>
+    /// <param name="key">The YAML key that raises it.</param>
     public static ProgramException Refusal(string who, ProgramHost host, string limit, string key)
     {
         var isAlone = host.Machine.World.Cluster.Nodes.Count == 0;
-        var remedy = isAlone ? $"--{key.Replace('_', '-')}" : $"`{key}`";
-        return new($"{who}{(isAlone ? "" : $" on {host.Name}")} reached Faultline's limit of {limit}: "
-            + $"if that is no bug, raise the limit with {remedy}");
+        var remedy = host.Machine.LimitSetting(key) is { } setting
+            ? $"if that is no bug, raise the limit with {setting}"
+            : "let it use less";
+        return new($"{who}{(isAlone ? "" : $" on {host.Name}")} reached Faultline's limit of {limit}: {remedy}")
+        {
+            IsPastLimit = true,
+        };
     }
 
     /// <summary>Looks at hosts whose programs have just run, or still do.</summary>

@@ -14,6 +14,8 @@ internal static class ClusterHosts
     public static (Supervisor[] Nodes, Supervisor[] Clients) Add(ProgramHosts hosts, ProgramCluster cluster)
     {
         var world = hosts.Machine.World;
+        hosts.Machine.LimitSetting =
+            cluster.Nodes.Count == 0 ? static key => $"--{key.Replace('_', '-')}" : static key => $"`{key}`";
         ProgramOptions[] commands = [.. new[] { cluster.Setup, cluster.Finally }.OfType<ProgramOptions>()];
         var all = world.Cluster.Nodes.Zip(cluster.Nodes)
             .Concat(world.Cluster.Clients.Zip(cluster.Clients.Select(client => client with { Commands = commands })))

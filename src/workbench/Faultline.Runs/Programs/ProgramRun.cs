@@ -114,7 +114,7 @@ internal sealed class ProgramRun : IDisposable
         }
         catch (ProgramException error) when (!error.IsInternal)
         {
-            throw new BadInputException(error.Message, error);
+            throw new BadInputException(error.Message, error) { IsPastLimit = error.IsPastLimit };
         }
     }
 
