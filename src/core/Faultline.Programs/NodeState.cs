@@ -17,6 +17,9 @@ public sealed record NodeState(NodeId Host, TimeSpan Time, NodeTrouble? Trouble)
 
     /// <summary>Gets what its health check or its command for readiness has last written.</summary>
     public string LastProbe { get; init; } = "";
+
+    /// <summary>Gets whether its disk has refused a call since its programs have started.</summary>
+    internal bool HasDiskError { get; init; }
 }
 
 /// <summary>The ways in which a node can fail to recover.</summary>

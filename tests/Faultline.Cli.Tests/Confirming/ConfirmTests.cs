@@ -28,7 +28,11 @@ public sealed class ConfirmTests : IDisposable
 
             def do_GET(self):
                 file.seek(0)
-                self.answer(200, file.read().replace("\0", ""))
+                try:
+                    self.answer(200, file.read().replace("\0", ""))
+                except OSError:
+                    bug == "abort" and os.abort()
+                    self.answer(500, "")
 
             def answer(self, status, text):
                 self.send_response_only(status)
@@ -52,6 +56,8 @@ public sealed class ConfirmTests : IDisposable
     [InlineData("clock", "{ kind: clock-jump, start: 0.9s, end: 2s, jump: -60s, nodes: [n1] }", "clock-jump: ")]
     [InlineData("abort",
         "{ kind: io-error, start: 0.5s, end: 2s, nodes: [n1], oneCall: true, when: { sync: numbers } }", "io-error: ")]
+    [InlineData("abort",
+        "{ kind: io-error, start: 3s, end: 3.5s, nodes: [n1], chance: 100%, operations: [read] }", "io-error: ")]
     public void A_bug_is_seen_with_its_stand_in_and_its_fixed_twin_is_not(string bug, string fault, string standIn)
     {
         Assert.SkipWhen(fault == PowerLoss && Confirmer.Obstacle(withPowerLoss: true) is not null, "no loop devices");

@@ -1,3 +1,4 @@
+using Faultline.Checking.Verdicts;
 using static Faultline.Checking.Verdicts.Verdict;
 
 namespace Faultline.Workbench.Tests.Judging;
@@ -33,12 +34,36 @@ public sealed class NodeSetupTests : Twins
     public void A_mistake_is_named(string entry, string words) =>
         Refuses(words, $"nodes: {{ command: busybox httpd -f -p 80, {entry} }}{Rest}");
 
-    [Fact]
-    public void The_reason_for_an_exit_is_the_error_and_not_the_help_after_it()
+    [Theory]
+    [InlineData(0, Held, "1 port")]
+    [InlineData(50051, Broken, "no longer listens on port 50051")]
+    public void A_free_port_that_a_server_has_asked_for_need_not_come_back(int port, Verdict verdict, string words)
     {
-        Write("server.sh", """
-            sleep 0.5; printf 'Error: database is locked\nUsage:\n  server [flags]\n'
-            for flag in a b c d e f g h; do echo "  -$flag  does something"; done; exit 1
+        Write("server.py", $$"""
+            import os, socket, time
+            with socket.create_server(("", 0 if os.path.exists("started") else {{port}})) as trial:
+                free = trial.getsockname()[1]
+            open("started", "w")
+            servers = [socket.create_server(("", port)) for port in (free, 80)]
+            time.sleep(999)
+            """);
+
+        Expect(verdict, words, $$"""
+            nodes: { command: python3 -S server.py, ready: port 80 }
+            clients: { command: sleep 7 }
+            check: none
+            {{Crash}}
+            """);
+    }
+
+    [Theory]
+    [InlineData("Usage:", "  -$i  does something")]
+    [InlineData("Stack backtrace:", "  $i: <unknown>")]
+    public void The_reason_for_an_exit_is_the_error_and_not_the_help_or_the_stack_after_it(string title, string line)
+    {
+        Write("server.sh", $"""
+            sleep 0.5; echo Error: database is locked; echo {title}
+            for i in 1 2 3 4 5 6 7 8 9; do echo "{line}"; done; exit 1
             """);
 
         Expect(Broken, "exit code 1: Error: database is locked", "nodes: { command: sh server.sh, ready: started }" + Rest);

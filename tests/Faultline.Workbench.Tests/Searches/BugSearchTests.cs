@@ -79,6 +79,20 @@ public sealed class BugSearchTests
         Assert.Equal(1, report.Progress.Runs);
     }
 
+    [Theory]
+    [InlineData("crash", true)]
+    [InlineData("partition", false)]
+    public void A_run_of_an_earlier_search_is_replaced_if_its_faults_are_no_longer_wanted(string wanted, bool isKept)
+    {
+        var crash = new CrashFault { Start = default, End = TimeSpan.FromSeconds(1), Nodes = [NodeId.Node(1)] };
+        var settings = Settings() with { Duration = TimeSpan.FromSeconds(20), Faults = "crash,partition" };
+
+        var trial = new TrialSource(Paxos, settings with { Faults = wanted }, new Prng(1))
+            .Adopt(new Trial(settings, new FaultPlan([crash])));
+
+        Assert.Equal(isKept, trial.Plan.Faults.Any(static fault => fault is CrashFault));
+    }
+
     [Fact, Slow]
     public void Looking_for_new_behaviour_changes_nothing_in_a_run()
     {

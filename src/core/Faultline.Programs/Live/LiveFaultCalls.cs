@@ -17,6 +17,7 @@ internal static class LiveFaultCalls
 {
     private static readonly SystemCall[] Syncs = [fsync, fdatasync, sync, syncfs];
     private static readonly SystemCall[] Writes = [write, writev, pwrite64, pwritev, pwritev2, sendfile, fallocate];
+    private static readonly SystemCall[] Reads = [read, readv, pread64, preadv, preadv2];
 
     /// <summary>Gets the calls at which the programs of a host have to stop for its faults.</summary>
     public static IEnumerable<CallRule> RulesFor(ProgramHost host)
@@ -25,6 +26,7 @@ internal static class LiveFaultCalls
         var strikesWrites = faults.Any(static fault => fault is DiskFullFault or PowerLossFault { AtWrite: true }
             or IoErrorFault { Operations: not null } or { When.Event: Moment.Write or Moment.Disk });
         return Syncs.Concat(strikesWrites ? Writes : []).Concat(AwaitsSends(host) ? CallPoints.Sends : [])
+            .Concat(HostDisk.MayFailReads(host.Machine.World.Plan, host.Host.Id) ? Reads : [])
             .Select(static call => new CallRule(call));
     }
 
@@ -39,6 +41,12 @@ internal static class LiveFaultCalls
             // The first would wait for the disks of this machine, and save those of all hosts.
             Tell(host, new DiskStep(null, IsSync: true));
             AfterDisk(live, () => live.Answer(host.Live!.SyncAll()));
+            return;
+        }
+
+        if (Reads.Contains(thread.Call) && FailsRead(thread))
+        {
+            live.Answer(-EIO);
             return;
         }
 
@@ -60,6 +68,20 @@ internal static class LiveFaultCalls
         else if (point.Event == Moment.Sync) AfterDisk(live, () => live.Pass());
         else if (point.Event == Moment.Write) live.Pass(atResult + (_ => TellOfFile(thread, isSync: false)));
         else live.Pass(atResult);
+    }
+
+    /// <summary>As in the simulator, only files that the programs have written are on the faulty disk.</summary>
+    private static bool FailsRead(ProgramThread thread)
+    {
+        var (host, fd) = (thread.Process.Host, thread.Int(0));
+        if (!host.Host.Disk.IsImpaired || CallPoints.OfFile(thread, "read") is not { } point
+            || SandboxFiles.StateOf(thread.Tracee.DescriptorLink(fd), follows: true) is not { Size: > 0 }
+            || SandboxFiles.PathOf(thread.Tracee, fd) is not { } path
+            || !host.Sandbox.ChangedPaths().Contains(host.Sandbox.Files.PathOf(path))
+            || host.Host.Disk.Fails(DiskOperation.Read) is not { } fault)
+            return false;
+        host.NoteDiskError(fault, $"a read of `{point.Name}`");
+        return true;
     }
 
     private static bool AwaitsSends(ProgramHost host) =>

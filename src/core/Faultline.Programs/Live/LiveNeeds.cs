@@ -67,8 +67,6 @@ internal static class LiveNeeds
         { When.Event: Moment.Function } => Impossible($"a {fault.Kind} at a function", "aim it at a system call"),
         ClockDriftFault or DiskCorruptionFault => Impossible(fault.Kind, "shrink the run, in case it is not needed"),
         DiskLossFault { Age: not null } => Impossible("a disk-loss with `age`", "leave that out"),
-        IoErrorFault { Operations: { } all } when all.Contains(DiskOperation.Read) =>
-            Impossible("an io-error of reads", "let only syncs or writes fail"),
         PowerLossFault => RecordedDisk.Obstacle(model),
         _ => null,
     };

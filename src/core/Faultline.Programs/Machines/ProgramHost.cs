@@ -169,6 +169,12 @@ internal sealed class ProgramHost : IDisposable
     /// </summary>
     public Action<int, ProgramProcess, bool>? PortChanged { get; set; }
 
+    /// <summary>
+    /// Gets the TCP ports that its kernel has chosen for a <c>bind</c>. Programs find a free port so, close it, and
+    /// then ask for it by its number.
+    /// </summary>
+    public HashSet<int> OfferedPorts { get; } = [];
+
     /// <summary>Gets or sets whether a program has created, renamed, removed or written a file.</summary>
     public bool HasChangedFiles { get; set; }
 

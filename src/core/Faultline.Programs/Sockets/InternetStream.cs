@@ -76,8 +76,10 @@ internal sealed class InternetStream : SimulatedSocket
         if (CheckOwn(address) is < 0 and var error) return error;
         Host.CatchUp();
         var result = Tcp.Bind(address.Endpoint);
-        if (result == TcpError.None) _hasChosenPort = address.Port != 0;
-        return -(long)result;
+        if (result != TcpError.None) return -(long)result;
+        if (address.Port == 0) Host.OfferedPorts.Add(Tcp.Local.Port);
+        _hasChosenPort = !Host.OfferedPorts.Contains(Tcp.Local.Port);
+        return 0;
     }
 
     public override long Listen(ProgramThread thread, int backlog)

@@ -190,7 +190,7 @@ internal sealed class ClusterRun : IDisposable
             end = ProgramEnd.Exited;
 
         // Test commands may take nodes down until the test is over.
-        var healed = Healed();
+        var healed = RestartAfterDiskErrors() ? Now : Healed();
         var recovered = _test is null && _prober is null ? AwaitNodes(healed) : healed;
         if (_phase == RunPhase.Serving && !HasFailed && _prober is null) end = Settle(end, healed, recovered);
         if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock
@@ -370,6 +370,22 @@ internal sealed class ClusterRun : IDisposable
     private (TimeSpan Begin, TimeSpan End) TimeOfFaults() =>
         (_cluster.ReadyBy!.Value + _delay, _delay + _world.Plan.Faults
         .Select(static fault => fault.Forever ? fault.Start : fault.End).Append(_cluster.ReadyBy.Value).Max());
+
+    /// <summary>Ends the faults, and restarts the nodes that may refuse to work until then.</summary>
+    /// <returns>Whether there were any.</returns>
+    private bool RestartAfterDiskErrors()
+    {
+        var failed = Array.FindAll(_nodes, static node => node.RunsOnAfterDiskError);
+        if (!_cluster.RestartsAfterDiskErrors || failed is [] || _phase != RunPhase.Serving || HasFailed
+            || _prober is not null || _test is not null || _cluster.Plan.HasEndlessFault)
+            return false;
+        _hosts.Do(() =>
+        {
+            _world.StopFaults(TimeSpan.MaxValue);
+            foreach (var node in failed) node.RestartAsOperator();
+        });
+        return true;
+    }
 
     /// <summary>Ends the faults, and gives the nodes their time to recover.</summary>
     /// <returns>The time from which clients can expect to be served.</returns>

@@ -30,6 +30,7 @@ internal sealed class NodeRecovery(Supervisor[] nodes, TimeSpan healed)
             MissingPorts = [.. MissingOf(node)],
             ExitCode = node.Result,
             LastProbe = node.Commands.LastProbe,
+            HasDiskError = node.Host.DiskError is not null,
         }),
     ];
 

@@ -133,6 +133,9 @@ internal sealed class Supervisor
     public bool IsReadyAgain => _state is HostState.Running or HostState.Restarting && HasAll
         && (Policy.Needed != ContainerState.Ready || _services.TrueForAll(IsReadyOrExcused));
 
+    /// <summary>Gets whether its programs still run, although their disk has refused a call.</summary>
+    public bool RunsOnAfterDiskError => _state == HostState.Running && Host.DiskError is not null;
+
     private bool HasAll => _services.Count > Version.Beside.Count;
 
     private bool HasProcesses => Processes.Any();
@@ -287,6 +290,13 @@ internal sealed class Supervisor
         }
 
         NoticeStop();
+    }
+
+    /// <summary>Restarts programs that have <see cref="RunsOnAfterDiskError">run on after a disk error</see>.</summary>
+    public void RestartAsOperator()
+    {
+        Commands.Say("the program has had an error of its disk, so it is killed and starts again");
+        KillAndStart(Host.DiskError!);
     }
 
     /// <summary>Ends its programs and all that they have started.</summary>
@@ -487,11 +497,15 @@ internal sealed class Supervisor
         Commands.Say("the program ended after an error of its disk, and starts again in 1 s");
         _life.After(Machine.Second, () =>
         {
-            if (IsToEnd) return;
-            Kill();
-            diskError.Add(EffectUnit.Restarts, 1);
-            Host.BeginContainer(Version, isNew: false);
-            Start();
+            if (!IsToEnd) KillAndStart(diskError);
         });
+    }
+
+    private void KillAndStart(FaultEffect diskError)
+    {
+        Kill();
+        diskError.Add(EffectUnit.Restarts, 1);
+        Host.BeginContainer(Version, isNew: false);
+        Start();
     }
 }

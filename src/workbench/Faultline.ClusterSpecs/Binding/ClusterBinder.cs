@@ -128,6 +128,7 @@ internal sealed class ClusterBinder
             ChecksHealth = true,
             EndsAt = Spec.Allowed.Forbidden,
             OutlastsNodes = Spec.Allowed.Has(Allowances.Exits),
+            RestartsAfterDiskErrors = Spec.Allowed.Has(Allowances.NeedsRestart),
             Place = Origin?.Place,
         };
         var naming =

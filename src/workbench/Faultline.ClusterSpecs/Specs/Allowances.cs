@@ -12,7 +12,7 @@ internal sealed class Allowances(IReadOnlyList<string> names)
     public const string EndlessClients = "endless-clients", NoRecovery = "no-recovery", NoSuccess = "no-success";
     public const string BadLines = "bad-lines", FailedStart = "failed-start", IdleFaults = "idle-faults";
     public const string Unreached = "unreached", Duplicates = "duplicates", Sanitizers = "sanitizers";
-    public const string OomKills = "oom-kills";
+    public const string OomKills = "oom-kills", NeedsRestart = "needs-restart";
 
     /// <summary>The names of the problems that break a run.</summary>
     public static readonly string[] Findings =
@@ -20,7 +20,7 @@ internal sealed class Allowances(IReadOnlyList<string> names)
 
     /// <summary>All names.</summary>
     public static readonly string[] All =
-        [.. Findings, Duplicates, NoSuccess, BadLines, FailedStart, IdleFaults, Unreached];
+        [.. Findings, NeedsRestart, Duplicates, NoSuccess, BadLines, FailedStart, IdleFaults, Unreached];
 
     /// <summary>Gets the crashes that are findings.</summary>
     public CrashKinds Forbidden => (Has(Signals) ? 0 : CrashKinds.Signal) | (Has(Panics) ? 0 : CrashKinds.Panic)

@@ -159,10 +159,16 @@ public sealed class Confirmer
         foreach (var fault in real.Report.Faults.Where(static fault => !fault.IsInert)) lost.Remove(fault.Kind);
         return lost is [var kind, ..] ? (TryOutcome.Missed, $"a fault of the kind {kind} had no effect")
             : HasSuccess(Simulated) && !HasSuccess(real) ? (TryOutcome.Missed, "no operation has succeeded")
+            : HasEarlySuccess(Simulated) && !HasEarlySuccess(real)
+                ? (TryOutcome.Missed, "no operation has succeeded before the first fault")
             : (TryOutcome.NotSeen, "");
 
-        static bool HasSuccess(CompletedRun run) =>
-            run.Report.History.Entries.Any(static entry => entry.Outcome == Model.Operations.OperationOutcome.Ok);
+        static bool HasSuccess(CompletedRun run, TimeSpan? before = null) => run.Report.History.Entries.Any(entry =>
+            entry.Outcome == Model.Operations.OperationOutcome.Ok && !(entry.Completed.Time > before));
+
+        // A fault can take only what was acknowledged before it. A later read does not make up for that.
+        static bool HasEarlySuccess(CompletedRun run) =>
+            run.Plan.Faults is [_, ..] faults && HasSuccess(run, faults.Min(static fault => fault.Start));
     }
 
     private string? TryScript()

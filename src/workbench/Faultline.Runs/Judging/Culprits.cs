@@ -24,8 +24,18 @@ internal static class Culprits
         ];
         return run.OomKills.Append(run.Result.Crash).OfType<ProgramCrash>().Select(crash => Crash(run, crash))
             .Concat(FailedCommand(run)).Concat(FailedPrograms(run))
-            .Concat(run.HasFormed ? lasting.Select(one => one with { Time = run.Result.VirtualTime }) : []);
+            .Concat(run.HasFormed ? lasting.Select(one => AtEnd(run, one)) : []);
     }
+
+    /// <summary>Many databases refuse writes after an error of their disk on purpose. Only the file can say so.</summary>
+    private static Problem AtEnd(EndedRun run, Problem problem) => problem with
+    {
+        Time = run.Result.VirtualTime,
+        Remedy = problem.Name == Allowances.NoRecovery && run.Result.Nodes.Any(static node => node.HasDiskError)
+            && !run.Spec.Allowed.Has(Allowances.NeedsRestart)
+            ? $" (if a node is meant to need a restart after a disk error, write `allow: {Allowances.NeedsRestart}`)"
+            : problem.Remedy,
+    };
 
     private static Problem Crash(EndedRun run, ProgramCrash crash)
     {
@@ -88,7 +98,9 @@ internal static class Culprits
     {
         foreach (var node in run.Result.Nodes.Where(static node => node.Trouble is not null))
         {
-            var (name, probe) = (run.NameOf(node.Host), run.Quote(node.Host, node.LastProbe));
+            // A node that only lacks a port has passed its probes, whatever they have said before.
+            var name = run.NameOf(node.Host);
+            var probe = node.Trouble == NodeTrouble.PortClosed ? "" : run.Quote(node.Host, node.LastProbe);
             var state = node switch
             {
                 { Trouble: NodeTrouble.Restarting } => "still fails and restarts",

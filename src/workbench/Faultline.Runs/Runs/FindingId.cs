@@ -34,7 +34,8 @@ internal sealed partial record FindingId(
             .TrimEnd(' ', ':');
 
     /// <summary>Numbers, dates, times, addresses and ids differ from run to run.</summary>
-    [GeneratedRegex(@"\b(0x[0-9a-f]+|[0-9a-f]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?"
+    [GeneratedRegex(@"\b(0x[0-9a-fA-F]+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{12,}"
+        + @"|(?=[A-Z]*[0-9])[0-9A-Z]{12,})\b|[0-9]+(\.[0-9]+)?([um]?s\b)?"
         + @"|\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)(?= +[0-9])|\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\b")]
     private static partial Regex Number();
 }

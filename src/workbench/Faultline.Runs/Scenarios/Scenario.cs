@@ -91,11 +91,19 @@ public sealed record Scenario(RunSettings Settings, FaultPlan? Plan, string Summ
             $"{path} needs an entry system, such as `system: kv-paxos`, or nodes and clients with programs of your own");
         var profiles = map.Words("profiles") is [_, ..] names ? string.Join(',', names) : null;
         var defaults = map.At("system", () => RunSetup.DefaultsOf(IsFile(system)
-            ? ProgramSystem.Read(system, images: images, profiles: profiles)
+            ? ProgramSystem.Read(FileList.Map(system, one => Locate(one, path)), images: images, profiles: profiles)
             : SystemRegistry.Find(system)));
         defaults = defaults with { ComposeProfiles = profiles };
         return Of(map, keys, defaults with { Options = map.Texts("options") }, FaultChoice.NamingOf(defaults), []);
     }
+
+    /// <summary>Finds the file of a system in the present directory, or else from that of its scenario.</summary>
+    private static string Locate(string system, string scenario) =>
+        !File.Exists(ToolFiles.Find(system))
+        && System.IO.Path.Combine(System.IO.Path.GetDirectoryName(scenario) ?? "", system) is var beside
+        && System.IO.Path.GetRelativePath(".", beside) is var near && File.Exists(ToolFiles.Find(near))
+            ? near
+            : system;
 
     /// <summary>Reads the settings, the faults and the expected verdict of a file whose system is known.</summary>
     internal static Scenario Of(

@@ -116,7 +116,14 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
 
     /// <summary>A run of an earlier search with the user's current settings; a new one if they do not go together.</summary>
     public Trial Adopt(Trial earlier) =>
-        _workloads.Adopt(earlier) is { } trial && Variation.IsValid(system, trial) ? trial : Fresh();
+        _workloads.Adopt(earlier) is { } trial && Variation.IsValid(system, trial)
+        && (trial.Settings.Faults == earlier.Settings.Faults || HasOnlyAskedFaults(trial))
+            ? trial
+            : Fresh();
+
+    /// <summary>The system may guarantee nothing under a kind that the user has taken out since.</summary>
+    private bool HasOnlyAskedFaults(Trial trial) =>
+        trial.Plan.Faults.All(fault => FaultsOf(trial.Settings).Kinds.Any(kind => kind.Name == fault.Kind));
 
     /// <summary>Learns of a failure, so that new runs seldom repeat a frequent one.</summary>
     public void Avoid(SearchFinding finding) => _workloads.Avoid(finding.Id, finding.Trial.Settings);
