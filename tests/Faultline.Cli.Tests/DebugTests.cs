@@ -53,13 +53,14 @@ public sealed class DebugTests : IDisposable
 
         var packed = _faultline.RunAlone("bundle", Run, "--out", _maintainer.PathOf("failure.tar.gz")).Output;
         foreach (var name in (string[])["look.sh", "input", "server.yaml"]) File.Delete(_faultline.PathOf(name));
-        var replay = _maintainer.RunAlone("replay", "failure.tar.gz");
+        var replay = _maintainer.RunAlone("replay", "failure.tar.gz", "--yes");
 
         Assert.Matches(@"variables +HOME, PATH\n", packed);
         Assert.Contains("/input\n", packed, StringComparison.Ordinal);
         Assert.DoesNotContain("/private", packed, StringComparison.Ordinal);
         Assert.Equal(1, replay.ExitCode);
-        if (MachineCheck.Result.RemedyForNamespaces is null) Assert.StartsWith("the same run: ", replay.Errors, StringComparison.Ordinal);
+        if (MachineCheck.Result.RemedyForNamespaces is null)
+            Assert.Contains("\nthe same run: ", replay.Errors, StringComparison.Ordinal);
         Assert.Contains(" n1 needed\n", _maintainer.Run("logs", "failure.tar.gz").Output, StringComparison.Ordinal);
         var whole = File.ReadAllBytes(_maintainer.PathOf("failure.tar.gz"));
         File.WriteAllBytes(_maintainer.PathOf("cut.tar.gz"), whole[..(whole.Length / 2)]);

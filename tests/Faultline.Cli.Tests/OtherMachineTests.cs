@@ -130,8 +130,9 @@ public sealed class OtherMachineTests : IDisposable
 
         Assert.Equal(("emulated", "namespaces"), (SandboxOf("ci"), SandboxOf("laptop")));
         Assert.Contains("the same run: ", _faultline.RunAlone("replay", "ci").Errors, StringComparison.Ordinal);
+        _faultline.RunAlone("replay", "ci/bundle.tar.gz").IsBadInput("or set FAULTLINE_SANDBOX=namespaces");
         Assert.Matches(
-            "(?s)less isolation.*\nthe same run: ", _faultline.RunAlone("replay", "ci/bundle.tar.gz").Errors);
+            "(?s)less isolation.*\nthe same run: ", _faultline.RunAlone("replay", "ci/bundle.tar.gz", "--yes").Errors);
         Assert.Matches(
             "NOT THE SAME RUN: .*\n  the run was recorded with namespaces",
             _faultline.RunBehind(ContainerTests.Inside, "replay", "laptop").Errors);

@@ -63,7 +63,7 @@ public sealed class ShellCommandTests : IDisposable
         var packed = _faultline.Succeeds(
             "bundle", "out", "--time-limit", "0s", "--out", maintainer.PathOf("failure.tar.gz"));
         foreach (var file in Directory.GetFiles(_faultline.Folder)) File.Delete(file);
-        var replay = maintainer.Run("replay", "failure.tar.gz");
+        var replay = maintainer.Run("replay", "failure.tar.gz", "--yes");
 
         Assert.Contains("/input\n", packed, StringComparison.Ordinal);
         Assert.DoesNotContain("/unused", packed, StringComparison.Ordinal);

@@ -132,7 +132,24 @@ public sealed class OutcomeTests(OutcomeTests.OneWorker farm) : IClassFixture<Ou
             .Select(static one => $"{one.Name} in {one.Parent!.Attribute("name")!.Value}: "
                 + one.Attribute("message")!.Value));
 
-    private (Started Command, string Results) Start(Outcome outcome, string verb, bool isOnFarm, int runs)
+    [Theory]
+    [InlineData("run")]
+    [InlineData("search")]
+    public void A_secret_is_masked_in_the_results_and_in_the_coordinators_list(string verb)
+    {
+        var outcome = new Outcome(Idle, ". ./.env; echo cannot log in with $TOKEN; exit 1", 1, "broken", "");
+
+        var (command, results) = Start(outcome, verb, isOnFarm: true, runs: 2, variables: "TOKEN=Qz7k1secret2");
+        var printed = command.End().Output + command.Errors;
+        var listed = _lab.Run("campaigns", "--on", _lab.Host, "--json").Succeeds();
+
+        Assert.All([printed, listed], static one => Assert.Contains("with ${TOKEN}", one, StringComparison.Ordinal));
+        var files = Directory.GetFiles(results, "*", SearchOption.AllDirectories).Select(File.ReadAllText);
+        Assert.All([printed, listed, .. files], static one => Assert.DoesNotMatch("Qz.k", one));
+    }
+
+    private (Started Command, string Results) Start(
+        Outcome outcome, string verb, bool isOnFarm, int runs, string variables = "")
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
         var folder = _lab.PathOf(Path.GetRandomFileName());
@@ -141,6 +158,7 @@ public sealed class OutcomeTests(OutcomeTests.OneWorker farm) : IClassFixture<Ou
         Directory.CreateDirectory(results);
         File.WriteAllText(Path.Combine(results, "junit.xml"), "<testsuites><failure /></testsuites>");
         File.WriteAllText(Path.Combine(system, "node.sh"), $"echo up\n{outcome.Node}");
+        File.WriteAllText(Path.Combine(system, ".env"), variables);
         File.WriteAllText(Path.Combine(system, "client.sh"), outcome.Client);
         File.WriteAllText(Path.Combine(system, "cluster.yaml"), $$"""
             options: { log: { default: old, values: [old, new], summary: The format of the log } }

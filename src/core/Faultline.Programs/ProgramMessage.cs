@@ -76,7 +76,7 @@ public sealed class ProgramMessage
     public override string ToString()
     {
         var size = string.Create(CultureInfo.InvariantCulture, $"{_length:#,0} bytes");
-        if (!ShowsCaptions) return IsText ? MessageWords.Of(_start) : size;
+        if (!ShowsCaptions) return !IsText ? size : MessageWords.Of(_start) + (_length > MaxShown ? "…" : "");
         var lines = string.Join('\n', _captions.Select(static caption => caption.Text));
         return lines == Name ? $"{lines}, {size}" : lines;
     }

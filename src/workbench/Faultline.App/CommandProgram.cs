@@ -25,6 +25,7 @@ public static class CommandProgram
         Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
         Console.OutputEncoding = System.Text.Encoding.UTF8;
         Workbench.Images.ImageStore.Progress = Words.Note;
+        Workbench.Masking.Mask.Clear();
         CommandHelp.AddTo(root);
 
         // A value may begin with an @, and does not name a file with more arguments then.

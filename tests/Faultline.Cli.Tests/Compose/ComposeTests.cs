@@ -142,7 +142,10 @@ public sealed class ComposeTests : IDisposable
             StringComparison.Ordinal);
         foreach (var folder in (string[])["app", "db", "cache"])
             Directory.Delete(_project.Faultline.PathOf(folder), true);
-        Assert.Contains("exit code 3", In(".", 1, "replay", "bundle.tar.gz"), StringComparison.Ordinal);
+        _project.Write("token", "secret");
+        Assert.Contains(
+            "exit code 3", In(".", 1, "replay", "bundle.tar.gz", "--yes", "--secret", "TOKEN=token"),
+            StringComparison.Ordinal);
     }
 
     [Fact]

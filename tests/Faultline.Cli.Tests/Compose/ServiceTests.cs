@@ -143,7 +143,7 @@ public sealed class ServiceTests : IDisposable
         Assert.Equal(0, _project.Command("bundle", "out", "--out", "all.tar.gz", "--time-limit", "0s").ExitCode);
         Assert.All(
             [screen, .. ((string[])["out", "out/shrunk", "all.tar.gz"]).Select(
-                run => _project.Command("replay", run).Output)],
+                run => _project.Command("replay", run, "--yes").Output)],
             static one => Assert.Contains("code 7", one, StringComparison.Ordinal));
         _project.Run(1, "--profile", "a", "--seeds", "1..2");
         _project.Command("run", "compose.yaml").IsBadInput("choose its --profile");

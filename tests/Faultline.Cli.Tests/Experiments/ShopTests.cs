@@ -118,7 +118,7 @@ public sealed class ShopTests : IDisposable
             "ConnectionError", _tool.RunAlone("logs", "out/crash.store.3s").Output, StringComparison.Ordinal);
         _tool.RunAlone("shrink", "out/crash.store.3s").IsBadInput("nothing to shrink");
         Assert.Equal(0, _tool.RunAlone("bundle", "out/crash.store.3s", "--out", "finding.tar.gz").ExitCode);
-        replay = new TestOutcome(_tool.RunAlone("replay", "finding.tar.gz", "--json"), 1);
+        replay = new TestOutcome(_tool.RunAlone("replay", "finding.tar.gz", "--json", "--yes"), 1);
         Assert.Equal($"{result["crash.store.3s"]["traceHash"]}", $"{replay.Json["traceHash"]}");
         var cases = XDocument.Load(_tool.PathOf("junit.xml")).Descendants("testcase");
         Assert.Equal(

@@ -51,12 +51,12 @@ public sealed class ReleasedRunTests : IDisposable
         var file = Directory.GetFiles(_faultline.PathOf("runs"), run.Settings.System, SearchOption.AllDirectories)[0];
         if (run.Images is [var image]) CacheImage(file, image.Digest);
 
-        var replay = Run(_faultline.Folder, "replay", copy, "--json");
+        var replay = Run(_faultline.Folder, "replay", copy, "--json", "--yes");
 
         Assert.True(replay.ExitCode is 0 or 1, replay.Errors);
 
         // A bundle may still have its trace hash.
-        Assert.Matches($"^the same run|{Regex.Escape(run.Build.Split('+')[0])}\\+", replay.Errors);
+        Assert.Matches($"(?m)^the same run|{Regex.Escape(run.Build.Split('+')[0])}\\+", replay.Errors);
         var result = JsonElement.Parse(replay.Output);
         Assert.Equal(run.Settings.Seed, result.GetProperty("seed").GetUInt64());
         var faults = result.GetProperty("faults").EnumerateArray();

@@ -72,6 +72,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets whether its hosts have sandboxes that the kernel keeps.</summary>
     public required bool HasNamespaces { get; init; }
 
+    /// <inheritdoc cref="RecordedPlace.Private"/>
+    public PrivateFolders Private { get; init; } = PrivateFolders.None;
+
     /// <summary>Gets whether a time of a file, although it lies in the real run, is a virtual one.</summary>
     /// <remarks>The two overlap in a run with today's date. The kernel writes a time together with ctime.</remarks>
     /// <param name="time">The time.</param>

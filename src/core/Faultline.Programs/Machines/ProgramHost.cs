@@ -40,7 +40,8 @@ internal sealed class ProgramHost : IDisposable
         (Stack, _names) = (NetworkStack.Of(machine.World, id), names);
         Clock = new HostClock(machine, Host);
         var place = Container is null ? Place : null;
-        var view = Container is null ? FileView.Of(program, place, machine.Results) : FileView.Plain;
+        var view = Container is not null ? FileView.Plain
+            : FileView.Of(program, place, machine.Results) with { Private = machine.Private };
         var table = Container ?? FileTable.Of(view, place);
         string[] folders =
             Container is null ? [.. program.LikelyFolders.Select(AsRecorded), view.Paths.RealHome ?? ""] : [];

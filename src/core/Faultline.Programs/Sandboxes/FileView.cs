@@ -20,6 +20,13 @@ internal sealed partial record FileView(string[]? Temporary, string[] Hidden)
     /// <summary>Gets where they see their own files.</summary>
     public FixedPaths Paths { get; private init; } = FixedPaths.None;
 
+    /// <summary>Gets the folders that are empty for them. Those in an unseen entry of <c>/tmp</c> drop out.</summary>
+    public PrivateFolders Private
+    {
+        get;
+        init => field = new([.. value.Hidden.Where(IsReached)], [.. value.Shown.Where(IsReached)]);
+    } = PrivateFolders.None;
+
     /// <summary>Gets the entries of <c>/tmp</c> that lead to files which they know by fixed paths.</summary>
     public string[] Unlisted => [.. Paths.Folders.Select(static one => one.Real).Append(Paths.RealHome ?? "")
         .Select(EntryOfTemporary).OfType<string>().Where(_ => Temporary is not null)];
@@ -81,6 +88,9 @@ internal sealed partial record FileView(string[]? Temporary, string[] Hidden)
             AttributesToSkip = FileAttributes.ReparsePoint | FileAttributes.Hidden,
         })
         .Prepend(folder);
+
+    private bool IsReached(string path) =>
+        EntryOfTemporary(path) is not { } entry || Temporary?.Contains(entry) != false;
 
     private static string? EntryOfTemporary(string path) =>
         path.Split('/') is ["", "tmp", [_, ..] name and not ("." or ".."), ..] ? $"{TemporaryFolder}/{name}" : null;

@@ -26,6 +26,7 @@ internal sealed partial class KernelSandbox : Sandbox
     private const string Resolver = Workshop + "/resolver";
     private const string Masks = Workshop + "/masks";
     private const string Copies = Workshop + "/copies";
+    private const string Covers = Workshop + "/covers";
     private const string Temporary = Workshop + FileView.TemporaryFolder;
 
     /// <summary>File systems that are known to hold files of users. Most others belong to the kernel.</summary>
@@ -163,7 +164,7 @@ internal sealed partial class KernelSandbox : Sandbox
     {
         var layers = _places.Select(
             (one, i) => (Place: one.Place.TrimEnd('/'), Layer: (i == 0 ? ImageLayer : LayerOf(i)) + "/changes"))
-            .Append((Place: "", Layer: Copies + "/changes"))
+            .Append((Place: "", Layer: Copies + "/changes")).Append((Place: "", Layer: Covers))
             .Append((Place: FileView.TemporaryFolder, Layer: Temporary));
         var disk = SandboxFiles.StateOf(Outside(Temporary))?.Device;
 
@@ -250,6 +251,7 @@ internal sealed partial class KernelSandbox : Sandbox
         }
 
         if (view.Temporary is { } entries) AddTemporaryFolder(memory, entries);
+        if (view.Private.Hidden is [_, ..]) Cover(view.Private, memory);
         _first.WriteFile(HostNames, OwnNames + names);
         _first.TryMount(Root + NamesFile, HostNames, null, MS_BIND, null);
         _first.WriteFile(Resolver, NameServer.Settings);
@@ -333,6 +335,29 @@ internal sealed partial class KernelSandbox : Sandbox
         }
 
         _first.TryMount(Root + FileView.TemporaryFolder, Temporary, null, MS_BIND | MS_REC, null);
+    }
+
+    /// <summary>Mounts an empty folder over each private one. Unlike a mask, that works without a layer too.</summary>
+    private void Cover(PrivateFolders folders, int memory)
+    {
+        const string aside = Workshop + "/shown";
+        _first.MakeFolder(Covers);
+        if (IsInMemory) _first.Mount(Covers, "tmpfs", "tmpfs", NoAccessTimes, $"size={memory}m,mode=755");
+        foreach (var folder in folders.Shown) Show(Root + folder, aside + folder);
+        foreach (var folder in folders.Hidden)
+        {
+            _first.MakeFolders(Covers + folder);
+            if (_first.TryMount(Root + folder, Covers + folder, null, MS_BIND, null) is var result and not -ENOENT)
+                Launcher.Check(result, $"{folder} cannot be hidden");
+        }
+
+        foreach (var folder in folders.Shown) Show(aside + folder, Root + folder);
+
+        void Show(string folder, string place)
+        {
+            _first.MakeFolders(place);
+            _first.TryMount(place, folder, null, MS_BIND | MS_REC, null);
+        }
     }
 
     /// <summary>Adds the devices that mean nothing but themselves. Disks, for example, are missing.</summary>

@@ -42,6 +42,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
             Results = watch?.Results,
             HasNamespaces = hasNamespaces,
             Place = hasNamespaces ? place : null,
+            Private = place?.Private ?? PrivateFolders.None,
         };
         Machine.Assertions.Log = output;
         Runner = Do<IRunner>(() => live is null

@@ -25,20 +25,24 @@ internal static class BundleCommand
         var timeLimit = CommandOption.Create<string?>(
             "--time-limit", "TIME",
             "Time limit for shrinking, unless that was done; 0s for none (default: as for shrink)");
-        var command = new Command("bundle", Help) { path, output, timeLimit };
+        var secrets = CommandOption.Switch(
+            "--with-secrets", "Pack the secrets that the run uses (default: the receiver supplies them)");
+        var command = new Command("bundle", Help) { path, output, timeLimit, secrets };
         command.SetAction((parsed, cancellation) => BundleAsync(
             parsed.GetValue(path)!, parsed.GetValue(output),
-            OptionValues.Time(parsed, timeLimit, static time => time >= TimeSpan.Zero), cancellation));
+            OptionValues.Time(parsed, timeLimit, static time => time >= TimeSpan.Zero), parsed.GetValue(secrets),
+            cancellation));
         return command;
     }
 
     private static async Task<int> BundleAsync(
-        string path, string? output, TimeSpan? timeLimit, CancellationToken cancellation)
+        string path, string? output, TimeSpan? timeLimit, bool packsSecrets, CancellationToken cancellation)
     {
         var folder = Path.GetDirectoryName(path) ?? "";
         output ??= Path.Combine(folder, "bundle.tar.gz");
         var smaller = Path.Combine(ShrinkCommand.FolderIn(folder).Path, RunFolder.RunName);
         using var opened = OpenedRun.Open(File.Exists(smaller) && IsNewer(smaller, path) ? smaller : path);
+        if (opened.HasOwnFiles) throw new BadInputException("this run is from a bundle already: hand that on");
         var run = ProgressLine.DuringRun(
             options => Runner.Run(opened.Setup, options with { KeepFingerprints = true }), cancellation);
         if (run.Report.IsReal)
@@ -49,7 +53,7 @@ internal static class BundleCommand
                 + $"{RunSummary.NameOf(run.Report.Verdict)} now: see `faultline replay {opened.Path}`");
         }
 
-        using var draft = new BundleDraft();
+        using var draft = new BundleDraft { PacksSecrets = packsSecrets };
         run = ProgressLine.DuringRun(options => draft.Take(run, options), cancellation);
         var repeated = run;
         var isSmall = Path.GetFileName(
@@ -89,6 +93,10 @@ internal static class BundleCommand
         if (draft.Script is { } script) facts.Add("script", script);
         if (draft.Confirmation is { } real) facts.Add("real kernel", real.Answer);
         if (draft.Variables.Count > 0) facts.Add("variables", string.Join(", ", draft.Variables));
+        if (draft.PacksSecrets) facts.Add("secrets", "those that the run uses are in its files and variables");
+        else if (draft.MissingSecrets is [_, ..] missing)
+            facts.Add("secrets", $"none. The receiver must supply {string.Join(", ", missing)}");
+        if (draft.NeedsHome) facts.Add("home", "its programs need files of your home directory that it lacks");
         facts.Show();
         if (draft.Files is [_, ..] files)
         {
@@ -104,6 +112,6 @@ internal static class BundleCommand
         }
 
         Screen.Next("read it before you hand it on. Its receiver repeats the run with",
-            Screen.Command("replay", Path.GetFileName(output)));
+            Screen.Command("replay", Path.GetFileName(output)) + draft.Options);
     }
 }

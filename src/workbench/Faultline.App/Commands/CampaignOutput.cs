@@ -5,6 +5,7 @@ using Faultline.Reports;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.App.Commands;
 
@@ -51,7 +52,7 @@ internal static class CampaignOutput
             Write(Path.ChangeExtension(PageOf(request), ".md"), CampaignFiles.Summary(tally));
             using var html = new StringWriter();
             await HtmlReport.RenderAsync(tally, html, CancellationToken.None).ConfigureAwait(false);
-            Write(PageOf(request), html.ToString());
+            Write(PageOf(request), Mask.Markup(html.ToString()));
         }
     }
 

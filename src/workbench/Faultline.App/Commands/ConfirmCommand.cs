@@ -32,7 +32,8 @@ internal static class ConfirmCommand
             "--out", "DIR", "Folder for the result (default: that of the run, or faultline-out/NAME-confirm)");
         var json = JsonOutput.Option();
         var command = new Command("confirm", Help) { path, tries, set, folder, json };
-        command.SetAction((parsed, cancellation) =>
+        var bundle = new BundleOptions(command);
+        command.SetAction(async (parsed, cancellation) =>
         {
             var changed = new Dictionary<string, string>();
             foreach (var (name, value) in parsed.GetValue(set)!.Select(OptionValues.Setting))
@@ -41,16 +42,19 @@ internal static class ConfirmCommand
             if (parsed.GetValue(folder) is { } named && string.IsNullOrWhiteSpace(named))
                 throw new BadInputException("--out is empty: give the folder to write to");
             var options = new ConfirmOptions { Tries = parsed.GetValue(tries), Changed = changed };
-            return ConfirmAsync(
-                parsed.GetValue(path)!, options, parsed.GetValue(folder), parsed.GetValue(json), cancellation);
+            var file = parsed.GetValue(path)!;
+            using var opened = Scenario.IsFile(file) ? null : bundle.Open(parsed, file);
+            return await ConfirmAsync(
+                file, opened, options, parsed.GetValue(folder), parsed.GetValue(json), cancellation)
+                .ConfigureAwait(false);
         });
         return command;
     }
 
     private static async Task<int> ConfirmAsync(
-        string path, ConfirmOptions options, string? named, bool json, CancellationToken cancellation)
+        string path, OpenedRun? opened, ConfirmOptions options, string? named, bool json,
+        CancellationToken cancellation)
     {
-        using var opened = Scenario.IsFile(path) ? null : OpenedRun.Open(path);
         var setup = opened?.Setup ?? SetupOf(Scenario.Read(path));
         (CompletedRun Run, bool IsSeen)? shown = null;
         var (confirmer, result) = ProgressLine.During(line =>
@@ -75,6 +79,7 @@ internal static class ConfirmCommand
         var folder = isOwn
             ? new RunFolder(Path.GetDirectoryName(path) is [_, ..] own ? own : ".")
             : ResultFolder.Of(named, $"{name}-confirm");
+        opened?.HandDown(folder);
         folder.WriteText(Confirmation.FileName, output => output.Write(result.ToJson() + "\n"));
         var logs = new RunFolder(Path.Combine(folder.Path, LogFolder));
         if (shown is var (run, _)) logs.WriteLogs(run);

@@ -31,6 +31,7 @@ internal static class DebugCommand
             "--process", "NAME",
             "With --gdb: the name or number of the process (default: one that crashes or listens)");
         var command = new Command("debug", Help) { path, words, at, host, files, gdb, process };
+        var bundle = new BundleOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
             var request = new Request(
@@ -38,16 +39,16 @@ internal static class DebugCommand
             var times = Array.ConvertAll(
                 parsed.GetValue(at) ?? [],
                 text => OptionValues.Time(text, at.Name, static time => time >= TimeSpan.Zero));
-            return Task.FromResult(Debug(parsed.GetValue(path)!, request, times, parsed.GetValue(host), cancellation));
+            request.Check(times.Length);
+            using var run = bundle.Open(parsed, parsed.GetValue(path)!);
+            return Task.FromResult(Debug(run, request, times, parsed.GetValue(host), cancellation));
         });
         return command;
     }
 
     private static int Debug(
-        string path, Request request, TimeSpan[] times, string? host, CancellationToken cancellation)
+        OpenedRun run, Request request, TimeSpan[] times, string? host, CancellationToken cancellation)
     {
-        request.Check(times.Length);
-        using var run = OpenedRun.Open(path);
         var result = run.File.Result;
         var end = TimeSpan.FromSeconds(result.VirtualSeconds);
         if (times.Any(time => time > end))
@@ -58,7 +59,7 @@ internal static class DebugCommand
             static one => one.Verdict == "broken") is { Name: not "invariants" };
         var failure = isAnswer ? result.FailedAtSeconds : null;
         if (times is []) times = [failure is { } seconds ? TimeSpan.FromSeconds(seconds) : TimeSpan.MaxValue];
-        var visited = host is null ? (NodeId?)null : HostOption.Find(run.Setup, host);
+        var visited = host is null ? (NodeId?)null : HostOption.Find(run.Setup.Cluster, run.Setup.Naming, host);
         if (run.File.Build != Workbench.Files.BuildIdentity.Of(run.Setup.System))
         {
             Words.Note("the programs, their file or Faultline have changed since this run was recorded, so it may take "

@@ -18,21 +18,22 @@ internal static class LogsCommand
         var (from, until) = WindowOptions.Create();
         until.Aliases.Add("--to");
         var command = new Command("logs", Help) { path, hosts, from, until };
-        command.SetAction((parsed, cancellation) => Task.FromResult(
-            Print(parsed.GetValue(path)!, parsed.GetValue(hosts)!, WindowOptions.Read(parsed, from, until),
-                cancellation)));
+        var bundle = new BundleOptions(command);
+        command.SetAction((parsed, cancellation) =>
+        {
+            var window = WindowOptions.Read(parsed, from, until);
+            using var run = bundle.Open(parsed, parsed.GetValue(path)!);
+            return Task.FromResult(Print(run, parsed.GetValue(hosts)!, window, cancellation));
+        });
         return command;
     }
 
-    private static int Print(string path, string[] hosts, TraceWindow window, CancellationToken cancellation)
+    private static int Print(OpenedRun run, string[] hosts, TraceWindow window, CancellationToken cancellation)
     {
-        using var run = OpenedRun.Open(path);
-        var names = Array.ConvertAll(hosts, name => run.Setup.Naming.NameOf(HostOption.Find(run.Setup, name)));
+        var (all, naming) = hosts is [] ? default : run.Hosts;
+        var names = Array.ConvertAll(hosts, name => naming.NameOf(HostOption.Find(all, naming, name)));
         var stored = Path.Combine(Path.GetDirectoryName(run.Path) ?? "", RunLog.FileName);
-        var lines = File.Exists(stored)
-            ? File.ReadLines(stored)
-            : RunLog.Of(ProgressLine.DuringRun(options => TraceExport.Repeat(path, options), cancellation))
-                .Select(static line => $"{line}");
+        var lines = File.Exists(stored) ? File.ReadLines(stored) : Repeat(run, cancellation);
         var count = 0;
         foreach (var some in lines.Where(line => RunLog.IsOf(line, names, window)).Chunk(1_000))
         {
@@ -43,5 +44,12 @@ internal static class LogsCommand
 
         if (count == 0) Words.Note("the log has no such lines");
         return ExitCode.Held;
+    }
+
+    private static IEnumerable<string> Repeat(OpenedRun run, CancellationToken cancellation)
+    {
+        _ = run.Setup;
+        return RunLog.Of(ProgressLine.DuringRun(options => TraceExport.Repeat(run, options), cancellation))
+            .Select(static line => $"{line}");
     }
 }

@@ -7,6 +7,7 @@ using Faultline.Programs;
 using Faultline.Workbench;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.App.Commands;
 
@@ -44,6 +45,7 @@ internal static class ProgramCommand
             var (words, asked) = (parsed.GetValue(arguments)!, calls.Read(parsed));
             if (asked.Twice && parsed.GetValue(seeds) is not null)
                 throw new BadInputException("--twice is for one seed: leave out --seeds");
+            Mask.AddShell();
             var program = new ProgramOptions(words[0])
             {
                 Arguments = words[1..],
@@ -140,15 +142,25 @@ internal static class ProgramCommand
         }
     }
 
-    private static int Run(ProgramCluster options, CallRequest calls, bool isJson, CancellationToken cancellation)
+    private static ProgramResult SimulateAndShow(ProgramCluster options, bool isJson, CancellationToken cancellation)
     {
         // With --json, standard output has the result alone.
-        using var errors = Console.OpenStandardError();
-        using var output = isJson ? errors : Console.OpenStandardOutput();
+        using var second = Console.OpenStandardError();
+        using var first = isJson ? second : Console.OpenStandardOutput();
+        using MaskedOutput output = new(first), errors = new(second);
+        return Simulate(
+            options with { Output = written => (written.IsError ? errors : output).Write(written.Content.Span) },
+            cancellation);
+    }
+
+    private static int Run(ProgramCluster options, CallRequest calls, bool isJson, CancellationToken cancellation)
+    {
         var time = Stopwatch.StartNew();
-        var shown = options with { Output = written => (written.IsError ? errors : output).Write(written.Content.Span) };
         var (result, repetition) = calls.Run(
-            (writer, isFirst) => Simulate((isFirst ? shown : options) with { Calls = writer }, cancellation), HashOf);
+            (writer, isFirst) => isFirst
+                ? SimulateAndShow(options with { Calls = writer }, isJson, cancellation)
+                : Simulate(options with { Calls = writer }, cancellation),
+            HashOf);
         if (result.BadMessage is { } bad) throw new BadInputException(bad);
         if (isJson) Terminal.Data(Json(result));
         else Terminal.Error(Summary(options, result, time.Elapsed));

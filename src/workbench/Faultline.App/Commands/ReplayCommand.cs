@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Faultline.App.Screens;
-using Faultline.Workbench;
 using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Replays;
@@ -23,23 +22,30 @@ internal static class ReplayCommand
         var futures = CommandOption.Create<int?>("--futures", "N",
             "For programs: find when the failure was decided, with N other futures of some moments, such as 8");
         var command = new Command("replay", Help) { path, folder, futures, verbose, json };
-        command.SetAction((parsed, cancellation) => ReplayAsync(
-            parsed.GetValue(path)!, parsed.GetValue(folder), parsed.GetValue(futures), parsed.GetValue(verbose),
-            parsed.GetValue(json), cancellation));
+        var bundle = new BundleOptions(command);
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            if (parsed.GetValue(futures) is { } count)
+                OptionValues.Number(count, 1, DecisionSearch.MaxFutures, "--futures");
+            using var opened = bundle.Open(parsed, parsed.GetValue(path)!);
+            return await ReplayAsync(
+                opened, parsed.GetValue(folder), parsed.GetValue(futures), parsed.GetValue(verbose),
+                parsed.GetValue(json), cancellation).ConfigureAwait(false);
+        });
         return command;
     }
 
     private static async Task<int> ReplayAsync(
-        string path, string? folder, int? futures, bool isVerbose, bool json, CancellationToken cancellation)
+        OpenedRun opened, string? folder, int? futures, bool isVerbose, bool json, CancellationToken cancellation)
     {
-        if (futures is not null) OptionValues.Number(futures.Value, 1, DecisionSearch.MaxFutures, "--futures");
-        using var opened = OpenedRun.Open(path);
-        if (futures is not null) DecisionSearch.Check(opened.Setup);
+        var (path, setup) = (opened.Name, opened.Setup);
+        if (futures is not null) DecisionSearch.Check(setup);
         if (opened.GivesUpNamespaces)
             Words.Note(
                 "this bundle was recorded without namespaces, so it runs without them, with less isolation; "
                 + "FAULTLINE_SANDBOX=namespaces prevents that");
-        var result = Replay(opened, cancellation);
+        var result = opened.Explaining(() =>
+            ProgressLine.DuringRun(options => Replay.Run(opened.Path, opened.File, setup, options), cancellation));
         if (futures is { } count)
         {
             var decided = ProgressLine.DuringRun(shown => DecisionSearch.Run(result.Run, count, shown), cancellation);
@@ -62,20 +68,5 @@ internal static class ReplayCommand
         else if (!json) screen.ShowNext(path);
         var mustBeSame = result.IsOfThisBuild && !result.Run.Report.IsReal && !opened.HasOwnFiles;
         return result.IsSame || !mustBeSame ? ExitCode.Of(result.Run.Report.Verdict) : ExitCode.Broken;
-    }
-
-    /// <summary>If the programs of a bundle do not start, the reason is mostly one that this machine lacks.</summary>
-    private static ReplayResult Replay(OpenedRun run, CancellationToken cancellation)
-    {
-        try
-        {
-            return ProgressLine.DuringRun(
-                options => Workbench.Replays.Replay.Run(run.Path, run.File, run.Setup, options), cancellation);
-        }
-        catch (BadInputException error) when (run.Differences() is [_, ..] differences)
-        {
-            var lines = string.Join("\n  ", differences);
-            throw new BadInputException($"{error.Message}\nUnlike the machine that made the bundle:\n  {lines}", error);
-        }
     }
 }

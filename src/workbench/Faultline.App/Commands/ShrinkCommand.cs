@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Faultline.App.Screens;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Shrinking;
@@ -16,7 +17,7 @@ internal static class ShrinkCommand
 
     public static Command Create()
     {
-        var path = RunFileArgument.Create("The run.json of a failed run, or its folder");
+        var path = RunFileArgument.Create("The run.json of a failed run, its folder, or a bundle");
         var guarantee = CommandOption.Create<string?>(
             "--promise", "NAME", "Guarantee that must still fail (default: the first that failed in the run)");
         var timeLimit = CommandOption.Create<string?>("--time-limit", "TIME", "Time limit (default: 60s; 5m for programs)");
@@ -27,7 +28,8 @@ internal static class ShrinkCommand
         {
             path, guarantee, timeLimit, tries, folder, verbose, json,
         };
-        command.SetAction((parsed, cancellation) =>
+        var bundle = new BundleOptions(command);
+        command.SetAction(async (parsed, cancellation) =>
         {
             var options = new ShrinkOptions
             {
@@ -36,9 +38,10 @@ internal static class ShrinkCommand
                 Cancellation = cancellation,
             };
             var limit = OptionValues.TimeLimit(parsed, timeLimit);
-            return Shrink(
-                parsed.GetValue(path)!, options, limit, parsed.GetValue(folder), parsed.GetValue(verbose),
-                parsed.GetValue(json));
+            using var opened = bundle.Open(parsed, parsed.GetValue(path)!);
+            return await Shrink(
+                opened, options, limit, parsed.GetValue(folder), parsed.GetValue(verbose), parsed.GetValue(json))
+                .ConfigureAwait(false);
         });
         return command;
     }
@@ -55,14 +58,16 @@ internal static class ShrinkCommand
     public static RunFolder FolderIn(string path) => new(Path.Combine(path, FolderName));
 
     private static async Task<int> Shrink(
-        string path, ShrinkOptions options, TimeSpan? timeLimit, string? folder, bool isVerbose, bool json)
+        OpenedRun opened, ShrinkOptions options, TimeSpan? timeLimit, string? folder, bool isVerbose, bool json)
     {
-        var file = RunFile.Read(path);
-        Shrinker.Validate(file);
-        var setup = file.Setup();
+        Shrinker.Validate(opened.File);
+        var setup = opened.Setup;
         options = options with { TimeLimit = timeLimit ?? ShrinkOptions.TimeLimitOf(setup.Settings) };
         var run = ProgressLine.DuringRun(shown => Runner.Run(setup, shown), options.Cancellation);
-        var place = folder is null ? FolderIn(Path.GetDirectoryName(path) ?? "") : new RunFolder(folder);
+        var place = folder is not null ? new RunFolder(folder)
+            : opened.Name == opened.Path ? FolderIn(Path.GetDirectoryName(opened.Path) ?? "")
+            : new RunFolder($"{opened.Name.Replace(".tar.gz", "", StringComparison.Ordinal)}-{FolderName}");
+        opened.HandDown(place);
         var shrunk = await ShrinkAsync(run, place, options).ConfigureAwait(false);
         if (json) JsonOutput.Write(ShrinkSummary.Create(shrunk, place));
         else ShrinkScreen.Show(shrunk, place, isVerbose);

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.App.Stepping;
-using Faultline.Workbench.Files;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Stepping;
 
@@ -14,21 +14,25 @@ internal static class StepCommand
 
     public static Command Create()
     {
-        var path = RunFileArgument.Create("The run.json of a run, or its folder");
+        var path = RunFileArgument.Create("The run.json of a run, its folder, or a bundle");
         var commands = CommandOption.Create<string?>(
             "--do", "COMMANDS", "Commands to run instead of prompting, separated by semicolons, such as \"violation; state n1; pending\"");
         var command = new Command("step", Help)
         {
             path, commands,
         };
-        command.SetAction((parsed, cancellation) => Task.FromResult(Step(parsed.GetValue(path)!, parsed.GetValue(commands), cancellation)));
+        var bundle = new BundleOptions(command);
+        command.SetAction((parsed, cancellation) =>
+        {
+            using var opened = bundle.Open(parsed, parsed.GetValue(path)!);
+            return Task.FromResult(Step(opened, parsed.GetValue(commands), cancellation));
+        });
         return command;
     }
 
-    private static int Step(string path, string? commands, CancellationToken cancellation)
+    private static int Step(OpenedRun opened, string? commands, CancellationToken cancellation)
     {
-        var file = RunFile.Read(path);
-        var setup = file.Setup();
+        var (file, setup) = (opened.File, opened.Setup);
         var moments = new RunMoments(setup);
         var report = ProgressLine.DuringRun(options => Runner.Run(setup, options with { Moments = moments }), cancellation).Report;
         var violation = FirstViolation.Of(report);

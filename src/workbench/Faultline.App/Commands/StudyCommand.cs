@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Workbench;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Studies;
 
 namespace Faultline.App.Commands;
@@ -60,7 +61,7 @@ internal static class StudyCommand
         await render(html).ConfigureAwait(false);
         try
         {
-            await File.WriteAllTextAsync(path, html.ToString(), cancellation).ConfigureAwait(false);
+            await File.WriteAllTextAsync(path, Mask.Markup(html.ToString()), cancellation).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -2,6 +2,7 @@ using System.Text;
 using Faultline.Reports;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Traces;
 
@@ -40,7 +41,7 @@ internal sealed class TestOutput(RunRequest request)
         Write(Path.ChangeExtension(Page, ".md"), TestFiles.Summary(report));
         using var html = new StringWriter();
         await HtmlReport.RenderAsync(report, html, CancellationToken.None).ConfigureAwait(false);
-        Write(Page, html.ToString());
+        Write(Page, Mask.Markup(html.ToString()));
     }
 
     private static void Write(string path, string text) =>

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Programs;
 using Faultline.Workbench;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Traces;
 
@@ -26,31 +27,35 @@ internal static class TraceCommand
         {
             path, format, from, until, output, pcap,
         };
+        var bundle = new BundleOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
             var window = WindowOptions.Read(parsed, from, until);
-            if (parsed.GetValue(pcap) is { } capture)
-            {
-                return parsed.GetValue(output) is null && parsed.GetResult(format) is null or { Implicit: true }
-                    ? Task.FromResult(Capture(parsed.GetValue(path)!, window, capture, cancellation))
-                    : throw new BadInputException("--pcap names the file and its format: leave out --out and --format");
-            }
-
+            var capture = parsed.GetValue(pcap);
+            if (capture is not null
+                && (parsed.GetValue(output) is not null || parsed.GetResult(format) is { Implicit: false }))
+                throw new BadInputException("--pcap names the file and its format: leave out --out and --format");
             var name = OptionValues.OneOf(parsed, format, TraceExport.Formats.Select(static one => one.Name));
             var chosen = TraceExport.Formats.First(one => one.Name == name);
-            return Task.FromResult(Write(parsed.GetValue(path)!, chosen, window, parsed.GetValue(output), cancellation));
+            using var run = bundle.Open(parsed, parsed.GetValue(path)!);
+
+            // The mask must know the secrets of the run before its file is begun.
+            _ = run.Setup;
+            return Task.FromResult(capture is null
+                ? Write(run, chosen, window, parsed.GetValue(output), cancellation)
+                : Capture(run, window, capture, cancellation));
         });
         return command;
     }
 
-    private static int Capture(string path, TraceWindow window, string file, CancellationToken cancellation)
+    private static int Capture(OpenedRun run, TraceWindow window, string file, CancellationToken cancellation)
     {
         var (packets, decoding) = (0L, "");
         RunFolder.WriteFile(file, output =>
         {
             var capture = new PacketCapture(output, window.From, window.Until);
             ProgressLine.DuringRun(
-                options => TraceExport.Repeat(path, options with { Packets = capture }), cancellation);
+                options => TraceExport.Repeat(run, options with { Packets = capture }), cancellation);
             packets = capture.Packets;
             decoding = string.Concat(capture.Protocols.Select(static one => $" -d tcp.port=={one.Key},{one.Value}"));
         });
@@ -60,13 +65,14 @@ internal static class TraceCommand
         return ExitCode.Held;
     }
 
-    private static int Write(string path, TraceFormat format, TraceWindow window, string? output, CancellationToken cancellation)
+    private static int Write(
+        OpenedRun run, TraceFormat format, TraceWindow window, string? output, CancellationToken cancellation)
     {
-        var place = output ?? Path.Combine(Path.GetDirectoryName(path) ?? "", format.FileName);
+        var place = output ?? Path.Combine(Path.GetDirectoryName(run.Name) ?? "", format.FileName);
         var folder = new RunFolder(Path.GetDirectoryName(Path.GetFullPath(place))!);
         var steps = 0L;
-        folder.WriteText(Path.GetFileName(place), writer =>
-            steps = ProgressLine.DuringRun(options => TraceExport.Write(path, format, window, writer, options), cancellation));
+        folder.WriteText(Path.GetFileName(place), writer => steps =
+            ProgressLine.DuringRun(options => TraceExport.Write(run, format, window, writer, options), cancellation));
         if (steps == 0) Words.Note("nothing happened in that part of the run");
         Terminal.Line($"{place}: {Figures.Count(steps)} steps; {format.Use}");
         return ExitCode.Held;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Faultline.Programs;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.App.Commands;
 
@@ -42,7 +43,7 @@ internal sealed class UnfinishedLogs : IDisposable
     {
         var time = output.Time.TotalSeconds.ToString("0.000000", CultureInfo.InvariantCulture);
         var text = string.Concat(_lines.Add(output).Select(line => $"{time} {line}\n"));
-        if (text.Length > 0) FileOf(output.Host.ToString()).Write(Encoding.UTF8.GetBytes(text));
+        if (text.Length > 0) FileOf(output.Host.ToString()).Write(Encoding.UTF8.GetBytes(Mask.Log(text)));
     });
 
     public void Dispose() => Try(() =>

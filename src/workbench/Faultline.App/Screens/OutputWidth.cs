@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Faultline.Workbench.Masking;
 using Spectre.Console;
 
 namespace Faultline.App.Screens;
@@ -18,12 +19,12 @@ internal static class OutputWidth
     /// <summary>The columns that a printable text takes: two for each Chinese character, for example.</summary>
     public static int Of(string text) => Ascii.IsValid(text) ? text.Length : text.GetCellWidth();
 
-    /// <summary>Makes a text printable, and breaks it at spaces. A longer word, such as a path, stays whole.</summary>
+    /// <summary>Masks a text, makes it printable, and breaks it at spaces. A longer word stays whole.</summary>
     public static List<string> Wrap(string text, int width)
     {
         var lines = new List<string>();
         var line = new StringBuilder();
-        foreach (var paragraph in text.Split(["\r\n", "\n"], StringSplitOptions.None))
+        foreach (var paragraph in Mask.Text(text).Split(["\r\n", "\n"], StringSplitOptions.None))
         {
             var used = -1;
             foreach (var word in Printable.Line(paragraph).Split(' '))

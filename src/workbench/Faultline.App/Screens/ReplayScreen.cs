@@ -23,7 +23,7 @@ internal static class ReplayScreen
         var differences = bundle.Differences();
         foreach (var difference in differences) Terminal.Error($"  {difference}");
         if (differences.Count == 0)
-            Terminal.Error("  all programs and libraries are the same: the processor or the kernel may differ");
+            Terminal.Error("  all programs and libraries are the same: a secret, the CPU or the kernel may differ");
     }
 
     public static void Show(ReplayResult result)

@@ -1,6 +1,8 @@
+using Faultline.Workbench.Masking;
+
 namespace Faultline.App.Screens;
 
-/// <summary>The one way to the console. No control character of a program, history or file gets through it.</summary>
+/// <summary>The one way to the console. No secret gets through it, and no control character of a program.</summary>
 internal static class Terminal
 {
     /// <summary>The colour of labels, and of what matters less.</summary>
@@ -13,7 +15,7 @@ internal static class Terminal
     public static void Write(string text, ConsoleColor? color = null)
     {
         if (color is { } chosen) Console.ForegroundColor = chosen;
-        Console.Out.Write(Printable.Lines(text));
+        Console.Out.Write(Safe(text));
         if (color is not null) Console.ResetColor();
     }
 
@@ -22,7 +24,7 @@ internal static class Terminal
     {
         if (color is null)
         {
-            Console.Out.WriteLine(Printable.Lines(text));
+            Console.Out.WriteLine(Safe(text));
             return;
         }
 
@@ -36,12 +38,12 @@ internal static class Terminal
         foreach (var line in OutputWidth.Wrap(text, OutputWidth.Current)) Line(line, color);
     }
 
-    /// <summary>Prints a line that scripts read, such as a value or JSON. Files and pipes get it unchanged.</summary>
+    /// <summary>Prints a line that scripts read, such as a value or JSON. Files and pipes get no escapes.</summary>
     public static void Data(string text) =>
-        Console.Out.WriteLine(Console.IsOutputRedirected ? text : Printable.Lines(text));
+        Console.Out.WriteLine(Console.IsOutputRedirected ? Mask.Json(text) : Printable.Lines(Mask.Json(text)));
 
     /// <summary>Prints a line on standard error.</summary>
-    public static void Error(string text) => Console.Error.WriteLine(Printable.Lines(text));
+    public static void Error(string text) => Console.Error.WriteLine(Safe(text));
 
     /// <summary>Replaces the current line of standard error. An empty text clears it.</summary>
     /// <param name="text">The new line. It is cut to fit, because only one row can be replaced.</param>
@@ -49,9 +51,11 @@ internal static class Terminal
     /// <returns>The length of the new line.</returns>
     public static int Status(string text, int covered)
     {
-        var line = Printable.Line(text);
+        var line = Printable.Line(Mask.Text(text));
         line = line[..Math.Min(line.Length, OutputWidth.Current - 1)];
         Console.Error.Write($"\r{line.PadRight(covered)}{(line.Length == 0 ? "\r" : "")}");
         return line.Length;
     }
+
+    private static string Safe(string text) => Printable.Lines(Mask.Text(text));
 }

@@ -1,6 +1,7 @@
 using Faultline.Programs;
 using Faultline.Simulation.Clients;
 using Faultline.Workbench.Images;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 
@@ -31,7 +32,7 @@ internal sealed class ClusterBinder
     public ClusterBinder(ClusterSpec spec, ImageStore images, RunOrigin? origin, bool isInstalled)
     {
         ScriptFolder = isInstalled ? Path.GetDirectoryName(spec.Folder) : null;
-        (Spec, Images, Origin) = (spec, new ImageBuilder(images, spec), origin);
+        (Spec, Images, Origin) = (spec, new ImageBuilder(images, spec, mayBuild: origin is null), origin);
         var usual = spec.Options.ToDictionary(static one => one.Option.Name, static one => one.Option.Default);
         var nodes = HostSpec.Expand(spec.RunsTemplates ? spec.Nodes : [], NodeId.Node);
         var (values, _) = ValuesOf(usual, until: "0", nodes.Count);
@@ -41,6 +42,8 @@ internal sealed class ClusterBinder
             || commands.Exists(static node => TestTemplates.IsForAntithesis(node.Command)));
         Options = [.. _templates.Options, .. spec.Options];
         Usual = Bind(usual, until: "0", nodes: null, clients: null, testScript: null);
+        Mask.Values.AddPublic(
+            Usual.Hosts.Select(static host => $"{host.HostName} {host.Image?.Name}").Append(spec.Folder));
         Date = spec.ChoosesDate ? StartDate.Of([.. Usual.Hosts]) : null;
     }
 

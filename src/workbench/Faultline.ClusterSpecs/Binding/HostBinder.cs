@@ -2,6 +2,7 @@ using Faultline.Programs;
 using Faultline.Programs.BuiltIn;
 using Faultline.Programs.Requests;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Binding;
@@ -10,13 +11,14 @@ namespace Faultline.Workbench.Binding;
 internal sealed class HostBinder
 {
     private readonly HostSpec _spec;
+    private readonly bool _isInstalled;
 
     /// <param name="spec">The host.</param>
     /// <param name="values">Its placeholders.</param>
     /// <param name="cluster">Its cluster.</param>
     public HostBinder(HostSpec spec, Placeholders values, ClusterBinder cluster)
     {
-        (_spec, Values) = (spec, values);
+        (_spec, Values, _isInstalled) = (spec, values, cluster.ScriptFolder is not null);
         var folder = cluster.Spec.Folder;
         if (spec.Image is not { } own)
         {
@@ -174,6 +176,8 @@ internal sealed class HostBinder
             else variables[name] = Values.Fill(value);
         }
 
+        var written = variables.IntersectBy(own.Select(static one => one.Item1), static one => one.Key);
+        if (!_isInstalled) Mask.Values.AddSecretsIn(written, isLiteral: true);
         return variables;
     }
 }

@@ -20,7 +20,7 @@ internal static class MountBinder
             : throw path.Position.Error($"tmpfs cannot be \"{path.Text}\": write a full path, or a list of them")),
     ];
 
-    private static string Here(string path, RecordedPlace? place) => place?.Find(path) ?? path;
+    private static string Here(string path, RecordedPlace? place) => place?.Confine(path) ?? path;
 
     private static Mount Volume(string text, Position position, string folder, RecordedPlace? place)
     {

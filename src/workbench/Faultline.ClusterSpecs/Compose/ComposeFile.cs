@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.RepresentationModel;
@@ -43,13 +44,15 @@ internal sealed partial class ComposeFile
         var named = documents.Select(static one => one.Part(Own).Words("envFile"))
             .LastOrDefault(static paths => paths.Count > 0);
         var variables = Variables = Loader.ReadVariables(
-            named?.Select(path => Path.GetFullPath(path, folder)) ?? ComposeLoader.UsualEnvFile(folder), shell);
-        var name = variables.GetValueOrDefault("COMPOSE_PROJECT_NAME") is [_, ..] given ? given
+            named?.Select(path => Loader.Here(Path.GetFullPath(path, folder))) ?? ComposeLoader.UsualEnvFile(folder),
+            shell);
+        var name = Loader.Use(variables, "COMPOSE_PROJECT_NAME") is [_, ..] given ? given
             : documents.LastOrDefault(static one => one.Word("name") is not null) is { } own
                 ? own.At("name", () => new Interpolation(variables.GetValueOrDefault).Fill(own.Word("name")!))
             : "";
         variables["COMPOSE_PROJECT_NAME"] = Name =
             NoPartOfName.Replace((name is "" ? Path.GetFileName(folder) : name).ToLowerInvariant(), "");
+        Mask.Values.AddPublic([Name]);
         var file = Map = Loader.Load(documents, new ComposeScope(folder, variables));
         Settings = file.Part(Own);
         var all = file.Named("services").ToList();
@@ -141,7 +144,7 @@ internal sealed partial class ComposeFile
         if (without.Except(all.Select(static service => service.Name)).FirstOrDefault() is { } unknown)
             throw Settings.ErrorAt("without", $"there is no service \"{unknown}\": remove it here");
         IReadOnlyList<string> profiles = asked is null && Settings.Find("profiles") is null
-            ? Variables.GetValueOrDefault("COMPOSE_PROFILES", "").Split(',', StringSplitOptions.TrimEntries)
+            ? (Loader.Use(Variables, "COMPOSE_PROFILES") ?? "").Split(',', StringSplitOptions.TrimEntries)
             : [.. Settings.Words("profiles"), .. asked?.Split(',') ?? []];
 
         // As with `docker compose run`, a service that is named runs, and so does what it needs of its own profiles.

@@ -65,6 +65,7 @@ internal static class ComposeHosts
             Section = ComposeFile.Own,
             Builds = ComposeBuilds.Read(file),
             Files = file.Loader.Files,
+            Inputs = file.Loader.Inputs,
             Notes = [.. file.Notes],
             IgnoredKeys = [.. file.Ignored.Where(static key => !HarmlessKeys.Has(key))],
         };

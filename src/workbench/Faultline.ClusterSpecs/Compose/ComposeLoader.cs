@@ -1,7 +1,9 @@
 using Faultline.Programs;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Compose;
@@ -29,6 +31,9 @@ internal sealed class ComposeLoader
     /// <summary>Gets the variables that were used without a value or a default.</summary>
     public SortedSet<string> Unset { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Gets the variables and the secrets that were used.</summary>
+    public ProjectInputs Inputs { get; } = new();
+
     /// <summary>Merges some documents, of which the later ones override the earlier.</summary>
     /// <exception cref="BadInputException">One of them, or a file that it names, is invalid.</exception>
     public YamlMap Load(IReadOnlyList<YamlMap> documents, ComposeScope scope)
@@ -40,15 +45,33 @@ internal sealed class ComposeLoader
     /// <summary>Gets the scope of the file that has a value.</summary>
     public ComposeScope ScopeOf(YamlNode node) => _nodes.ScopeOf(node);
 
+    /// <inheritdoc cref="ComposeNodes.WithNames"/>
+    public YamlMap WithNames(YamlMap map, string key) => _nodes.WithNames(map, key);
+
+    /// <summary>Uses a variable.</summary>
+    /// <returns>Its value; null if it is not set.</returns>
+    public string? Use(IReadOnlyDictionary<string, string> variables, string name)
+    {
+        Inputs.Variables.Add(name);
+        if (!variables.TryGetValue(name, out var value)) return null;
+        Mask.Values.AddSetting(name, value);
+        return value;
+    }
+
+    /// <summary>Uses a variable of the file that has a value.</summary>
+    /// <returns>Its value; null if it is not set.</returns>
+    public string? Use(YamlNode node, string name) => Use(ScopeOf(node).Variables, name);
+
+    /// <summary>Gets where this machine has a file that the project names. A bundle cannot choose any.</summary>
+    public string Here(string path) => _place?.Confine(path) ?? path;
+
     /// <summary>Gets the full path of a file that a value names.</summary>
     public string PathOf(YamlMap map, YamlNode node, string path)
     {
         if (path.Contains('\0', StringComparison.Ordinal))
             throw map.Error(node, "this path has a null character: remove it");
-        var (folder, variables) = ScopeOf(node);
-        var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(
-            path is "~" or ['~', '/', ..] ? variables.GetValueOrDefault("HOME", "~") + path[1..] : path, folder));
-        return _place is null || full.StartsWith(_place.Copy, StringComparison.Ordinal) ? full : _place.Find(full);
+        return Here(Path.TrimEndingDirectorySeparator(Path.GetFullPath(
+            path is "~" or ['~', '/', ..] ? (Use(node, "HOME") ?? "~") + path[1..] : path, ScopeOf(node).Folder)));
     }
 
     /// <summary>Reads a file that shapes the project.</summary>
@@ -63,9 +86,22 @@ internal sealed class ComposeLoader
         IEnumerable<string> paths, IReadOnlyDictionary<string, string> outer)
     {
         var variables = new Dictionary<string, string>();
-        foreach (var path in paths) EnvFile.Read(path, Read(path), outer, variables);
+        foreach (var path in paths)
+            Inputs.VariableFiles.Add(new(path, EnvFile.Read(path, Read(path), outer, variables)));
         foreach (var (name, value) in outer) variables[name] = value;
         return variables;
+    }
+
+    /// <summary>Adds the variables of an <c>env_file</c> to those of earlier ones.</summary>
+    public void ReadEnvFile(
+        string path, bool isRaw, IReadOnlyDictionary<string, string> outer, IDictionary<string, string> variables)
+    {
+        var text = Read(path);
+        var entries = isRaw
+            ? EnvFile.ReadRaw(path, text, outer, variables)
+            : EnvFile.Read(path, text, outer, variables);
+        Inputs.VariableFiles.Add(new(path, entries, IsOfService: true, isRaw));
+        foreach (var entry in entries) Mask.Values.AddSetting(entry.Name, entry.Value);
     }
 
     /// <summary>Gets the <c>.env</c> of a directory, if it has one.</summary>
@@ -87,7 +123,7 @@ internal sealed class ComposeLoader
     }
 
     private YamlMap Adopt(YamlMap document, ComposeScope scope) => _nodes.MapOf(
-        document.Path, _nodes.Adopt(document, scope, new Interpolation(scope.Variables.GetValueOrDefault, Unset)));
+        document.Path, _nodes.Adopt(document, scope, new Interpolation(name => Use(scope.Variables, name), Unset)));
 
     /// <summary>Adds the resources of included projects to a document. Its own definitions override theirs.</summary>
     private void Include(YamlMap document, string[] including)

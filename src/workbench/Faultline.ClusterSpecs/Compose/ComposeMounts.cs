@@ -1,4 +1,5 @@
 using Faultline.Programs;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.Core;
@@ -9,6 +10,8 @@ namespace Faultline.Workbench.Compose;
 /// <summary>Reads the keys of a service that put files into its container.</summary>
 internal static class ComposeMounts
 {
+    private const string Secrets = "secrets";
+
     /// <summary>
     /// Reads its <c>volumes</c>, <c>tmpfs</c>, <c>secrets</c> and <c>configs</c>. The last one at a path counts.
     /// </summary>
@@ -19,7 +22,7 @@ internal static class ComposeMounts
             .Select(same => ReadVolume(file, service, same.Last())).OfType<Mount>()
             .Concat(map.Items("tmpfs").Select(item =>
                 new Mount(MountKind.Tmpfs, null, Target(map, item, map.TextOf(item).Split(':')[0]))))
-            .Concat(map.Items("secrets").Select(item => ReadFile(file, item, "secrets", "/run/secrets")))
+            .Concat(map.Items(Secrets).Select(item => ReadFile(file, item, Secrets, "/run/secrets")))
             .Concat(map.Items("configs").Select(item => ReadFile(file, item, "configs", "/")))
             .GroupBy(static mount => mount.Target).Select(static same => same.Last());
     }
@@ -91,11 +94,12 @@ internal static class ComposeMounts
         {
             // Compose cannot give a bind mount another owner or mode either.
             path = file.PathOf(source.Find("file")!, path);
+            if (key == Secrets && file.Loader.Inputs.SecretFiles.TryAdd(path, name)) ClusterSecrets.AddFile(name, path);
             return new Mount(MountKind.Bind, path, Target(map, item, target)) { IsReadOnly = true };
         }
 
         var content = source.Word("environment") is { } variable
-            ? file.Loader.ScopeOf(source.Node).Variables.GetValueOrDefault(variable)
+            ? file.Loader.Use(source.Node, variable)
             : source.Text("content") ?? throw map.Error(
                 item, $"{name} has no content: give it `file`, `environment` or `content` under the file's `{key}`");
         if (content is null)
@@ -105,6 +109,7 @@ internal static class ComposeMounts
                 $"{name} needs the variable {source.Word("environment")}: set it in your shell or in .env"));
         }
 
+        if (key == Secrets && content is not null) Mask.Values.AddSecret(source.Word("environment") ?? name, content);
         int Id(string of) => full.Value(of, 0, Parsers.Whole(), "a number such as 1000");
         return new Mount(MountKind.Text, null, Target(map, item, target))
         {

@@ -19,6 +19,9 @@ internal sealed class ComposeNodes
     private readonly Dictionary<YamlNode, (Position Position, ComposeScope Scope)> _origins =
         new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>The texts that have variables, as their files have them.</summary>
+    private readonly Dictionary<YamlNode, string> _written = new(ReferenceEqualityComparer.Instance);
+
     /// <summary>Gets a mapping whose errors name the file that has each value.</summary>
     public YamlMap MapOf(string path, YamlMappingNode node) =>
         new(path, node, one => _origins.TryGetValue(one, out var origin) ? origin.Position : null);
@@ -34,6 +37,24 @@ internal sealed class ComposeNodes
     {
         Style = text is null ? ScalarStyle.Plain : ScalarStyle.DoubleQuoted,
     });
+
+    /// <summary>Gets a mapping with only one entry, in which <c>${NAME}</c> stands for each variable.</summary>
+    public YamlMap WithNames(YamlMap map, string key)
+    {
+        return map.Within(new YamlMappingNode { { key, Show(map.Find(key)!) } });
+
+        YamlNode Show(YamlNode node)
+        {
+            if (node is YamlSequenceNode list) return new YamlSequenceNode(list.Select(Show));
+            if (!_written.TryGetValue(node, out var text)) return node;
+            var names = new Interpolation(name => ScopeOf(node).Variables.GetValueOrDefault(name) switch
+            {
+                [_, ..] => $"${{{name}}}",
+                var nothing => nothing,
+            });
+            return Text(node, names.Fill(text));
+        }
+    }
 
     /// <summary>Copies a document, with its variables filled in and its merge keys (<c>&lt;&lt;</c>) applied.</summary>
     public YamlMappingNode Adopt(YamlMap document, ComposeScope scope, Interpolation values)
@@ -54,6 +75,7 @@ internal sealed class ComposeNodes
                 _ => new YamlScalarNode(((YamlScalarNode)node).Value) { Style = ((YamlScalarNode)node).Style },
             };
             copy.Tag = node.Tag;
+            if (node is YamlScalarNode { Value: { } written } && written != $"{copy}") _written[copy] = written;
             return Add(copy, position, scope);
         }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.RepresentationModel;
@@ -35,7 +36,7 @@ internal sealed partial class ComposeService
         Image = map.Word("image") is not null || (map.Given("build") ?? map.Given("provider")) is not null
             ? ComposeBuilds.ImageOf(file, name)
             : throw file.Map.Part("services").ErrorAt(name, $"{name} has no image: give it `image` or `build`");
-        (Command, Entrypoint) = (map.Command("command"), map.Command("entrypoint"));
+        (Command, Entrypoint) = (ReadCommand("command"), ReadCommand("entrypoint"));
         Environment = ReadEnvironment();
         DependsOn = [.. ReadDependencies().DistinctBy(static one => one.Name)];
         Mounts = [.. ComposeMounts.Read(file, this)];
@@ -179,6 +180,21 @@ internal sealed partial class ComposeService
             throw Map.ErrorAt("container_name", $"the replicas of {Name} cannot have one name: remove it");
     }
 
+    private IReadOnlyList<string>? ReadCommand(string key)
+    {
+        var words = Map.Command(key);
+        try
+        {
+            if (words is [_, ..]) Mask.Values.AddCommand(words, _file.Loader.WithNames(Map, key).Command(key)!);
+        }
+        catch (BadInputException)
+        {
+            // Only the value of a variable closes a quote. Long values are masked in any case.
+        }
+
+        return words;
+    }
+
     private string? ServiceIn(string key) => Map.Word(key)?.Split(':', 2) is ["service", var name] ? name : null;
 
     private Dictionary<string, string?> ReadEnvironment()
@@ -194,14 +210,13 @@ internal sealed partial class ComposeService
             more.AllowOnly("path", "required", "format");
             if (!File.Exists(path) && !more.Is("required", usual: true)) continue;
             if (!File.Exists(path)) throw Map.Error(entries.Last(), $"there is no file {path}: create it");
-            if (more.Word("format") is null) EnvFile.Read(path, _file.Loader.Read(path), outer, fromFiles);
-            else if (more.Word("format") is "raw") EnvFile.ReadRaw(path, _file.Loader.Read(path), outer, fromFiles);
-            else throw more.Refusal("format", "raw, or leave it out");
+            if (more.Word("format") is not (null or "raw")) throw more.Refusal("format", "raw, or leave it out");
+            _file.Loader.ReadEnvFile(path, isRaw: more.Word("format") is "raw", outer, fromFiles);
         }
 
         var variables = fromFiles.ToDictionary(static pair => pair.Key, static string? (pair) => pair.Value);
         foreach (var (name, value) in Map.Pairs("environment"))
-            variables[name] = value ?? _file.Loader.ScopeOf(Map.Node).Variables.GetValueOrDefault(name);
+            variables[name] = value ?? _file.Loader.Use(Map.Node, name);
         return variables;
 
         string PathOf(YamlNode item) =>

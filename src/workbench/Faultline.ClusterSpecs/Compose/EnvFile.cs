@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Faultline.Workbench.Masking;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Compose;
 
@@ -10,14 +12,15 @@ internal static partial class EnvFile
     /// <param name="text">Its content.</param>
     /// <param name="outer">The variables that values can use. They win over those of files.</param>
     /// <param name="variables">Takes the variables.</param>
+    /// <returns>Its entries. The <see cref="Mask"/> has their secrets.</returns>
     /// <exception cref="BadInputException">It is invalid.</exception>
-    public static void Read(
+    public static List<EnvEntry> Read(
         string path, string text, IReadOnlyDictionary<string, string> outer, IDictionary<string, string> variables)
     {
         var values = new Interpolation(name =>
             outer.TryGetValue(name, out var value) || variables.TryGetValue(name, out value) ? value : null);
         text = text.ReplaceLineEndings("\n");
-        var size = 0L;
+        var (size, entries) = (0L, new List<EnvEntry>());
         for (var place = Gap.Match(text).Length; place < text.Length; place += Gap.Match(text, place).Length)
         {
             try
@@ -26,7 +29,7 @@ internal static partial class EnvFile
                 if (!entry.Success) throw new FormatException("write NAME=value, and close each quote");
                 var name = entry.Groups["name"].Value;
                 if ((ValueOf(entry, values) ?? outer.GetValueOrDefault(name)) is { } value)
-                    size += (variables[name] = value).Length;
+                    size += (variables[name] = Add(entries, new(name, value, entry.Value))).Length;
                 if (size > InputLimits.WrittenBytes)
                     throw new FormatException(
                         $"variables expand the file past {Figures.Bytes(InputLimits.WrittenBytes)}");
@@ -38,13 +41,16 @@ internal static partial class EnvFile
                 throw new BadInputException($"{path}, line {line}: {error.Message}", error);
             }
         }
+
+        return entries;
     }
 
     /// <summary>Adds the variables of a file in the format <c>raw</c>, whose values are taken as written.</summary>
     /// <inheritdoc cref="Read"/>
-    public static void ReadRaw(
+    public static List<EnvEntry> ReadRaw(
         string path, string text, IReadOnlyDictionary<string, string> outer, IDictionary<string, string> variables)
     {
+        var entries = new List<EnvEntry>();
         foreach (var (number, line) in text.Split('\n').Select(static line => line.TrimStart().TrimEnd('\r')).Index())
         {
             if (line is "" or ['#', ..]) continue;
@@ -52,8 +58,17 @@ internal static partial class EnvFile
             if (parts[0].Length == 0 || parts[0].AsSpan().ContainsAny(" \t"))
                 throw new BadInputException($"{path}, line {number + 1}: write NAME=value, with no space in NAME");
             if ((parts.ElementAtOrDefault(1) ?? outer.GetValueOrDefault(line)) is { } value)
-                variables[parts[0]] = value;
+                variables[parts[0]] = Add(entries, new(parts[0], value, line));
         }
+
+        return entries;
+    }
+
+    private static string Add(List<EnvEntry> entries, EnvEntry entry)
+    {
+        Mask.Values.AddSecretsIn([new(entry.Name, entry.Value)]);
+        entries.Add(entry);
+        return entry.Value;
     }
 
     /// <returns>Null for a name alone.</returns>

@@ -15,11 +15,12 @@ internal sealed class ImageBuilder
     /// <summary>Runs all builds. Any host can name their images, and must not get an earlier one.</summary>
     /// <param name="store">The images. Those of a recorded run are not built again.</param>
     /// <param name="cluster">The cluster.</param>
+    /// <param name="mayBuild">False for a stranger's file, whose builds would run outside any sandbox.</param>
     /// <exception cref="BadInputException">A build fails.</exception>
-    public ImageBuilder(ImageStore store, ClusterSpec cluster)
+    public ImageBuilder(ImageStore store, ClusterSpec cluster, bool mayBuild)
     {
         (_store, _cluster) = (store, cluster);
-        if (store.Recorded.Count > 0) return;
+        if (!mayBuild || store.Recorded.Count > 0) return;
         foreach (var build in cluster.Builds.Where(static one => !one.IsMissing))
         {
             if (Engine.Value is not { } engine) return;

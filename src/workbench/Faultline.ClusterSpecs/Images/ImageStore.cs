@@ -46,6 +46,12 @@ public sealed class ImageStore
     /// <summary>Gets the images of a recorded run. Their names mean these, whatever they mean now.</summary>
     public IReadOnlyList<RecordedImage> Recorded { get; init; } = [];
 
+    /// <summary>Gets whether it refuses all but the <see cref="Recorded"/> images, as for a bundle.</summary>
+    internal bool HasOnlyRecorded { get; init; }
+
+    /// <summary>Gets whether it leaves a recorded image in its registry, which a stranger has chosen.</summary>
+    internal bool AvoidsRegistries { get; init; }
+
     /// <summary>Gets the error of each build for this store, or null, so that none runs twice.</summary>
     internal ConcurrentDictionary<string, Lazy<string?>> Builds { get; } = [];
 
@@ -154,7 +160,7 @@ public sealed class ImageStore
 
     /// <summary>Looks for the image of a recorded run in every source, under any name.</summary>
     [SupportedOSPlatform("linux")]
-    private static ContainerImage Recover(
+    private ContainerImage Recover(
         ImageCache cache, RecordedImage recorded, string folder, string[] archives, bool mayPull)
     {
         var (name, digest, own) = (recorded.Name, recorded.Digest, AsPath(recorded.Name, folder)?.Path);
@@ -167,7 +173,7 @@ public sealed class ImageStore
             .Where(Path.Exists).Select(path => (Func<ContainerImage?>)(() => FromFile(cache, name, path, digest)))
             .Concat(asked.SelectMany(static one => ContainerEngine.With(one))
                 .Select(engine => (Func<ContainerImage?>)(() => FromEngine(cache, name, engine))))
-            .Append(() => origin is null ? null : FromRegistry(cache, name, origin));
+            .Append(() => origin is null || AvoidsRegistries ? null : FromRegistry(cache, name, origin));
         var (found, failure) = ("no source here has that", default(string));
         foreach (var source in sources)
         {
@@ -185,6 +191,7 @@ public sealed class ImageStore
         }
 
         throw new IOException($"the run was recorded with {digest}, and {found}{failure}: "
+            + (AvoidsRegistries && recorded.Origin is not null ? $"add --pull to get it from {origin}, or " : "")
             + "`docker save` it where the run was made, and name that archive in FAULTLINE_IMAGES");
     }
 
@@ -233,6 +240,8 @@ public sealed class ImageStore
         {
             return Recorded.FirstOrDefault(one => one?.Name == name) is { } recorded
                 ? Recover(cache, recorded, folder, archives, mayPull) with { Origin = recorded.Origin }
+                : HasOnlyRecorded ? throw new IOException(
+                    "the bundle's run.json does not list it, and a bundle never builds: ask for a new bundle")
                 : Search(cache, name, folder, archives, mayPull);
         }
         catch (Exception error) when (error is IOException or InvalidDataException or UnauthorizedAccessException

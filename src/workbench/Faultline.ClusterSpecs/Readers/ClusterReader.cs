@@ -1,6 +1,7 @@
 using Faultline.Programs;
 using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
@@ -64,6 +65,7 @@ internal static class ClusterReader
         IReadOnlyList<YamlMap> documents, IReadOnlyDictionary<string, string> shell, RecordedPlace? place = null,
         string? profiles = null, ProbeChoice? probes = null)
     {
+        Mask.Values.AddSecretsIn(shell);
         var (spec, settings) = ReadFormat(documents, shell, place, profiles, probes);
         return (probes is null ? spec : ProbeReader.Apply(spec, settings, probes), settings);
     }
@@ -85,6 +87,7 @@ internal static class ClusterReader
             return (Complete(ComposeHosts.Read(compose, probes?.Command), compose.Settings), compose.Settings);
         }
 
+        ClusterSecrets.AddVariables(file, shell);
         file.AllowOnly(Keys);
         var nodes = HostReader.ReadNodes(file);
 

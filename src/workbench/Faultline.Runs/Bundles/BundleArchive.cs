@@ -13,7 +13,7 @@ internal static class BundleArchive
 
     private const int MaxEntries = 100_000;
 
-    private const UnixFileMode Rights = (UnixFileMode)0b111_111_111;
+    public const UnixFileMode Rights = (UnixFileMode)0b111_111_111;
 
     /// <summary>Gets whether a file begins as gzip does.</summary>
     public static bool IsOne(string path)

@@ -1,9 +1,10 @@
-using System.Text.Json;
+using System.Text;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Workbench.Confirming;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scripts;
@@ -23,6 +24,22 @@ public sealed class BundleDraft : IDisposable
     private const int MaxSeeds = 6;
 
     private BundleManifest _manifest = new() { Format = BundleManifest.CurrentFormat, Build = BuildIdentity.Current };
+
+    /// <summary>Where its run was made, as on the receiver's machine; null without programs.</summary>
+    private BundlePlace? _place;
+
+    /// <summary>Gets whether secrets are packed. Default: false, the receiver supplies them.</summary>
+    /// <remarks>The pages and the logs are masked in any case.</remarks>
+    public bool PacksSecrets { get; init; }
+
+    /// <summary>Gets the names of the secrets that its receiver must supply.</summary>
+    public IReadOnlyList<string> MissingSecrets => [.. _manifest.Missing];
+
+    /// <summary>Gets whether its programs need files of a home directory that it lacks.</summary>
+    public bool NeedsHome => _manifest.NeedsHome;
+
+    /// <summary>Gets the options that its receiver needs, each after a space.</summary>
+    public string Options => $" {_manifest.OptionsFor(MissingSecrets)}".TrimEnd() + (NeedsHome ? " --share-home" : "");
 
     /// <summary>Gets the folder that becomes the archive. The run and its report belong there.</summary>
     public RunFolder Folder { get; } = new(OpenedRun.NewScratch());
@@ -58,7 +75,9 @@ public sealed class BundleDraft : IDisposable
         if (run.Setup.System is not ProgramSystem system) return run;
         if (system.Origin is not null) throw new BadInputException("this run is from a bundle already: hand that on");
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings);
-        var files = new BundledFiles(system, run);
+        var secrets = new WithheldSecrets(isOn: !PacksSecrets);
+        var files = new BundledFiles(system, run, secrets);
+        foreach (var name in files.Settings.SecretNames()) secrets.Add(name);
         try
         {
             _manifest = files.CopyTo(Copy);
@@ -69,21 +88,19 @@ public sealed class BundleDraft : IDisposable
         }
 
         var (settings, named) = (files.Settings, files.NamedVariables(Copy).ToList());
-        var repeated = Repeat(run, settings, options);
-        if (repeated is null && named.Count > 0)
+        var inFiles = secrets.Values.Keys.ToList();
+        var values = named.ToDictionary(
+            static name => name, name => secrets.Variable(name, ProgramOptions.ShellVariables[name]));
+        List(secrets, secrets.Values.Keys);
+        var repeated = Search(run, settings, values, secrets, options);
+        var homes = PrivateFolders.Homes();
+        if (repeated is null && run.Inputs.Paths.Except(Files).Any(homes.Has))
         {
-            foreach (var name in named) _manifest.Variables[name] = ProgramOptions.ShellVariables[name];
-            repeated = Repeat(run, settings, options);
-            foreach (var name in repeated is null ? [] : named)
-            {
-                _manifest.Variables.Remove(name, out var value);
-                if (Repeat(run, settings, options) is { } without) repeated = without;
-                else _manifest.Variables[name] = value!;
-            }
+            _manifest = _manifest with { NeedsHome = true };
+            repeated = Search(run, settings, values, secrets, options);
         }
 
-        for (var more = 1UL; repeated is null && more < MaxSeeds; more++)
-            repeated = Repeat(run, settings with { Seed = settings.Seed + more }, options);
+        List(secrets, inFiles.Union(_manifest.Variables.Values.SelectMany(SecretMarkers.NamesIn)));
         return repeated ?? throw new BadInputException(
             $"{system.Name} has another result with only the files that it uses and without your shell's variables: "
             + "give it `variables: fixed` and the `environment` that it needs, and run it again");
@@ -107,7 +124,7 @@ public sealed class BundleDraft : IDisposable
 
         var transcript = new Transcript();
         if (run.Setup.Settings.Nodes == 1) Runner.Run(run.Setup, options with { Sent = transcript.Take });
-        var script = MaintainerScript.Of(run, transcript, run.Setup.Settings);
+        var script = MaintainerScript.Of(run, transcript, run.Setup.Settings).WithoutSecrets();
         var works = Confirmation is { Script: MaintainerScript.Works } && Confirmation.TraceHash == original;
         Script = script.Text is null ? $"none: {script.Obstacle}"
             : $"{MaintainerScript.FileName}, which {(works ? "has shown the failure" : "has not been tried")}";
@@ -122,31 +139,74 @@ public sealed class BundleDraft : IDisposable
     {
         ArgumentNullException.ThrowIfNull(run);
         foreach (var used in run.Inputs.Paths.Except(Files)
-            .Where(used => !used.StartsWith(Copy, StringComparison.Ordinal)))
+            .Where(used => !used.StartsWith(_place!.Copy, StringComparison.Ordinal)))
         {
             if (used is not ("/etc/hosts" or "/etc/resolv.conf") && FileHash.Sha256(used) is { } hash)
                 _manifest.Needs[used] = hash;
         }
 
-        Folder.WriteText(BundleManifest.Name,
-            output => output.Write(JsonSerializer.Serialize(_manifest, BundleJson.Default.BundleManifest)));
+        _manifest.WriteTo(Folder);
         if (Confirmation is { } real) Folder.WriteText(Confirmation.FileName, output => output.Write(real.ToJson()));
         Folder.WriteText(IssuePage.Name, output => output.Write(IssuePage.Of(run, this, Path.GetFileName(path))));
         RunFolder.WriteFile(path, output => BundleArchive.Write(Folder.Path, output));
     }
 
     /// <summary>Removes the folder.</summary>
-    public void Dispose() => Directory.Delete(Folder.Path, recursive: true);
+    public void Dispose()
+    {
+        _place?.Dispose();
+        Directory.Delete(Folder.Path, recursive: true);
+    }
 
     private static IEnumerable<FindingId> Failures(RunReport report) => report.Promises
         .Where(static one => one.Result.Verdict == Verdict.Broken).Take(1)
         .Select(static one => one.Id with { Evidence = "" });
 
+    /// <summary>Names some secrets in the manifest.</summary>
+    private void List(WithheldSecrets secrets, IEnumerable<string> names)
+    {
+        var listed = new SortedDictionary<string, string?>(StringComparer.Ordinal);
+        foreach (var name in names.Where(secrets.Values.ContainsKey))
+            listed[name] = PacksSecrets ? Encoding.UTF8.GetString(secrets.Values[name]) : null;
+        _manifest = _manifest with
+        {
+            Secrets = listed.Count > 0 ? listed : null,
+            SecretFiles = secrets.Files.Count > 0 ? [.. secrets.Files] : null,
+        };
+    }
+
+    /// <summary>Looks for a run with the same result that has the fewest of some variables.</summary>
+    private CompletedRun? Search(
+        CompletedRun run, RunSettings settings, Dictionary<string, string> named, WithheldSecrets secrets,
+        RunOptions options)
+    {
+        _place?.Dispose();
+        _place = null;
+        _place = new BundlePlace(Folder.Path, _manifest, new() { Secrets = secrets.Values, SharesHome = NeedsHome });
+        foreach (var name in named.Keys) _manifest.Variables.Remove(name);
+        var repeated = Repeat(run, settings, options);
+        if (repeated is null && named.Count > 0)
+        {
+            foreach (var (name, value) in named) _manifest.Variables[name] = value;
+            repeated = Repeat(run, settings, options);
+            foreach (var (name, value) in repeated is null ? [] : named)
+            {
+                _manifest.Variables.Remove(name);
+                if (Repeat(run, settings, options) is { } without) repeated = without;
+                else _manifest.Variables[name] = value;
+            }
+        }
+
+        for (var more = 1UL; repeated is null && more < MaxSeeds; more++)
+            repeated = Repeat(run, settings with { Seed = settings.Seed + more }, options);
+        return repeated;
+    }
+
     private CompletedRun? Repeat(CompletedRun original, RunSettings settings, RunOptions options)
     {
         try
         {
-            var run = Runner.Run(OpenedRun.SetupIn(Folder.Path, _manifest, settings, original.Plan, Images), options);
+            var run = Runner.Run(_place!.Setup(settings, original.Plan, Images), options);
             return run.Report.Verdict == original.Report.Verdict
                 && Failures(run.Report).SequenceEqual(Failures(original.Report)) ? run : null;
         }

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
+using Faultline.Workbench.Files;
 
 namespace Faultline.Workbench.Bundles;
 
@@ -32,9 +34,36 @@ internal sealed record BundleManifest
     public SortedDictionary<string, string> Variables { get; init; } = new(StringComparer.Ordinal);
 
     /// <summary>
+    /// The secrets for which its files, variables and settings have a marker; null for none. The value is null if the
+    /// receiver must supply it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SortedDictionary<string, string?>? Secrets { get; init; }
+
+    /// <summary>Those of them that were a whole file; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? SecretFiles { get; init; }
+
+    /// <summary>Whether its programs need files of a home directory that it lacks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsHome { get; init; }
+
+    /// <summary>The names of the secrets that the receiver must supply.</summary>
+    [JsonIgnore]
+    public IEnumerable<string> Missing =>
+        Secrets?.Where(static one => one.Value is null).Select(static one => one.Key) ?? [];
+
+    /// <summary>
     /// The SHA-256 of each program, library and other file that the run has used, and the bundle lacks.
     /// </summary>
     public SortedDictionary<string, string> Needs { get; init; } = new(StringComparer.Ordinal);
+
+    public void WriteTo(RunFolder folder) =>
+        folder.WriteUnmasked(Name, JsonSerializer.Serialize(this, BundleJson.Default.BundleManifest));
+
+    /// <summary>Gets the options of <c>replay</c> that supply some secrets.</summary>
+    public string OptionsFor(IEnumerable<string> secrets) => string.Join(
+        ' ', secrets.Select(name => $"--secret {name}{(SecretFiles?.Contains(name) == true ? "=FILE" : "")}"));
 }
 
 [JsonSourceGenerationOptions(

@@ -1,7 +1,9 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Specs;
@@ -11,13 +13,11 @@ namespace Faultline.Workbench.Bundles;
 /// <summary>Chooses what a bundle takes from the user's machine: only what its run has used.</summary>
 /// <param name="system">The programs.</param>
 /// <param name="run">A run of them.</param>
-internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun run)
+/// <param name="secrets">Takes the secrets out.</param>
+internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun run, WithheldSecrets secrets)
 {
-    /// <summary>Other machines have their own files there.</summary>
-    private static readonly string[] Installed =
-        ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc", "/opt", "/var/lib", "/dev"];
-
     private readonly string _file = Path.GetFullPath(system.Path);
+    private readonly UsedVariables _used = new(system.Spec.Inputs, run.Inputs.Paths);
 
     /// <summary>The folder of the file. The installed systems share some scripts in the one above.</summary>
     private string Folder => InstalledSystems.Names.Contains(system.Name)
@@ -45,7 +45,7 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
             .Concat(ProgramFiles.OfContainers(system.With(run.Setup.Settings))).Where(Path.Exists).ToList();
         var given = system.Declared.Where(static one => one.Type == OptionType.File)
             .Select(one => Settings.Options.GetValueOrDefault(one.Option.Name));
-        bool IsOwn(string path) => path.Length > 1 && !Installed.Any(place => IsIn(path, place));
+        bool IsOwn(string path) => path.Length > 1 && !RecordedPlace.IsInstalled(path);
 
         // An included project can mount its own directories.
         var mounted = ProgramFiles.OfContainers(system.With(run.Setup.Settings))
@@ -66,6 +66,8 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
                 + "move its programs out of that folder");
         }
 
+        foreach (var path in all.Where(static path => Path.GetFileName(path) == ".env"))
+            ClusterSecrets.AddEnvFile(Path.GetDirectoryName(path)!, ProgramOptions.ShellVariables);
         foreach (var path in all) Copy(path, target + path);
         foreach (var folder in Directory.GetDirectories(target, "*", SearchOption.AllDirectories))
             Directory.SetLastWriteTimeUtc(folder, DateTime.UnixEpoch);
@@ -82,40 +84,53 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
         };
     }
 
-    /// <summary>Gets the variables of the shell that the copied files name.</summary>
+    /// <summary>Gets the other variables of the shell that the copied files name.</summary>
     public IEnumerable<string> NamedVariables(string target) => system.Spec.UsesShellVariables
         ? Directory.GetFiles(target, "*", SearchOption.AllDirectories)
             .Where(static path => new FileInfo(path).Length < 1 << 20)
             .SelectMany(static path => Word.Matches(File.ReadAllText(path))).Select(static word => word.Value)
             .Intersect(ProgramOptions.ShellVariables.Keys).Except(ClusterBinder.FixedVariables.Keys)
-            .Order(StringComparer.Ordinal)
+            .Except(_used.OfShell).Order(StringComparer.Ordinal)
         : [];
 
     private static bool IsIn(string path, string folder) =>
         (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
 
     /// <summary>A link is copied as what it leads to.</summary>
-    private static void Copy(string path, string copy)
+    private void Copy(string path, string copy)
     {
         Directory.CreateDirectory(Directory.Exists(path) ? copy : Path.GetDirectoryName(copy)!);
         if (Directory.Exists(path)) return;
 
         // Reading a named pipe would wait. Like an empty file, it has no length.
-        if ((File.ResolveLinkTarget(path, returnFinalTarget: true)
-            ?? new FileInfo(path)) is not FileInfo { Length: > 0 })
-            File.WriteAllBytes(copy, []);
-        else File.Copy(path, copy);
+        var file = File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path);
+        var content = file is FileInfo { Length: > 0 } ? ContentOf(path) : "";
+        if (content is null) File.Copy(path, copy);
+        else File.WriteAllBytes(copy, Encoding.Latin1.GetBytes(content));
+        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(copy, file.UnixFileMode);
 
         // Python compares the time of a source with that in its compiled file, in whole seconds.
         var time = File.GetLastWriteTimeUtc(path);
         File.SetLastWriteTimeUtc(copy, time.AddTicks(-(time.Ticks % TimeSpan.TicksPerSecond)));
     }
 
-    /// <summary>The fixed ones, with those folders of the user's <c>PATH</c> from which programs have come.</summary>
+    /// <returns>The bytes of the copy as one character each; null for those of the file.</returns>
+    private string? ContentOf(string path)
+    {
+        if (system.Spec.Inputs.SecretFiles.FirstOrDefault(one => IsIn(path, one.Key)) is ({ } top, var name))
+            return secrets.Content(path, name + path[top.Length..].Replace('/', '.'));
+        return _used.TextOf(path, secrets) is { } text ? ValueFinder.AsBytes(text) : secrets.Content(path, null);
+    }
+
+    /// <summary>
+    /// The fixed ones, those that a compose project uses, and the folders of <c>PATH</c> from which programs have come.
+    /// </summary>
     private SortedDictionary<string, string> Variables()
     {
         var variables = new SortedDictionary<string,
             string>(ClusterBinder.FixedVariables.ToDictionary(), StringComparer.Ordinal);
+        foreach (var name in _used.OfShell)
+            variables[name] = secrets.Variable(name, ProgramOptions.ShellVariables[name]);
         if (!system.Spec.UsesShellVariables) return variables;
         var used = run.Inputs.Paths.Select(Path.GetDirectoryName).ToHashSet();
         var folders = ProgramOptions.ShellVariables.GetValueOrDefault("PATH", "").Split(':')

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Traces;
@@ -41,7 +42,11 @@ internal static partial class IssuePage
             Section("Images", bundle.Images.Select(static image => image.Origin is { } origin
                 ? $"{image.Name}: pulled from {origin}"
                 : $"{image.Name}: name an archive with {image.Digest} in FAULTLINE_IMAGES")),
-            Section("Repeat it", verbs.Select(verb => $"{ThisProgram.Command} {verb} {archive}")),
+            Section("Repeat it", verbs.Select(verb =>
+                $"{ThisProgram.Command} {verb} {archive}{(verb == "logs" ? "" : bundle.Options)}")),
+            bundle.MissingSecrets is [] ? null
+                : "The bundle has no secrets. Get them from its sender, or try values of your own. `--secret NAME` "
+                    + "takes one from your shell, and `--secret NAME=FILE` from a file.\n",
             $"The trace hash is `{report.TraceHash}`, with Faultline {BuildIdentity.Current}. If a machine gets another one, "
                 + "`replay` names the programs and libraries that differ.\n",
             Section("In the bundle",
@@ -75,10 +80,10 @@ internal static partial class IssuePage
     }
 
     private static IEnumerable<string> Wrap(string text) =>
-        Wrapped.Matches(text + " ").Select(static line => line.Value.TrimEnd());
+        Wrapped.Matches(Mask.Text(text) + " ").Select(static line => line.Value.TrimEnd());
 
     private static string? Section(string title, IEnumerable<string> lines) =>
-        lines.Take(MaxLines + 1).ToList() is [_, ..] some
+        lines.Take(MaxLines + 1).Select(Mask.Text).ToList() is [_, ..] some
         ? $"## {title}\n\n" + Markdown.Block(some.Select(static (line, place) =>
             place == MaxLines ? "…" : line.Length > MaxLetters ? line[..MaxLetters] + "…" : line))
         : null;

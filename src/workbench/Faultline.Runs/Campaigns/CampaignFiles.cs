@@ -3,6 +3,7 @@ using System.Xml;
 using System.Xml.Linq;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Campaigns;
@@ -71,7 +72,7 @@ public static class CampaignFiles
             parts.Add($"Reached in {Markdown.Code(program.Name)}: {CoverageWords.Of(program)}.\n");
         if (tally.Growth is [.., var (run, behaviors)])
             parts.Add($"{Figures.Count(behaviors, "behaviour")}, the last new one in run {Figures.Count(run)}.\n");
-        return string.Join('\n', parts);
+        return Mask.Text(string.Join('\n', parts));
     }
 
     /// <summary>Gets JUnit's XML: a test for each guarantee and each assertion.</summary>
@@ -109,7 +110,7 @@ public static class CampaignFiles
             all.Select(one => new XElement(
                 "testcase", new XAttribute("classname", Text(tally.Title)), new XAttribute("name", Text(one.Name)),
                 one.Outcome)));
-        return $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{new XElement("testsuites", suite)}\n";
+        return Mask.Markup($"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n{new XElement("testsuites", suite)}\n");
     }
 
     /// <summary>Says why a campaign is unfinished, and which of its trials were refused.</summary>

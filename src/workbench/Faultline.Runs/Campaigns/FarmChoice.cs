@@ -3,6 +3,7 @@ using Faultline.Jobs;
 using Faultline.Programs;
 using Faultline.Workbench.Engines;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
@@ -38,6 +39,10 @@ public sealed record FarmChoice(string Host, string Title)
             : order.IsSearch ? new FarmSearch.Runner(setup.System, order, new SeedCodec(setup))
             : new FarmSeeds.Runner(setup, order, new SeedCodec(setup));
     });
+
+    /// <summary>Creates a failure as the coordinator's pages list it. Only the worker knows the secrets.</summary>
+    internal static Failure FailureOf(string name, ulong seed, string detail, string? trial = null) =>
+        new(Mask.Text(name), seed, Mask.Text(detail), trial);
 
     /// <summary>The build of a system on this machine, with the installed programs that it starts.</summary>
     internal static string BuildOf(SystemDefinition system, RunSettings settings) =>
@@ -104,7 +109,7 @@ public sealed record FarmChoice(string Host, string Title)
         return new Job
         {
             Format = Job.CurrentFormat,
-            Title = Title,
+            Title = Mask.Text(Title),
             Build = BuildOf(system, order.Settings),
             Arguments = [start, JobHost.Argument],
             Files = files,

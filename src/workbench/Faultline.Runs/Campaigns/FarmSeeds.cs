@@ -38,7 +38,9 @@ public static class FarmSeeds
             return new RunResult(run, report.VirtualTime.TotalSeconds)
             {
                 Report = codec.Encode(report),
-                Failure = report.Verdict == Verdict.Broken ? new Failure(broken!.Name, report.Seed, broken.Result.Detail) : null,
+                Failure = report.Verdict == Verdict.Broken
+                    ? FarmChoice.FailureOf(broken!.Name, report.Seed, broken.Result.Detail)
+                    : null,
             };
         }
     }

@@ -175,8 +175,10 @@ public sealed class Confirmer
     {
         var script = MaintainerScript.Of(Simulated, _transcript, _settings);
         if (script.Text is null) return $"none: {script.Obstacle}";
-        return script.NeedsEngine
-            ? "not run: it needs Docker"
+
+        // A script needs more rights than programs have, and sees all files.
+        return script.NeedsEngine ? "not run: it needs Docker"
+            : _system.Origin is not null ? "not run: its program comes from a bundle"
             : ProgramRun.Guard(() => script.Run(_options.Runs.Cancellation));
     }
 }

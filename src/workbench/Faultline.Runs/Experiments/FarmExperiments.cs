@@ -22,7 +22,7 @@ internal sealed class FarmExperiments(RunSetup setup, IReadOnlyList<FaultPlan> p
         {
             Report = codec.Encode(report),
             Failure = report.Experiment!.Result.Victims is [var first, ..]
-                ? new Failure(first.Name, report.Seed, $"{first}")
+                ? FarmChoice.FailureOf(first.Name, report.Seed, $"{first}")
                 : null,
         };
     }

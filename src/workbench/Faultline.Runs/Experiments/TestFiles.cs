@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments;
@@ -14,7 +15,7 @@ public static class TestFiles
     public static string Summary(TestReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        return string.Join('\n',
+        return Mask.Text(string.Join('\n',
         [
             $"## {VerdictWords.Word(report.Verdict)}: {Markdown.Code(report.System)}\n",
             $"{Markdown.Code(report.Sentence)}\n",
@@ -26,7 +27,7 @@ public static class TestFiles
             .. report.Matrix.Select(static table => Markdown.Table([table.Title, .. table.Columns], table.Rows.Select(
                 static row => (string[])[Markdown.Code(row.Name), .. row.Cells.Select(Code)]))),
             .. report.Notes.Select(static note => $"{Markdown.Code($"{RunNote.LabelOf(note.Kind)}: {note.Text}")}\n"),
-        ]);
+        ]));
 
         static string Code(MatrixEntry? cell) => cell is null ? "" : Markdown.Code(cell.Text);
     }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
 
 namespace Faultline.Workbench.Files;
@@ -42,7 +43,7 @@ public sealed record CorpusFile
         {
             var file = InputFile.ReadRecorded(path,
                 static text => JsonSerializer.Deserialize(text, RunJson.Default.CorpusFile));
-            if (file?.Format == CurrentFormat) return file;
+            if (file?.Format == CurrentFormat) return file.With(SettingSecrets.WithSecrets);
         }
         catch (JsonException)
         {
@@ -71,6 +72,10 @@ public sealed record CorpusFile
     public static string Write(string folder, string name, IReadOnlyList<Trial> runs, SearchEffort effort)
     {
         var file = new CorpusFile { Format = CurrentFormat, Runs = runs, Effort = effort };
-        return new RunFolder(folder).WriteText(name, output => output.Write(JsonSerializer.Serialize(file, RunJson.Default.CorpusFile)));
+        var text = JsonSerializer.Serialize(file.With(SettingSecrets.WithoutSecrets), RunJson.Default.CorpusFile);
+        return new RunFolder(folder).WriteUnmasked(name, text);
     }
+
+    private CorpusFile With(Func<RunSettings, RunSettings> change) =>
+        this with { Runs = [.. Runs.Select(one => one with { Settings = change(one.Settings) })] };
 }

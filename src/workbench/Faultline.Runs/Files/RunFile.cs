@@ -3,7 +3,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Faultline.Simulation.Clients;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Images;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
@@ -68,6 +70,9 @@ public sealed record RunFile
     /// <summary>The results.</summary>
     public required RunSummary Result { get; init; }
 
+    /// <summary>Whether it was read from an unpacked bundle. Only <see cref="OpenedRun"/> runs its programs.</summary>
+    internal bool IsInBundle => Folder is not null && File.Exists(Path.Combine(Folder, BundleManifest.Name));
+
     /// <summary>The folder from which it was read; null for none.</summary>
     private string? Folder { get; init; }
 
@@ -78,8 +83,8 @@ public sealed record RunFile
     {
         Format = CurrentFormat,
         Build = run.Report.Build,
-        Command = run.Report.Command,
-        Settings = run.Report.Settings,
+        Command = Mask.Log(run.Report.Command),
+        Settings = run.Report.Settings.WithoutSecrets(),
         Plan = run.Plan,
         Operations = run.Setup.Script?.Operations,
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
@@ -88,7 +93,7 @@ public sealed record RunFile
         Model = run.Report.Settings.Programs?.Spec.Model?.Text,
         Initial = run.Report.Settings.Programs?.Spec.Initial,
         Events = run.Report.Events,
-        Result = RunSummary.From(run.Report),
+        Result = Masked(RunSummary.From(run.Report)),
     };
 
     /// <summary>Creates the run to repeat.</summary>
@@ -102,8 +107,9 @@ public sealed record RunFile
     /// <exception cref="BadInputException">The run is not possible.</exception>
     public RunSetup Setup(SystemDefinition system)
     {
+        var settings = Settings.WithSecrets();
         var setup = RunSetup.Create(
-            system, Spares == 0 ? RunSetup.WithFixedMembers(system, Settings) : Settings, Plan,
+            system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan,
             Operations is { } operations ? new WorkloadScript(operations) : null);
         setup.AsksForFaults = Result.Missing is not null;
         return setup;
@@ -141,6 +147,10 @@ public sealed record RunFile
         return file;
     }
 
+    /// <summary>The rest of the file must stay as it is, for a replay.</summary>
+    private static RunSummary Masked(RunSummary result) => Mask.IsEmpty ? result : JsonSerializer.Deserialize(
+        Mask.Json(JsonSerializer.Serialize(result, RunJson.Default.RunSummary)), RunJson.Default.RunSummary)!;
+
     private SystemDefinition FindSystem() => Systems.GetValue(this, static file =>
     {
         var system = file.ReadSystem();
@@ -150,11 +160,14 @@ public sealed record RunFile
 
     private SystemDefinition ReadSystem()
     {
+        if (IsInBundle && (HasPrograms || SystemRegistry.Of(Settings) is Maelstrom.MaelstromSystem))
+            throw new BadInputException($"{Folder} is a bundle, whose programs this command cannot run: use `replay`");
         var (name, images) = (Settings.System, new ImageStore { Recorded = Images ?? [] });
-        if (!Scenario.IsFile(name)) return SystemRegistry.Of(Settings);
+        var settings = Settings.WithSecrets();
+        if (!Scenario.IsFile(name)) return SystemRegistry.Of(settings);
         var first = FileList.Split(name)[0];
         ProgramSystem At(string path) =>
-            ProgramSystem.Read(path, name, images, origin: null, Settings.ComposeProfiles, Settings.Probes);
+            ProgramSystem.Read(path, name, images, origin: null, settings.ComposeProfiles, settings.Probes);
         if (Path.IsPathRooted(first) || File.Exists(first)) return At(name);
 
         // The path begins where the run was started, and its results usually lie below that folder.

@@ -1,12 +1,16 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using System.Text;
+using System.Text.Unicode;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Files;
 
 /// <summary>The folder of a run, with <c>run.json</c>, <c>history.jsonl</c>, <c>trace.bin</c> and rendered reports.</summary>
-/// <remarks>Files are written under a temporary name and then renamed, so they are never incomplete.</remarks>
+/// <remarks>Files are written under a temporary name and then renamed, so they are never incomplete. Texts pass
+/// the <see cref="Mask"/>.</remarks>
 /// <param name="path">The folder. It is created when the first file is written.</param>
 public sealed class RunFolder(string path)
 {
@@ -61,14 +65,17 @@ public sealed class RunFolder(string path)
     public void Write(CompletedRun run, HistoryDraft draft)
     {
         Write(TraceName, stream => stream.Write(MemoryMarshal.AsBytes(run.Fingerprints.AsSpan())));
-        Write(HistoryName, stream => draft.WriteTo(run.Report.History, stream));
-        WriteText(RunName, output => output.Write(RunFile.From(run).ToJson()));
+        WriteMasked(HistoryName, stream => draft.WriteTo(run.Report.History, stream));
+        WriteUnmasked(RunName, RunFile.From(run).ToJson());
         WriteHostLogs(run);
         foreach (var (client, path, content) in run.Written)
         {
             WriteFile(
                 System.IO.Path.Combine(Path, "written", run.Setup.Naming.NameOf(client), path),
-                stream => stream.Write(content.Span));
+                stream => stream.Write(
+                    Utf8.IsValid(content.Span) && !Mask.IsEmpty
+                        ? Encoding.UTF8.GetBytes(Mask.Log(Encoding.UTF8.GetString(content.Span)))
+                        : content.Span));
         }
 
         if (run.Steps is null) File.Delete(System.IO.Path.Combine(Path, RunLog.FileName));
@@ -91,7 +98,7 @@ public sealed class RunFolder(string path)
     public void WriteLogs(CompletedRun run)
     {
         using var nothing = new HistoryDraft();
-        Write(HistoryName, stream => nothing.WriteTo(run.Report.History, stream));
+        WriteMasked(HistoryName, stream => nothing.WriteTo(run.Report.History, stream));
         WriteHostLogs(run);
         WriteLog(run);
     }
@@ -113,7 +120,7 @@ public sealed class RunFolder(string path)
     /// <param name="write">Writes the text.</param>
     /// <returns>The path of the file.</returns>
     /// <exception cref="BadInputException">The folder is not writable.</exception>
-    public string WriteText(string name, Action<TextWriter> write) => Write(name, stream =>
+    public string WriteText(string name, Action<TextWriter> write) => WriteMasked(name, stream =>
     {
         using var output = new StreamWriter(stream);
         write(output);
@@ -127,6 +134,20 @@ public sealed class RunFolder(string path)
     {
         var path = System.IO.Path.Combine(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(runFile))!, TraceName);
         return File.Exists(path) ? InputFile.ReadNumbers(path, InputLimits.TraceBytes) : null;
+    }
+
+    /// <summary>Writes a file that a replay needs as it is. Its secrets must be markers already.</summary>
+    /// <returns>The path of the file.</returns>
+    internal string WriteUnmasked(string name, string text) =>
+        Write(name, stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+
+    /// <summary>Only a text that may have something to mask waits in memory.</summary>
+    private string WriteMasked(string name, Action<Stream> write)
+    {
+        if (Mask.IsEmpty) return Write(name, write);
+        using var text = new MemoryStream();
+        write(text);
+        return WriteUnmasked(name, Mask.InFile(name, Encoding.UTF8.GetString(text.ToArray())));
     }
 
     private void WriteHostLogs(CompletedRun run)

@@ -1,5 +1,6 @@
 using Faultline.Programs;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Programs;
@@ -20,7 +21,7 @@ public sealed record ProgramFacts(
     {
         var (inputs, naming) = (run.Inputs, run.Setup.Naming);
         if (inputs.Programs.Count == 0) return null;
-        var engine = run.Setup.Engine;
+        var (engine, place) = (run.Setup.Engine, (run.Setup.System as ProgramSystem)?.Origin?.Place);
         var (packages, asked) = (DebianPackages.Of(inputs.Paths), 0);
         ProgramFact[] programs =
         [
@@ -29,25 +30,28 @@ public sealed record ProgramFacts(
                 var (path, image) = same.Key;
                 var file = image is null ? engine.FileAt(path) : image.Find(path);
                 var version = image is not null ? $"image {image.Name}, {image.Digest}"
-                    : packages.GetValueOrDefault(path) ?? (asked++ < MaxAsked ? AskVersion(file!, cancellation) : null);
+                    : packages.GetValueOrDefault(path)
+                        ?? (asked++ < MaxAsked ? AskVersion(file!, place, cancellation) : null);
                 return new ProgramFact(
                     path, version, file is null ? null : FileHash.Sha256(file),
                     [.. same.OrderBy(static one => (one.Host.IsClient, Math.Abs(one.Host.Number)))
-                        .Select(one => $"{naming.NameOf(one.Host)}: {CommandWords.Join(one.Words)}")]);
+                        .Select(one => $"{naming.NameOf(one.Host)}: {LineOf(one)}")]);
             }),
         ];
         return new ProgramFacts(
             programs,
             [.. inputs.Configurations.GroupBy(static one => (one.Path, one.Text)).Select(same => new ConfigurationFact(
                 same.Key.Path, string.Join(' ', same.Select(static one => one.Host).Order().Select(naming.NameOf)),
-                same.Key.Text))],
+                Mask.Text(same.Key.Text)))],
             [.. packages.Values.Distinct().Order(StringComparer.Ordinal)]);
     }
+
+    private static string LineOf(StartedProgram program) => Mask.Values.AsWritten(CommandWords.Join(program.Words));
 
     /// <summary>
     /// Runs a program with <c>--version</c> in the simulator, where it can do no harm if it does not know that.
     /// </summary>
-    private static string? AskVersion(string file, CancellationToken cancellation)
+    private static string? AskVersion(string file, RecordedPlace? place, CancellationToken cancellation)
     {
         const int longest = 200;
         var (lines, all) = (new List<string>(), new OutputLines());
@@ -56,6 +60,7 @@ public sealed record ProgramFacts(
         var cluster = new ProgramCluster
         {
             Clients = [new ProgramOptions(file) { Arguments = ["--version"] }],
+            Place = place,
             Limit = TimeSpan.FromSeconds(2),
             Output = output => lines.AddRange(lines.Count < longest ? all.Add(output) : []),
         };

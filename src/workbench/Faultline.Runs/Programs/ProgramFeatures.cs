@@ -4,6 +4,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Tracing;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.Workbench.Programs;
 
@@ -45,7 +46,8 @@ internal static class ProgramFeatures
                     features.Count(fault.Kind, RoleOf(struck), 0);
                     break;
                 case { Host.IsClient: false, What: NodeEvent { Text: { } line } } when step.Time >= record.Survey.From
-                    && TextOf(line) is { } text && (texts.Count < MaxTexts || texts.ContainsKey(text)):
+                    && TextOf(line) is { } text
+                    && (texts.ContainsKey(text) || (texts.Count < MaxTexts && !HasSecret(line))):
                     texts[text] = texts.GetValueOrDefault(text) + 1;
                     break;
             }
@@ -54,6 +56,9 @@ internal static class ProgramFeatures
         if (elections > 0) features.Reach([(new Moment { Event = Moment.Election }, elections)]);
         features.Reach(texts.Select(static one => (new Moment { Event = Moment.Prints, Type = one.Key }, one.Value)));
     }
+
+    /// <summary>A plan is stored as it is, so it must not wait for the letters of a secret.</summary>
+    private static bool HasSecret(string line) => Mask.Log(line) != line;
 
     /// <summary>Gets the longest part of a log line that has only words, and so is the same the next time.</summary>
     private static string? TextOf(string step)

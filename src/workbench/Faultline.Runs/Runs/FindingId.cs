@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.Workbench.Runs;
 
@@ -15,7 +16,7 @@ internal sealed partial record FindingId(
 {
     /// <summary>Identifies a bad end of a run. Hosts of one kind, such as n1 and n2, count as one.</summary>
     public static FindingId OfEnd(FindingKind kind, string subject = "", int code = 0, string said = "") =>
-        new(GuaranteeChecks.Invariants, kind, Number().Replace(subject, "#"), code, Number().Replace(said, "#"));
+        new(GuaranteeChecks.Invariants, kind, General(subject), code, General(said));
 
     /// <summary>
     /// Identifies a violation by the type of the operation that shows it. An installed system can have several bugs
@@ -32,6 +33,9 @@ internal sealed partial record FindingId(
         ? Guarantee + (Evidence is "" ? "" : $" in {Evidence}")
         : $"{Guarantee}: {$"{Kind} {Subject}".TrimEnd()}{(Code == 0 ? "" : $" ({Code})")}: {Evidence}"
             .TrimEnd(' ', ':');
+
+    /// <summary>Without its digits, a secret could no longer be masked.</summary>
+    private static string General(string text) => Number().Replace(Mask.Log(text), "#");
 
     /// <summary>Numbers, dates, times, addresses and ids differ from run to run.</summary>
     [GeneratedRegex(@"\b(0x[0-9a-fA-F]+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{12,}"

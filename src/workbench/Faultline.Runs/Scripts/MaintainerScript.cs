@@ -53,6 +53,11 @@ internal sealed record MaintainerScript(string? Text)
         };
     }
 
+    /// <summary>Gets the same script for other people: it takes each secret from a variable of its shell.</summary>
+    public MaintainerScript WithoutSecrets() => Text is null ? this
+        : ShellText.WithVariables(Text) is { } text ? this with { Text = text }
+        : new(Text: null) { Obstacle = "it would contain a secret in an encoded form" };
+
     /// <summary>Runs it on the real kernel, in a sandbox.</summary>
     /// <returns>What it has shown, in a few words.</returns>
     public string Run(CancellationToken cancellation)

@@ -92,7 +92,7 @@ public static class FarmSearch
             if (SearchFinding.Of(trial, completed, features.Elections, _options, run + 1, default) is { } found)
             {
                 var failed = new FailedTrial(found.Guarantee, trial);
-                var failure = new Failure($"{found.Id}", trial.Settings.Seed, found.Detail, failed.ToJson());
+                var failure = FarmChoice.FailureOf($"{found.Id}", trial.Settings.Seed, found.Detail, failed.ToJson());
                 return (result with { Failure = failure }, completed.Report);
             }
 

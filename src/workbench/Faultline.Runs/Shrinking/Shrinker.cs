@@ -57,7 +57,8 @@ public static class Shrinker
         if (file.Plan.Timetable is not null)
             throw new BadInputException("there is nothing to shrink: this run is from `prove`, which tries short runs first");
         RefuseExperiment(file.Settings);
-        if (file.IsOfThisBuild && file.Result.Verdict == RunSummary.NameOf(Verdict.Held)) throw NothingFailed();
+        if (!file.IsInBundle && file.IsOfThisBuild && file.Result.Verdict == RunSummary.NameOf(Verdict.Held))
+            throw NothingFailed();
     }
 
     private static void RefuseExperiment(RunSettings settings)

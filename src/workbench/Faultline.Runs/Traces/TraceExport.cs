@@ -52,8 +52,23 @@ public abstract class TraceExport(TraceWindow window) : WorldObserver
     /// <exception cref="BadInputException">The file is invalid or does not repeat the recorded run.</exception>
     public static long Write(string path, TraceFormat format, TraceWindow window, TextWriter output, RunOptions options)
     {
+        using var opened = OpenedRun.Open(path);
+        return Write(opened, format, window, output, options);
+    }
+
+    /// <summary>Repeats a run that is open, and writes its trace.</summary>
+    /// <param name="opened">The run.</param>
+    /// <param name="format">The format.</param>
+    /// <param name="window">The part of the run to write.</param>
+    /// <param name="output">The output stream.</param>
+    /// <param name="options">The options of the run.</param>
+    /// <returns>The number of written steps.</returns>
+    /// <exception cref="BadInputException">It does not repeat the recorded run.</exception>
+    public static long Write(
+        OpenedRun opened, TraceFormat format, TraceWindow window, TextWriter output, RunOptions options)
+    {
         var export = format.Create(window, output);
-        Repeat(path, options with { Observer = export });
+        Repeat(opened, options with { Observer = export });
         export.Complete();
         return export.Steps;
     }
@@ -65,9 +80,20 @@ public abstract class TraceExport(TraceWindow window) : WorldObserver
     /// <exception cref="BadInputException">The file is invalid or does not repeat the recorded run.</exception>
     public static CompletedRun Repeat(string path, RunOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         using var opened = OpenedRun.Open(path);
-        var (file, setup) = (opened.File, opened.Setup);
+        return Repeat(opened, options);
+    }
+
+    /// <summary>Repeats a run that is open for somebody who watches it.</summary>
+    /// <param name="opened">The run.</param>
+    /// <param name="options">The options of the run.</param>
+    /// <returns>The run.</returns>
+    /// <exception cref="BadInputException">It does not repeat the recorded run.</exception>
+    public static CompletedRun Repeat(OpenedRun opened, RunOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(opened);
+        ArgumentNullException.ThrowIfNull(options);
+        var (path, file, setup) = (opened.Name, opened.File, opened.Setup);
         if (options.Packets is not null && !setup.Settings.HasPrograms)
             throw new BadInputException(
                 $"{setup.System.Name} sends objects, and no packets: use --format instead of --pcap");

@@ -44,15 +44,11 @@ internal sealed class CopiedFiles : SandboxFiles
         foreach (var folder in view.Temporary is null || container is not null
             ? [MemoryFiles]
             : (string[])[MemoryFiles, FileView.TemporaryFolder])
-        {
-            Directory.CreateDirectory(_root + folder);
-            Adopt(folder);
-        }
-
-        foreach (var entry in view.Temporary ?? []) AddStandIn(entry);
+            AddEmpty(folder);
+        foreach (var folder in view.Private.Hidden) AddEmpty(folder);
+        foreach (var entry in view.Private.Shown.Concat(view.Temporary ?? [])) AddStandIn(entry);
         if (container is not null) return;
-        Directory.CreateDirectory(_root + FixedPaths.Top);
-        Adopt(FixedPaths.Top);
+        AddEmpty(FixedPaths.Top);
         foreach (var (_, seen) in _paths.Mounts) AddStandIn(seen);
         foreach (var folder in _hidden.Select(Path.GetDirectoryName).Distinct())
             Copy(Find(null, folder!, followsLink: false));
@@ -297,6 +293,12 @@ internal sealed class CopiedFiles : SandboxFiles
 
     private string Original(string path) =>
         IsKernels(path) ? path : _lower + _paths.Real(path) is [_, ..] real ? real : "/";
+
+    private void AddEmpty(string folder)
+    {
+        Directory.CreateDirectory(_root + folder);
+        Adopt(folder);
+    }
 
     private void Adopt(string path)
     {

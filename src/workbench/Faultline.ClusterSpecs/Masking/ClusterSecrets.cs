@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using Faultline.Workbench.Compose;
+using Faultline.Workbench.Files;
+using Faultline.Workbench.Scenarios;
+using YamlDotNet.RepresentationModel;
+
+namespace Faultline.Workbench.Masking;
+
+/// <summary>Tells the <see cref="Mask"/> of the values that programs find by themselves.</summary>
+internal static partial class ClusterSecrets
+{
+    /// <summary>A longer secret is no text that a program prints.</summary>
+    private const int MaxBytes = 1 << 20;
+
+    /// <summary>Adds a compose secret that is a file, or the files of one that is a directory.</summary>
+    public static void AddFile(string name, string path) => Try(() =>
+    {
+        if (Directory.Exists(path))
+        {
+            foreach (var file in Directory.GetFiles(path).Order(StringComparer.Ordinal))
+                AddFile($"{name}.{Path.GetFileName(file)}", file);
+        }
+        else if (IsShortFile(path))
+        {
+            Mask.Values.AddSecret(name, File.ReadAllText(path));
+        }
+    });
+
+    /// <summary>Adds the variables that a cluster file names, and the secrets of a <c>.env</c> beside it.</summary>
+    public static void AddVariables(YamlMap file, IReadOnlyDictionary<string, string> shell)
+    {
+        foreach (var name in file.Node.AllNodes.OfType<YamlScalarNode>().SelectMany(static one => NamesIn($"{one}")))
+            if (shell.TryGetValue(name, out var value))
+                Mask.Values.AddSetting(name, value);
+        AddEnvFile(Path.GetDirectoryName(Path.GetFullPath(file.Path))!, shell);
+    }
+
+    /// <summary>Adds the secrets of a directory's <c>.env</c>, which many programs read.</summary>
+    public static void AddEnvFile(string folder, IReadOnlyDictionary<string, string> shell) => Try(() =>
+    {
+        foreach (var path in ComposeLoader.UsualEnvFile(folder).Where(IsShortFile))
+            EnvFile.Read(path, InputFile.ReadText(path), shell, new Dictionary<string, string>());
+    });
+
+    /// <summary>Gets the variables that a text names as <c>$NAME</c> or <c>${NAME}</c>.</summary>
+    public static IEnumerable<string> NamesIn(string text) =>
+        Variable.Matches(text).Select(static one => one.Groups[1].Value);
+
+    /// <summary>A named pipe has no length.</summary>
+    private static bool IsShortFile(string path) =>
+        (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path))
+            is FileInfo { Length: > 0 and <= MaxBytes };
+
+    private static void Try(Action read)
+    {
+        try
+        {
+            read();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or BadInputException)
+        {
+            // Whoever needs the file reports that. Another program's .env can have a syntax of its own.
+        }
+    }
+
+    [GeneratedRegex(@"\$\{?([A-Za-z_]\w*)")]
+    private static partial Regex Variable { get; }
+}
