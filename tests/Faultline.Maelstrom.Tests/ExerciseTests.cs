@@ -53,6 +53,16 @@ public sealed class ExerciseTests : IDisposable
         Assert.Equal((0, "n1 has printed more than 5,000,000 lines or 500 MB: let it print less"), (result.Points, result.Reason));
     }
 
+    [Fact, Slow]
+    public void A_solution_that_fills_its_disk_gets_no_points()
+    {
+        var result = Assert.Single(Mark(Read(Echo), "sh", ["-c", "fallocate -l 5G /tmp/big"]));
+
+        Assert.Equal(
+            (0, "fallocate on n1 reached Faultline's limit of 4 GiB of files on a host: let it use less"),
+            (result.Points, result.Reason));
+    }
+
     /// <summary>The model solutions in two languages pass each exercise. A first idea of a beginner does not.</summary>
     [Theory(Explicit = true), Slow]
     [MemberData(nameof(Solutions))]

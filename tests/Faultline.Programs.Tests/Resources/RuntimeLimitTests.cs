@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using Faultline.Exploring.Copies;
+using Faultline.Programs.Snapshots;
 using Faultline.Programs.Tests.Processes;
 
 namespace Faultline.Programs.Tests.Resources;
@@ -26,7 +28,7 @@ public sealed class RuntimeLimitTests : IDisposable
         Assert.Equal((0, 137), (kept.ExitCode, leaked.ExitCode));
         Assert.Matches(done, said);
         Assert.Contains("killed for exceeding the memory limit of 128 MiB", output, StringComparison.Ordinal);
-        Assert.Equal(leaked.TraceHash, Run($"{command} 400").Result.TraceHash);
+        Assert.All(HashesAroundASnapshot($"{command} 400"), hash => Assert.Equal(leaked.TraceHash, hash));
     }
 
     [Fact]
@@ -50,11 +52,24 @@ public sealed class RuntimeLimitTests : IDisposable
         Assert.Equal(0, build.ExitCode);
     }
 
-    private (ProgramResult Result, string Output) Run(string command) => Simulated.Run(
-        new ProgramOptions("/bin/sh")
-        {
-            Arguments = ["-c", $"exec {command}"],
-            Folder = _folder,
-            Limits = new HostLimits { Memory = 128 << 20 },
-        });
+    /// <summary>Gets the hashes of a run that is saved halfway, and of its copy.</summary>
+    private ulong[] HashesAroundASnapshot(string command)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var cluster = new ProgramCluster { Clients = [Program(command)], Seed = 1, Limit = TimeSpan.FromHours(2) };
+        using var original = new OpenRun(cluster, cancellation);
+        if (!System.Runtime.Intrinsics.X86.X86Base.IsSupported) return [original.Finish().TraceHash];
+        Assert.True(original.RunUntil(TimeSpan.FromSeconds(0.5)));
+        using var copy = original.Save(GraphCopy.Of).Resume(new Future(cluster.Plan), cancellation).Run;
+        return [original.Finish().TraceHash, copy.Finish().TraceHash];
+    }
+
+    private (ProgramResult Result, string Output) Run(string command) => Simulated.Run(Program(command));
+
+    private ProgramOptions Program(string command) => new("/bin/sh")
+    {
+        Arguments = ["-c", $"exec {command}"],
+        Folder = _folder,
+        Limits = new HostLimits { Memory = 128 << 20 },
+    };
 }

@@ -123,7 +123,8 @@ internal sealed unsafe class LiveThreads(Machine machine)
         process.Leader ??= thread;
         _all[id] = new LiveThread(thread);
         if (_early.Remove(id, out var status)) Postpone(id, status);
-        process.Host.ProcessLimit.Guard(process, HostLimits.DefaultProcesses + (process.Host.Limits.Processes ?? 0));
+        var stated = process.Host.Limits.Processes ?? 0L;
+        process.Host.ProcessLimit.Guard(process, HostLimits.DefaultProcesses + stated);
     }
 
     private void BeginProgram(ProgramThread thread)

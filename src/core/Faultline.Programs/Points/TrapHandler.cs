@@ -27,15 +27,12 @@ internal readonly record struct TrapHandler(ulong Function, ulong Flags, ulong R
         return this;
     }
 
-    /// <summary>Borrows the top of the stack for the call.</summary>
     private TrapHandler Exchange(Tracee thread, bool sets)
     {
-        var address = thread.Registers.Stack;
-        if (!thread.TryRead<TrapHandler>(address, out var borrowed) || !thread.TryWrite(address, this)) return this;
+        var address = ClockPage.Scratch;
+        if (!thread.TryWrite(address, this)) return this;
         thread.Inject(
             SystemCall.rt_sigaction, SIGTRAP, sets ? (long)address : 0, sets ? 0 : (long)address, sizeof(ulong));
-        var handler = thread.Read<TrapHandler>(address);
-        thread.Write(address, borrowed);
-        return handler;
+        return thread.Read<TrapHandler>(address);
     }
 }

@@ -7,9 +7,6 @@ namespace Faultline.Programs.Resources;
 /// <param name="host">The host.</param>
 internal sealed class ProcessLimit(ProgramHost host)
 {
-    /// <summary>Half of the PIDs of a small machine, which many hosts could exhaust within their limits.</summary>
-    private const int MaxOfRun = 16_384;
-
     /// <summary>At least the number of zombies.</summary>
     private int _ended;
 
@@ -42,12 +39,12 @@ internal sealed class ProcessLimit(ProgramHost host)
         return _hasTold = true;
     }
 
-    /// <summary>Ends the run if the host has so many tasks, or the run too many.</summary>
+    /// <summary>Ends the run if the host has so many tasks, or all have twice as many: PIDs are scarce.</summary>
     /// <exception cref="ProgramException">That is so.</exception>
-    public void Guard(ProgramProcess creator, int most)
+    public void Guard(ProgramProcess creator, long most)
     {
         var what = Has(most) ? $"{Figures.Count(most)} processes and threads on a host"
-            : host.Machine.Threads.Count >= MaxOfRun + most ? $"{Figures.Count(MaxOfRun + most)} threads in a run"
+            : host.Machine.Threads.Count >= 2 * most ? $"{Figures.Count(2 * most)} processes and threads in a run"
             : null;
         if (what is not null) throw DefaultLimits.Refusal(creator.Name, host, what, "pids_limit");
     }
@@ -55,5 +52,5 @@ internal sealed class ProcessLimit(ProgramHost host)
     private static int[] Children(ProgramThread thread) =>
         thread.Process.Ask(_ => KernelText.ChildrenOf(thread.Tracee)) ?? [];
 
-    private bool Has(int count) => host.Machine.Threads.Count + _ended >= count && Count() >= count;
+    private bool Has(long count) => host.Machine.Threads.Count + _ended >= count && Count() >= count;
 }

@@ -69,17 +69,11 @@ internal sealed unsafe class SavedThread
     }
 
     /// <summary>Lets a thread outside its call make one that writes a value.</summary>
-    /// <remarks>It borrows the end of the clock's page. On a stack, it could add a page to its process.</remarks>
     public static T Ask<T>(Tracee thread, Func<long, long> call)
         where T : unmanaged
     {
-        var address = ClockPage.Address + ClockPage.Size - (ulong)sizeof(T);
-        var borrowed = thread.Read<T>(address);
-        var result = call((long)address);
-        var value = thread.Read<T>(address);
-        thread.Write(address, borrowed);
-        Launcher.Check(result, "the kernel does not tell the state of a thread");
-        return value;
+        Launcher.Check(call((long)ClockPage.Scratch), "the kernel does not tell the state of a thread");
+        return thread.Read<T>(ClockPage.Scratch);
     }
 
     /// <summary>Takes the thread out of its call, and reads the rest.</summary>

@@ -21,8 +21,7 @@ internal sealed unsafe class ClockPage : SafeHandle
     /// <summary>After so many readings in a turn, the next one stops.</summary>
     public const int MaxReadings = 1_000;
 
-    public const int Size = 4096;
-
+    private const int Size = 4096;
     private const int ProgramHeaderSize = 56;
     private const int SymbolSize = 24;
 
@@ -41,6 +40,9 @@ internal sealed unsafe class ClockPage : SafeHandle
 
     /// <summary>Gets the address behind the page, however large pages are on this machine.</summary>
     public static ulong CodeAddress => Address + 0x10000;
+
+    /// <summary>Gets a part of the page that the tracer can use for a call, and that no memory limit counts.</summary>
+    public static ulong Scratch => Address + (Size / 2);
 
     public override bool IsInvalid => handle == -1;
 
