@@ -56,7 +56,7 @@ public sealed class ExerciseTests : IDisposable
     [Fact, Slow]
     public void A_solution_that_fills_its_disk_gets_no_points()
     {
-        var result = Assert.Single(Mark(Read(Echo), "sh", ["-c", "fallocate -l 5G /tmp/big"]));
+        var result = Assert.Single(Mark(Read(Echo), "env", ["/usr/bin/fallocate", "-l", "5G", "/tmp/big"]));
 
         Assert.Equal(
             (0, "fallocate on n1 reached Faultline's limit of 4 GiB of files on a host: let it use less"),
