@@ -36,6 +36,16 @@ public sealed class CrashPointTests : IDisposable
         Assert.Contains("This can happen on ext4", outcome.Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("sync next;", 0)]
+    public void A_renamed_file_can_come_back_empty(string sync, int exitCode)
+    {
+        var store = Store(sync, excuse: "test -s state ||");
+
+        Assert.Equal(exitCode, _faultline.Run("run", store, "--crash-points", "--disk-model", "xfs").ExitCode);
+    }
+
     [Fact]
     public void With_the_sync_every_state_holds() => Assert.Empty(JsonNode.Parse(_faultline.Succeeds(
         "run", Store("sync next;"), "--crash-points", "--disk-model", "xfs", "--json"))!["notHeld"]!.AsArray());

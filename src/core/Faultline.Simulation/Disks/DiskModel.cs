@@ -45,6 +45,9 @@ public enum Survivors
 
     /// <summary>Any part, which the seed chooses.</summary>
     Random,
+
+    /// <summary>Names, but neither data nor the lengths that writes have added. A new file comes back empty.</summary>
+    Names,
 }
 
 /// <summary>Converts a disk model to and from text such as <c>ext4</c>.</summary>
@@ -53,4 +56,4 @@ public sealed class DiskModelConverter()
 
 /// <summary>Converts what a power loss keeps to and from text such as <c>torn</c>.</summary>
 public sealed class SurvivorsConverter() : WordConverter<Survivors>(
-    "what a power loss can keep", "nothing", "everything", "metadata", "data", "newest", "torn", "random");
+    "what a power loss can keep", "nothing", "everything", "metadata", "data", "newest", "torn", "random", "names");

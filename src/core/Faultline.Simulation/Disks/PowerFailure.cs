@@ -151,7 +151,7 @@ internal sealed class PowerFailure
     {
         IEnumerable<PageWrite> kept = _keeps switch
         {
-            Survivors.Nothing => [],
+            Survivors.Nothing or Survivors.Names => [],
             Survivors.Newest => ends.Where(write => write.Number == _newestWrite),
             Survivors.Random when _data.Below(3) == 0 => ends.Take(_data.Below(ends.Count + 1)),
             _ => ends,
@@ -170,7 +170,7 @@ internal sealed class PowerFailure
             _data.Below(some.Count + 1) is var n and > 0 ? some[n - 1].Number : 0;
         switch (_keeps)
         {
-            case Survivors.Nothing or Survivors.Metadata:
+            case Survivors.Nothing or Survivors.Metadata or Survivors.Names:
                 return (static _ => Each(0), false);
             case Survivors.Newest:
                 return (page => Each(page[^1].Number == _newestWrite ? All : 0), false);
