@@ -72,6 +72,26 @@ public sealed class ConfirmTests : IDisposable
     }
 
     [Fact]
+    public void The_disk_of_a_power_loss_takes_direct_writes_of_one_sector()
+    {
+        Assert.SkipWhen(Confirmer.Obstacle(withPowerLoss: true) is not null, "no loop devices");
+        _faultline.Write("sector.yaml", """
+            nodes:
+              command: >
+                [ -e file ] || printf %512s kept | dd of=file bs=512 seek=1 oflag=direct conv=fsync iflag=fullblock;
+                dd if=file bs=512 skip=1 iflag=direct | grep kept && sleep 999
+              ready: output kept
+            clients: { command: sleep 3 }
+            check: none
+            faults: [{ kind: power-loss, start: 1s, end: 1.2s, nodes: [n1] }]
+            """);
+
+        var result = JsonNode.Parse(_faultline.RunAlone("confirm", "sector.yaml", "--tries", "1", "--json").Output)!;
+
+        Assert.Equal("not seen in 1 try", $"{result["answer"]}");
+    }
+
+    [Fact]
     public void The_report_and_the_bundle_of_a_run_show_the_result_and_a_script_that_works()
     {
         Write("no-sync", PowerLoss);

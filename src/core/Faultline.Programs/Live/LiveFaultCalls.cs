@@ -75,9 +75,8 @@ internal static class LiveFaultCalls
     {
         var (host, fd) = (thread.Process.Host, thread.Int(0));
         if (!host.Host.Disk.IsImpaired || CallPoints.OfFile(thread, "read") is not { } point
-            || SandboxFiles.StateOf(thread.Tracee.DescriptorLink(fd), follows: true) is not { Size: > 0 }
-            || SandboxFiles.PathOf(thread.Tracee, fd) is not { } path
-            || !host.Sandbox.ChangedPaths().Contains(host.Sandbox.Files.PathOf(path))
+            || SandboxFiles.StateOf(thread.Tracee.DescriptorLink(fd), follows: true) is not { Size: > 0 } file
+            || (file.Touched.Seconds * Machine.Second) + file.Touched.Nanoseconds < host.Machine.Epoch
             || host.Host.Disk.Fails(DiskOperation.Read) is not { } fault)
             return false;
         host.NoteDiskError(fault, $"a read of `{point.Name}`");

@@ -62,7 +62,7 @@ internal sealed unsafe class LoopDevice : IDisposable
         using var backing = Open(file);
         using var control = Open("/dev/loop-control");
         var settings = new byte[SettingsSize];
-        BitConverter.TryWriteBytes(settings, backing.Number | ((long)RecordedBlocks.BlockBytes << 32));
+        BitConverter.TryWriteBytes(settings, backing.Number | ((long)Simulation.Disks.DiskFile.SectorBytes << 32));
         settings[FlagsAt] = LO_FLAGS_AUTOCLEAR;
         for (var tries = 0; ; tries++)
         {

@@ -22,8 +22,8 @@ internal sealed class RecordedBlocks(Dictionary<long, byte[]> blocks)
         bytes.Clear();
         lock (_lock)
         {
-            for (var done = 0; done < bytes.Length; done += BlockBytes)
-                blocks.GetValueOrDefault((offset + done) / BlockBytes)?.CopyTo(bytes[done..]);
+            foreach (var (number, from, done, count) in Parts(offset, bytes.Length))
+                blocks.GetValueOrDefault(number)?.AsSpan(from, count).CopyTo(bytes[done..]);
         }
     }
 
@@ -31,18 +31,19 @@ internal sealed class RecordedBlocks(Dictionary<long, byte[]> blocks)
     {
         if (Stall > TimeSpan.Zero) Thread.Sleep(Stall);
         Stall = TimeSpan.Zero;
-        var write = new (long, byte[]?)[bytes.Length / BlockBytes];
+        List<(long, byte[]?)> write = [];
         lock (_lock)
         {
-            for (var i = 0; i < write.Length; i++)
+            foreach (var (number, from, done, count) in Parts(offset, bytes.Length))
             {
-                var number = (offset / BlockBytes) + i;
-                var content = bytes.Slice(i * BlockBytes, BlockBytes);
-                write[i] = (number, blocks.GetValueOrDefault(number));
-                Set(blocks, number, content.ContainsAnyExcept((byte)0) ? content.ToArray() : null);
+                var before = blocks.GetValueOrDefault(number);
+                var content = before?.ToArray() ?? new byte[BlockBytes];
+                bytes.Slice(done, count).CopyTo(content.AsSpan(from));
+                write.Add((number, before));
+                Set(blocks, number, content.ContainsAnyExcept((byte)0) ? content : null);
             }
 
-            _record.Add(write);
+            _record.Add([.. write]);
         }
     }
 
@@ -73,6 +74,17 @@ internal sealed class RecordedBlocks(Dictionary<long, byte[]> blocks)
             }
 
             return [content, .. Enumerable.Reverse(versions)];
+        }
+    }
+
+    /// <summary>Splits a request at the ends of blocks. Direct I/O can ask for single sectors.</summary>
+    private static IEnumerable<(long Block, int From, int Done, int Count)> Parts(long offset, int length)
+    {
+        for (int done = 0, count; done < length; done += count)
+        {
+            var from = (int)((offset + done) % BlockBytes);
+            count = Math.Min(BlockBytes - from, length - done);
+            yield return ((offset + done) / BlockBytes, from, done, count);
         }
     }
 

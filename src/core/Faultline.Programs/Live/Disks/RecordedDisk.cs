@@ -79,7 +79,7 @@ internal sealed class RecordedDisk : IDisposable
     {
         var blocks = new Dictionary<long, byte[]>();
         using var device = new LoopDevice(new RecordedBlocks(blocks));
-        var options = type == "xfs" ? "-K" : "-T default -E nodiscard,lazy_itable_init,lazy_journal_init";
+        var options = type == "xfs" ? "-K -s size=4096" : "-T default -E nodiscard,lazy_itable_init,lazy_journal_init";
         var status = 0;
         var shell = Shell.Start($"PATH={Folders} exec mkfs.{type} -q {options} $0", device.Path);
         while (Libc.Wait(shell, out status, 0) < 0 && Directory.Exists($"/proc/{shell}")) continue;
