@@ -18,12 +18,17 @@ internal static class Remedies
         List<Experiment> experiments)
     {
         var node = cluster.Naming.Find(victim.Name) is { IsClient: false } found ? found : (NodeId?)null;
+
+        // The built-in client keeps nothing between requests, so a server that no other one calls is itself to blame.
+        var isAlone = victim.Harm == HarmKind.Operations && cluster.ReadTargets.Count > 0 && cause is not null
+            && links.All(link => link.Callee != cause || link.Caller.IsClient);
         var name = node is not null ? victim.Name
+            : isAlone ? cluster.NameOf(cause!.Value)
             : experiments[0].Suspects is [_, var caller] ? cluster.NameOf(caller)
             : "each service";
         var other = cause is { } id ? cluster.NameOf(id) : "the others";
         bool AreAll(params string[] kinds) => experiments.TrueForAll(one => kinds.Contains(one.Kind));
-        var isOwn = cause is not null && cause == node;
+        var isOwn = isAlone || (cause is not null && cause == node);
         var isData = victim.Harm is HarmKind.WrongData or HarmKind.HiddenFailure;
         var inCode = AreAll(ExperimentList.ClockBack) ? "measure waits with a monotonic clock, and accept stored times "
                 + "that lie in the future"
