@@ -150,13 +150,14 @@ public sealed class ContainerTests : IDisposable
     [InlineData(true)]
     public void A_host_has_its_files_beside_those_of_the_project_also_after_it_has_lost_its_disk(bool isEmulated)
     {
+        Directory.CreateDirectory(_faultline.PathOf("conf"));
         _faultline.Write("conf/old", "old\n");
         _faultline.Write("own", "real\n");
         _faultline.Write("hosts.yaml", """
             nodes:
               command: echo $(cat conf/* own deep/er/file); echo changed >own; sleep 99
               ready: started
-              files: { conf/new: "{name}\\n", own: "mine\\n", deep/er/file: 7 }
+              files: { conf/new: "{name}\n", own: "mine\n", deep/er/file: 7 }
             clients: { command: sleep 4 }
             check: none
             faults: [{ kind: disk-loss, start: 1s, end: 2s, nodes: [n1] }]

@@ -1,0 +1,8 @@
+summary: With --aof-commit-wait nothing is synced, so a power loss takes an acknowledged write
+system: ../garnet.yaml
+options:
+  script: 1s c1 add
+faults:
+  - { kind: power-loss, start: 15s, end: 16s, nodes: [n1], keeps: nothing }
+for: 18s
+expect: broken
