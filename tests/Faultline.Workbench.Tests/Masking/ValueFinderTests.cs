@@ -61,6 +61,10 @@ public sealed class ValueFinderTests
         Show("role tickets, password=tickets", ("DB_USER", "tickets"), ("DB_PASSWORD", "tickets")));
 
     [Fact]
+    public void The_bytes_of_UTF_16_are_found() =>
+        Assert.Equal("\0<TOKEN>\0", Show("\0h\0u\0n\0t\0e\0r\02\0", ("TOKEN", "hunter2")));
+
+    [Fact]
     public void A_quoted_word_of_a_shell_is_found() =>
         Assert.Equal("'<TOKEN>'", Show(CommandWords.Join(["it's mine"]), ("TOKEN", "it's mine")));
 

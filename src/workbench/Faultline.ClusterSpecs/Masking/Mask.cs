@@ -53,7 +53,7 @@ public static partial class Mask
     /// <summary>Masks the content of a file in the way that its name calls for.</summary>
     internal static string InFile(string name, string text) => Path.GetExtension(name) switch
     {
-        ".html" or ".xml" => Markup(text),
+        ".html" => Markup(text),
         ".json" => Json(text),
         ".jsonl" => InStrings(text, Values.Finders.Secrets),
         ".md" => Text(text),

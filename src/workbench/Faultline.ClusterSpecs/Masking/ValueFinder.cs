@@ -113,6 +113,9 @@ internal sealed partial class ValueFinder
             // In the query of a URL, in the quotes of a shell and of SQL, and in a table of Markdown.
             text.Replace(' ', '+'), AsBytes(text).Replace(' ', '+'), text.Replace("'", "'''", StringComparison.Ordinal),
             text.Replace("'", "''", StringComparison.Ordinal), text.Replace('|', '¦'),
+
+            // In the bytes of a file in UTF-16, of either byte order.
+            Encoding.Latin1.GetString(Encoding.Unicode.GetBytes(text)).TrimEnd('\0'),
         ];
         return written.Index().SelectMany(one => DecodedText.LayersOf(one.Item)
                 .Select(layer => new Form(value, layer.Text, IsExact: one.Index < 2 && layer.IsOriginal)))
