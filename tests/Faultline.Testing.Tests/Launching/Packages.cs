@@ -124,7 +124,7 @@ public sealed partial class Packages : IDisposable
     private static void CheckOut(string folder)
     {
         var root = Checkout.Root;
-        string[] folders = ["apps", "eng", "samples", "scenarios", "src", "systems", "templates"];
+        string[] folders = ["apps", "eng", "examples", "samples", "scenarios", "src", "systems", "templates"];
         var files = Directory.GetFiles(root).Concat(folders.SelectMany(static name => Checkout.Files(name, "")));
         foreach (var file in files)
         {
