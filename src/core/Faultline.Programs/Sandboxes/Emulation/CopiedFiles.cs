@@ -148,10 +148,10 @@ internal sealed class CopiedFiles : SandboxFiles
         ChangedFiles.Below(_root)
             .Where(path => !_standIns.Contains(path) && !IsIn(path, "/proc") && !IsIn(path, "/sys"));
 
-    /// <summary>Replaces a file.</summary>
+    /// <summary>Replaces a file, or creates it. A folder lists a new name only if the folder is a copy.</summary>
     public void Write(string path, string content)
     {
-        if (HasImage)
+        if (HasImage || Find(null, path, followsLink: false) is { Error: 0, State: null })
         {
             // A link in its place could lead to any file of this machine.
             MakeFolders(Path.GetDirectoryName(path)!);
