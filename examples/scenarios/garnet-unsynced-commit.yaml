@@ -3,6 +3,6 @@ system: ../garnet.yaml
 options:
   script: 1s c1 add
 faults:
-  - { kind: power-loss, start: 15s, end: 16s, nodes: [n1], keeps: nothing }
-for: 18s
+  - { kind: power-loss, start: 3s, end: 4s, nodes: [n1], keeps: nothing }
+for: 6s
 expect: broken
