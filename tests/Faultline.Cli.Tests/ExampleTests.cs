@@ -24,7 +24,8 @@ public sealed class ExampleTests : IDisposable
         Assert.InRange(lines.Length, 1, 25);
         Assert.StartsWith("# ", lines[0], StringComparison.Ordinal);
         Assert.Contains($" {name})", File.ReadAllText(Path.Combine(Folder, "install")), StringComparison.Ordinal);
-        Assert.Contains($"({name}.yaml)", File.ReadAllText(Path.Combine(Folder, "README.md")), StringComparison.Ordinal);
+        Assert.Contains(
+            $"({name}.yaml)", File.ReadAllText(Path.Combine(Folder, "README.md")), StringComparison.Ordinal);
     }
 
     [Theory, Slow, MemberData(nameof(Examples))]

@@ -69,7 +69,7 @@ public sealed record ProgramCluster
     /// <summary>Gets whether the run goes on after a node has ended with an exit code other than 0.</summary>
     public bool OutlastsNodes { get; init; }
 
-    /// <summary>Gets whether a node that has run on after an error of its disk restarts when the faults are over.</summary>
+    /// <summary>Gets whether a node that has run on after a disk error restarts when the faults are over.</summary>
     internal bool RestartsAfterDiskErrors { get; init; }
 
     /// <summary>Gets the time that the clients have to end, and that <see cref="Finally"/> has.</summary>

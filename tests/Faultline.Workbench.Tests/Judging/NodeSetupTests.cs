@@ -66,6 +66,8 @@ public sealed class NodeSetupTests : Twins
             for i in 1 2 3 4 5 6 7 8 9; do echo "{line}"; done; exit 1
             """);
 
-        Expect(Broken, "exit code 1: Error: database is locked", "nodes: { command: sh server.sh, ready: started }" + Rest);
+        Expect(
+            Broken, "exit code 1: Error: database is locked",
+            "nodes: { command: sh server.sh, ready: started }" + Rest);
     }
 }

@@ -3,7 +3,7 @@ using static Faultline.Checking.Verdicts.Verdict;
 
 namespace Faultline.Workbench.Tests.Judging;
 
-/// <summary>The built-in client reads a set that no single request returns: key by key, or by emptying a queue.</summary>
+/// <summary>The built-in client reads a set that no single request returns: key by key, or from a queue.</summary>
 [Slow]
 public sealed class SetReadTests : Twins
 {
@@ -27,7 +27,8 @@ public sealed class SetReadTests : Twins
             with server.accept()[0] as peer:
                 request = b""
                 while not request.endswith(b"\r\n\r\n") and (part := peer.recv(999)): request += part
-                if request: peer.sendall((text := answer(request.split()[0], request.split()[1][1:])) and b"HTTP/1.0 " + text)
+                text = request and answer(request.split()[0], request.split()[1][1:])
+                if text: peer.sendall(b"HTTP/1.0 " + text)
         """;
 
     private const string Add = "add: 'POST http://{node}/{value}'";
@@ -53,7 +54,8 @@ public sealed class SetReadTests : Twins
     [Theory]
     [InlineData("write: 'PUT http://n1/{value}', take: 'GET http://n1/'")]
     [InlineData(Add + ", take: 'GET http://n1/', read: 'GET http://n1/'")]
-    public void Only_a_set_is_taken(string requests) => Refuses("give the client `add` and `take`", With("none", requests));
+    public void Only_a_set_is_taken(string requests) =>
+        Refuses("give the client `add` and `take`", With("none", requests));
 
     private string With(string flaw, string requests)
     {

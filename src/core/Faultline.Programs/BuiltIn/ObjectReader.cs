@@ -1,6 +1,6 @@
 namespace Faultline.Programs.BuiltIn;
 
-/// <summary>Gets the numbers of an object: with one request, with one for each element, or by emptying a queue.</summary>
+/// <summary>Gets the numbers of an object: by one request, by one for each element, or from a queue.</summary>
 /// <param name="request">The request.</param>
 /// <param name="isSet">Whether the object has many numbers.</param>
 /// <param name="known">What all clients know about the set.</param>

@@ -7,7 +7,7 @@ using Faultline.Programs;
 using Faultline.Workbench;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
-using Faultline.Workbench.Masking;
+using Faultline.Workbench.Readers;
 
 namespace Faultline.App.Commands;
 
@@ -45,7 +45,7 @@ internal static class ProgramCommand
             var (words, asked) = (parsed.GetValue(arguments)!, calls.Read(parsed));
             if (asked.Twice && parsed.GetValue(seeds) is not null)
                 throw new BadInputException("--twice is for one seed: leave out --seeds");
-            Mask.AddShell();
+            ClusterSecrets.AddShell();
             var program = new ProgramOptions(words[0])
             {
                 Arguments = words[1..],

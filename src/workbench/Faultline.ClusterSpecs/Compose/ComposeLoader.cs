@@ -16,6 +16,8 @@ internal sealed class ComposeLoader
 
     private static readonly string[] Resources = ["services", "networks", "volumes", "secrets", "configs"];
 
+    private readonly SortedSet<string> _usedNames = new(StringComparer.Ordinal);
+    private readonly List<VariableFile> _variableFiles = [];
     private readonly ComposeNodes _nodes = new();
     private readonly ComposeMerge _merge;
     private readonly List<string> _files = [];
@@ -31,8 +33,12 @@ internal sealed class ComposeLoader
     /// <summary>Gets the variables that were used without a value or a default.</summary>
     public SortedSet<string> Unset { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Gets the variables and the secrets that were used.</summary>
-    public ProjectInputs Inputs { get; } = new();
+    /// <summary>Gets the name of each secret that is a file or a directory, by its full path.</summary>
+    public SortedDictionary<string, string> SecretFiles { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Gets what the project has taken from outside its YAML files so far.</summary>
+    public ProjectInputs Inputs =>
+        new([.. _usedNames], [.. _variableFiles], [.. SecretFiles.Select(static one => (one.Key, one.Value))]);
 
     /// <summary>Merges some documents, of which the later ones override the earlier.</summary>
     /// <exception cref="BadInputException">One of them, or a file that it names, is invalid.</exception>
@@ -52,7 +58,7 @@ internal sealed class ComposeLoader
     /// <returns>Its value; null if it is not set.</returns>
     public string? Use(IReadOnlyDictionary<string, string> variables, string name)
     {
-        Inputs.Variables.Add(name);
+        _usedNames.Add(name);
         if (!variables.TryGetValue(name, out var value)) return null;
         Mask.Values.AddSetting(name, value);
         return value;
@@ -87,7 +93,7 @@ internal sealed class ComposeLoader
     {
         var variables = new Dictionary<string, string>();
         foreach (var path in paths)
-            Inputs.VariableFiles.Add(new(path, EnvFile.Read(path, Read(path), outer, variables)));
+            _variableFiles.Add(new(path, EnvFile.Read(path, Read(path), outer, variables)));
         foreach (var (name, value) in outer) variables[name] = value;
         return variables;
     }
@@ -100,7 +106,7 @@ internal sealed class ComposeLoader
         var entries = isRaw
             ? EnvFile.ReadRaw(path, text, outer, variables)
             : EnvFile.Read(path, text, outer, variables);
-        Inputs.VariableFiles.Add(new(path, entries, IsOfService: true, isRaw));
+        _variableFiles.Add(new(path, entries, IsOfService: true, isRaw));
         foreach (var entry in entries) Mask.Values.AddSetting(entry.Name, entry.Value);
     }
 

@@ -94,7 +94,7 @@ internal static class ComposeMounts
         {
             // Compose cannot give a bind mount another owner or mode either.
             path = file.PathOf(source.Find("file")!, path);
-            if (key == Secrets && file.Loader.Inputs.SecretFiles.TryAdd(path, name)) ClusterSecrets.AddFile(name, path);
+            if (key == Secrets && file.Loader.SecretFiles.TryAdd(path, name)) ClusterSecrets.AddFile(name, path);
             return new Mount(MountKind.Bind, path, Target(map, item, target)) { IsReadOnly = true };
         }
 

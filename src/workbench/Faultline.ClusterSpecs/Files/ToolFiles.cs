@@ -1,6 +1,6 @@
 namespace Faultline.Workbench.Files;
 
-/// <summary>The scenarios, systems, examples and samples that come with the tool, at their paths in a checkout.</summary>
+/// <summary>The scenarios, systems, examples and samples of the tool, at their paths in a checkout.</summary>
 internal static class ToolFiles
 {
     /// <summary>Gets the folder with the installed systems, the built-in client and the check of URLs.</summary>

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Faultline.Programs;
 
 namespace Faultline.Workbench.Masking;
 
@@ -21,13 +20,6 @@ public static partial class Mask
 
     /// <summary>Forgets all values, as each command does when it starts.</summary>
     public static void Clear() => Values = new();
-
-    /// <summary>Adds the secrets among the shell's variables, and in the present directory's <c>.env</c>.</summary>
-    public static void AddShell()
-    {
-        Values.AddSecretsIn(ProgramOptions.ShellVariables);
-        ClusterSecrets.AddEnvFile(".", ProgramOptions.ShellVariables);
-    }
 
     /// <summary>Masks the secrets and the other variables in a text that people read.</summary>
     /// <param name="text">Any text.</param>

@@ -121,7 +121,8 @@ internal static partial class HostReader
             throw host.ErrorAt("files", $"a file cannot be called \"{bad}\": write a path such as conf/server.toml");
         return [.. files.Select(file => (file.Key, new Template(file.Value, host.PositionOf("files"))))];
 
-        static Func<string, bool> IsBelow(string name) => other => other.StartsWith($"{name}/", StringComparison.Ordinal);
+        static Func<string, bool> IsBelow(string name) =>
+            other => other.StartsWith($"{name}/", StringComparison.Ordinal);
     }
 
     private static ImageSpec? ReadImage(YamlMap map)

@@ -96,7 +96,7 @@ internal sealed record ClusterSpec(
     public IReadOnlyList<string> Files { get; init; } = [];
 
     /// <summary>What a compose project takes from outside its files.</summary>
-    public ProjectInputs Inputs { get; init; } = new();
+    public ProjectInputs Inputs { get; init; } = new([], [], []);
 
     /// <summary>Sentences about what a run does not take as it is written.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];

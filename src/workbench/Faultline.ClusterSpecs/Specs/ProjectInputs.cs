@@ -1,17 +1,12 @@
 namespace Faultline.Workbench.Specs;
 
 /// <summary>The variables and the secrets that a compose project takes from outside its YAML files.</summary>
-internal sealed class ProjectInputs
-{
-    /// <summary>Gets the names of the variables that its files use, whether they are set or not.</summary>
-    public SortedSet<string> Variables { get; } = new(StringComparer.Ordinal);
-
-    /// <summary>Gets its files with variables. One that is read twice is there twice.</summary>
-    public List<VariableFile> VariableFiles { get; } = [];
-
-    /// <summary>Gets the name of each secret that is a file or a directory, by its full path.</summary>
-    public SortedDictionary<string, string> SecretFiles { get; } = new(StringComparer.Ordinal);
-}
+/// <param name="Variables">The names of the variables that its files use, whether they are set or not.</param>
+/// <param name="VariableFiles">Its files with variables. One that is read twice is there twice.</param>
+/// <param name="SecretFiles">The name of each secret that is a file or a directory, by its full path.</param>
+internal sealed record ProjectInputs(
+    IReadOnlyList<string> Variables, IReadOnlyList<VariableFile> VariableFiles,
+    IReadOnlyList<(string Path, string Name)> SecretFiles);
 
 /// <summary>A file such as <c>.env</c>.</summary>
 /// <param name="Path">Its full path.</param>

@@ -5,6 +5,7 @@ using Faultline.Workbench.Binding;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Specs;
 
@@ -117,7 +118,7 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     /// <returns>The bytes of the copy as one character each; null for those of the file.</returns>
     private string? ContentOf(string path)
     {
-        if (system.Spec.Inputs.SecretFiles.FirstOrDefault(one => IsIn(path, one.Key)) is ({ } top, var name))
+        if (system.Spec.Inputs.SecretFiles.FirstOrDefault(one => IsIn(path, one.Path)) is ({ } top, var name))
             return secrets.Content(path, name + path[top.Length..].Replace('/', '.'));
         return _used.TextOf(path, secrets) is { } text ? ValueFinder.AsBytes(text) : secrets.Content(path, null);
     }

@@ -1,5 +1,5 @@
 using Faultline.Programs;
-using Faultline.Workbench.Masking;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Bundles;
@@ -29,7 +29,7 @@ internal sealed class UsedVariables
     /// <summary>Gets a file with variables without its comments and its unused entries; null for other files.</summary>
     public string? TextOf(string path, WithheldSecrets secrets)
     {
-        var readings = _inputs.VariableFiles.FindAll(file => file.Path == path);
+        var readings = _inputs.VariableFiles.Where(file => file.Path == path).ToList();
         if (readings is []) return null;
         var all = readings.OrderBy(static file => !file.IsOfService).First();
         return string.Concat(EntriesOf(all).Select(entry => secrets.Entry(entry, all.IsRaw) + "\n"));

@@ -27,7 +27,7 @@ internal static class Culprits
             .Concat(run.HasFormed ? lasting.Select(one => AtEnd(run, one)) : []);
     }
 
-    /// <summary>Many databases refuse writes after an error of their disk on purpose. Only the file can say so.</summary>
+    /// <summary>Many databases refuse writes after a disk error on purpose. Only the file can say so.</summary>
     private static Problem AtEnd(EndedRun run, Problem problem) => problem with
     {
         Time = run.Result.VirtualTime,

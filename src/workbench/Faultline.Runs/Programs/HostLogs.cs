@@ -157,7 +157,7 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     [GeneratedRegex(@"^(E\s+)?([\w.$:]*(Error|Exception)|error|psycopg2?\.errors\.\w+)( \[\w+\]| \(\w+\))?: \S")]
     private static partial Regex Exception { get; }
 
-    /// <summary>A part of a stack in Go, Java, Rust or .NET, which can follow the reason by hundreds of lines.</summary>
+    /// <summary>A part of a stack in Go, Java, Rust or .NET, which can be hundreds of lines long.</summary>
     [GeneratedRegex(@"^(\t|\s+at |\s+\d+: \S|goroutine \d+ |created by |\S+\(.*\)$)")]
     private static partial Regex Frame { get; }
 

@@ -1,5 +1,6 @@
 using Faultline.Programs;
 using Faultline.Workbench.Masking;
+using Faultline.Workbench.Readers;
 
 namespace Faultline.Workbench.Runs;
 
@@ -29,7 +30,7 @@ internal static class SettingSecrets
     /// <exception cref="BadInputException">The shell lacks one.</exception>
     public static RunSettings WithSecrets(this RunSettings settings) => settings.WithSecrets(static name =>
     {
-        Mask.AddShell();
+        ClusterSecrets.AddShell();
         return ProgramOptions.ShellVariables.GetValueOrDefault(name) ?? Mask.Values.ValueOf(name)
             ?? throw new BadInputException($"the command of this run has the secret {name}: set it in your shell");
     });

@@ -1,19 +1,28 @@
 using System.Text.RegularExpressions;
+using Faultline.Programs;
 using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.RepresentationModel;
 
-namespace Faultline.Workbench.Masking;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Tells the <see cref="Mask"/> of the values that programs find by themselves.</summary>
-internal static partial class ClusterSecrets
+public static partial class ClusterSecrets
 {
     /// <summary>A longer secret is no text that a program prints.</summary>
     private const int MaxBytes = 1 << 20;
 
+    /// <summary>Adds the secrets among the shell's variables, and in the present directory's <c>.env</c>.</summary>
+    public static void AddShell()
+    {
+        Mask.Values.AddSecretsIn(ProgramOptions.ShellVariables);
+        AddEnvFile(".", ProgramOptions.ShellVariables);
+    }
+
     /// <summary>Adds a compose secret that is a file, or the files of one that is a directory.</summary>
-    public static void AddFile(string name, string path) => Try(() =>
+    internal static void AddFile(string name, string path) => Try(() =>
     {
         if (Directory.Exists(path))
         {
@@ -27,7 +36,7 @@ internal static partial class ClusterSecrets
     });
 
     /// <summary>Adds the variables that a cluster file names, and the secrets of a <c>.env</c> beside it.</summary>
-    public static void AddVariables(YamlMap file, IReadOnlyDictionary<string, string> shell)
+    internal static void AddVariables(YamlMap file, IReadOnlyDictionary<string, string> shell)
     {
         foreach (var name in file.Node.AllNodes.OfType<YamlScalarNode>().SelectMany(static one => NamesIn($"{one}")))
             if (shell.TryGetValue(name, out var value))
@@ -36,14 +45,14 @@ internal static partial class ClusterSecrets
     }
 
     /// <summary>Adds the secrets of a directory's <c>.env</c>, which many programs read.</summary>
-    public static void AddEnvFile(string folder, IReadOnlyDictionary<string, string> shell) => Try(() =>
+    internal static void AddEnvFile(string folder, IReadOnlyDictionary<string, string> shell) => Try(() =>
     {
         foreach (var path in ComposeLoader.UsualEnvFile(folder).Where(IsShortFile))
             EnvFile.Read(path, InputFile.ReadText(path), shell, new Dictionary<string, string>());
     });
 
     /// <summary>Gets the variables that a text names as <c>$NAME</c> or <c>${NAME}</c>.</summary>
-    public static IEnumerable<string> NamesIn(string text) =>
+    internal static IEnumerable<string> NamesIn(string text) =>
         Variable.Matches(text).Select(static one => one.Groups[1].Value);
 
     /// <summary>A named pipe has no length.</summary>
