@@ -7,6 +7,7 @@ using Faultline.Programs;
 using Faultline.Workbench;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 
 namespace Faultline.App.Commands;
