@@ -1,4 +1,4 @@
-summary: After a vacuum has failed, the next upload with fsync=true crashes the server
+summary: After a failed rename in a vacuum, the volume stays closed
 system: ../seaweedfs.yaml
 options:
   script: 1s c1 add, 3s c1 add
