@@ -105,8 +105,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Fills the folder of the cgroup, which is empty otherwise.</summary>
     public void AddGroup()
     {
-        Directory.CreateDirectory(_root + Sandbox.GroupFolder);
-        Adopt(Sandbox.GroupFolder);
+        AddEmpty(Sandbox.GroupFolder);
         foreach (var path in Resources.GroupFiles.Paths) File.Create(_root + path).Dispose();
         _kernel.HasGroup = true;
     }
