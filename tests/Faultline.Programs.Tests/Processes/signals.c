@@ -262,6 +262,20 @@ CASE(priorities_are_checked_and_inherited) {
                         CHECK(syscall(SYS_ioprio_get, 1, 0) == (2 << 13 | 6))), 0) == 0);
 }
 
+CASE(the_priority_of_a_group_is_that_of_its_best_member) {
+  int one = CHILD(pause()), other = CHILD(pause()), outside = CHILD(pause());
+  CHECK(setpgid(one, one) == 0 && setpgid(other, one) == 0);
+  int own = getpriority(PRIO_PROCESS, 0);
+  CHECK(setpriority(PRIO_PROCESS, one, 19) == 0 && getpriority(PRIO_PGRP, one) == own);
+  CHECK(setpriority(PRIO_PGRP, one, 19) == 0 && getpriority(PRIO_PGRP, one) == 19);
+  CHECK(getpriority(PRIO_PROCESS, other) == 19 && getpriority(PRIO_PROCESS, outside) == own);
+  CHECK(getpriority(PRIO_USER, 0) <= own);
+  FAILS(setpriority(PRIO_PGRP, other, 19), ESRCH);
+  CHECK(syscall(SYS_ioprio_set, 2, one, 2 << 13 | 6) == 0 && syscall(SYS_ioprio_get, 1, other) == (2 << 13 | 6));
+  CHECK(syscall(SYS_ioprio_set, 1, other, 2 << 13 | 5) == 0 && syscall(SYS_ioprio_get, 2, one) == (2 << 13 | 5));
+  CHECK(kill(-one, SIGKILL) == 0 && kill(outside, SIGKILL) == 0);
+}
+
 CASE(affinity_is_checked_and_inherited) {
   cpu_set_t set, same;
   CPU_ZERO(&set);

@@ -8,26 +8,27 @@ namespace Faultline.Programs.Calls;
 /// </summary>
 internal static class PriorityCalls
 {
-    private const int MaxNice = 19, MaxRealTimeLevel = 99, IoClassShift = 13, IoLevels = 8;
+    private const int MaxNice = 19, MaxRealTimeLevel = 99, IoClassShift = 13, IoLevels = 8, NiceValuesPerIoLevel = 5;
     private const int FirstAttributesSize = 48, AttributesSize = 56;
 
     public static Answer Getpriority(ProgramThread thread) =>
-        WithKind(thread, PRIO_PROCESS, static target => MaxNice + 1 - target.Priority.Nice);
+        WithKind(thread, PRIO_PROCESS, static all => MaxNice + 1 - all.Min(static one => one.Priority.Nice));
 
-    public static Answer Setpriority(ProgramThread thread) => WithKind(thread, PRIO_PROCESS, target =>
+    public static Answer Setpriority(ProgramThread thread) => WithKind(thread, PRIO_PROCESS, all => all.Min(target =>
         thread.Int(2) < target.Priority.Nice
             ? -EACCES
-            : Set(target, target.Priority with { Nice = Math.Min(thread.Int(2), MaxNice) }));
+            : Set(target, target.Priority with { Nice = Math.Min(thread.Int(2), MaxNice) })));
 
-    public static Answer IoprioGet(ProgramThread thread) =>
-        WithKind(thread, IOPRIO_WHO_PROCESS, static target => target.Priority.Io);
+    public static Answer IoprioGet(ProgramThread thread) => WithKind(thread, IOPRIO_WHO_PROCESS, all =>
+        thread.Int(0) == IOPRIO_WHO_PROCESS ? all[0].Priority.Io : all.Min(static one => EffectiveIo(one.Priority)));
 
     public static Answer IoprioSet(ProgramThread thread) => (thread.Int(2) >> IoClassShift) switch
     {
         IOPRIO_CLASS_RT => -EPERM,
         < 0 or > IOPRIO_CLASS_IDLE => -EINVAL,
         IOPRIO_CLASS_NONE when thread.Int(2) % IoLevels != 0 => -EINVAL,
-        _ => WithKind(thread, IOPRIO_WHO_PROCESS, target => Set(target, target.Priority with { Io = thread.Int(2) })),
+        _ => WithKind(thread, IOPRIO_WHO_PROCESS, all =>
+            all.Min(target => Set(target, target.Priority with { Io = thread.Int(2) }))),
     };
 
     public static Answer SchedGetscheduler(ProgramThread thread) => With(thread, static target =>
@@ -87,6 +88,12 @@ internal static class PriorityCalls
         return isRaised || (now.ResetsOnFork && !wanted.ResetsOnFork) ? -EPERM : Set(target, wanted);
     }
 
+    /// <summary>A thread without a class of I/O has the one that follows from its policy and its nice value.</summary>
+    private static int EffectiveIo(Priority priority) => priority.Io >> IoClassShift != IOPRIO_CLASS_NONE
+        ? priority.Io
+        : ((priority.Policy == SCHED_IDLE ? IOPRIO_CLASS_IDLE : IOPRIO_CLASS_BE) << IoClassShift)
+            | ((priority.Nice + MaxNice + 1) / NiceValuesPerIoLevel);
+
     private static long Set(ProgramThread target, Priority priority)
     {
         target.Priority = priority;
@@ -104,13 +111,24 @@ internal static class PriorityCalls
         : -EFAULT;
 
     /// <summary>Answers a call whose first argument says whether the second is a thread, a group or a user.</summary>
-    private static Answer WithKind(ProgramThread thread, int ofThread, Func<ProgramThread, long> answer) =>
-        (thread.Int(0) - ofThread) switch
+    private static Answer WithKind(ProgramThread thread, int ofThread, Func<List<ProgramThread>, long> answer)
+    {
+        var targets = (thread.Int(0) - ofThread) switch
         {
-            0 => ProcessFamily.Find(thread, thread.Int(1)) is { } target ? answer(target) : -ESRCH,
-            1 or 2 => MachineCalls.Lack(thread, "the priority of a process group or a user"),
-            _ => -EINVAL,
+            0 => ProcessFamily.Find(thread, thread.Int(1)) is { } target ? [target] : [],
+            1 => ThreadsWith(SignalCalls.GroupOf),
+            2 => ThreadsWith(static process => process.Identity.Users.Real),
+            _ => null,
         };
+        return targets is null ? -EINVAL : targets is [] ? -ESRCH : answer(targets);
+
+        List<ProgramThread> ThreadsWith(Func<ProgramProcess, int> numberOf)
+        {
+            var wanted = thread.Int(1) == 0 ? numberOf(thread.Process) : thread.Int(1);
+            var processes = ProcessFamily.Of(thread.Process.Host).Where(process => numberOf(process) == wanted);
+            return [.. processes.SelectMany(static process => process.Threads)];
+        }
+    }
 
     /// <summary>The beginning of <c>sched_attr</c>. The rest is about deadlines and utilization.</summary>
     private readonly record struct Attributes(int Size, int Policy, long Flags, int Nice, int Level)

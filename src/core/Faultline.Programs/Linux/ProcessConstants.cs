@@ -27,7 +27,8 @@ internal static class ProcessConstants
     // sched(7), getpriority(2), ioprio_set(2)
     public const int SCHED_OTHER = 0, SCHED_FIFO = 1, SCHED_RR = 2, SCHED_BATCH = 3, SCHED_IDLE = 5, SCHED_DEADLINE = 6;
     public const int SCHED_RESET_ON_FORK = 0x4000_0000, PRIO_PROCESS = 0;
-    public const int IOPRIO_WHO_PROCESS = 1, IOPRIO_CLASS_NONE = 0, IOPRIO_CLASS_RT = 1, IOPRIO_CLASS_IDLE = 3;
+    public const int IOPRIO_WHO_PROCESS = 1;
+    public const int IOPRIO_CLASS_NONE = 0, IOPRIO_CLASS_RT = 1, IOPRIO_CLASS_BE = 2, IOPRIO_CLASS_IDLE = 3;
 
     // membarrier(2)
     public const int MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED = 16;

@@ -10,8 +10,7 @@ internal static class ProcessRows
 {
     private const string Forbidden = "Fails with `EPERM`.";
     private const string NoPriorities =
-        "The seed chooses the next thread, whatever its priority. A priority can only be lowered, as in a container, "
-        + "and not for a whole process group or user.";
+        "The seed chooses the next thread, whatever its priority. A priority can only be lowered, as in a container.";
 
     public static readonly SystemCallRow[] All =
     [
