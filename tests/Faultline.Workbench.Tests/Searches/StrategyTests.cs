@@ -112,6 +112,31 @@ public sealed class StrategyTests : IDisposable
         Assert.Contains("in a run with 8 clients, and the file has 2", refused.Reason, StringComparison.Ordinal);
     }
 
+    [Theory, Slow]
+    [InlineData(2, 0)]
+    [InlineData(0, 1)]
+    public void Clients_that_starve_are_a_finding_only_under_the_load_of_their_file(int served, int findings)
+    {
+        _file.Write("client.sh", $$"""
+            echo '{"type": "invoke", "f": "write", "value": 1}'; sleep 1; echo '{"type": "ok", "f": "write"}'
+            echo '{"type": "invoke", "f": "read"}'; [ $1 -le {{served}} ] || sleep 999
+            sleep 1; echo '{"type": "ok", "f": "read", "value": 1}'
+            """);
+        var report = ClusterFile.Search(_file.Settings($$"""
+            nodes: { {{ClusterFile.Idle}} }
+            clients: { count: 2, command: 'sh client.sh {number}' }
+            faults: none
+            """), 12);
+
+        Assert.Equal(findings, report.Findings.Count);
+        Assert.All(report.Findings, static found => Assert.Equal(2, found.Trial.Settings.Clients));
+        if (findings == 0)
+        {
+            var refused = Assert.Single(CampaignTally.Of(report, "").Refusals);
+            Assert.Contains("may be overload", refused.Reason, StringComparison.Ordinal);
+        }
+    }
+
     [Theory]
     [InlineData("", new[] { DiskModel.Ext4, DiskModel.Xfs, DiskModel.Posix })]
     [InlineData("diskModel: ext4", new[] { DiskModel.Ext4 })]

@@ -83,7 +83,10 @@ public static class FarmSearch
             var completed = Runs.Runner.Run(
                 RunSetup.Create(system, trial.Settings, trial.Plan),
                 BugSearch.OptionsFor(run, features, _roots, default));
-            source.RefuseUnfair(completed);
+            if (source.Lighter(trial, completed.Report) is { } lighter
+                && Try(run, lighter, source) is { Result.Failure: not null } again)
+                return again;
+            source.RefuseUnfair(trial, completed);
             BugSearch.Hear(completed, features);
             var result = new RunResult(run, completed.Report.VirtualTime.TotalSeconds)
             {

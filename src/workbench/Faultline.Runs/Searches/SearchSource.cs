@@ -142,7 +142,12 @@ public sealed class SearchSource : CampaignSource
 
             if (run is not null)
             {
-                lock (Gate) _trials.RefuseUnfair(run);
+                lock (Gate)
+                {
+                    if (_trials.Lighter(trial, run.Report) is { } lighter) _course.Try(lighter);
+                    _trials.RefuseUnfair(trial, run);
+                }
+
                 BugSearch.Hear(run, features);
             }
         }

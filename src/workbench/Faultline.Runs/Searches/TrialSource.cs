@@ -88,12 +88,34 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     }
 
     /// <summary>
-    /// Refuses a run whose clients have failed by themselves, when there were more than their file has.
+    /// Gets a run again with the user's own clients and disks, if its only failure is that clients were not served
+    /// under a load that the search has added. Otherwise null.
     /// </summary>
-    /// <remarks>Their commands may rely on their number, and that would be no fault of the system.</remarks>
-    /// <exception cref="BadInputException">It is such a run.</exception>
-    public void RefuseUnfair(CompletedRun run)
+    public Trial? Lighter(Trial trial, RunReport report)
     {
+        var failures = report.Promises.Where(static one => one.Result.Verdict == Verdict.Broken).ToList();
+        if (Programs is null || failures is []
+            || !failures.TrueForAll(static one => one.Id.Kind is FindingKind.NoRecovery or FindingKind.NotEnded))
+            return null;
+        var (clients, disk) = (trial.Settings.Clients, trial.Settings.Disk);
+        var own = _workloads.HasAny ? clients : Math.Min(clients, asked.Clients);
+        return (own, asked.Disk) == (clients, disk)
+            ? null
+            : trial with { Settings = trial.Settings with { Clients = own, Disk = asked.Disk } };
+    }
+
+    /// <summary>Refuses a run whose failure may be the search's own doing, and no fault of the system.</summary>
+    /// <remarks>More clients or slower disks can overload a system, and commands may rely on their number.</remarks>
+    /// <exception cref="BadInputException">It is such a run.</exception>
+    public void RefuseUnfair(Trial trial, CompletedRun run)
+    {
+        if (Lighter(trial, run.Report) is not null)
+        {
+            throw new BadInputException("clients were not served after the search had added clients or slowed the "
+                + "disks. That may be overload, so the search tried the same faults with your own load. To count "
+                + "failures under a higher load, set it with --clients and --disk");
+        }
+
         if (run.Setup.Settings.Clients <= asked.Clients || _workloads.HasAny
             || run.Exits.FirstOrDefault(static exit => exit is { Host.IsClient: true, ExitCode: not 0 }) is not { } end
             || ((ProgramSystem)system).Spec.Clients[^1].Programs[0].Client is not null)
