@@ -72,6 +72,9 @@ public sealed record ProgramCluster
     /// <summary>Gets whether a node that has run on after a disk error restarts when the faults are over.</summary>
     internal bool RestartsAfterDiskErrors { get; init; }
 
+    /// <summary>Gets whether such a restart is possible: the faults end, and nothing else directs the run.</summary>
+    internal bool HasTimeToRestart(FaultPlan plan) => Probes is null && TestCommands is [] && !plan.HasEndlessFault;
+
     /// <summary>Gets the time that the clients have to end, and that <see cref="Finally"/> has.</summary>
     public TimeSpan Overtime { get; init; }
 

@@ -28,7 +28,8 @@ internal static class CounterAnomaly
         bool IsTooSmall(HistoryEntry read) => ValueOf(read) is >= 0 and var value && value < range.At(read).Least;
     }
 
-    private static long AmountOf(HistoryEntry entry) => (ProofAnomaly.WithoutKey(entry) as CounterAdd)?.By ?? 0;
+    private static long AmountOf(HistoryEntry entry) =>
+        (KeyedOperation.WithoutKey(entry.Operation) as CounterAdd)?.By ?? 0;
 
     private static long? ValueOf(HistoryEntry entry) =>
         entry is { Outcome: OperationOutcome.Ok, Result: CounterValue read } ? read.Value : null;

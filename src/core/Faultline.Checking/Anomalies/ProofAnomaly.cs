@@ -27,10 +27,6 @@ internal static class ProofAnomaly
         return result with { Anomaly = anomaly };
     }
 
-    /// <summary>The operation of an entry without the key of its object.</summary>
-    public static Operation WithoutKey(HistoryEntry entry) =>
-        entry.Operation is KeyedOperation keyed ? keyed.Operation : entry.Operation;
-
     /// <summary>Names a read that lacks something that an earlier read had returned.</summary>
     public static AnomalyName OfReads(HistoryEntry earlier, HistoryEntry later) =>
         earlier.Process == later.Process ? AnomalyName.NonMonotonicRead : AnomalyName.StaleRead;

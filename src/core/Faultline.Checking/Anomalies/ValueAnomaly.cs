@@ -111,7 +111,7 @@ internal sealed class ValueAnomaly<TState>(
     {
         var access = AccessOf(entry);
         found = access?.Read;
-        return ProofAnomaly.WithoutKey(entry) is KvCas or RegisterCas
+        return KeyedOperation.WithoutKey(entry.Operation) is KvCas or RegisterCas
             && access is { Rule: ReadRule.Equal, Writes: true } && access.Value.Written != found;
     }
 

@@ -379,7 +379,7 @@ internal sealed class ClusterRun : IDisposable
     {
         var failed = Array.FindAll(_nodes, static node => node.RunsOnAfterDiskError);
         if (!_cluster.RestartsAfterDiskErrors || failed is [] || _phase != RunPhase.Serving || HasFailed
-            || _prober is not null || _test is not null || _cluster.Plan.HasEndlessFault)
+            || !_cluster.HasTimeToRestart(_cluster.Plan))
             return false;
         _hosts.Do(() =>
         {

@@ -65,9 +65,8 @@ internal sealed class OperationLabels(
     private string Summary(Elements found)
     {
         var count = Figures.Count(found.Values.Count, "element");
-        var added = operations.Select(static entry => entry.Operation is KeyedOperation keyed
-            ? keyed.Operation
-            : entry.Operation).OfType<SetAdd>().Select(static add => add.Value).Distinct().ToList();
+        var added = operations.Select(static entry => KeyedOperation.WithoutKey(entry.Operation))
+            .OfType<SetAdd>().Select(static add => add.Value).Distinct().ToList();
         if (added is not [var value]) return count;
         return found.Values.Count(element => element == value) switch
         {

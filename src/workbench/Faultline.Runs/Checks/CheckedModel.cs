@@ -102,12 +102,9 @@ public abstract class CheckedModel
     internal virtual CheckAnswer Run(History history, IObjectCheck check, string? initial) =>
         throw new InvalidOperationException($"a {Name} has no states");
 
-    /// <summary>An operation without the key of its object.</summary>
-    internal static Operation WithoutKey(Operation operation) => operation is KeyedOperation keyed ? keyed.Operation : operation;
-
     private static bool IsOfMutex(Operation operation) => operation is Acquire or Release;
 
-    private static string? OwnerOf(Operation operation) => WithoutKey(operation) switch
+    private static string? OwnerOf(Operation operation) => KeyedOperation.WithoutKey(operation) switch
     {
         Acquire acquire => acquire.Owner,
         Release release => release.Owner,
@@ -117,7 +114,7 @@ public abstract class CheckedModel
     private static ObjectModel<TState> Of<TState>(
         string name, string summary, Func<History, string?, SequentialModel<TState>> model,
         Func<Operation, bool> fits, bool mayStart = false) =>
-        new(name, summary, model, operation => fits(WithoutKey(operation)), mayStart);
+        new(name, summary, model, operation => fits(KeyedOperation.WithoutKey(operation)), mayStart);
 
     private sealed class ObjectModel<TState>(
         string name, string summary, Func<History, string?, SequentialModel<TState>> model, Func<Operation, bool> fits, bool mayStart)
@@ -139,7 +136,7 @@ public abstract class CheckedModel
 
     /// <summary>An object that its users describe.</summary>
     private sealed class ScriptedModel(ScriptModel model) : CheckedModel(
-        model.Name, "what a script says", static operation => WithoutKey(operation) is ScriptOperation)
+        model.Name, "what a script says", static operation => KeyedOperation.WithoutKey(operation) is ScriptOperation)
     {
         internal override bool IsObject => true;
 

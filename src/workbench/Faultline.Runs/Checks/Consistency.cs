@@ -143,7 +143,7 @@ public sealed class Consistency
         var found = history.Entries.GroupBy(static entry => (entry.Operation as KeyedOperation)?.Key, StringComparer.Ordinal)
             .Select(one =>
             {
-                var entries = one.Select(static entry => entry.With(CheckedModel.WithoutKey(entry.Operation)));
+                var entries = one.Select(static entry => entry.With(KeyedOperation.WithoutKey(entry.Operation)));
                 return (one.Key, Result: check(new History([.. entries]) { HasRealTime = history.HasRealTime }));
             })
             .ToList();

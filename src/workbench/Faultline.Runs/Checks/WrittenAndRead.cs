@@ -50,7 +50,7 @@ internal static class WrittenAndRead
     };
 
     /// <summary>To take from a queue shows a loss, and gives nothing that could be lost.</summary>
-    private static bool OnlyReads(Operation operation) => CheckedModel.WithoutKey(operation) switch
+    private static bool OnlyReads(Operation operation) => KeyedOperation.WithoutKey(operation) switch
     {
         RegisterRead or KvGet or KeySpaceRead or SetRead or SetContains or CounterRead or BankRead => true,
         Dequeue or Drain or Pop or DeleteMin => true,
@@ -58,7 +58,7 @@ internal static class WrittenAndRead
         _ => false,
     };
 
-    private static bool OnlyWrites(Operation operation) => CheckedModel.WithoutKey(operation) switch
+    private static bool OnlyWrites(Operation operation) => KeyedOperation.WithoutKey(operation) switch
     {
         RegisterWrite or KvPut or KvDelete or KvAppend or SetAdd or SetRemove or CounterAdd or BankTransfer => true,
         Enqueue or Push or Insert => true,

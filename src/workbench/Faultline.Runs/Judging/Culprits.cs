@@ -37,7 +37,7 @@ internal static class Culprits
     private static string? RestartHint(EndedRun run)
     {
         const string Allow = $"`allow: {Allowances.NeedsRestart}`";
-        var canRestart = run.Cluster.Programs.TestCommands is [] && !run.HasEndlessFault;
+        var canRestart = run.Cluster.Programs.HasTimeToRestart(run.Setup.Plan);
         return (run.Spec.Allowed.Has(Allowances.NeedsRestart), canRestart) switch
         {
             (false, true) when run.Result.Nodes.Any(static node => node.HasDiskError) =>

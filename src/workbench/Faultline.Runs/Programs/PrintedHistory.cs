@@ -211,7 +211,7 @@ internal sealed partial class PrintedHistory(BoundCluster cluster, Liveness live
     private HistoryEntry Settle(HistoryEntry entry)
     {
         entry = entry.Named(cluster.NameOf(NodeId.Client((entry.Process % _nextProcess.Length) + 1)));
-        var operation = CheckedModel.WithoutKey(entry.Operation);
+        var operation = KeyedOperation.WithoutKey(entry.Operation);
 
         // In a recorded history, a read of null may be one whose value is missing. A running client has found nothing.
         if (_tellsValues && entry is { IsAnswered: true, Result: null } && NothingFor(operation) is { } nothing)

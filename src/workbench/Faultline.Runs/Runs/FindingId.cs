@@ -25,7 +25,7 @@ internal sealed partial record FindingId(
     public static FindingId OfWitness(string guarantee, CheckResult result) =>
         result.Evidence.Where(static entry => entry.Outcome == OperationOutcome.Ok)
             .MaxBy(entry => (entry == result.Witness, entry.Completed))?.Operation is { } last
-            ? new(guarantee, Evidence: (last is KeyedOperation keyed ? keyed.Operation : last).GetType().Name)
+            ? new(guarantee, Evidence: KeyedOperation.WithoutKey(last).GetType().Name)
             : new(guarantee);
 
     /// <summary>Gets the name under which a farm stores and lists the finding.</summary>

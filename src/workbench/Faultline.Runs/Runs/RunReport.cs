@@ -154,6 +154,11 @@ public sealed record RunReport
 
     /// <summary>The first disk model with which the run breaks; null if no power loss has a part in that.</summary>
     public DiskModel? NeededDiskModel { get; init; }
+
+    /// <summary>Gets the first guarantee that was broken or exceeded, which <see cref="Cause"/> explains.</summary>
+    /// <returns>The guarantee; null if there is none.</returns>
+    public PromiseReport? FirstFailure() =>
+        Promises.FirstOrDefault(static one => one.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
 }
 
 /// <summary>The result of a guarantee.</summary>

@@ -55,7 +55,7 @@ public static class FailureCause
     {
         const int longest = 400;
         var cause = Of(report);
-        if (FailedIn(report) is not { } failed || WrongRead.In(report) is not null) return cause;
+        if (report.FirstFailure() is not { } failed || WrongRead.In(report) is not null) return cause;
         if (Harm.In(failed.Result) is not null) return cause;
         var detail = Printable.Line(failed.Result.Detail).TrimEnd('.');
         var end = detail.Length > longest ? "…" : detail is [.., '!' or '?'] ? "" : ".";
@@ -78,9 +78,6 @@ public static class FailureCause
         _ => $"Cause: {string.Join("; and ", cause.Faults.Select(Name))}. If one of them is missing, {Outcome(cause)}.",
     };
 
-    private static PromiseReport? FailedIn(RunReport report) =>
-        report.Promises.FirstOrDefault(static one => one.Result.Verdict is Verdict.Broken or Verdict.Exceeded);
-
     private static string Outcome(FaultCause cause) => cause.IsOfAnswer ? "the result is correct" : "the run holds";
 
     /// <summary>
@@ -89,7 +86,7 @@ public static class FailureCause
     private static string? OfAnyFailure(RunReport report)
     {
         const int longest = 80;
-        var failed = FailedIn(report);
+        var failed = report.FirstFailure();
         var cause = report.Cause is null ? null : Sentence(report.Cause);
         if (failed is null || Harm.In(failed.Result) is not var (change, read)) return cause;
         var result = read.Answer.Length > longest ? "a result that contradicts this" : read.Answer;

@@ -78,5 +78,5 @@ public sealed class KeyedModel<TState>(SequentialModel<TState> model) : Sequenti
 
     internal override bool CanBeLeftOut(Operation operation, OperationResult? observed) => model.CanBeLeftOut(Inner(operation), observed);
 
-    private static Operation Inner(Operation operation) => operation is KeyedOperation keyed ? keyed.Operation : operation;
+    private static Operation Inner(Operation operation) => KeyedOperation.WithoutKey(operation);
 }

@@ -160,14 +160,13 @@ internal sealed class LockHolds(HistoryPart part, LockRules rules)
 
     private string Completed(int operation) => Words.Seconds(part.Entries[operation].Completed.Time);
 
-    private static (bool IsAcquisition, string? Owner) AccessOf(HistoryEntry entry) => Unkeyed(entry.Operation) switch
-    {
-        Acquire acquire => (true, acquire.Owner),
-        Release release => (false, release.Owner),
-        _ => throw new ArgumentException($"`{entry.Operation}` is not an operation on a lock"),
-    };
-
-    private static Operation Unkeyed(Operation operation) => operation is KeyedOperation keyed ? keyed.Operation : operation;
+    private static (bool IsAcquisition, string? Owner) AccessOf(HistoryEntry entry) =>
+        KeyedOperation.WithoutKey(entry.Operation) switch
+        {
+            Acquire acquire => (true, acquire.Owner),
+            Release release => (false, release.Owner),
+            _ => throw new ArgumentException($"`{entry.Operation}` is not an operation on a lock"),
+        };
 
     /// <summary>A period in which the lock was certainly held.</summary>
     private readonly record struct Hold(int First, long Start, long End = Timeline.Never, int Release = None);
