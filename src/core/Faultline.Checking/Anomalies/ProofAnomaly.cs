@@ -1,7 +1,6 @@
 using Faultline.Checking.Linearizability;
 using Faultline.Checking.Linearizability.Models;
 using Faultline.Checking.Verdicts;
-using Faultline.Model.Operations;
 
 namespace Faultline.Checking.Anomalies;
 
