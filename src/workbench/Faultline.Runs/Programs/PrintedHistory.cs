@@ -8,7 +8,6 @@ using Faultline.Programs;
 using Faultline.Programs.BuiltIn;
 using Faultline.Simulation.Clients;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Checks;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Specs;
 

@@ -1,4 +1,3 @@
-using Faultline.Checking.Verdicts;
 using Faultline.Model.Operations;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
