@@ -71,6 +71,41 @@ public sealed class ConfirmTests : IDisposable
         Assert.NotEqual("it shows the failure", $"{fixedTwin["script"]}");
     }
 
+    [Theory]
+    [InlineData("os.write(os.open('data', flags | os.O_DSYNC), b'x')", true)]
+    [InlineData("os.pwritev(os.open('data', flags), [b'x'], 0, os.RWF_DSYNC)", true)]
+    [InlineData("submit(os.open('data', flags | os.O_DSYNC))", true)]
+    [InlineData("os.write(os.open('data', flags), b'x')", false)]
+    [InlineData("submit(os.open('data', flags))", false)]
+    public void A_fault_that_waits_for_a_sync_strikes_at_a_write_that_syncs(string write, bool strikes)
+    {
+        _faultline.Write("writer.py", $$"""
+            import ctypes, os, platform, struct, time
+            flags, call, ring = os.O_CREAT | os.O_WRONLY, ctypes.CDLL(None).syscall, ctypes.c_long()
+            io_setup, io_submit = (206, 209) if platform.machine() == "x86_64" else (0, 2)
+
+            def submit(fd):
+                request = ctypes.create_string_buffer(struct.pack("QIIHhIQQ24x", 0, 0, 0, 1, 0, fd, id(None), 1))
+                assert call(io_setup, 1, ctypes.byref(ring)) == 0
+                assert call(io_submit, ring, 1, ctypes.byref(ctypes.pointer(request))) == 1
+
+            os.path.exists("data") and os.abort()
+            print("started", flush=True)
+            time.sleep(1)
+            {{write}}
+            time.sleep(999)
+            """);
+        _faultline.Write("writer.yaml", """
+            nodes: { command: /usr/bin/python3 writer.py, ready: output started }
+            clients: { command: sleep 6 }
+            check: none
+            faults: [{ kind: crash, start: 0s, end: 5s, nodes: [n1], when: { sync: data }, lasts: 0.1s }]
+            """);
+
+        Assert.Equal(strikes, _faultline.RunAlone("run", "writer.yaml").ExitCode == 1);
+        Assert.Equal(strikes ? 1 : 3, _faultline.RunAlone("confirm", "writer.yaml", "--tries", "1").ExitCode);
+    }
+
     [Fact]
     public void The_disk_of_a_power_loss_takes_direct_writes_of_one_sector()
     {

@@ -21,11 +21,11 @@ internal static class AsyncCalls
 
     public static Answer Submit(ProgramThread thread)
     {
-        (ulong context, int count, ulong list) = thread.Arguments;
+        (ulong context, int count) = thread.Arguments;
         if (RingOf(thread.Process, context) is not { } ring || count < 0) return -EINVAL;
         for (var i = 0; i < count; i++)
         {
-            var address = thread.Tracee.Read<ulong>(list + ((ulong)i * sizeof(ulong)));
+            var address = AddressOf(thread, i);
             var error = address == 0 ? EFAULT
                 : i >= ring.Room ? EAGAIN
                 : Begin(thread, context, address, thread.Tracee.Read<Request>(address));
@@ -34,6 +34,17 @@ internal static class AsyncCalls
 
         return count;
     }
+
+    /// <summary>Gets the descriptors that a call of <c>io_submit</c> has begun to sync.</summary>
+    /// <param name="thread">The thread that has made the call.</param>
+    /// <param name="count">Its result.</param>
+    public static List<int> SyncedBy(ProgramThread thread, long count) =>
+    [
+        .. Enumerable.Range(0, (int)Math.Max(0, count)).Select(i => thread.Tracee.Read<Request>(AddressOf(thread, i)))
+            .Where(one => one.IsSync
+                || (one.IsWrite && FileInformation.Of(thread, one.Descriptor).Syncs(one.WriteFlags)))
+            .Select(static one => one.Descriptor),
+    ];
 
     /// <summary>Answers <c>io_getevents</c> and <c>io_pgetevents</c>.</summary>
     public static Answer GetEvents(ProgramThread thread)
@@ -63,6 +74,10 @@ internal static class AsyncCalls
         return Answer.Done;
     }
 
+    /// <summary>Gets the address of one of the requests that a thread submits.</summary>
+    private static ulong AddressOf(ProgramThread thread, int index) =>
+        thread.Tracee.Read<ulong>(thread.Arguments[2] + ((ulong)index * sizeof(ulong)));
+
     private static IEnumerable<ProgramThread> WaitersOf(ProgramProcess process, ulong context) =>
         process.Threads.Where(thread => thread.Arguments[0] == context
             && thread is { IsWaiting: true, Call: SystemCall.io_getevents or SystemCall.io_pgetevents });
@@ -75,8 +90,7 @@ internal static class AsyncCalls
     private static int Begin(ProgramThread thread, ulong context, ulong address, Request request)
     {
         var (process, fd) = (thread.Process, request.Descriptor);
-        var syncs = request.Command is IOCB_CMD_FSYNC or IOCB_CMD_FDSYNC;
-        var writes = request.Command is IOCB_CMD_PWRITE or IOCB_CMD_PWRITEV;
+        var (syncs, writes) = (request.IsSync, request.IsWrite);
         if (SandboxFiles.StateOf(thread.Tracee.DescriptorLink(fd), follows: true) is not { } state) return EBADF;
         if (process.Files[fd] is not null || !(syncs || writes || request.Command is IOCB_CMD_PREAD or IOCB_CMD_PREADV)
             || !(state.IsFile || syncs))
@@ -95,8 +109,7 @@ internal static class AsyncCalls
         var result = syncs ? 0 : Transfer(thread, request, file, start, writes);
         void End(long outcome) =>
             Complete(process, context, new Completion(request.Data, address, outcome, 0), counter);
-        if (syncs || (writes && result > 0
-            && (open.SyncsEachWrite || (request.WriteFlags & (RWF_DSYNC | RWF_SYNC)) != 0)))
+        if (syncs || (writes && result > 0 && open.Syncs(request.WriteFlags)))
         {
             var part = syncs
                 ? new FileRange(file) { IsDataOnly = request.Command == IOCB_CMD_FDSYNC }
@@ -167,7 +180,12 @@ internal static class AsyncCalls
     /// <summary>The kernel's <c>iocb</c>.</summary>
     private readonly record struct Request(
         ulong Data, uint Key, int WriteFlags, ushort Command, short Priority, int Descriptor, ulong Buffer, ulong Count,
-        long Offset, ulong Reserved, int Flags, int Counter);
+        long Offset, ulong Reserved, int Flags, int Counter)
+    {
+        public bool IsSync => Command is IOCB_CMD_FSYNC or IOCB_CMD_FDSYNC;
+
+        public bool IsWrite => Command is IOCB_CMD_PWRITE or IOCB_CMD_PWRITEV;
+    }
 
     /// <summary>The kernel's <c>io_event</c>.</summary>
     private readonly record struct Completion(ulong Data, ulong Request, long Result, long SecondResult);

@@ -58,7 +58,7 @@ internal static class DiskCalls
             return thread.RunInKernel();
         });
         if (!hasRun) return written;
-        var syncs = written > 0 && (open.SyncsEachWrite || (flags & (RWF_DSYNC | RWF_SYNC)) != 0);
+        var syncs = written > 0 && open.Syncs(flags);
         var range = new FileRange(file, start, start + written) { IsDataOnly = !open.SyncsAll(flags) };
         return syncs ? Sync(thread, [range], fd, result: written) : Answer.Done;
     }

@@ -10,8 +10,8 @@ namespace Faultline.Programs.Files;
 /// <param name="Flags">The flags with which it was opened.</param>
 internal sealed record FileInformation(long Position, long Flags)
 {
-    /// <summary>Gets whether each write is durable when it returns.</summary>
-    public bool SyncsEachWrite => (Flags & O_DSYNC) != 0;
+    /// <summary>Gets whether a write with flags of <c>pwritev2</c> is durable when it completes.</summary>
+    public bool Syncs(int writeFlags) => (Flags & O_DSYNC) != 0 || (writeFlags & (RWF_DSYNC | RWF_SYNC)) != 0;
 
     /// <summary>Gets whether a write with flags of <c>pwritev2</c> syncs all metadata of the file too.</summary>
     public bool SyncsAll(int writeFlags) => (Flags & O_SYNC) == O_SYNC || (writeFlags & RWF_SYNC) != 0;

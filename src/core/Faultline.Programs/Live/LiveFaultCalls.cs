@@ -1,3 +1,4 @@
+using Faultline.Programs.Calls;
 using Faultline.Programs.Disks;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
@@ -23,9 +24,12 @@ internal static class LiveFaultCalls
     public static IEnumerable<CallRule> RulesFor(ProgramHost host)
     {
         var faults = host.Machine.World.Plan.Faults;
-        var strikesWrites = faults.Any(static fault => fault is DiskFullFault or PowerLossFault { AtWrite: true }
-            or IoErrorFault { Operations: not null } or { When.Event: Moment.Write or Moment.Disk });
-        return Syncs.Concat(strikesWrites ? Writes : []).Concat(AwaitsSends(host) ? CallPoints.Sends : [])
+        var awaitsSyncs = faults.Any(static fault => fault.When?.Event is Moment.Sync or Moment.Disk);
+        var strikesWrites = awaitsSyncs || faults.Any(static fault => fault is DiskFullFault
+            or PowerLossFault { AtWrite: true } or IoErrorFault { Operations: not null }
+            or { When.Event: Moment.Write });
+        return Syncs.Concat(strikesWrites ? Writes : []).Concat(awaitsSyncs ? [io_submit] : [])
+            .Concat(AwaitsSends(host) ? CallPoints.Sends : [])
             .Concat(HostDisk.MayFailReads(host.Machine.World.Plan, host.Host.Id) ? Reads : [])
             .Select(static call => new CallRule(call));
     }
@@ -41,6 +45,12 @@ internal static class LiveFaultCalls
             // The first would wait for the disks of this machine, and save those of all hosts.
             Tell(host, new DiskStep(null, IsSync: true));
             AfterDisk(live, () => live.Answer(host.Live!.SyncAll()));
+            return;
+        }
+
+        if (thread.Call == io_submit)
+        {
+            live.Pass(count => AsyncCalls.SyncedBy(thread, count).ForEach(fd => TellOfFile(thread, fd, isSync: true)));
             return;
         }
 
@@ -60,13 +70,13 @@ internal static class LiveFaultCalls
         }
 
         var stop = thread.StoppedAt = new PointStop(point);
-        if (point.Event == Moment.Sync) TellOfFile(thread, isSync: true);
+        if (point.Event == Moment.Sync) TellOfFile(thread, thread.Int(0), isSync: true);
         else if (thread.Call != fallocate) Tell(host, point, connection?.Peer ?? default);
         thread.StoppedAt = null;
         if (live.HasEnded) return;
         if (ErrorOf(thread, stop, connection) is > 0 and var error) live.Answer(-error);
         else if (point.Event == Moment.Sync) AfterDisk(live, () => live.Pass());
-        else if (point.Event == Moment.Write) live.Pass(atResult + (_ => TellOfFile(thread, isSync: false)));
+        else if (point.Event == Moment.Write) live.Pass(atResult + (written => TellOfWrite(thread, written)));
         else live.Pass(atResult);
     }
 
@@ -101,10 +111,19 @@ internal static class LiveFaultCalls
         });
     }
 
-    private static void TellOfFile(ProgramThread thread, bool isSync)
+    /// <summary>As in the simulator, a write that is durable when it returns also counts as a sync.</summary>
+    private static void TellOfWrite(ProgramThread thread, long written)
+    {
+        var (fd, flags) = (thread.Int(0), thread.Call == pwritev2 ? thread.Int(5) : 0);
+        var syncs = written > 0 && FileInformation.Of(thread, fd).Syncs(flags);
+        TellOfFile(thread, fd, isSync: false);
+        if (syncs) TellOfFile(thread, fd, isSync: true);
+    }
+
+    private static void TellOfFile(ProgramThread thread, int fd, bool isSync)
     {
         if (thread.Machine.World.ProgramWatches is []
-            || SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(thread.Int(0)), O_PATH) is not { } place)
+            || SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(fd), O_PATH) is not { } place)
             return;
         using var file = new RealFile(thread.Process.Host, place);
         Tell(thread.Process.Host, new DiskStep(file, isSync));
@@ -150,7 +169,7 @@ internal static class LiveFaultCalls
         {
             fallocate or sendfile => (long)fourth,
             write or pwrite64 => (long)third,
-            _ => Calls.CallExtensions.ReadBlocks(thread, second, third).Sum(static block => (long)block.Length),
+            _ => thread.ReadBlocks(second, third).Sum(static block => (long)block.Length),
         };
         return Math.Max(0, start + count - size);
     }
