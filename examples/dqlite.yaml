@@ -11,5 +11,7 @@ clients:
   count: 3
   write: PUT http://{node}:8000/x {value}
   read: GET http://{node}:8000/x
+# A node opens this port only when it has joined.
+finally: curl -sS --fail-early --retry 30 --retry-delay 1 --retry-connrefused n2:8000/x n3:8000/x
 faults: crash,power-loss,partition,pause,clock-jump
 for: 30s
