@@ -61,7 +61,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         var file = Path.Combine(folder, "greeting.yaml");
         await File.WriteAllTextAsync(file, """
             nodes:
-              command: sh -c 'echo hello; printf "<b>\033[31m\007\n"; sleep 5'
+              command: sh -c 'echo hello; printf "<b>\033[31m\007\n"; while sleep 0.5; do :; done'
               ready: output hello
             clients: { command: sleep 4 }
             check: none
