@@ -1,10 +1,11 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Faultline.Cli.Tests.Clusters;
 
 namespace Faultline.Cli.Tests;
 
 /// <summary>The command, with its own working folder.</summary>
-public sealed class Faultline : IDisposable
+public sealed partial class Faultline : IDisposable
 {
     public string Folder { get; } = Directory.CreateTempSubdirectory("faultline-").FullName;
 
@@ -99,8 +100,12 @@ public sealed class Faultline : IDisposable
         var errors = process.StandardError.ReadToEndAsync();
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
-        return new Outcome(process.ExitCode, output, errors.Result);
+        return new Outcome(process.ExitCode, output, Progress.Replace(errors.Result, ""));
     }
+
+    /// <summary>A run prints such a line every ten seconds, so on a busy machine any run can.</summary>
+    [GeneratedRegex(@"^.*: \d+:\d\d:\d\d.*, [\d,]+ events\n", RegexOptions.Multiline)]
+    private static partial Regex Progress { get; }
 
     public void Dispose()
     {

@@ -76,9 +76,9 @@ public abstract class InstalledSystem(string name)
 
         Assert.NotNull(report);
 
-        // Some published bugs need a load.
+        // Some published bugs need a load. If a server never starts, no client does.
         if (!Path.GetFileName(path).StartsWith("bug-", StringComparison.Ordinal))
-            Assert.InRange(report.History.Entries.Count, 1, 9);
+            Assert.InRange(report.History.Entries.Count, report.Verdict == Verdict.Undecided ? 0 : 1, 9);
     }
 
     protected static TheoryData<string> ScenariosOf(string name) =>
