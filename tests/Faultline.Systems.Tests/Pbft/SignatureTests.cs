@@ -83,6 +83,15 @@ public sealed class SignatureTests
         Assert.False(request.IsAuthentic(new Cast(nodes: 7).Members));
     }
 
+    /// <summary>A copy has no cached result, and records compare their private fields too.</summary>
+    [Fact]
+    public void The_certificate_that_all_runs_share_remembers_none_of_them()
+    {
+        Assert.True(CheckpointCertificate.Beginning.IsValid(_cast.Members));
+
+        Assert.Equal(CheckpointCertificate.Beginning with { }, CheckpointCertificate.Beginning);
+    }
+
     [Fact]
     public void A_certificate_counts_signers_and_not_signatures()
     {

@@ -38,10 +38,16 @@ public abstract record Certificate
     /// <param name="original">The original.</param>
     protected Certificate(Certificate original) => ArgumentNullException.ThrowIfNull(original);
 
+    /// <summary>
+    /// Whether there is anything to verify. All runs in a process share the object that needs no proof, so it must not
+    /// remember a cluster: that would become a part of each node's state.
+    /// </summary>
+    private protected virtual bool NeedsProof => true;
+
     /// <summary>Whether a quorum of distinct replicas has signed the certificate, which must be well-formed.</summary>
     internal bool IsValid(Membership members)
     {
-        if (ReferenceEquals(_verifiedFor, members)) return true;
+        if (!NeedsProof || ReferenceEquals(_verifiedFor, members)) return true;
         if (!Verify(members)) return false;
         _verifiedFor = members;
         return true;
@@ -119,6 +125,8 @@ public sealed partial record CheckpointCertificate(long Sequence, Hash256 StateD
     /// <summary>The checkpoint of the initial state.</summary>
     internal static CheckpointCertificate Beginning { get; } = new(0, default, []);
 
+    private protected override bool NeedsProof => Sequence != 0;
+
     internal bool IsWellFormed(Membership members) =>
         PbftSettings.IsNumber(Sequence) && AreDistinct(members, Endorsements);
 
@@ -136,7 +144,6 @@ public sealed partial record CheckpointCertificate(long Sequence, Hash256 StateD
 
     private protected override bool Verify(Membership members)
     {
-        if (Sequence == 0) return true;
         if (Endorsements.Length < members.Quorum) return false;
         foreach (var (replica, signature) in Endorsements)
             if (!members.HasSigned(replica, StatementKind.Checkpoint, view: 0, Sequence, StateDigest, signature))
