@@ -15,7 +15,7 @@ public sealed class KernelNamesTests : IDisposable
         "linux/rtnetlink", "linux/seccomp", "sys/timex", "limits", "termios", "unistd", "sys/file", "sys/inotify",
         "sys/msg", "sys/random", "sys/sem", "netinet/udp", "netinet/ip_icmp", "netinet/icmp6",
         "linux/errqueue", "linux/sockios", "linux/membarrier", "linux/loop", "linux/fuse", "linux/if_packet",
-        "linux/if_ether", "linux/veth",
+        "linux/if_ether", "linux/veth", "linux/ioprio",
     ];
 
     /// <summary>The kernel hides these, has them on one processor, or spells them unlike the manual.</summary>
@@ -23,6 +23,7 @@ public sealed class KernelNamesTests : IDisposable
     [
         "ERESTARTSYS", "ERESTARTNOINTR", "ERESTARTNOHAND", "SOCK_TYPE_MASK", "PROT_BTI", "MAP_32BIT",
         "PTRACE_GETREGS", "PTRACE_SETREGS", "PTRACE_POKEUSER", "IPV6_FLOWINFO_SEND",
+        "TCGETS2", // Its header clashes with termios.h.
     ];
 
     private readonly Compiler _compiler = new();
