@@ -42,7 +42,7 @@ internal static class AsyncCalls
     [
         .. Enumerable.Range(0, (int)Math.Max(0, count)).Select(i => thread.Tracee.Read<Request>(AddressOf(thread, i)))
             .Where(one => one.IsSync
-                || (one.IsWrite && FileInformation.Of(thread, one.Descriptor).Syncs(one.WriteFlags)))
+                || (one.IsWrite && FileInformation.HasSynced(thread, one.Descriptor, one.WriteFlags)))
             .Select(static one => one.Descriptor),
     ];
 

@@ -22,6 +22,22 @@ internal sealed record FileInformation(long Position, long Flags)
 
     public bool CanWrite => (Flags & O_ACCMODE) != O_RDONLY;
 
+    /// <summary>
+    /// Gets whether a write that has returned was a sync too. On the real kernel, another thread may have closed the
+    /// file since, and then nobody knows.
+    /// </summary>
+    public static bool HasSynced(ProgramThread thread, int descriptor, int writeFlags)
+    {
+        try
+        {
+            return Of(thread, descriptor).Syncs(writeFlags);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Describes an open file of the kernel, with few system calls because each write needs it.</summary>
     public static FileInformation Of(ProgramThread thread, int descriptor)
     {

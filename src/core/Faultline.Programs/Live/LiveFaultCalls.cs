@@ -115,7 +115,7 @@ internal static class LiveFaultCalls
     private static void TellOfWrite(ProgramThread thread, long written)
     {
         var (fd, flags) = (thread.Int(0), thread.Call == pwritev2 ? thread.Int(5) : 0);
-        var syncs = written > 0 && FileInformation.Of(thread, fd).Syncs(flags);
+        var syncs = written > 0 && FileInformation.HasSynced(thread, fd, flags);
         TellOfFile(thread, fd, isSync: false);
         if (syncs) TellOfFile(thread, fd, isSync: true);
     }
