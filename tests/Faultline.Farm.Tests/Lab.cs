@@ -104,7 +104,7 @@ internal sealed class Started : IDisposable
 
     public string Errors => Read(_errors);
 
-    /// <summary>The JSON output, without the wall time.</summary>
+    /// <summary>The JSON output, without the real times.</summary>
     public string Json
     {
         get
@@ -112,6 +112,7 @@ internal sealed class Started : IDisposable
             Assert.True(Output.StartsWith('{'), Errors);
             var json = JsonNode.Parse(Output)!.AsObject();
             json.Remove("wallSeconds");
+            json.Remove("cpuSeconds");
             return json.ToString();
         }
     }
