@@ -60,7 +60,9 @@ internal sealed class SavedOpenFile
             _ => files.Open(keeper, _file, flags | O_NONBLOCK | link),
         });
         if ((flags & O_PATH) != 0) return descriptor;
-        if ((flags & O_NONBLOCK) != 0 == (_kind != "")) keeper.Must(SystemCall.fcntl, descriptor, F_SETFL, flags);
+
+        // Programs read these flags back, also those that have no effect. The keeper's file has no owner to signal.
+        keeper.Must(SystemCall.fcntl, descriptor, F_SETFL, _state.Flags);
         if (_state.Position != 0) keeper.Must(SystemCall.lseek, descriptor, _state.Position, SEEK_SET);
         return descriptor;
     }
