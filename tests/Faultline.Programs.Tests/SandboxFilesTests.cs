@@ -122,6 +122,38 @@ public sealed class SandboxFilesTests
         Assert.Equal(["0100007F:0050 0A True", $"{new string('0', 32)}:0051 0A True"], Shell(program));
     }
 
+    /// <summary>The kernel counts them for the whole machine, so they would differ in each run.</summary>
+    [Fact]
+    public void Pipes_and_sockets_have_the_same_numbers_in_each_run_and_in_each_place()
+    {
+        const string program = """
+            python3 -c '
+            import os, socket
+            sockets = socket.create_server(("", 80)), socket.socket(socket.AF_UNIX)
+            descriptors = [one.fileno() for one in sockets] + list(os.pipe())
+            os.symlink("/proc/self/fd/3", "3")
+            if os.fork(): exit(os.wait()[1])
+            folder = os.open(f"/proc/{os.getppid()}/fd", os.O_RDONLY)
+            for one in descriptors:
+                numbers = {os.fstat(one).st_ino, os.stat(f"/dev/fd/{one}").st_ino}
+                print(*{os.readlink(f"/proc/self/fd/{one}"), os.readlink(str(one), dir_fd=folder)}, *numbers)
+            print(*(open("/proc/net/" + name).readlines()[1].split()[at] for name, at in [("tcp", 9), ("unix", 6)]))
+            print(os.readlink("3"))'
+            """;
+
+        var lines = Shell(program);
+
+        Assert.Equal(lines, Shell(program));
+        var first = int.Parse(lines[0].Split(' ')[1], CultureInfo.InvariantCulture);
+        var (unix, pipe) = (first + 1, first + 2);
+        Assert.Equal(
+            [
+                $"socket:[{first}] {first}", $"socket:[{unix}] {unix}", $"pipe:[{pipe}] {pipe}",
+                $"pipe:[{pipe}] {pipe}", $"{first} {unix}", "/proc/self/fd/3",
+            ],
+            lines);
+    }
+
     /// <summary>MongoDB does not start without that list.</summary>
     [Fact]
     public void A_host_has_two_interfaces() => Assert.Equal(

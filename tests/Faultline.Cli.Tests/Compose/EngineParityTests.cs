@@ -104,10 +104,11 @@ public sealed class EngineParityTests : IDisposable
             echo /proc/[0-9]* /proc/self/task/* $(cat /proc/1/task/1/comm)
             sh -c 'echo $$; exec readlink /proc/self' | sort -u | grep -c .
             [ $(readlink /proc/1/exe) = $(readlink -f /bin/sh) ] && [ -r /proc/1/maps -a ! -e /proc/999 ] && echo own
+            echo | sh -c '[ $(readlink /proc/$$/fd/0) = "pipe:[$(stat -Lc %i /proc/$$/fd/0)]" ] && echo linked'
             (sleep 99 & echo $! >/tmp/orphan); cd /proc; echo $(grep PPid $(cat /tmp/orphan)/status)
             until cat /pids/* 2>/dev/null | grep -c . | grep -q 4; do sleep 0.2; done
             echo again $(cat /pids/again), wrapped $(cat /pids/wrapped)
-            """, "1 0 1 1 0 1 1|/proc/1 /proc/self/task/1 sh|1|own|PPid: 1|again 1 1 1, wrapped 1 1"),
+            """, "1 0 1 1 0 1 1|/proc/1 /proc/self/task/1 sh|1|own|linked|PPid: 1|again 1 1 1, wrapped 1 1"),
         ["terminal"] = ("""
             services: { probe: { <<: *probe, stdin_open: true, tty: true } }
             """, """

@@ -105,6 +105,9 @@ wiped[0] = 1
 segment = libc.shmget(42, 100, 0o1600)
 counter = ctypes.c_int.from_address(libc.shmat(segment, None, 0))
 reader, writer = os.pipe()
+internet = socket.create_server(("", 80))
+for one, flags in (2, os.O_APPEND), (writer, os.O_DIRECT), (internet, os.O_ASYNC), (reader, os.O_NONBLOCK):
+    fcntl.fcntl(one, fcntl.F_SETFL, flags)
 signal.signal(signal.SIGHUP, lambda *_: say("handled"))
 signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1, signal.SIGUSR2])
 ended = child(lambda: 9)
@@ -131,8 +134,8 @@ for turn in range(30):
         memory[5 << 20], counter.value, libc.shmget(42, 0, 0) == segment, ask(lambda: wiped[0]),
         [ask(lambda: is_locked(*one)) for one in
          [("flocked", fcntl.flock), ("mapped", fcntl.flock), ("locked", fcntl.lockf), ("shared", fcntl.flock)]],
-        [os.fstat(one).st_ino for one in (1, reader, writer, listener.fileno())],
-        fcntl.fcntl(own_position, fcntl.F_GETFL),
+        [(os.fstat(one).st_ino, os.readlink(f"/proc/self/fd/{one}"), fcntl.fcntl(one, fcntl.F_GETFL))
+         for one in (1, 2, reader, writer, listener.fileno(), internet.fileno(), own_position)],
         resource.getrlimit(resource.RLIMIT_NOFILE), sorted(signal.sigpending()), os.get_inheritable(reader),
         hex(id(bytearray(1 << 20))), open("/proc/self/cmdline").read().split("\0")[1], child(lambda: 0))
 

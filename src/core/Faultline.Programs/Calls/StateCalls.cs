@@ -126,11 +126,12 @@ internal static class StateCalls
         ProgramThread thread, Span<byte> state, int ownerAt, int linksAt, int numberAt, int sizeAt, int blockSizeAt,
         int blocksAt)
     {
-        (At<(int, int)>(state, ownerAt), var disk, var file) = OwnerCalls.Describe(thread, At<ulong>(state, numberAt));
+        var (path, realNumber) = (OwnerCalls.PathOfStat(thread), At<ulong>(state, numberAt));
+        (At<(int, int)>(state, ownerAt), var disk, var file) = OwnerCalls.Describe(thread, path, realNumber);
         if (file is null)
         {
-            // Programs look up the real number of an internet socket in /proc/net.
-            if (OpenFileOf(thread) is { } open and (PipeEnd or UnixSocket or StandardInput or StandardOutput))
+            if ((OpenFileOf(thread) ?? DescriptorLinks.Find(thread.Process.Host, path))
+                is { } open and (PipeEnd or SimulatedSocket or StandardInput or StandardOutput))
                 At<ulong>(state, numberAt) = open.Number;
             return (disk, null);
         }

@@ -220,8 +220,8 @@ internal static partial class FixedText
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Changing();
 
-    /// <summary>Interfaces and routes, which the simulated host has too, but others.</summary>
-    [GeneratedRegex("^/sys/class/net|^/proc/net/(ipv6_route|fib_trie)")]
+    /// <summary>Interfaces, routes, and the numbers of inodes and mounts: the simulated host has others.</summary>
+    [GeneratedRegex("^/sys/class/net|^/proc/net/(ipv6_route|fib_trie)|^/proc/PID/fdinfo/")]
     private static partial Regex OfRealMachine();
 
     /// <summary>Tables of things that are simulated, or that belong to others. Only their headings stay.</summary>

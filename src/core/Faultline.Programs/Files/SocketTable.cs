@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Faultline.Programs.Machines;
-using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sockets;
 using Faultline.Simulation.Transport;
 using static System.FormattableString;
@@ -34,50 +33,34 @@ internal static class SocketTable
         {
             "route" =>
                 [RouteLine(ethernet.Network, NetworkInterface.Prefix), RouteLine(Routes.Groups, Routes.GroupPrefix)],
-            "unix" => SocketsOf(reader).Where(static one => one.Socket is UnixSocket).Select(UnixLine),
-            _ => SocketsOf(reader).Where(one => one.Socket.Family == family && one.Socket.Kind == kind)
+            "unix" => SocketsOf(reader).OfType<UnixSocket>().Select(UnixLine),
+            _ => SocketsOf(reader).Where(one => one.Family == family && one.Kind == kind)
                 .Where(static one =>
-                    one.Socket is { IsListening: true } or { Peer: not null } or DatagramSocket { Own.Port: > 0 })
+                    one is { IsListening: true } or { Peer: not null } or DatagramSocket { Own.Port: > 0 })
                 .Select(InternetLine),
         };
         return string.Join('\n', [name == "route" ? RouteHeading : real.Split('\n')[0], .. lines, ""]);
     }
 
-    private static List<Listed> SocketsOf(ProgramProcess reader)
-    {
-        var (all, known) = (new List<Listed>(), new HashSet<SimulatedSocket>());
-        var threads = reader.Machine.Threads
-            .Where(thread => thread.Process.Host == reader.Host && thread.State != RunState.Zombie);
-        foreach (var thread in threads.DistinctBy(static thread => thread.Process))
-        {
-            for (var i = 0; i < thread.Process.Files.Count; i++)
-            {
-                if (thread.Process.Files[i] is not SimulatedSocket socket || !known.Add(socket)) continue;
-                var link = SandboxFiles.PathOf(thread.Tracee, i) ?? "";
-                all.Add(new Listed(socket, string.Concat(link.Where(char.IsAsciiDigit))));
-            }
-        }
+    private static IEnumerable<SimulatedSocket> SocketsOf(ProgramProcess reader) => ProcessFamily.Of(reader.Host)
+        .SelectMany(static process => Enumerable.Range(0, process.Files.Count).Select(i => process.Files[i]))
+        .OfType<SimulatedSocket>().Distinct();
 
-        return all;
-    }
-
-    private static string InternetLine(Listed one, int index)
+    private static string InternetLine(SimulatedSocket socket, int index)
     {
-        var (socket, number) = one;
         var state = (socket as InternetStream)?.Tcp.State
             ?? (socket.Peer is null ? TcpState.Close : TcpState.Established);
         var ends = $"{Text(socket.Own)} {Text(socket.Peer ?? new SocketAddress(socket.Family))}";
         var queues = Invariant($"{socket.Unsent:X8}:{socket.Available:X8}");
-        var rest = socket.IsStream ? "1 0 100 0 0 10 0" : "2 0 0";
-        return Invariant($"{index,4}: {ends} {(int)state:X2} {queues} 00:00000000 00000000 0 0 {number,10} {rest}");
+        var (number, rest) = (socket.Number, socket.IsStream ? "1 0 100 0 0 10 0" : "2 0 0");
+        return Invariant($"{index,4}: {ends} {(int)state:X2} {queues} 00:00000000 00000000 0 0 {number} {rest}");
     }
 
-    private static string UnixLine(Listed one)
+    private static string UnixLine(UnixSocket socket)
     {
-        var (socket, number) = one;
         var (flags, state) = (socket.IsListening ? 0x10000 : 0, socket.Peer is null ? 1 : 3);
         var name = socket.Own.Path is { } path ? " " + path.Replace('\0', '@') : "";
-        return Invariant($"{0:X16}: 00000002 00000000 {flags:X8} {socket.Kind:X4} {state:X2} {number,10}{name}");
+        return Invariant($"{0:X16}: 00000002 00000000 {flags:X8} {socket.Kind:X4} {state:X2} {socket.Number,5}{name}");
     }
 
     private static string RouteLine(Endpoint network, int prefix)
@@ -95,8 +78,4 @@ internal static class SocketTable
     private static string Words(byte[] bytes) => string.Concat(
         MemoryMarshal.Cast<byte, uint>(bytes).ToArray()
             .Select(static word => word.ToString("X8", CultureInfo.InvariantCulture)));
-
-    /// <summary>A socket, and the number of the real one behind it, by which readers find its process.</summary>
-    /// <remarks>That number is padded, so that a line has the same length in each run.</remarks>
-    private readonly record struct Listed(SimulatedSocket Socket, string Number);
 }

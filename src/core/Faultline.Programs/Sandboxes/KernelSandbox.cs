@@ -198,7 +198,7 @@ internal sealed partial class KernelSandbox : Sandbox
     {
         var result = TableCalls.Answer(call, Table);
         if (_numbers is not null) result ??= NumberCalls.Answer(call, _numbers) ?? ProcessPaths.Answer(call, _numbers);
-        return result is { } value ? call.Return(value) : null;
+        return DescriptorLinks.Correct(call, result) is { } value ? call.Return(value) : null;
     }
 
     private static string LayerOf(int place) => FormattableString.Invariant($"{Workshop}/{place}");

@@ -123,7 +123,7 @@ internal sealed partial class EmulatedSandbox : Sandbox
             Emulated.HostName => Uname(call),
             _ => _numbers.Answer(call),
         };
-        return result is { } value ? call.Return(value) : null;
+        return DescriptorLinks.Correct(call, result) is { } value ? call.Return(value) : null;
     }
 
     private static Launcher CreateLauncher()

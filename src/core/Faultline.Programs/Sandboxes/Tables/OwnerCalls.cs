@@ -36,14 +36,12 @@ internal static class OwnerCalls
         return 0;
     }
 
-    /// <summary>Gets what programs see of the file that a <c>stat</c> in any form has just found.</summary>
-    /// <returns>Its owner and its disk, and the file unless it is the kernel's.</returns>
-    public static ((int User, int Group) Owner, DeviceNumber Device, Inode? File) Describe(
-        ProgramThread thread, ulong realNumber)
+    /// <summary>Gets the file that a <c>stat</c> in any form has just found, as <see cref="Resolve"/> does.</summary>
+    public static string? PathOfStat(ProgramThread thread)
     {
         string Given(int argument) =>
             thread.Arguments[argument] == 0 ? "" : thread.Tracee.ReadText(thread.Arguments[argument]);
-        var path = thread.Call switch
+        return thread.Call switch
         {
             SystemCall.fstat => Resolve(thread, thread.Int(0), "", true),
             SystemCall.stat or SystemCall.lstat => Resolve(thread, AT_FDCWD, Given(0), thread.Call == SystemCall.stat),
@@ -51,6 +49,13 @@ internal static class OwnerCalls
                 thread, thread.Int(0), Given(1),
                 (thread.Int(thread.Call == SystemCall.statx ? 2 : 3) & AT_SYMLINK_NOFOLLOW) == 0),
         };
+    }
+
+    /// <summary>Gets what programs see of that file.</summary>
+    /// <returns>Its owner and its disk, and the file unless it is the kernel's.</returns>
+    public static ((int User, int Group) Owner, DeviceNumber Device, Inode? File) Describe(
+        ProgramThread thread, string? path, ulong realNumber)
+    {
         var (caller, table) = (thread.Process.Identity.Owner, thread.Sandbox.Table);
         if (!FileTable.Has(path))
             return (path is ['/', ..] && !KernelFiles.IsOfProcess(path) ? default : caller, table.DeviceOf(path), null);

@@ -7,9 +7,9 @@ namespace Faultline.Programs.Sandboxes.Tables;
 /// <summary>The calls that both kinds of sandbox answer, where the kernel would show the real machine.</summary>
 internal static class TableCalls
 {
-    /// <summary>Gets whether a program has to stop at a call for this.</summary>
+    /// <summary>Gets whether a program has to stop at a call for this, or for <see cref="DescriptorLinks"/>.</summary>
     public static bool Stops(SystemCallRow row) => row.Emulated == Emulated.Identity || IsChown(row.Call)
-        || row.Call is SystemCall.getgroups or SystemCall.getdents64;
+        || row.Call is SystemCall.getgroups or SystemCall.getdents64 or SystemCall.readlink or SystemCall.readlinkat;
 
     /// <returns>The result; null if the call is none of these.</returns>
     public static long? Answer(KernelCall call, FileTable table) => call.Name switch
