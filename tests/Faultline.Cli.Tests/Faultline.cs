@@ -5,7 +5,7 @@ using Faultline.Cli.Tests.Clusters;
 namespace Faultline.Cli.Tests;
 
 /// <summary>The command, with its own working folder.</summary>
-public sealed partial class Faultline : IDisposable
+public sealed class Faultline : IDisposable
 {
     public string Folder { get; } = Directory.CreateTempSubdirectory("faultline-").FullName;
 
@@ -100,12 +100,8 @@ public sealed partial class Faultline : IDisposable
         var errors = process.StandardError.ReadToEndAsync();
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
-        return new Outcome(process.ExitCode, output, Progress.Replace(errors.Result, ""));
+        return new Outcome(process.ExitCode, output, errors.Result);
     }
-
-    /// <summary>A run prints such a line every ten seconds, so on a busy machine any run can.</summary>
-    [GeneratedRegex(@"^.*: \d+:\d\d:\d\d.*, [\d,]+ events\n", RegexOptions.Multiline)]
-    private static partial Regex Progress { get; }
 
     public void Dispose()
     {
@@ -125,8 +121,15 @@ public sealed partial class Faultline : IDisposable
 }
 
 /// <summary>The result of a command.</summary>
-public sealed record Outcome(int ExitCode, string Output, string Errors)
+public sealed partial record Outcome(int ExitCode, string Output, string Errors)
 {
+    /// <summary>Gets the standard error without the progress of runs.</summary>
+    public string Errors { get; init; } = Progress.Replace(Errors, "");
+
+    /// <summary>A run prints such a line every ten seconds, so on a busy machine any run can.</summary>
+    [GeneratedRegex(@"^.*: \d+:\d\d:\d\d.*, [\d,]+ events\n", RegexOptions.Multiline)]
+    private static partial Regex Progress { get; }
+
     /// <summary>Checks the response to invalid input: exit code 2, one sentence that names the input, and nothing else.</summary>
     public void IsBadInput(string expected)
     {
