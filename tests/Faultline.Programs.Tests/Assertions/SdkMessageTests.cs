@@ -57,6 +57,10 @@ public sealed class SdkMessageTests
     }
 
     [Fact]
+    public void An_empty_object_does_not_hide_the_rest_of_its_line() => Assert.IsType<SdkMessage.Bad>(
+        Assert.Single(new MessageLines(hasOtherLines: false).Add(Encoding.UTF8.GetBytes($"{{}}{False[2..]}\n"))));
+
+    [Fact]
     public void A_message_needs_no_line_of_its_own_if_it_has_a_write() =>
         Assert.Equal([Failure, Failure], Printed("waiting ... ", False, False, "\n", "\n"));
 

@@ -22,25 +22,25 @@ internal abstract partial record SdkMessage
     private static partial Regex TextOrNoNumber { get; }
 
     /// <summary>Reads the object at the beginning of a text, and further messages that follow it.</summary>
-    /// <returns>What their keys say; null if one is no JSON.</returns>
+    /// <returns>What their keys say; null if one is no JSON, or if there is no key.</returns>
     public static List<SdkMessage>? Parse(ReadOnlySpan<byte> bytes)
     {
         // Details can quote any data: bytes that are no UTF-8, and numbers that JSON lacks and Python writes.
         var text = TextOrNoNumber.Replace(
             Encoding.UTF8.GetString(bytes), static match => match.Value[0] == '"' ? match.Value : "null");
         ReadOnlySpan<byte> rest = Encoding.UTF8.GetBytes(text);
-        var messages = new List<SdkMessage>();
+        var messages = new List<SdkMessage?>();
         try
         {
             do
             {
                 var reader = new Utf8JsonReader(rest, Options);
                 using var document = JsonDocument.ParseValue(ref reader);
-                messages.AddRange(document.RootElement.EnumerateObject().Select(Read).OfType<SdkMessage>());
+                messages.AddRange(document.RootElement.EnumerateObject().Select(Read));
                 rest = rest[(int)reader.BytesConsumed..];
             }
             while (rest.IndexOf(KeyStart) >= 0);
-            return messages;
+            return messages.Count > 0 ? [.. messages.OfType<SdkMessage>()] : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
