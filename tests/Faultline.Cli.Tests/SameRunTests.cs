@@ -8,8 +8,8 @@ namespace Faultline.Cli.Tests;
 [Slow]
 public sealed class SameRunTests : IDisposable
 {
-    /// <summary>The kernel numbers pipes for the whole machine, and the simulator does not hide that.</summary>
-    private const string Differs = "readlink /proc/self/fd/0 > note";
+    /// <summary>The kernel numbers pipes for the whole machine, and <c>fdinfo</c> shows the real number.</summary>
+    private const string Differs = "grep ^ino /proc/self/fdinfo/0 > note";
 
     private readonly Faultline _faultline = new();
     private readonly Faultline _stranger = new();
@@ -81,8 +81,9 @@ public sealed class SameRunTests : IDisposable
         Assert.Equal((0, 1), (same.ExitCode, same.Output.Count(static letter => letter == '\n')));
         Assert.Contains("\nthe same run twice: ", same.Errors, StringComparison.Ordinal);
         Assert.Equal(1, different.ExitCode);
+        Assert.Contains("/proc/PID/fdinfo/ describes the real machine (grep)", different.Output, StringComparison.Ordinal);
         Assert.Matches(
-            @"NOT THE SAME RUN: .*\nthe first call that differs:\n(  [12]: \S+ n1 readlink\[3\] write\(1<\S+/note>, ""pipe.*\n){2}$",
+            @"NOT THE SAME RUN: .*\nthe first call that differs:\n(  [12]: \S+ n1 grep\[3\] read\(3</proc/3/fdinfo/0>, .*ino:.*\n){2}$",
             different.Errors);
         Assert.Contains("`run` with --twice", replay.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain("trace.bin", replay.Errors, StringComparison.Ordinal);
