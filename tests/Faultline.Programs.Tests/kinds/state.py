@@ -43,6 +43,12 @@ def say(*words):
     print(*words, flush=True)
 
 
+def say_process() -> None:
+    """Leaves out the kernel's own regions, whose addresses are real in the emulated sandbox."""
+    say(open("/proc/self/status").read())
+    say("".join(line for line in open("/proc/self/maps") if "[v" not in line and "[stack]" not in line))
+
+
 def orphan():
     libc.prctl(PR_SET_PDEATHSIG, signal.SIGWINCH)
     for _ in range(30):
@@ -52,6 +58,8 @@ def orphan():
         os.write(shared_position, b"o")
         memory[0] += 1
         say("orphan", os.getpid(), os.getppid(), os.getsid(0), os.getpgrp(), death.value)
+        grown.append(bytearray(100_000 if len(grown) % 2 else 300_000))
+        say_process()
 
 
 def daemon():
@@ -96,6 +104,12 @@ held = create("mapped")
 fcntl.flock(held, fcntl.LOCK_EX)
 libc.mmap(None, 4096, mmap.PROT_READ, mmap.MAP_SHARED, held, 0)
 os.close(held)
+for held in create("only mapped"), os.open(".", os.O_TMPFILE | os.O_RDWR), os.memfd_create("only/mapped"):
+    os.ftruncate(held, 4096)
+    libc.mmap(None, 4096, mmap.PROT_READ, mmap.MAP_SHARED, held, 0)
+    os.close(held)
+os.unlink("only mapped")
+grown = []
 mapped = mmap.mmap(create("written"), 4096)
 memory = mmap.mmap(-1, 8 << 20)
 memory[5 << 20] = 7
@@ -126,6 +140,7 @@ for turn in range(30):
     os.kill(os.getpid(), signal.SIGHUP)
     socket.socket(socket.AF_UNIX).connect("socket")
     listener.accept()
+    say_process()
     say(
         os.listdir("folder"), os.readlink("link"), os.stat("folder/q").st_ino == number, os.stat("twin").st_nlink,
         os.stat("folder").st_mtime_ns, os.stat("shared").st_mtime_ns, oct(os.stat("locked").st_mode), os.umask(0o27),

@@ -100,7 +100,7 @@ internal static partial class FixedText
         if (Listing().IsMatch(path))
             return path == "/proc/locks" ? "" : content[..(content.IndexOf('\n', StringComparison.Ordinal) + 1)];
         if (path.Contains("/smaps", StringComparison.Ordinal))
-            return Pages().Replace(MountTexts.Regions(reader.Host.Sandbox, content), "${name} 0 kB");
+            return Pages().Replace(RegionText.Of(reader.Host.Sandbox, content), "${name} 0 kB");
         if (path.StartsWith("/sys/", StringComparison.Ordinal)
             || path.StartsWith("/proc/net/", StringComparison.Ordinal)
             || path == "/proc/PID/io")
@@ -109,7 +109,8 @@ internal static partial class FixedText
         if (path.EndsWith("/statm", StringComparison.Ordinal)) return Numbers().Replace(content, "1000");
         if (path.EndsWith("/status", StringComparison.Ordinal))
         {
-            content = Processors().Replace(Counters().Replace(content, "${name}1000"), "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
+            content = Sizes().Replace(Counters().Replace(content, "${name}1000"), "    1000");
+            content = Processors().Replace(content, "Cpus_allowed:\t1\nCpus_allowed_list:\t0");
             content = ProcessNumbers().Replace(content, number => Own(reader.Host, number.Value));
             var thread = FindThread(reader, OwnNumber().Match(content).Value);
             content = Rights().Replace(content, line => FixRights(thread?.Process ?? reader, line));
@@ -220,8 +221,9 @@ internal static partial class FixedText
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Changing();
 
-    /// <summary>Interfaces, routes, and the numbers of inodes and mounts: the simulated host has others.</summary>
-    [GeneratedRegex("^/sys/class/net|^/proc/net/(ipv6_route|fib_trie)|^/proc/PID/fdinfo/")]
+    /// <summary>Interfaces, routes, inodes, mounts and use of hardware: the simulated host has others.</summary>
+    [GeneratedRegex(
+        "^/sys/class/net|^/proc/net/(ipv6_route|fib_trie)|^/proc/PID/(fdinfo/|numa_maps|autogroup|arch_status)")]
     private static partial Regex OfRealMachine();
 
     /// <summary>Tables of things that are simulated, or that belong to others. Only their headings stay.</summary>
@@ -258,9 +260,13 @@ internal static partial class FixedText
     [GeneratedRegex(@"(?<![\w.])[0-9]+(\.[0-9]+)?(?!\w)")]
     private static partial Regex Numbers();
 
-    /// <summary>Lines about memory, signals and switches in the description of a process. Others have its numbers and rights.</summary>
-    [GeneratedRegex(@"(?m)(?<name>^(Vm|Rss|Hugetlb|SigQ|(non)?voluntary)\w*:\s+)[0-9]+")]
+    /// <summary>Lines about descriptors, signals and switches in the description of a process.</summary>
+    [GeneratedRegex(@"(?m)(?<name>^(FDSize|SigQ|(non)?voluntary)\w*:\s+)[0-9]+")]
     private static partial Regex Counters();
+
+    /// <summary>Its amounts of memory, with their padding, which would show how many digits they have.</summary>
+    [GeneratedRegex(@"(?<=:\t) *[0-9]+(?= kB)")]
+    private static partial Regex Sizes();
 
     /// <summary>The numbers of a process, and of its parent, tracer, group and session.</summary>
     [GeneratedRegex(@"(?m)(?<=^(Tgid|P?Pid|TracerPid|NS[a-z]+):[\t0-9]*)[0-9]+")]

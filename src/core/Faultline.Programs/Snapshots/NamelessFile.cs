@@ -1,5 +1,6 @@
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Snapshots;
 
@@ -7,6 +8,9 @@ namespace Faultline.Programs.Snapshots;
 internal sealed class NamelessFile
 {
     private const string InMemory = "/memfd:";
+
+    /// <summary>The most bytes that the name of a file in memory can have.</summary>
+    private const int MaxName = 249;
 
     /// <summary>The path that it had in its sandbox, or its name in memory.</summary>
     private readonly string _name;
@@ -17,7 +21,14 @@ internal sealed class NamelessFile
     private readonly FileNumber? _number;
 
     /// <summary>Describes a file of which only maps are left. Its content has to be added.</summary>
-    public NamelessFile(string name) => _name = Path.GetFileName(name)[..^Inodes.Deleted.Length];
+    public NamelessFile(MemoryRegion region, SandboxFiles files)
+    {
+        var path = region.Path[..^Inodes.Deleted.Length];
+        _name = path.StartsWith(InMemory, StringComparison.Ordinal)
+            ? path[InMemory.Length..]
+            : RegionText.StandIn + files.PathOf(path);
+        while (PathText.BytesOf(_name).Length > MaxName) _name = _name[..^1];
+    }
 
     /// <summary>Reads a file that somebody has open.</summary>
     /// <param name="link">The kernel's link to it.</param>

@@ -51,7 +51,7 @@ internal sealed class SavedFiles
     {
         if (!IsNameless(region.Path)) return new FileReference(sandbox.KeeperPath(region.Path));
         var key = (region.Path, region.Number);
-        if (!_nameless.TryGetValue(key, out var file)) _nameless[key] = file = new NamelessFile(region.Path);
+        if (!_nameless.TryGetValue(key, out var file)) _nameless[key] = file = new NamelessFile(region, sandbox.Files);
         return new FileReference("", file);
     }
 

@@ -132,7 +132,12 @@ internal sealed class SavedMemory
             | (descriptor < 0 ? MAP_ANONYMOUS : 0) | (region.Has("gd") ? MAP_GROWSDOWN : 0)
             | (region.Has("nr") ? MAP_NORESERVE : 0);
         var offset = descriptor < 0 ? 0 : (long)place.Offset;
-        process.Must(SystemCall.mmap, address, length, rights, flags, descriptor, offset);
+
+        // The kernel remembers that a part of a file was writable once, and does not join it with a part that was not.
+        var wasWritable = descriptor >= 0 && region.Has("ac") && !region.Has("wr");
+        process.Must(
+            SystemCall.mmap, address, length, wasWritable ? Mapping.ReadWrite : rights, flags, descriptor, offset);
+        if (wasWritable) process.Must(SystemCall.mprotect, address, length, rights);
         foreach (var (flag, advice) in Advices)
             if (region.Has(flag))
                 process.Call(SystemCall.madvise, address, length, advice);

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using static System.FormattableString;
 
 namespace Faultline.Programs.Sandboxes.Tables;
@@ -7,7 +6,7 @@ namespace Faultline.Programs.Sandboxes.Tables;
 /// The files of <c>/proc</c> that would show the mounts, paths and numbers of this machine. Runtimes read them at their
 /// start, and a longer line is one read more.
 /// </summary>
-internal static partial class MountTexts
+internal static class MountTexts
 {
     private const string Maps = "/proc/PID/maps", Information = "/proc/PID/mountinfo", Uses = "/proc/PID/mountstats";
 
@@ -15,7 +14,7 @@ internal static partial class MountTexts
 
     /// <summary>Gets the content of one of them.</summary>
     public static string Of(Sandbox sandbox, string name, string real) => name == Maps
-        ? Regions(sandbox, real)
+        ? RegionText.Of(sandbox, real)
         : string.Concat(MountsOf(sandbox.Table).Select((mount, i) =>
         {
             var (target, type, mode) =
@@ -26,15 +25,6 @@ internal static partial class MountTexts
                 : name == Uses ? $"device {type} mounted on {target} with fstype {type}\n"
                 : $"{type} {target} {type} {mode} 0 0\n";
         }));
-
-    /// <summary>Gives each file in a list of maps the path and the numbers that programs see.</summary>
-    public static string Regions(Sandbox sandbox, string real) => Region().Replace(real, line =>
-    {
-        var (path, table) = (sandbox.Files.PathOf(line.Groups["path"].Value), sandbox.Table);
-        var number = FileTable.Has(path) ? table.InodeAt(path).Number : 1;
-        return Invariant($"{line.Groups["start"]} 00:{table.DeviceOf(path).Minor:x2} {number}").PadRight(72)
-            + $" {path}";
-    });
 
     /// <summary>Gets what <c>statfs</c> says of the mount that has a path without links.</summary>
     public static (long Type, bool IsReadOnly) Describe(FileTable table, string path)
@@ -60,8 +50,4 @@ internal static partial class MountTexts
             mount.Target, mount.Volume.Mount.Kind == MountKind.Tmpfs ? "tmpfs" : "ext4",
             mount.IsReadOnly ? "ro" : "rw")),
     ];
-
-    /// <summary>The addresses, rights and offset of a map, its disk and number, and its file.</summary>
-    [GeneratedRegex(@"(?m)^(?<start>[0-9a-f]+-[0-9a-f]+ \S+ \S+) \S+ [1-9][0-9]* +(?<path>.*)$")]
-    private static partial Regex Region();
 }
