@@ -154,6 +154,23 @@ public sealed class SandboxFilesTests
             lines);
     }
 
+    /// <summary>The kernel names such a file by its real inode number, which ext4 uses again at once.</summary>
+    [Fact]
+    public void Each_unnamed_file_has_the_next_number()
+    {
+        var lines = Shell("""
+            python3 -c '
+            import os
+            for _ in range(3):
+                file = os.open("/var/tmp", os.O_TMPFILE | os.O_RDWR)
+                print(os.fstat(file).st_ino, os.readlink(f"/proc/self/fd/{file}"))
+                os.close(file)'
+            """);
+
+        var first = int.Parse(lines[0].Split(' ')[0], CultureInfo.InvariantCulture);
+        Assert.Equal(Enumerable.Range(first, 3).Select(static one => $"{one} /var/tmp/#{one} (deleted)"), lines);
+    }
+
     /// <summary>MongoDB does not start without that list.</summary>
     [Fact]
     public void A_host_has_two_interfaces() => Assert.Equal(

@@ -52,7 +52,8 @@ internal sealed class FileTimes
     /// <param name="descriptor">The file, if the call names no path.</param>
     public static void Observe(ProgramThread thread, int descriptor)
     {
-        if (thread.Call is SystemCall.open or SystemCall.openat && (FlagsOfOpen(thread) & (O_CREAT | O_TRUNC)) == 0)
+        if (thread.Call is SystemCall.open or SystemCall.openat
+            && (FlagsOfOpen(thread) & (O_CREAT | O_TRUNC | (O_TMPFILE & ~O_DIRECTORY))) == 0)
             return;
         var date = thread.Clock.Date;
         if (IsChangeOfOpenFile(thread.Call) || !Paths.ContainsKey(thread.Call))

@@ -1,16 +1,17 @@
 using System.Globalization;
-using System.Text;
+using System.Text.RegularExpressions;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes.Emulation;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Tables;
 
 /// <summary>
-/// The links in <c>/proc/PID/fd</c> that lead to simulated pipes and sockets. The kernel names these by inode numbers
-/// that it counts for the whole machine, as in <c>socket:[7]</c>, so programs get <see cref="OpenFile.Number"/>.
+/// The links in <c>/proc/PID/fd</c> that lead to pipes, sockets and files of <c>O_TMPFILE</c>. The kernel names these
+/// by inode numbers that it counts for the whole machine, as in <c>socket:[7]</c>, so programs get the simulator's.
 /// </summary>
-internal static class DescriptorLinks
+internal static partial class DescriptorLinks
 {
     /// <summary>Replaces the number in what <c>readlink</c> and <c>readlinkat</c> have read from such a link.</summary>
     /// <param name="call">Any call.</param>
@@ -25,13 +26,21 @@ internal static class DescriptorLinks
         if ((result ??= call.Run()) <= 0) return result;
         var target = new byte[result.Value];
         call.Tracee.Read(call.Arguments[argument + 1], target);
-        var name = Encoding.ASCII.GetString(target);
-        if (Find(call.Thread.Process.Host, name, descriptor) is not { } file) return result;
+        var name = PathText.Of(target);
+        var own = Find(call.Thread.Process.Host, name, descriptor) is { } file
+            ? FormattableString.Invariant($"{name.Split(':')[0]}:[{file.Number}]")
+            : Renumber(call.Thread.Sandbox.Table, name);
+        if (own == name) return result;
 
         // The real name may be longer, and some programs expect zeros behind the result.
         call.Tracee.Write(call.Arguments[argument + 1], new byte[target.Length].AsSpan());
-        return call.GiveLink(argument + 1, FormattableString.Invariant($"{name.Split(':')[0]}:[{file.Number}]"));
+        return call.GiveLink(argument + 1, own);
     }
+
+    /// <summary>Puts the number that programs see into the path of a file of <c>O_TMPFILE</c>.</summary>
+    public static string Renumber(FileTable table, string path) => FileTable.Has(path)
+        ? Unnamed().Replace(path, _ => table.InodeAt(path).Number.ToString(CultureInfo.InvariantCulture))
+        : path;
 
     /// <summary>Finds the simulated pipe or socket that the kernel has named.</summary>
     /// <param name="host">The host of the processes that can have it open.</param>
@@ -51,4 +60,7 @@ internal static class DescriptorLinks
 
         return null;
     }
+
+    [GeneratedRegex(@"(?<=/#)[0-9]+(?= \(deleted\)$)")]
+    private static partial Regex Unnamed();
 }

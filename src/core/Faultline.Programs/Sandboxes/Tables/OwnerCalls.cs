@@ -76,8 +76,10 @@ internal static class OwnerCalls
         string? Entry(int? folder, int path) =>
             EntryOf(thread, folder is { } at ? (int)arguments[at] : AT_FDCWD, Text(thread, path));
         Action<long>? Open(int folder, int path, int flags) =>
-            (flags & O_CREAT) == 0 || Resolve(thread, folder, Text(thread, path), true) is not null ? null
-            : descriptor => Create(thread, table, Resolve(thread, (int)descriptor, "", true));
+            (flags & O_TMPFILE) == O_TMPFILE
+            || ((flags & O_CREAT) != 0 && Resolve(thread, folder, Text(thread, path), true) is null)
+                ? descriptor => Create(thread, table, Resolve(thread, (int)descriptor, "", true))
+                : null;
         Action<long> Make(string? path) => _ => Create(thread, table, path);
         return thread.Tracee.Registers.Call switch
         {

@@ -37,7 +37,7 @@ internal static partial class RegionText
         var path = line.Groups["standIn"].Success ? name : sandbox.Files.PathOf(name);
         var number = FileTable.Has(path) ? table.InodeAt(path).Number : 1;
         return Invariant($"{line.Groups["start"]} 00:{table.DeviceOf(path).Minor:x2} {number}").PadRight(Width)
-            + $" {Unnamed().Replace(path, Invariant($"{number}"))}";
+            + $" {DescriptorLinks.Renumber(table, path)}";
     }
 
     /// <summary>Two or more anonymous regions with the same rights, and no gap between them.</summary>
@@ -51,8 +51,4 @@ internal static partial class RegionText
     [GeneratedRegex(
         @"(?m)^(?<start>[0-9a-f]+-[0-9a-f]+ \S+ \S+) \S+ [1-9][0-9]* +(?<standIn>/memfd:" + StandIn + ")?(?<path>.*)$")]
     private static partial Regex OfFile();
-
-    /// <summary>The inode number by which the kernel names a file of <c>O_TMPFILE</c>.</summary>
-    [GeneratedRegex(@"(?<=/#)[0-9]+(?= \(deleted\)$)")]
-    private static partial Regex Unnamed();
 }
