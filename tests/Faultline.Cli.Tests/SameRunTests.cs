@@ -81,9 +81,11 @@ public sealed class SameRunTests : IDisposable
         Assert.Equal((0, 1), (same.ExitCode, same.Output.Count(static letter => letter == '\n')));
         Assert.Contains("\nthe same run twice: ", same.Errors, StringComparison.Ordinal);
         Assert.Equal(1, different.ExitCode);
-        Assert.Contains("/proc/PID/fdinfo/ describes the real machine (grep)", different.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "/proc/PID/fdinfo/ describes the real machine (grep)", different.Output, StringComparison.Ordinal);
         Assert.Matches(
-            @"NOT THE SAME RUN: .*\nthe first call that differs:\n(  [12]: \S+ n1 grep\[3\] read\(3</proc/3/fdinfo/0>, .*ino:.*\n){2}$",
+            @"NOT THE SAME RUN: .*\nthe first call that differs:\n"
+            + @"(  [12]: \S+ n1 grep\[3\] read\(3</proc/3/fdinfo/0>, .*ino:.*\n){2}$",
             different.Errors);
         Assert.Contains("`run` with --twice", replay.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain("trace.bin", replay.Errors, StringComparison.Ordinal);
