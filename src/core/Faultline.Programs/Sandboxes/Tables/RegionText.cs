@@ -4,8 +4,8 @@ using static System.FormattableString;
 namespace Faultline.Programs.Sandboxes.Tables;
 
 /// <summary>
-/// The memory regions in <c>/proc/PID/maps</c> and <c>smaps</c>, as text that is the same on each machine and after a
-/// snapshot. The C library reads it to find a stack, and a longer text is one read more.
+/// The memory regions in <c>/proc/PID/maps</c> and <c>smaps</c>, without the paths and numbers of this machine.
+/// The C library reads <c>maps</c> to find a stack, so that text must also be the same after a snapshot.
 /// </summary>
 internal static partial class RegionText
 {
