@@ -9,8 +9,8 @@ nodes:
 clients:
   count: 2
   add: echo m{value} {value} | promtool push metrics http://{node}:9090/api/v1/write
-  read:
-    request: GET http://{node}:9090/api/v1/query?query=last_over_time(m{value}[1d])
+  read: # The range includes the future, where a clock that is set back leaves the samples.
+    request: GET http://{node}:9090/api/v1/query?query=last_over_time(m{value}[2d]%20offset%20-1d)
     answer: json data.result.*.value.1
 faults: crash,io-error,disk-full,slow-disk
 for: 30s

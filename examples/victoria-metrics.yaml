@@ -11,8 +11,8 @@ clients:
   add: >
     curl --fail-early -fsS {node}:8428/api/v1/import/prometheus -d 'm{value} {value}'
     --next -fsS {node}:8428/snapshot/create
-  read:
-    request: GET http://{node}:8428/api/v1/export/csv?match=m{value}&format=__value__
+  read: # The range includes the future, where a clock that is set back leaves the samples.
+    request: GET http://{node}:8428/api/v1/export/csv?match=m{value}&format=__value__&end=2100-01-01
     answer: match (?m)^\d+
 faults: crash,power-loss,io-error,disk-full,slow-disk
 for: 20s
