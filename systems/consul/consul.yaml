@@ -28,3 +28,4 @@ clients:
 
 faults: crash,partition,pause
 for: 30s
+recovery: 2m # Consul looks for lost servers only about every 30 s.
