@@ -12,3 +12,4 @@ clients:
   read: GET http://{node}:8080/1,{value}c0ffee00
 faults: crash,power-loss,io-error,disk-full,slow-disk,clock-jump
 for: 20s
+recovery: 2m # It checks only once a minute whether a full disk has space again.
