@@ -3,6 +3,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Searches;
 using Faultline.Workbench.Shrinking;
 using Faultline.Workbench.Traces;
@@ -20,6 +21,8 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options, Ti
     /// <summary>The run of each finding of programs, which would take long to repeat.</summary>
     private readonly List<CompletedRun> _runs = [];
 
+    private int _stopped;
+
     /// <summary>Reports a finding at once. One of programs is written too, so that Ctrl+C does not lose it.</summary>
     public void Keep(SearchFinding finding, CompletedRun run, ProgressLine line)
     {
@@ -33,6 +36,16 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options, Ti
         line.Dispose();
         var place = run.Setup.HasPrograms ? $" ({_folders[^1].Path})" : "";
         Terminal.Error($"found in run {Figures.Count(finding.Run)}{place}: {finding.Guarantee}: {finding.Detail}");
+    }
+
+    /// <summary>Writes a run that was stopped as a scenario, because it may be a finding that takes longer.</summary>
+    public void KeepStopped(RunSetup setup, ProgressLine line)
+    {
+        var scenario = ScenarioWriter.Write(setup, Verdict.Held, "A very slow run, which a search has stopped");
+        var path = new RunFolder(Path.GetDirectoryName(CampaignOutput.PageOf(request))!)
+            .WriteText($"stopped-{++_stopped}.yaml", text => text.Write(scenario));
+        line.Dispose();
+        Words.Note($"a very slow run was stopped. To repeat it: {Words.Command($"faultline run {path}")}");
     }
 
     /// <summary>Writes each finding with its report, and makes it small.</summary>

@@ -82,6 +82,8 @@ internal static class SearchCommand
             Corpus = [.. first, .. earlier.Runs],
             Earlier = earlier.Effort,
             Found = (finding, run) => findings.Keep(finding, run, line),
+            Stopped = setup => findings.KeepStopped(setup, line),
+            Notice = line.Note,
             Progress = line.Show,
         });
         await CampaignOutput.RunAsync(request, search, farm, line, options.Cancellation).ConfigureAwait(false);

@@ -28,6 +28,9 @@ internal sealed class ExperimentRunner(ProgramSystem system, RunSettings setting
     private readonly ConcurrentDictionary<bool, Lazy<ProbeResult>> _baselines = [];
     private readonly ConcurrentDictionary<(bool, TimeSpan), Lazy<Victim[]>> _twins = [];
 
+    /// <summary>Gets what stops an experiment that takes far too long. Default: nothing does.</summary>
+    public RunDeadline Deadline { get; init; } = new(limit: null, TimeProvider.System);
+
     public SnapshotStore? Snapshots => options.Snapshots;
 
     /// <summary>Gets the time at which faults begin after a baseline. Its snapshot is taken just before.</summary>
@@ -67,7 +70,7 @@ internal sealed class ExperimentRunner(ProgramSystem system, RunSettings setting
         }
         catch (BadInputException error)
         {
-            // A program has done something under this fault that the simulator refuses.
+            // Under this fault, a program has done something that the simulator refuses, or has taken too long.
             var trial = new ExperimentTrial(new(ExperimentOutcome.Undecided), plan).Undecided(error.Message);
             return SeedReport.Refused(settings, error) with { Experiment = trial };
         }
@@ -153,8 +156,13 @@ internal sealed class ExperimentRunner(ProgramSystem system, RunSettings setting
     private CompletedRun Run(FaultPlan plan, bool sparesCommands)
     {
         if (options.Snapshots is not null) Baseline(sparesCommands);
-        using var run = new ProgramRun(SetupOf(plan, sparesCommands), options);
-        return run.Finish();
+        return Deadline.Run(Finish, options.Cancellation);
+
+        CompletedRun Finish(CancellationToken stop)
+        {
+            using var run = new ProgramRun(SetupOf(plan, sparesCommands), options with { Cancellation = stop });
+            return run.Finish();
+        }
     }
 
     private RunSetup SetupOf(FaultPlan plan, bool sparesCommands, TimeSpan? duration = null) => RunSetup.Create(

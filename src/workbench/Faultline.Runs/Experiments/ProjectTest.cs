@@ -90,16 +90,18 @@ public sealed class ProjectTest
     {
         ArgumentNullException.ThrowIfNull(settings);
         ArgumentNullException.ThrowIfNull(options);
+        var deadline = new RunDeadline(options.TimeLimit, options.Timers);
         for (var watch = Stopwatch.StartNew(); ;)
         {
             var setup = RunSetup.Create(settings with { Faults = "none", Profile = null }, FaultPlan.Empty);
-            var runner = new ExperimentRunner((ProgramSystem)setup.System, setup.Settings, new RunOptions
+            var common = new RunOptions
             {
                 Snapshots = options.UsesSnapshot ? new SnapshotStore() : null,
                 Results = options.Results,
                 Notice = options.Notice,
                 Cancellation = options.Cancellation,
-            });
+            };
+            ExperimentRunner runner = new((ProgramSystem)setup.System, setup.Settings, common) { Deadline = deadline };
             var (probes, once) = (settings.Probes!, ExperimentRunner.PassedOnce(runner.Baseline()).ToList());
             if (once.Count == 0) return new ProjectTest(runner, setup, options, watch);
             string[] names = [.. probes.OnlyAfter ?? [], .. once.Select(setup.Naming.NameOf)];

@@ -8,7 +8,7 @@ public sealed record TestOptions
     /// <summary>The names of the experiments, in which <c>*</c> is any text. Default: none, for all.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
 
-    /// <summary>The wall time after which no further experiment begins. Default: null, none.</summary>
+    /// <summary>The time after which no experiment begins, and a very slow one is stopped. Default: none.</summary>
     public TimeSpan? TimeLimit { get; init; }
 
     /// <summary>The number of experiments that run at once. Default: one per core.</summary>
@@ -31,4 +31,7 @@ public sealed record TestOptions
 
     /// <summary>Stops the baseline and the experiments.</summary>
     public CancellationToken Cancellation { get; init; }
+
+    /// <summary>Makes the timers of the <see cref="RunDeadline"/>.</summary>
+    internal TimeProvider Timers { get; init; } = TimeProvider.System;
 }

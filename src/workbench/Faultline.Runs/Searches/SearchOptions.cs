@@ -6,7 +6,7 @@ namespace Faultline.Workbench.Searches;
 /// <summary>The options of a search for bugs.</summary>
 public sealed record SearchOptions
 {
-    /// <summary>The time limit. Default: 1 minute.</summary>
+    /// <summary>The time after which no run begins, and a very slow one is stopped. Default: 1 minute.</summary>
     public TimeSpan TimeLimit { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The maximum number of runs. Default: unlimited.</summary>
@@ -51,8 +51,17 @@ public sealed record SearchOptions
     /// <summary>Called with each new finding and its run, one call at a time; null for none.</summary>
     public Action<SearchFinding, CompletedRun>? Found { get; init; }
 
+    /// <inheritdoc cref="RunOptions.Notice"/>
+    public Action<string>? Notice { get; init; }
+
+    /// <summary>Called with each run that was stopped after the time limit, one at a time; null for none.</summary>
+    public Action<RunSetup>? Stopped { get; init; }
+
     /// <summary>Cancels the search. What it has found until then is reported.</summary>
     public CancellationToken Cancellation { get; init; }
+
+    /// <summary>Makes the timers of the <see cref="RunDeadline"/>.</summary>
+    internal TimeProvider Timers { get; init; } = TimeProvider.System;
 }
 
 /// <summary>The progress of a search.</summary>

@@ -27,6 +27,7 @@ public sealed class SearchSource : CampaignSource
     private readonly TrialSource _trials;
     private readonly SearchCourse<Trial> _course;
     private readonly BranchingRuns? _branching;
+    private readonly RunDeadline _deadline;
     private readonly SnapshotStore _store = new() { KeepsOnlyRoots = true };
 
     /// <summary>The runs of the corpus that this search has not repeated yet.</summary>
@@ -50,7 +51,7 @@ public sealed class SearchSource : CampaignSource
     {
         // A search that continues another one does not start with the same runs again.
         _seed = options.Corpus.Aggregate(options.Seed, static (all, one) => StableHash.Mix(all, one.Settings.Seed));
-        _options = options;
+        (_options, _deadline) = (options, new RunDeadline(options.TimeLimit, options.Timers));
         var work = options.TimeLimit.TotalSeconds * options.Threads * ProgramWork.PerSecond / FirstShare;
         _trials = new TrialSource(system, settings, Prng.Stream(_seed, "trials"))
         {
@@ -132,8 +133,10 @@ public sealed class SearchSource : CampaignSource
         try
         {
             var setup = RunSetup.Create(Setup.System, trial.Settings, trial.Plan);
-            var options = BugSearch.OptionsFor(root, features, _store, cancellation);
-            run = _branching is null ? Runner.Run(setup, options) : _branching.Run(trial, setup, branch, options);
+            var options = BugSearch.OptionsFor(root, features, _store, cancellation) with { Notice = _options.Notice };
+            CompletedRun? Run(RunOptions own) =>
+                _branching is null ? Runner.Run(setup, own) : _branching.Run(trial, setup, branch, own);
+            run = _deadline.Run(stop => Run(options with { Cancellation = stop }), cancellation, () => Skip(setup));
             if (run is { IsResumed: true } && HasNewFinding(trial, run))
             {
                 features.Clear();
@@ -219,6 +222,11 @@ public sealed class SearchSource : CampaignSource
     {
         _progress = progress;
         _options.Progress?.Invoke(progress);
+    }
+
+    private void Skip(RunSetup stopped)
+    {
+        lock (Gate) _options.Stopped?.Invoke(stopped);
     }
 
     private SearchFinding FindingOf(Finding found)

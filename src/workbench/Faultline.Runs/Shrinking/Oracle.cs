@@ -15,6 +15,7 @@ namespace Faultline.Workbench.Shrinking;
 internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
 {
     private readonly Stopwatch _watch = Stopwatch.StartNew();
+    private readonly RunDeadline _deadline = new(options.TimeLimit, options.Timers);
     private readonly ConcurrentDictionary<ulong, bool> _known = [];
 
     /// <summary>The moments that candidates of programs share; null if each starts from nothing.</summary>
@@ -75,7 +76,16 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
     {
         var digest = candidate.Digest();
         if (_known.TryGetValue(digest, out var known)) return known;
-        return _known[digest] = Run(candidate) is { } run && Fails(candidate.Rules, run);
+        try
+        {
+            var run = _deadline.Run(
+                stop => Run(candidate, stop), options.Cancellation, stopped: () => End = ShrinkEnd.OutOfTime);
+            return _known[digest] = run is not null && Fails(candidate.Rules, run);
+        }
+        catch (BadInputException) when (End != ShrinkEnd.Minimal)
+        {
+            return false;
+        }
     }
 
     /// <summary>Whether a run fails like the original one.</summary>
@@ -83,7 +93,9 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
         run.Report.Promises.Any(one => rules.IsSameFailure(guarantee, one));
 
     /// <summary>Runs a candidate; null if such a run is not possible.</summary>
-    public CompletedRun? Run(Candidate candidate)
+    public CompletedRun? Run(Candidate candidate) => Run(candidate, options.Cancellation);
+
+    private CompletedRun? Run(Candidate candidate, CancellationToken cancellation)
     {
         RunSetup setup;
         try
@@ -95,8 +107,7 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
             return null;
         }
 
-        return candidate.Rules.TryRun(
-            setup, new RunOptions { Snapshots = Snapshots, Cancellation = options.Cancellation });
+        return candidate.Rules.TryRun(setup, new RunOptions { Snapshots = Snapshots, Cancellation = cancellation });
     }
 
     /// <summary>The result of a run for the guarantee; null if it was not checked.</summary>

@@ -28,6 +28,9 @@ public sealed record ShrinkOptions
     /// <summary>Cancels shrinking.</summary>
     public CancellationToken Cancellation { get; init; }
 
+    /// <summary>Makes the timers of the <see cref="RunDeadline"/>.</summary>
+    internal TimeProvider Timers { get; init; } = TimeProvider.System;
+
     /// <summary>Gets the time limit that suits a run: 60 s, or five minutes for programs, whose runs take seconds.</summary>
     /// <param name="settings">The settings of the run.</param>
     /// <returns>The time limit.</returns>
