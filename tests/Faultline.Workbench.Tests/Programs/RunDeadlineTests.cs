@@ -11,11 +11,15 @@ namespace Faultline.Workbench.Tests.Programs;
 
 public sealed class RunDeadlineTests : IDisposable
 {
-    /// <summary>After a restart, the node retries in a tight loop for a virtual day.</summary>
-    private const string Spinning = """
+    /// <summary>After a restart, this node retries in a tight loop.</summary>
+    private const string Nodes = """
         nodes:
-          command: "if [ -e started ]; then while :; do true <started; done; fi; true >started; echo up; sleep 1000"
+          command: "if [ -e ran ]; then while :; do true <ran; done; fi; true >ran; sync; echo up; sleep 1000"
           ready: output up
+        """;
+
+    private const string Spinning = $$"""
+        {{Nodes}}
         clients: { command: sleep 5 }
         check: none
         faults: crash
@@ -104,6 +108,29 @@ public sealed class RunDeadlineTests : IDisposable
         var stopped = Assert.Single(test.Report.Experiments, static one => one.Outcome == ExperimentOutcome.Undecided);
         Assert.Contains("a very slow run was stopped", stopped.Reason);
         Assert.Equal(Verdict.Undecided, test.Report.Verdict);
+    }
+
+    [Fact, Slow]
+    public void An_experiment_from_a_snapshot_names_the_thread_that_spins()
+    {
+        ProgramStore.SkipWhereImpossible();
+        var (path, told) = (_file.Write("spins.yaml", Nodes), "");
+        using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        var test = ProjectTest.Prepare(ProjectTest.Read(path, new()).Settings, new TestOptions
+        {
+            Threads = 1,
+            Notice = sentence =>
+            {
+                told = sentence;
+                stop.Cancel();
+            },
+            Cancellation = stop.Token,
+        });
+
+        test.Run();
+
+        Assert.True(test.Runner.Snapshots is { Resumed: > 0 } or { Obstacle: not null });
+        Assert.Contains("on n1", told);
     }
 
     [Fact]

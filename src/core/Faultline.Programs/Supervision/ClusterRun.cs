@@ -176,7 +176,7 @@ internal sealed class ClusterRun : IDisposable
         if (IsAtRoot && future.AfterRoot is { } describe) _cluster = describe(own);
         _cluster = _cluster with { Plan = future.Plan, ReadyBy = future.ReadyBy, Progress = future.Progress };
         _world.Replan(future.Plan);
-        _hosts.Renew(cancellation);
+        _hosts.Renew(_cluster.Watch, cancellation);
     }
 
     /// <summary>Runs the programs until the clients have ended.</summary>

@@ -48,7 +48,7 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
         Runner = Do<IRunner>(() => live is null
             ? new ThreadRunner(Machine, cancellation, watch?.Survey)
             : new LiveRunner(Machine, live, cancellation));
-        if (watch?.Notice is { } notice) (Runner as ThreadRunner)?.Watchdog.Standstill = new Standstill(notice);
+        TellOfStandstills(watch);
         world.Observe(this);
     }
 
@@ -87,11 +87,17 @@ internal sealed class ProgramHosts : WorldObserver, IDisposable
     });
 
     /// <summary>Gets a tracer of its own, because this is a copy. Its hosts have no sandboxes yet.</summary>
-    public void Renew(CancellationToken cancellation)
+    public void Renew(ProgramWatch? watch, CancellationToken cancellation)
     {
         _tracer = new TracerThread();
         Machine.Hosts.Clear();
         _tracer.Do(() => ((ThreadRunner)Runner).Attach(cancellation));
+        TellOfStandstills(watch);
+    }
+
+    private void TellOfStandstills(ProgramWatch? watch)
+    {
+        if (watch?.Notice is { } notice) (Runner as ThreadRunner)?.Watchdog.Standstill = new Standstill(notice);
     }
 
     /// <summary>Ends all programs, and removes their files.</summary>

@@ -167,6 +167,7 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
 
     /// <summary>A line that names a trouble, or has the level of one as glog writes it.</summary>
     [GeneratedRegex(
-        @"^[EF]\d{4} |(?i)error|fatal|fail|exception|cannot|could not|unable|refused|denied|invalid|not found|no such")]
+        @"^[EF]\d{4} |(?i)error|fatal|fail|exception|cannot|could not|unable|refused|denied|invalid|not found|no such"
+        + @"|\bbad\b|corrupt")]
     private static partial Regex Complaint { get; }
 }
