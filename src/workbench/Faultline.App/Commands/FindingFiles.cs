@@ -45,7 +45,7 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options, Ti
         var path = new RunFolder(Path.GetDirectoryName(CampaignOutput.PageOf(request))!)
             .WriteText($"stopped-{++_stopped}.yaml", text => text.Write(scenario));
         line.Dispose();
-        Words.Note($"a very slow run was stopped. To repeat it: {Words.Command($"faultline run {path}")}");
+        Words.Note($"a very slow run was stopped. To reproduce it: {Words.Command($"faultline run {path}")}");
     }
 
     /// <summary>Writes each finding with its report, and makes it small.</summary>
