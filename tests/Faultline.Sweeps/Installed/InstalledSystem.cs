@@ -56,7 +56,8 @@ public abstract class InstalledSystem(string name)
 
         var (copied, expected) = (Runner.Run(setup, options), Runner.Run(setup, options with { Snapshots = null }));
 
-        Assert.Equal((null, 5), (options.Snapshots.Obstacle, options.Snapshots.Resumed));
+        Assert.True(options.Snapshots.Obstacle is null, options.Snapshots.Obstacle);
+        Assert.Equal(5, options.Snapshots.Resumed);
         Assert.All(expected.Logs, log => Assert.Equal(log.Value.Split('\n'), copied.Logs[log.Key].Split('\n')));
         Assert.Equal(expected.Report.TraceHash, copied.Report.TraceHash);
         Assert.Equal(expected.Report.History.Entries.Count, copied.Report.History.Entries.Count);

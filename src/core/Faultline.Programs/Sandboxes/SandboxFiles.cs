@@ -19,6 +19,13 @@ internal abstract unsafe class SandboxFiles : IDisposable
             return Handle(Libc.Call(SystemCall.openat, AT_FDCWD, (long)name, flags | O_CLOEXEC));
     }
 
+    /// <summary>Gets the error for a file that this thread has just failed to open, with the kernel's reason.</summary>
+    public static IOException NotOpened(string path)
+    {
+        var reason = Marshal.GetPInvokeErrorMessage(Marshal.GetLastSystemError());
+        return new IOException($"{path} cannot be opened ({reason})");
+    }
+
     /// <summary>Gets the path from the root of the sandbox.</summary>
     /// <param name="outside">The path of an open file, as the kernel names it to the tracer.</param>
     public abstract string PathOf(string outside);

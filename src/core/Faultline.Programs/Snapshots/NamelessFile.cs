@@ -71,7 +71,7 @@ internal sealed class NamelessFile
     {
         var held = keeper.Must(SystemCall.memfd_create, keeper.Text(_name), MFD_ALLOW_SEALING);
         using var file = SandboxFiles.OpenLink(keeper.Process.DescriptorLink(held), O_RDWR)
-            ?? throw new IOException("too many files are open");
+            ?? throw SandboxFiles.NotOpened(_name);
         RandomAccess.SetLength(file, Length);
         Content.WriteTo(file);
         return held;
@@ -82,8 +82,7 @@ internal sealed class NamelessFile
     {
         var (parent, name, held) = (Path.GetDirectoryName(_name) ?? "/", Path.GetFileName(_name), -1L);
         while (sandbox.Files.StateAt(parent) is not { IsFolder: true }) parent = Path.GetDirectoryName(parent) ?? "/";
-        using var place = sandbox.Files.Open(parent, SandboxFiles.Folder)
-            ?? throw new IOException($"{parent} cannot be opened");
+        using var place = sandbox.Files.Open(parent, SandboxFiles.Folder) ?? throw SandboxFiles.NotOpened(parent);
         var folder = FormattableString.Invariant($"/proc/self/fd/{place.DangerousGetHandle()}");
         SavedEntry.WithoutEntry(folder, name, () =>
         {

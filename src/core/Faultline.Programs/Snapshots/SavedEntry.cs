@@ -137,7 +137,7 @@ internal sealed unsafe class SavedEntry
         else Call(SystemCall.mknod, path, (_state.Mode & S_IFMT) | ownersOnly);
         if (_content is null || _state.Size == 0) return;
         using var file = SandboxFiles.OpenLink(path, O_WRONLY | O_NOFOLLOW)
-            ?? throw new IOException($"{Path.GetFileName(path)} cannot be written");
+            ?? throw SandboxFiles.NotOpened(Path.GetFileName(path));
         RandomAccess.SetLength(file, _state.Size);
         _content.WriteTo(file);
     }

@@ -63,7 +63,7 @@ internal sealed class SavedHost
             if (!_held.TryGetValue(handle, out var reference)) continue;
             var flags = O_PATH | (reference.Nameless is null ? O_NOFOLLOW : 0);
             file.Become(SandboxFiles.OpenLink(files.Outside(reference), flags)
-                ?? throw new IOException($"{reference.Path} cannot be opened"));
+                ?? throw SandboxFiles.NotOpened(reference.Path));
         }
 
         var opened = _descriptors.Open(sandbox.Keeper, files);

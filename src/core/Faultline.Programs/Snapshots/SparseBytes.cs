@@ -27,7 +27,7 @@ internal sealed class SparseBytes
         var content = new SparseBytes();
         if (length == 0) return content;
         using var file = SandboxFiles.OpenLink(path, O_RDONLY | O_NONBLOCK)
-            ?? throw new IOException($"{Path.GetFileName(path)} cannot be read");
+            ?? throw SandboxFiles.NotOpened(Path.GetFileName(path));
         var (number, end) = (file.DangerousGetHandle(), 0L);
         while (end < length && Libc.Call(SystemCall.lseek, number, end, SEEK_DATA) is >= 0 and var start)
         {
