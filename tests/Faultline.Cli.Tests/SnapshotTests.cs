@@ -135,7 +135,53 @@ public sealed class SnapshotTests : IDisposable
         _runs.Run("replay", "out", "--futures", "2").IsBadInput("python3 on n1 has a terminal open");
     }
 
+    [Theory]
+    [InlineData("-m", ":", "mount -t tmpfs none /srv")]
+    [InlineData("-m", "mount -t tmpfs none /srv", "umount /srv")]
+    [InlineData("-rm", ":", "mount -t tmpfs none /srv")]
+    [InlineData("-rm", "mount -t tmpfs none /srv", "umount /srv")]
+    public void Mounts_of_the_machine_may_come_and_go(string namespaces, string before, string change)
+    {
+        var output = VisitWhileMountsChange(namespaces, before, change, "/tmp/note");
+
+        Assert.DoesNotContain("from nothing", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_run_begins_again_if_a_mount_with_its_files_is_gone()
+    {
+        var output = VisitWhileMountsChange("-rm", "mount -t tmpfs none extra", "umount extra", "extra/note");
+
+        Assert.Matches("from nothing: .* the mounts of this machine have changed", output);
+    }
+
     public void Dispose() => _runs.Dispose();
+
+    /// <summary>Reads a file of a node in six visits, and changes the mounts when the first one has begun.</summary>
+    private string VisitWhileMountsChange(string namespaces, string before, string change, string file)
+    {
+        Directory.CreateDirectory(_runs.Tool.PathOf("extra"));
+        _runs.Tool.Write("test.yaml", $$"""
+            nodes: { command: "echo kept >{{file}}; echo up; sleep 99", ready: output up }
+            clients: { command: sleep 9 }
+            check: none
+            faults: none
+            """);
+        _runs.Holds();
+        var script = $$"""
+            {{before}} || exit
+            "$@" 2>&1 | { read -r line; {{change}} && echo changed; cat; }
+            """;
+        var times = Enumerable.Range(2, 6).SelectMany(static second => (string[])["--at", $"{second}s"]);
+
+        var output = _runs.Tool.RunBehind(
+            ["unshare", namespaces, "sh", "-c", script, "sh"],
+            ["debug", "out", .. times, "--", "cat", file]).Output;
+
+        Assert.SkipUnless(output.StartsWith("changed", StringComparison.Ordinal), "mounts are not allowed");
+        Assert.Equal(6, output.Split('\n').Count(static line => line == "kept"));
+        return output;
+    }
 
     /// <summary>The last of several visits has gone on from a snapshot of each one before it.</summary>
     /// <returns>What a command prints there.</returns>

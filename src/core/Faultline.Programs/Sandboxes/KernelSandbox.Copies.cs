@@ -12,20 +12,20 @@ internal sealed partial class KernelSandbox
     /// <summary>The keeper's descriptor for <see cref="LastNumberFile"/>, while threads are made again.</summary>
     private long _numbering = -1;
 
-    public override IEnumerable<FileTree> Trees
+    public override IEnumerable<(string Name, FileTree Tree)> Trees
     {
         get
         {
             var mounts = File.ReadLines(_first.Process.ProcessFile("mountinfo"))
                 .Select(line => Outside(Root + Regex.Unescape(line.Split(' ')[4]).TrimEnd('/'))).ToHashSet();
+            FileTree Tree(string changes, string view) => new(Outside(changes), Outside(Root + view), mounts);
             foreach (var (i, (place, _)) in _places.Index().Where(static one => one.Item.HasLayer))
-                yield return new(Outside(LayerOf(i) + "/changes"), Outside(Root + place.TrimEnd('/')), mounts);
-            if (_places is not [{ Place: "/" }, ..]) yield return new(Outside(Root), Outside(Root), mounts);
+                yield return ($"the mount {place}", Tree(LayerOf(i) + "/changes", place.TrimEnd('/')));
+            if (_places is not [{ Place: "/" }, ..]) yield return ("/", Tree(Root, ""));
             if (Directory.Exists(Outside(Temporary)))
-                yield return new(Outside(Temporary), Outside(Root + FileView.TemporaryFolder), mounts);
-            if (Container is null)
-                yield return new(Outside(Root + FixedPaths.Top), Outside(Root + FixedPaths.Top), mounts);
-            yield return new(Outside(Root + "/dev/shm"), Outside(Root + "/dev/shm"));
+                yield return (FileView.TemporaryFolder, Tree(Temporary, FileView.TemporaryFolder));
+            if (Container is null) yield return (FixedPaths.Top, Tree(Root + FixedPaths.Top, FixedPaths.Top));
+            yield return ("/dev/shm", new(Outside(Root + "/dev/shm"), Outside(Root + "/dev/shm")));
         }
     }
 

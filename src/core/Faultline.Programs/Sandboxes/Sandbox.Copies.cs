@@ -6,7 +6,8 @@ namespace Faultline.Programs.Sandboxes;
 internal abstract partial class Sandbox
 {
     /// <summary>Gets the folders of this machine that have all changes of its files, apart from volumes.</summary>
-    public abstract IEnumerable<FileTree> Trees { get; }
+    /// <remarks>Each has the same name in every sandbox. Which ones exist depends on the machine's mounts.</remarks>
+    public abstract IEnumerable<(string Name, FileTree Tree)> Trees { get; }
 
     /// <summary>Gets the kernel's numbers of its shared memory of System V.</summary>
     public abstract IEnumerable<long> SegmentNumbers { get; }

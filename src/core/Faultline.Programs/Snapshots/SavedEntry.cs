@@ -59,6 +59,9 @@ internal sealed unsafe class SavedEntry
     /// <summary>Gets the number of bytes that it keeps.</summary>
     public long Size => (_content?.Size ?? 0) + _entries.Sum(static one => one.Entry.Size);
 
+    /// <summary>Gets whether it is a folder with changes below it.</summary>
+    public bool HasEntries => _entries.Count > 0;
+
     /// <summary>Programs can make no device, so this is how an overlay marks what has been removed.</summary>
     private bool IsRemoved => _state.IsDevice;
 

@@ -7,7 +7,7 @@ namespace Faultline.Programs.Snapshots;
 /// <summary>What programs have changed in the files of a sandbox, and its shared memory.</summary>
 internal sealed class SavedFiles
 {
-    private readonly List<SavedEntry> _trees;
+    private readonly List<(string Name, SavedEntry Top)> _trees;
     private readonly OrderedDictionary<(string Path, ulong Number), NamelessFile> _nameless = [];
     private readonly List<(long Number, SegmentState State, byte[] Content)> _segments = [];
 
@@ -15,7 +15,7 @@ internal sealed class SavedFiles
     /// <exception cref="IOException">A file cannot be read.</exception>
     public SavedFiles(Sandbox sandbox)
     {
-        _trees = [.. sandbox.Trees.Select(static tree => new SavedEntry(tree))];
+        _trees = [.. sandbox.Trees.Select(static one => (one.Name, new SavedEntry(one.Tree)))];
         var keeper = sandbox.Keeper;
         foreach (var number in sandbox.SegmentNumbers.ToList())
         {
@@ -29,7 +29,7 @@ internal sealed class SavedFiles
     }
 
     /// <summary>Gets the number of bytes that it keeps.</summary>
-    public long Size => _trees.Sum(static tree => tree.Size) + _nameless.Values.Sum(static file => file.Size)
+    public long Size => _trees.Sum(static tree => tree.Top.Size) + _nameless.Values.Sum(static file => file.Size)
         + _segments.Sum(static segment => segment.State.Size);
 
     /// <summary>Gets whether the kernel names a file as one that has no name.</summary>
@@ -64,7 +64,7 @@ internal sealed class SavedFiles
     {
         var (restored, keeper) = (new RestoredFiles(sandbox, moves, firstFree), sandbox.Keeper);
         var (made, numbers) = (new Dictionary<FileNumber, string>(), new Dictionary<FileNumber, FileNumber>());
-        var trees = _trees.Zip(sandbox.Trees.Select(static tree => tree.View)).ToList();
+        var trees = TreesIn(sandbox).ToList();
         foreach (var (tree, view) in trees) tree.Create(view, made, isTop: true);
         foreach (var (number, path) in made) numbers[number] = SandboxFiles.StateOf(path)!.Value.Id;
         foreach (var file in _nameless.Values)
@@ -78,6 +78,17 @@ internal sealed class SavedFiles
         }
 
         return restored;
+    }
+
+    /// <summary>Finds each tree in a new sandbox. Mounts of this machine may have come or gone meanwhile.</summary>
+    private IEnumerable<(SavedEntry Top, string View)> TreesIn(Sandbox sandbox)
+    {
+        var views = sandbox.Trees.ToLookup(static one => one.Name, static one => one.Tree.View);
+        foreach (var (name, top) in _trees)
+        {
+            if (views[name].FirstOrDefault() is { } view) yield return (top, view);
+            else if (top.HasEntries) throw new IOException("the mounts of this machine have changed");
+        }
     }
 
     private static void Attach(Launcher keeper, long segment, Action<ulong> use)

@@ -6,7 +6,7 @@ internal sealed partial class EmulatedSandbox
     /// <summary>What <see cref="CopiedFiles.Programs"/> had, by the numbers that programs see.</summary>
     private Dictionary<int, FoundFile> _programs = [];
 
-    public override IEnumerable<FileTree> Trees => [new(_files.Root, _files.Root)];
+    public override IEnumerable<(string Name, FileTree Tree)> Trees => [("/", new(_files.Root, _files.Root))];
 
     public override IEnumerable<long> SegmentNumbers => _segments.Real;
 
