@@ -12,7 +12,7 @@ namespace Faultline.Programs.Machines;
 /// <param name="notice">Takes a sentence, once for each thread and kind of work.</param>
 internal sealed class Standstill(Action<string> notice)
 {
-    private const int EndlessCalls = 5_000;
+    private const int EndlessCalls = 5_000, ManyCalls = 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100), Period = TimeSpan.FromSeconds(8);
 
@@ -42,7 +42,8 @@ internal sealed class Standstill(Action<string> notice)
     {
         var now = RealClock.SinceBoot;
         if (now - _last?.Real < Interval) return;
-        var sample = new Sample(now, thread.Machine.Now, thread, thread.Waits, thread.Call, WorkOf(thread));
+        var used = Read(thread.Tracee.ReadProcessorTime, TimeSpan.Zero);
+        var sample = new Sample(now, thread.Machine.Now, thread, used, thread.Waits, thread.Call, WorkOf(thread));
         _samples.Enqueue(_last = sample);
         if (now - _samples.Peek().Real < Period) return;
         var passed = sample.Virtual - _samples.Dequeue().Virtual;
@@ -55,15 +56,21 @@ internal sealed class Standstill(Action<string> notice)
         var calls = busiest.Last().Calls - busiest.First().Calls;
         if (passed >= Math.Max(Machine.Second, 2 * calls * Machine.Microsecond)) return;
         var work = MostFrequent(busiest.Select(static one => one.Work).Where(static work => work != Work.None));
-
-        // Few calls in a long time mean that this machine is busy, and not the program.
-        if (work == Work.None || (work == Work.Calls && calls < EndlessCalls)) return;
-        if (!_told.Add((busiest.Key.Index, work))) return;
+        if (!IsAtFault(work, calls, [.. busiest]) || !_told.Add((busiest.Key.Index, work))) return;
         var time = (passed / (decimal)Machine.Second).ToString("0.###", CultureInfo.InvariantCulture);
         notice(Invariant($"only {time} s of virtual time have passed in the last {Period.TotalSeconds} s: ")
             + $"{Describe(busiest.Key)} {Words(work, [.. busiest])}");
         _samples.Clear();
     }
+
+    /// <summary>A thread that has done little in a long time is not busy: this machine is.</summary>
+    private static bool IsAtFault(Work work, int calls, Sample[] samples) => work switch
+    {
+        Work.Calls => calls >= EndlessCalls,
+        Work.Computes => samples[^1].Used - samples[0].Used >= Interval * (1 + (calls / ManyCalls)),
+        Work.Waits => samples.Count(static one => one.Work == Work.Waits) * 2 > samples.Length,
+        _ => false,
+    };
 
     private static string Words(Work work, Sample[] samples)
     {
@@ -86,23 +93,25 @@ internal sealed class Standstill(Action<string> notice)
         works.CountBy(static work => work).DefaultIfEmpty().MaxBy(static one => one.Value).Key;
 
     /// <summary>Reads a file about a thread; nothing if it has ended.</summary>
-    private static string Read(ProgramThread thread, string name)
+    private static string Read(ProgramThread thread, string name) =>
+        Read(() => File.ReadAllText(thread.Tracee.ProcessFile(name)), "");
+
+    private static T Read<T>(Func<T> read, T ifEnded)
     {
         try
         {
-            return File.ReadAllText(thread.Tracee.ProcessFile(name));
+            return read();
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return "";
+            return ifEnded;
         }
     }
 
     private Work WorkOf(ProgramThread thread)
     {
-        const int manyCalls = 20;
         if (_samples.LastOrDefault(one => one.Thread == thread) is not { } before) return Work.None;
-        if (thread.Waits - before.Calls >= manyCalls) return Work.Calls;
+        if (thread.Waits - before.Calls >= ManyCalls) return Work.Calls;
         return Read(thread, "stat").Split(") ")[^1] switch
         {
             ['R', ..] => Work.Computes,
@@ -112,5 +121,5 @@ internal sealed class Standstill(Action<string> notice)
     }
 
     private sealed record Sample(
-        TimeSpan Real, long Virtual, ProgramThread Thread, int Calls, SystemCall Call, Work Work);
+        TimeSpan Real, long Virtual, ProgramThread Thread, TimeSpan Used, int Calls, SystemCall Call, Work Work);
 }

@@ -100,9 +100,7 @@ internal sealed unsafe class Watchdog : IDisposable
         TimeSpan runs;
         try
         {
-            state = thread.Tracee.ReadState();
-            var nanoseconds = File.ReadAllText(thread.Tracee.ProcessFile("schedstat")).Split(' ')[0];
-            runs = TimeSpan.FromTicks(long.Parse(nanoseconds, CultureInfo.InvariantCulture) / TimeSpan.NanosecondsPerTick);
+            (state, runs) = (thread.Tracee.ReadState(), thread.Tracee.ReadProcessorTime());
         }
         catch (IOException)
         {

@@ -392,6 +392,11 @@ internal sealed unsafe class Tracee(int id)
         return text[text.LastIndexOf(')') + 2];
     }
 
+    /// <summary>Gets for how long the thread has had a real processor. It is in state R also without one.</summary>
+    public TimeSpan ReadProcessorTime() => TimeSpan.FromTicks(
+        long.Parse(File.ReadAllText(ProcessFile("schedstat")).Split(' ')[0], CultureInfo.InvariantCulture)
+        / TimeSpan.NanosecondsPerTick);
+
     /// <summary>Gets the path of a file about the thread below <c>/proc</c>.</summary>
     public string ProcessFile(string name) => string.Create(CultureInfo.InvariantCulture, $"/proc/{Id}/{name}");
 
