@@ -27,7 +27,7 @@ public sealed class NodeRecoveryTests : Twins
         Expect(Broken, "db still fails and restarts", Node(isCompose, $"mkdir /a && {Serve}; {fail}", keys));
         Expect(Broken, "db still fails and restarts",
             Node(isCompose, $"mkdir /a && {Serve}; httpd -p 80; {fail}", keys));
-        Expect(Held, "happened: sh on db exited with code 1 2 times, first at 14.*restart policy", Node(
+        Expect(Held, @"happened: sh on db exited with code 1 at 14\S* \(2 times in all\).*restart policy", Node(
             isCompose, $"mkdir /a && {Serve}; mkdir /b || mkdir /c || {Serve}; {fail}", keys));
     }
 

@@ -67,9 +67,8 @@ internal static class Observations
     {
         foreach (var (first, handler, count) in run.Result.Survived)
         {
-            var when = TimeWords.Of(first.Time);
-            var what = $"{first.Program} on {run.NameOf(first.Host)} {first.What} "
-                + (count == 1 ? $"at {when}" : $"{Figures.Count(count)} times, first at {when}");
+            var what = $"{first.Program} on {run.NameOf(first.Host)} {first.What} at {TimeWords.Of(first.Time)}"
+                + (count == 1 ? "" : $" ({Figures.Count(count)} times in all)");
             yield return handler switch
             {
                 CrashHandler.Parent => new(NoteKind.Happened, $"{what}, and its parent went on"),
