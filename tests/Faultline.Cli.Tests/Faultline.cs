@@ -123,12 +123,14 @@ public sealed class Faultline : IDisposable
 /// <summary>The result of a command.</summary>
 public sealed partial record Outcome(int ExitCode, string Output, string Errors)
 {
-    /// <summary>Gets the standard error without the progress of runs.</summary>
-    public string Errors { get; init; } = Progress.Replace(Errors, "");
+    /// <summary>Gets the standard error without the lines that only say that the work takes long.</summary>
+    public string Errors { get; init; } = WithoutProgress(Errors);
 
-    /// <summary>A run prints such a line every ten seconds, so on a busy machine any run can.</summary>
-    [GeneratedRegex(@"^.*: \d+:\d\d:\d\d.*, [\d,]+ events\n", RegexOptions.Multiline)]
+    /// <summary>Real time decides whether these are printed, so on a busy machine any command can print them.</summary>
+    [GeneratedRegex(@"^(status:|note: only \S+ s of virtual time have passed) .*\n", RegexOptions.Multiline)]
     private static partial Regex Progress { get; }
+
+    public static string WithoutProgress(string text) => Progress.Replace(text, "");
 
     /// <summary>Checks the response to invalid input: exit code 2, one sentence that names the input, and nothing else.</summary>
     public void IsBadInput(string expected)

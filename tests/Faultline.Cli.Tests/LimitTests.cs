@@ -250,12 +250,7 @@ public sealed class LimitTests : IDisposable
         file.SetLength(bytes);
     }
 
-    /// <summary>Runs a command with a heap of 512 MiB. Its progress, which a busy machine shows, is left out.</summary>
-    private Outcome RunSmall(string command)
-    {
-        var outcome = _faultline.RunBehind(["env", "DOTNET_GCHeapHardLimit=0x20000000"], command.Split(' '));
-        var lines = outcome.Errors.Split('\n').Where(
-            static line => !line.StartsWith("reading: ", StringComparison.Ordinal));
-        return outcome with { Errors = string.Join('\n', lines) };
-    }
+    /// <summary>Runs a command with a heap of 512 MiB.</summary>
+    private Outcome RunSmall(string command) =>
+        _faultline.RunBehind(["env", "DOTNET_GCHeapHardLimit=0x20000000"], command.Split(' '));
 }

@@ -157,7 +157,7 @@ public sealed class SnapshotTests : IDisposable
 
     public void Dispose() => _runs.Dispose();
 
-    /// <summary>Reads a file of a node in six visits, and changes the mounts when the first one has begun.</summary>
+    /// <summary>Reads a file of a node in six visits, and changes the mounts after the first one.</summary>
     private string VisitWhileMountsChange(string namespaces, string before, string change, string file)
     {
         Directory.CreateDirectory(_runs.Tool.PathOf("extra"));
@@ -170,7 +170,7 @@ public sealed class SnapshotTests : IDisposable
         _runs.Holds();
         var script = $$"""
             {{before}} || exit
-            "$@" 2>&1 | { read -r line; {{change}} && echo changed; cat; }
+            "$@" 2>&1 | { while read -r line && [ "$line" != kept ]; do :; done; {{change}} && echo changed; cat; }
             """;
         var times = Enumerable.Range(2, 6).SelectMany(static second => (string[])["--at", $"{second}s"]);
 
@@ -179,7 +179,7 @@ public sealed class SnapshotTests : IDisposable
             ["debug", "out", .. times, "--", "cat", file]).Output;
 
         Assert.SkipUnless(output.StartsWith("changed", StringComparison.Ordinal), "mounts are not allowed");
-        Assert.Equal(6, output.Split('\n').Count(static line => line == "kept"));
+        Assert.Equal(5, output.Split('\n').Count(static line => line == "kept"));
         return output;
     }
 

@@ -53,7 +53,7 @@ public sealed class OutcomeTests(OutcomeTests.OneWorker farm) : IClassFixture<Ou
         var (command, results) = Start(outcome, verb, isOnFarm, runs: isStopped ? 1_000_000 : 2);
         if (isStopped)
         {
-            bool HasRuns() => Regex.IsMatch(command.Errors, "(?m)^(seed )?[1-9]");
+            bool HasRuns() => Regex.IsMatch(command.Errors, "(?m)^status: (seed )?[1-9]");
             Lab.Until(() => HasRuns() || command.HasEnded, () => command.Errors);
 
             // As `timeout` and systemd do, to all of its processes.

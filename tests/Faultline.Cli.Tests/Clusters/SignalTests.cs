@@ -39,12 +39,13 @@ public sealed class SignalTests : IDisposable
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no signals");
         using var command = Process.Start(_faultline.Start(
             "run", "kv-async", "--check", "linearizable", "--for", "60s", "--seeds", "1..1000000", "--keep-going", "--threads", "1"))!;
-        await command.StandardError.ReadLineAsync(TestContext.Current.CancellationToken);
+        var status = await command.StandardError.ReadLineAsync(TestContext.Current.CancellationToken);
 
         Process.Start("/bin/sh", ["-c", $"kill {command.Id}; sleep 0.001; kill {command.Id}"]).WaitForExit();
         var said = await command.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await command.WaitForExitAsync(TestContext.Current.CancellationToken);
 
+        Assert.StartsWith("status: seed ", status, StringComparison.Ordinal);
         Assert.Matches("(?s)^BROKEN: .*[0-9] +linearizable +broken .*1..1000000: stopped after [0-9,]+ seed", said);
         Assert.Equal(1, command.ExitCode);
     }

@@ -102,7 +102,7 @@ internal sealed partial class Walkthrough : IDisposable
         var outcome = Images.ImageRuns.Finish(shell);
         TestContext.Current.TestOutputHelper?.WriteLine($"{Prompt}{command}\n{outcome.Output}");
         (_exitCode, _directory) = (outcome.ExitCode, outcome.Errors.TrimEnd());
-        return outcome.Output;
+        return Outcome.WithoutProgress(outcome.Output);
     }
 
     private void Compare(string what, IEnumerable<string> shown, string text, bool isApproximate)

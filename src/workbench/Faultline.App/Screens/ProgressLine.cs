@@ -141,6 +141,6 @@ public sealed class ProgressLine : IDisposable
         if (!_live && _watch.Elapsed < PlainPause) return;
         _shownAt = _watch.Elapsed;
         if (_live) _width = Terminal.Status(text, _width);
-        else Terminal.Error(text);
+        else Terminal.Error($"status: {text}");
     }
 }
