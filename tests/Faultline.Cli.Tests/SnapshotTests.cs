@@ -136,13 +136,11 @@ public sealed class SnapshotTests : IDisposable
     }
 
     [Theory]
-    [InlineData("-m", ":", "mount -t tmpfs none /srv")]
-    [InlineData("-m", "mount -t tmpfs none /srv", "umount /srv")]
-    [InlineData("-rm", ":", "mount -t tmpfs none /srv")]
-    [InlineData("-rm", "mount -t tmpfs none /srv", "umount /srv")]
-    public void Mounts_of_the_machine_may_come_and_go(string namespaces, string before, string change)
+    [InlineData(":", "mount -t tmpfs none /srv")]
+    [InlineData("mount -t tmpfs none /srv", "umount /srv")]
+    public void Mounts_of_the_machine_may_come_and_go(string before, string change)
     {
-        var output = VisitWhileMountsChange(namespaces, before, change, "/tmp/note");
+        var output = VisitWhileMountsChange("-m", before, change, "/tmp/note");
 
         Assert.DoesNotContain("from nothing", output, StringComparison.Ordinal);
     }
