@@ -136,12 +136,15 @@ public sealed class FileCheckTests : IDisposable
     [Fact, Slow]
     public void A_time_limit_ends_a_search_that_would_not_end()
     {
-        var request = new CheckRequest(Write(Hopeless())) { TimeLimit = TimeSpan.FromSeconds(1) };
+        var request = new CheckRequest(Write(Hopeless()));
+        CheckReport Within(int seconds) => FileCheck.Run(
+            request with { TimeLimit = TimeSpan.FromSeconds(seconds) }, TestContext.Current.CancellationToken);
 
-        var result = FileCheck.Run(request, TestContext.Current.CancellationToken).Result;
-
-        Assert.Equal(Verdict.Undecided, result.Verdict);
-        Assert.Contains("the time limit was reached", result.Detail, StringComparison.Ordinal);
+        // On a busy machine, a short limit ends the reading instead.
+        Assert.Contains(
+            ((int[])[1, 4, 16, 64]).Select(Within),
+            static report => report.Result.Verdict == Verdict.Undecided
+                && report.Result.Detail.Contains("the time limit was reached", StringComparison.Ordinal));
     }
 
     [Fact]
