@@ -56,10 +56,11 @@ internal sealed class Standstill(Action<string> notice)
         var calls = busiest.Last().Calls - busiest.First().Calls;
         if (passed >= Math.Max(Machine.Second, 2 * calls * Machine.Microsecond)) return;
         var work = MostFrequent(busiest.Select(static one => one.Work).Where(static work => work != Work.None));
-        if (!IsAtFault(work, calls, [.. busiest]) || !_told.Add((busiest.Key.Index, work))) return;
+        Sample[] samples = [.. busiest];
+        if (!IsAtFault(work, calls, samples) || !_told.Add((busiest.Key.Index, work))) return;
         var time = (passed / (decimal)Machine.Second).ToString("0.###", CultureInfo.InvariantCulture);
         notice(Invariant($"only {time} s of virtual time have passed in the last {Period.TotalSeconds} s: ")
-            + $"{Describe(busiest.Key)} {Words(work, [.. busiest])}");
+            + $"{Describe(busiest.Key)} {Words(work, samples)}");
         _samples.Clear();
     }
 
