@@ -19,11 +19,11 @@ internal sealed class ArenaSettings(SystemOptions options)
     public static IReadOnlyList<SystemOption> Options { get; } =
     [
         new("prediction", "on", "whether players see their own steps at once, before the server has confirmed them", "on", "off"),
-        new("reconciliation", "on", "whether players repeat unconfirmed steps on top of the server's answers", "on", "off"),
+        new("reconciliation", "on", "whether players replay unacknowledged inputs on the server's state", "on", "off"),
         new("interpolation", "on", "whether players see others a little late, but moving smoothly", "on", "off"),
         new("lag-compensation", "on", "whether the server judges a shot by what the shooter saw", "on", "off"),
         new("view-delay", "100", $"how late players see others with interpolation, in milliseconds; at most {LongestDelay}"),
-        new("snapshot-ticks", "3", "number of ticks, of which a second has 64, between two snapshots"),
+        new("snapshot-ticks", "3", "ticks between snapshots, at 64 ticks/s"),
         new("cheat", "none", "how the last player cheats", "none", Speed, FireRate, ViewTime),
         new("cheat-checks", "on", "whether the server bounds speed, fire rate and claimed view times", "on", "off"),
         new("mistake", "none", "plant a bug, to see the checks find it",

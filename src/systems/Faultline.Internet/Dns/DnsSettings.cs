@@ -26,10 +26,10 @@ internal sealed class DnsSettings(SystemOptions options)
         new("notify", "on", "whether the primary tells secondaries of each change", "on", "off"),
         new("stale", "0", "how long after its time to live an answer may be given if no server answers, in seconds"),
         new("prefetch", "on", "whether resolvers renew names that users still ask for just before they expire", "on", "off"),
-        new("join", "on", "whether users who ask the same at the same time share one lookup", "on", "off"),
+        new("join", "on", "whether identical concurrent queries share one lookup", "on", "off"),
         new("back-off", "on", "whether resolvers avoid servers that do not answer", "on", "off"),
-        new("ports", "random", "ports from which resolvers ask", "random", "fixed"),
-        new("case", "random", "case of the letters in resolvers' questions, which answers must repeat", "random", "plain"),
+        new("ports", "random", "source ports of the resolvers' queries", "random", "fixed"),
+        new("case", "random", "letter case of queries; responses must match it (0x20 encoding)", "random", "plain"),
         new("health", "none", "what secondaries do without a connection to the primary's data centre: nothing, withdraw from the network, "
             + "or withdraw only if another one is healthy", "none", "withdraw", "keep-last"),
         new("stub-timeout", "5000", "time after which a user's machine asks the next resolver, in milliseconds"),

@@ -25,7 +25,7 @@ public sealed class KvCrdt : SystemDefinition
     public override IReadOnlyList<SystemOption> Options { get; } =
     [
         new("exchange", "500", "interval in milliseconds at which a node asks another for updates that it has missed"),
-        new(Log, "5000", "maximum number of updates that a node keeps for others; who lacks more gets the whole state")
+        new(Log, "5000", "maximum number of updates kept for peers; a peer that lacks more gets the whole state")
         {
             IsThreshold = true,
             Variations = ["50"],

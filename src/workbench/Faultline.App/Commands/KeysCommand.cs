@@ -73,7 +73,8 @@ internal static class KeysCommand
     private static Command CreateRenew()
     {
         var folder = FolderArgument();
-        var authority = CommandOption.Switch("--authority", "Replace the authority instead; the old one stays trusted until it ends");
+        var authority = CommandOption.Switch(
+            "--authority", "Replace the authority instead; the old one is trusted until it expires");
         var (days, hosts) = (DaysOption(), HostsOption());
         var command = new Command("renew", "Renew all certificates in a directory, or replace its authority.")
         {

@@ -37,12 +37,12 @@ internal sealed class MaelstromCommand
 
     private readonly Option<string> _workload = new("--workload", "-w")
     {
-        Description = "What clients ask: " + string.Join(", ", MaelstromSystem.Workloads),
+        Description = "Workload to run: " + string.Join(", ", MaelstromSystem.Workloads),
         DefaultValueFactory = static _ => "lin-kv",
         HelpName = "NAME",
     };
 
-    private readonly Option<string> _program = CommandOption.Required("--bin", "FILE", "The program that is a node");
+    private readonly Option<string> _program = CommandOption.Required("--bin", "FILE", "Program to run as a node");
 
     private readonly Option<int?> _nodes =
         CommandOption.Create<int?>("--node-count", "N", "Number of nodes, n0, n1 and so on (default: n1 to n5)");
@@ -59,7 +59,9 @@ internal sealed class MaelstromCommand
     private readonly Option<string> _clients =
         CommandOption.Create("--concurrency", "N", "Number of clients, or of clients for each node, such as 2n", "1n");
 
-    private readonly Option<decimal> _time = CommandOption.Create("--time-limit", "S", "Time in which clients ask, in seconds", 60m);
+    private readonly Option<decimal> _time =
+        CommandOption.Create("--time-limit", "S", "Duration of the workload in seconds", 60m);
+
     private readonly Option<decimal> _rate = CommandOption.Create("--rate", "N", "Operations/s of all clients together", 5m);
     private readonly Option<decimal> _latency = CommandOption.Create("--latency", "MS", "Mean latency between nodes, in milliseconds", 0m);
 

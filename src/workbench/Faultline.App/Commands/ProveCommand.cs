@@ -38,7 +38,7 @@ internal static class ProveCommand
             "--inner-delays", "Let disks, and messages of a node to itself, take time too, which gives far more states");
         var progress = CommandOption.Switch(
             "--progress", "Also run on from each state without faults: all requests must be answered correctly (takes far more states)");
-        var seed = CommandOption.Create("--seed", "N", "Seed that decides what clients ask", 1ul);
+        var seed = CommandOption.Create("--seed", "N", "Random seed of the clients' requests", 1ul);
         var set = CommandOption.Create<string[]>("--set", "NAME=VALUE", "Option of the system; may be repeated", []);
         var folder = CommandOption.Create<string?>(
             "--out", "DIR", "Directory for the run that breaks a guarantee (default: faultline-out/SYSTEM-proof)");

@@ -36,7 +36,7 @@ internal sealed class RealLoadArguments
         "--keep-keys", "Keep the keys that the load has written (default: delete them at the end)");
 
     private readonly Option<ulong?> _seed = CommandOption.Create<ulong?>(
-        "--seed", "N", "Random seed of what the clients ask for (default: 1)");
+        "--seed", "N", "Random seed of the clients' requests (default: 1)");
 
     private readonly Option<string?> _out = CommandOption.Create<string?>(
         "--out", "DIR", "Directory for history.jsonl (default: faultline-out/load)");

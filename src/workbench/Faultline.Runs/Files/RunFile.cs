@@ -176,7 +176,7 @@ public sealed record RunFile
                 return At(FileList.Map(name, path => Path.Combine(folder, path)));
         if (ToolFiles.Find(name) != name) return At(name);
         throw new BadInputException(
-            $"there is no file {first}: repeat the run in the directory in which it was started");
+            $"there is no file {first}: run the command in the directory in which the run was started");
     }
 
     private static RunFile Deserialize(string path, string text)
