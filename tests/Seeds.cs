@@ -6,7 +6,7 @@ namespace Faultline.Tests;
 /// <summary>The seeds of sweeps and property tests: the same in every run, unless new ones are asked for.</summary>
 internal static class Seeds
 {
-    /// <summary>The first seed: <c>FAULTLINE_FIRST_SEED</c>, which <c>.ci/run --all</c> draws and prints, or 1.</summary>
+    /// <summary>The first seed: <c>FAULTLINE_FIRST_SEED</c>, or 1.</summary>
     public static ulong First { get; } =
         ulong.Parse(Environment.GetEnvironmentVariable("FAULTLINE_FIRST_SEED") ?? "1", CultureInfo.InvariantCulture);
 

@@ -3,7 +3,7 @@ using Faultline.Cli.Tests.Compose;
 
 namespace Faultline.Cli.Tests;
 
-/// <summary>What <c>eng/release</c> has built. <c>.ci/run --all</c> runs that script, and then this test.</summary>
+/// <summary>What <c>eng/release</c> has built. <c>.ci/release</c> runs that script, and then this test.</summary>
 [Slow]
 public sealed class ReleaseTests : IDisposable
 {

@@ -11,7 +11,7 @@ public sealed class ApplicationTests : IDisposable
 {
     private readonly Faultline _tool = new();
 
-    [Fact(Explicit = true)]
+    [Fact]
     public void Each_bug_is_found_by_its_experiment_and_each_fixed_twin_survives_it()
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");

@@ -56,15 +56,11 @@ public sealed class RealServiceTests : IDisposable
             "cd /app && exec puma -p 80"),
     };
 
-    private static readonly string[] Quick = ["redis", "nginx", "php"];
-
     private readonly ComposeProject _project = new();
 
-    public static TheoryData<string> Small => [.. Quick];
+    public static TheoryData<string> Names => [.. Servers.Keys];
 
-    public static TheoryData<string> Large => [.. Servers.Keys.Except(Quick)];
-
-    [Theory, MemberData(nameof(Small))]
+    [Theory, MemberData(nameof(Names))]
     public void A_server_starts_survives_a_crash_and_repeats_its_hash(string name)
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can read all files of the packages");
@@ -103,9 +99,6 @@ public sealed class RealServiceTests : IDisposable
         Assert.Contains("the same run twice", _project.Run(0, "--twice"), StringComparison.Ordinal);
         Assert.Equal(["before", "down", "after"], _project.Log("test"));
     }
-
-    [Theory(Explicit = true), MemberData(nameof(Large))]
-    public void So_does_a_large_one(string name) => A_server_starts_survives_a_crash_and_repeats_its_hash(name);
 
     public void Dispose() => _project.Dispose();
 

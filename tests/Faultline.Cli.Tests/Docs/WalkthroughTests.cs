@@ -26,16 +26,17 @@ public sealed class WalkthroughTests
         walkthrough.Follow(page);
     }
 
-    [Theory, Slow]
-    [InlineData(Readme)]
-    [InlineData(Compose)]
-    public void A_page_with_the_sample_comes_out(string page)
+    [Fact, Slow]
+    public void The_pages_with_the_sample_come_out()
     {
-        Assert.SkipUnless(page != Readme || File.Exists("/usr/sbin/nats-server"), "nats-server is not installed");
+        Assert.SkipUnless(File.Exists("/usr/sbin/nats-server"), "nats-server is not installed");
         using var walkthrough = new Walkthrough();
         walkthrough.AddTickets();
 
-        walkthrough.Follow(page);
+        walkthrough.Follow(Compose);
+
+        // Both pages test the unchanged sample, which takes minutes.
+        walkthrough.Follow(Readme, reusedCommand: "faultline test");
     }
 
     [Theory]

@@ -94,10 +94,13 @@ public sealed class ComposeExperimentTests : IDisposable
         _project.Copy(sample);
         SampleImages.SaveTickets(sample, _project.Faultline.PathOf("images.tar"));
 
+        // WalkthroughTests runs all experiments of both twins.
+        string[] only = ["--only", "crash.db.3s", "--only", "crash.redis.3s", "--only", "new-address.api"];
+
         Assert.Equal(
             ["api notServing crash.db.3s", "worker exit crash.redis.3s", "proxy notServing new-address.api"],
-            Test(1).Harms);
-        Assert.Empty(Test(0, "-f", "compose.yaml", "-f", "compose.fixed.yaml").Harms);
+            Test(1, only).Harms);
+        Assert.Empty(Test(0, ["-f", "compose.yaml", "-f", "compose.fixed.yaml", .. only]).Harms);
     }
 
     public void Dispose() => _project.Dispose();

@@ -10,7 +10,7 @@ public sealed class EmbeddedCodeTests : IDisposable
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("faultline-code-");
 
     /// <summary>Another version of GCC chooses other instructions.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData("x86_64", "Code/GoShortcuts.s", "")]
     [InlineData(
         "x86_64", "Tracing/ClockFunctions.c",
