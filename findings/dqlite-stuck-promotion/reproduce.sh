@@ -1,26 +1,46 @@
-#!/bin/sh
+#!/bin/bash
 # The leader is killed after it has logged the promotion of a second voter, and before it has sent that entry.
-# As root, with strace: unshare -mnpf --mount-proc sh reproduce.sh /path/to/dqlite-demo
-ip link set lo up && mount -t tmpfs none /mnt && cd /mnt && mkdir disk || exit 2
-mkfs.ext4 -q image 256M >/dev/null && mount -o loop image disk || exit 2
-demo=$1
+# The control kills it after the promotion.
+# Usage: sudo bash reproduce.sh [DIRECTORY-OF-THE-PROGRAMS]
+# shellcheck source=../harness.sh
+. "$(dirname "$0")/../harness.sh" || exit 2
+needs dqlite-demo strace curl
+needs_root
+
+# Usage: start NUMBER [OPTION...]
 start() {
-    LIBDQLITE_TRACE=1 "$demo" --api "127.0.0.1:800$1" --db "127.0.0.1:900$1" --dir disk ${2:+--join "$2"} 2>"log$1" &
+    LIBDQLITE_TRACE=1 dqlite-demo --api "127.0.0.1:800$1" --db "127.0.0.1:900$1" --dir disk "${@:2}" 2>"log$1" &
+    servers[$1]=$!
 }
-ask() { curl -fsS -m 5 "$@" && echo; }
 
-start 1 && leader=$!
-until ask -X PUT -d 1 localhost:8001/x 2>/dev/null; do sleep 0.2; done
-start 2 127.0.0.1:9001
-until ask localhost:8002/x 2>/dev/null; do sleep 0.2; done
+has_value() { curl -fs -m 5 "127.0.0.1:800$1/x" | grep -qx 1; }
 
-# The next two writes to the log add node 3 and promote it. strace holds the leader after the second.
-strace -qq -o /dev/null -p "$leader" -f -e trace=io_submit -e inject=io_submit:delay_exit=60s:when=2 &
-tracer=$!
-sleep 2 && start 3 127.0.0.1:9001
-sleep 10 && kill -KILL "$leader" "$tracer" && sleep 1 && start 1
+trial() {
+    make_disk disk 256M
+    start 1
+    await curl -fs -m 5 -X PUT -d 1 127.0.0.1:8001/x
+    start 2 --join 127.0.0.1:9001
+    await has_value 2
 
-# A minute later no node answers, and node 3 has rejected each request for its vote.
-sleep 60
-for node in 1 2 3; do ask "localhost:800$node/x"; done
-grep -c 'local server has a leader -> reject' log3
+    victims=("${servers[1]}")
+    if ! is_control; then
+        # The next two writes to the log add node 3 and promote it. strace holds the leader after the second.
+        strace -fqq -o /dev/null -p "${servers[1]}" -e trace=io_submit -e inject=io_submit:delay_exit=60s:when=2 &
+        victims+=($!)
+        sleep 2
+    fi
+    start 3 --join 127.0.0.1:9001
+    sleep 10
+    stop KILL "${victims[@]}"
+    start 1
+
+    deadline=$((SECONDS + 60))
+    while [ "$SECONDS" -lt "$deadline" ]; do
+        if has_value 1 || has_value 2 || has_value 3; then no_symptom; fi
+        sleep 1
+    done
+    for server in "${servers[@]}"; do kill -0 "$server"; done
+    symptom_if grep -m 1 'local server has a leader -> reject' log2 log3
+}
+
+reproduce "all three nodes run, but none responds for a minute"

@@ -1,17 +1,34 @@
-#!/bin/sh
-# Garnet with --aof-commit-wait never syncs its log. The copy of the image is what a power loss leaves.
-# As root: unshare -mnpf --mount-proc sh reproduce.sh /path/to/garnet-server
-ip link set lo up && mount -t tmpfs none /mnt && cd /mnt && mkdir disk || exit 2
-mkfs.ext4 -q -T default image 256M >/dev/null && mount -o loop image disk || exit 2
-set -- "$1" --memory 64m --index 1m --device-type RandomAccess --checkpointdir disk --recover --aof --aof-commit-wait
+#!/bin/bash
+# Garnet with --aof-commit-wait does not fsync its log. The control syncs the disk before the power loss.
+# The environment variable DEVICE_TYPE selects the device (default: RandomAccess).
+# Usage: sudo bash reproduce.sh [DIRECTORY-OF-THE-PROGRAMS]
+# shellcheck source=../harness.sh
+. "$(dirname "$0")/../harness.sh" || exit 2
+needs garnet-server redis-cli
+needs_root
+
 start() {
-    "$@" >/dev/null &
-    until redis-cli ping >/dev/null 2>&1; do sleep 0.2; done
+    garnet-server --memory 64m --index 1m --device-type "${DEVICE_TYPE:-RandomAccess}" --checkpointdir disk \
+        --recover --aof --aof-commit-wait >/dev/null &
+    server=$!
+    await redis-cli ping
 }
 
-# The directories and files exist on the disk before the write that is lost.
-start "$@" && redis-cli set first 1 && sync -f disk
-redis-cli set second "$(printf %9000d 2)"
-cp image cut && kill -KILL $! && wait
-umount disk && mount -o loop cut disk
-start "$@" && echo "After the power loss:" && redis-cli keys '*'
+trial() {
+    make_disk disk 256M
+    start
+
+    # The directories and files exist on the disk before the write that is lost.
+    redis-cli set first 1 | grep -x OK
+    sync -f disk
+    redis-cli set second "$(printf %9000d 2)" | grep -x OK
+
+    lose_power disk "$server"
+    start
+    echo "Keys after the power loss:"
+    redis-cli keys '*'
+    symptom_if [ "$(redis-cli exists second)" = 0 ]
+    no_symptom
+}
+
+reproduce "an acknowledged write is lost"

@@ -1,20 +1,53 @@
 #!/bin/bash
-# A leader of ZooKeeper cannot store its accepted epoch, leads anyway, and refuses its next start. No root:
-# unshare -Urnpf --mount-proc bash reproduce.sh /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar
-[ $$ = 1 ] && ip link set lo up && cd "$(mktemp -d)" || exit 2
-jars=$1
-start() { # start NUMBER [COMMAND THAT RUNS IT...]
-    mkdir -p "data/$1" && echo "$1" >"data/$1/myid" && sync "data/$1/myid"
+# A leader of ZooKeeper cannot store its accepted epoch, leads anyway, and refuses its next start.
+# In the control, no fsync fails. The environment variable CLASSPATH selects the version (default: Debian's).
+# Usage: bash reproduce.sh [DIRECTORY-OF-THE-PROGRAMS]
+# shellcheck source=../harness.sh
+. "$(dirname "$0")/../harness.sh" || exit 2
+needs java strace
+
+export CLASSPATH=${CLASSPATH:-/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar}
+
+# Usage: start NUMBER [WRAPPER...]
+start() {
+    rm -f "$1.log"
+    mkdir -p "data/$1"
+    echo "$1" >"data/$1/myid"
+    sync "data/$1/myid"
     printf '%s\n' tickTime=1000 initLimit=5 syncLimit=2 admin.enableServer=false "dataDir=$PWD/data/$1" \
         "clientPort=218$1" server.{1,2,3}=127.0.0.1 | sed -E 's/^server.(.).*/&:288\1:388\1/' >"$1.cfg"
-    "${@:2}" java -cp "$jars" org.apache.zookeeper.server.quorum.QuorumPeerMain "$1.cfg" >>"$1.log" 2>&1 &
+    "${@:2}" java -XX:-UsePerfData org.apache.zookeeper.server.quorum.QuorumPeerMain "$1.cfg" >"$1.log" 2>&1 &
+    servers[$1]=$!
 }
-stop() { kill -KILL -1; wait; } 2>/dev/null
-await_epoch() { until [ "$(cat data/3/version-2/currentEpoch 2>/dev/null)" = "$1" ]; do sleep 1; done; }
 
-start 3; start 2; await_epoch 1; sleep 1; stop
-start 3 strace -fqq --seccomp-bpf -o /dev/null -P "$PWD/data/3/version-2/acceptedEpoch.tmp" -e trace=fsync \
-    -e inject=fsync:error=EIO
-sleep 5; start 2; start 1; await_epoch 2; stop
-start 3; wait
-grep -m1 'accepted epoch.*less than' 3.log
+has_loaded() { grep -q LOOKING "$1.log"; }
+has_epoch() { [ "$(cat "data/$1/version-2/currentEpoch")" -ge "$2" ]; }
+
+trial() {
+    start 3
+    start 2
+    await has_epoch 3 1
+    await has_epoch 2 1
+    sleep 1
+    stop KILL "${servers[@]}"
+
+    if is_control; then
+        start 3
+    else
+        start 3 strace -Dfqq --seccomp-bpf -o /dev/null -P "$PWD/data/3/version-2/acceptedEpoch.tmp" -e trace=fsync \
+            -e inject=fsync:error=EIO
+    fi
+    await has_loaded 3
+    start 2
+    start 1
+    await has_epoch 3 2
+    stop KILL "${servers[@]}"
+
+    start 3
+    await exited_or "${servers[3]}" has_loaded 3
+    symptom_if grep -m 1 'accepted epoch.*less than' 3.log
+    has_loaded 3
+    no_symptom
+}
+
+reproduce "the former leader cannot start"
