@@ -38,7 +38,7 @@ public sealed class SetReadTests : Twins
     [InlineData("refused", Held, "a final read at n1")]
     [InlineData("lost", Broken, "1000002 was added but is missing")]
     [InlineData("mixed", Broken, "1000000 was added once|1000002 was added but is missing")]
-    [InlineData("damaged", Broken, @"no final read at n1 has succeeded.*HTTP 500: damaged \(element 1000002\)")]
+    [InlineData("damaged", Broken, "acknowledged element 1000002 cannot be read.*HTTP 500: damaged")]
     public void Each_acknowledged_element_is_looked_up(string flaw, Verdict verdict, string words) =>
         Expect(verdict, words, With(flaw, $"{Add}, read: 'GET http://{{node}}/{{value}}'"));
 

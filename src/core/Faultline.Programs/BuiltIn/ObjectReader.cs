@@ -10,31 +10,52 @@ internal sealed class ObjectReader(Request request, bool isSet, KnownElements kn
     /// <summary>How the error for an answer without a value begins.</summary>
     public const string CannotRead = "cannot read the response";
 
+    /// <summary>How the error begins if one element fails while another can be read. A colon ends the claim.</summary>
+    public const string OneElementFails = "acknowledged element ";
+
     /// <summary>Reads the object.</summary>
     /// <param name="isTrial">Whether it is enough to show that reading works.</param>
     /// <param name="done">Takes the numbers, or else an error.</param>
     public void Read(bool isTrial, Action<IReadOnlyList<string>, string?> done)
     {
         if (request.Takes) Drain(done);
-        else if (isSet && request.HasValue) LookUp(new(isTrial ? known.Added.TakeLast(1) : known.Added), [], done);
+        else if (isSet && request.HasValue) LookUp([.. isTrial ? known.Added.TakeLast(1) : known.Added], 0, [], done);
         else Fetch(request, (numbers, reply) => done(numbers, reply.Error));
     }
 
     /// <summary>An element whose <c>add</c> has not succeeded is left out: nothing is guaranteed about it.</summary>
-    private void LookUp(Queue<long> wanted, List<string> found, Action<IReadOnlyList<string>, string?> done)
+    private void LookUp(long[] wanted, int index, List<string> found, Action<IReadOnlyList<string>, string?> done)
     {
-        if (!wanted.TryDequeue(out var element))
+        if (index == wanted.Length)
         {
             done(found, null);
             return;
         }
 
-        Fetch(request.With(element), (numbers, reply) =>
+        Fetch(request.With(wanted[index]), (numbers, reply) =>
         {
             found.AddRange(numbers);
-            if (reply.Error is null) LookUp(wanted, found, done);
-            else done([], FormattableString.Invariant($"{reply.Error} (element {element})"));
+            if (reply.Error is null) LookUp(wanted, index + 1, found, done);
+            else Diagnose(wanted, index, reply.Error, error => done([], error));
         });
+    }
+
+    /// <summary>Reads another element after a failed lookup, to tell a damaged element from an outage.</summary>
+    private void Diagnose(long[] wanted, int index, string error, Action<string> done)
+    {
+        var failed = wanted[index];
+        var control = index == 0 ? wanted[^1] : wanted[0];
+        var plainError = FormattableString.Invariant($"{error} (element {failed})");
+        if (control == failed)
+        {
+            done(plainError);
+            return;
+        }
+
+        Fetch(request.With(control), (numbers, _) => done(numbers.Length == 0
+            ? plainError
+            : FormattableString.Invariant(
+                $"{OneElementFails}{failed} cannot be read, although {control} can: {error}")));
     }
 
     /// <summary>If a response goes missing, so may its elements, and the server is not to blame for that.</summary>

@@ -24,6 +24,8 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
     private readonly (string? Answer, string Error)[] _targets =
         [.. cluster.ReadTargets.Select(static _ => ((string?)null, ""))];
 
+    private readonly UnreadableElement _element = new();
+
     private TimeSpan? _begun;
     private TimeSpan _waited;
     private int _rounds;
@@ -71,7 +73,9 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
         if (line.Error.StartsWith(ObjectReader.CannotRead, StringComparison.Ordinal)
             && !(target is { } other && cluster.ReadTargets[other].IsOptional))
             _unreadable = Printable.Line(line.Error);
-        if (target is { } place) _targets[place] = (answer ?? _targets[place].Answer, line.Error);
+        if (target is not { } place) return;
+        _targets[place] = (answer ?? _targets[place].Answer, line.Error);
+        if (answer is not null || !cluster.ReadTargets[place].IsOptional) _element.Add(place, line.Error);
     }
 
     /// <summary>Decides whether the nodes are read once more.</summary>
@@ -95,8 +99,9 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
         return goesOn ? new TimeSpan(Math.Clamp(_waited.Ticks / 3, FirstPause.Ticks, LongestPause.Ticks)) : null;
     }
 
-    /// <summary>Finds a node that never responds to the final read, although reads can work.</summary>
+    /// <summary>Finds a lost element, or a node that never responds to the final read although reads work.</summary>
     public IEnumerable<Problem> Unanswered(EndedRun run) => !_hasWorked || !IsOverdue || run.HasEndlessFault ? []
+        : _element.Find(_waited) is { } loss ? [loss]
         : Silent.Select(one => new Problem(
             new(FindingKind.NoRecovery,
                 $"no final read{At([one.Target])} has succeeded from {TimeWords.Of(_begun!.Value)} to "

@@ -70,6 +70,9 @@ internal enum FindingKind
 
     /// <summary>A memory limit has killed a process.</summary>
     OutOfMemory,
+
+    /// <summary>No node can read an acknowledged element.</summary>
+    DataLoss,
 }
 
 /// <summary>A finding with the sentence that users read.</summary>
@@ -78,4 +81,7 @@ internal sealed record RunFinding(FindingId Id, string Text)
     public RunFinding(FindingKind kind, string text, string subject = "") : this(FindingId.OfEnd(kind, subject), text)
     {
     }
+
+    /// <summary>Gets the name under which a result leads with it; null if it has none.</summary>
+    public AnomalyName? Anomaly { get; init; }
 }

@@ -31,7 +31,8 @@ internal static class GuaranteeChecks
 
         reports.AddRange(end.Assertions.Failures.Select(one =>
             one with { Result = excess?.Excuse(one.Result, one.Result.ShownAt, isProgress: false) ?? one.Result }));
-        var invariants = end.Finding is { Text: var found } ? new(Verdict.Broken, found) { ShownAt = end.FoundAt }
+        var invariants = end.Finding is { } found
+            ? new(Verdict.Broken, found.Text) { ShownAt = end.FoundAt, Anomaly = found.Anomaly }
             : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle.Text)
             : new CheckResult(Verdict.Held, string.Join(
                 "; ", (RunNote.TextsOf(end.Notes, NoteKind.Checked) ?? []).Prepend("none was broken")));
