@@ -1,0 +1,45 @@
+using System.Text.Json;
+
+namespace Faultline.Workbench.Tests.Repository;
+
+/// <summary>What we know about one bug in other people's software. Its texts are Markdown.</summary>
+internal sealed record FindingRecord
+{
+    private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Strict)
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+    };
+
+    public static FindingRecord[] All { get; } = JsonSerializer.Deserialize<FindingRecord[]>(
+        File.ReadAllText(Path.Combine(Checkout.Root, "findings/records.json")), Format)!;
+
+    /// <summary>Gets its name, which is also the directory of its draft report.</summary>
+    public required string Id { get; init; }
+
+    public required string System { get; init; }
+
+    public required string Failure { get; init; }
+
+    /// <summary>Gets the versions that failed in the simulator.</summary>
+    public required string[] Simulated { get; init; }
+
+    /// <summary>Gets the versions that failed on a real kernel.</summary>
+    public required string[] Confirmed { get; init; }
+
+    public required string Settings { get; init; }
+
+    public string? Guarantee { get; init; }
+
+    public required string Scenario { get; init; }
+
+    /// <summary>Gets the reports or fixes that make it a rediscovery.</summary>
+    public required string[] EarlierReports { get; init; }
+
+    public string? UpstreamNote { get; init; }
+
+    public required bool InReadme { get; init; }
+
+    public bool IsKnown => EarlierReports.Length > 0;
+
+    public bool HasDraft => Directory.Exists(Path.Combine(Checkout.Root, "findings", Id));
+}

@@ -1,0 +1,53 @@
+namespace Faultline.Workbench.Tests.Repository;
+
+/// <summary>Writes the records of the findings as Markdown.</summary>
+internal static class FindingTables
+{
+    private static readonly string[] EvidenceHeadings = ["simulated", "real kernel", "earlier reports"];
+
+    public static string Summary(IEnumerable<FindingRecord> findings) => Table(
+        ["system", "bug", .. EvidenceHeadings], findings,
+        static finding => [finding.System, finding.Failure, .. EvidenceOf(finding)]);
+
+    public static string Details(IEnumerable<FindingRecord> findings) => Table(
+        ["system", "bug", "settings", .. EvidenceHeadings, "files"], findings,
+        static finding =>
+            [finding.System, WithGuarantee(finding), finding.Settings, .. EvidenceOf(finding), LinksOf(finding)]);
+
+    public static string Drafts(IEnumerable<FindingRecord> findings) => Table(
+        ["report", "bug", "earlier reports"], findings,
+        static finding => [$"[{finding.Id}]({finding.Id})", finding.Failure, ReportsOf(finding)]);
+
+    public static string Evidence(IEnumerable<FindingRecord> findings) => Table(
+        [.. EvidenceHeadings, "settings"], findings, static finding => [.. EvidenceOf(finding), finding.Settings]);
+
+    private static string[] EvidenceOf(FindingRecord finding)
+    {
+        var confirmed = finding.Confirmed.DefaultIfEmpty("not confirmed");
+        return [string.Join(", ", finding.Simulated), string.Join(", ", confirmed), ReportsOf(finding)];
+    }
+
+    private static string ReportsOf(FindingRecord finding)
+    {
+        var reports = finding.IsKnown ? $"rediscovered: {string.Join(", ", finding.EarlierReports)}" : "none found";
+        return finding.UpstreamNote is null ? reports : $"{reports}; {finding.UpstreamNote}";
+    }
+
+    private static string WithGuarantee(FindingRecord finding) =>
+        finding.Guarantee is null ? finding.Failure : $"{finding.Failure} Guarantee: {finding.Guarantee}.";
+
+    private static string LinksOf(FindingRecord finding)
+    {
+        var scenario = $"[{Path.GetFileNameWithoutExtension(finding.Scenario)}](../../{finding.Scenario})";
+        return finding.HasDraft ? $"{scenario}, [draft](../../findings/{finding.Id})" : scenario;
+    }
+
+    private static string Table(
+        string[] headings, IEnumerable<FindingRecord> findings, Func<FindingRecord, string[]> cells)
+    {
+        var rule = string.Concat(Enumerable.Repeat("|---", headings.Length)) + "|\n";
+        return Row(headings) + rule + string.Concat(findings.Select(cells).Select(Row));
+    }
+
+    private static string Row(string[] cells) => $"| {string.Join(" | ", cells)} |\n";
+}
