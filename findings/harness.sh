@@ -22,7 +22,7 @@ export WITH_SYMPTOM=111 WITHOUT_SYMPTOM=110
 needs() {
     local program
     for program; do
-        command -v "$program" >/dev/null || undecided "$program is not on the PATH"
+        command -v "$program" >/dev/null || undecided "$program is not installed, or not on the PATH"
     done
 }
 
@@ -45,7 +45,7 @@ reproduce() {
 
     isolate fault
     case $? in
-        "$WITHOUT_SYMPTOM") echo "NOT SEEN: $1"; return 0 ;;
+        "$WITHOUT_SYMPTOM") echo "NOT SEEN: it did not happen that $1"; return 0 ;;
         "$WITH_SYMPTOM") echo "SEEN: $1"; return 1 ;;
         *) undecided "the run with the fault did not finish" ;;
     esac

@@ -5,6 +5,8 @@
 # shellcheck source=../harness.sh
 . "$(dirname "$0")/../harness.sh" || exit 2
 needs beanstalkd strace
+library=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1) || undecided "libfaketime is not installed"
+export library
 
 connect() { exec 3<>/dev/tcp/127.0.0.1/11300; }
 
@@ -14,8 +16,6 @@ put() {
 }
 
 trial() {
-    beanstalkd -v
-    library=$(ls /usr/lib/*/faketime/libfaketimeMT.so.1)
     echo +0 >clock
     strace -qq -o syncs -e trace=fsync,fdatasync env LD_PRELOAD="$library" \
         FAKETIME_TIMESTAMP_FILE="$PWD/clock" FAKETIME_NO_CACHE=1 beanstalkd -b . -f 0 &

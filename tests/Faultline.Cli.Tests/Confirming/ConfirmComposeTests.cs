@@ -27,7 +27,7 @@ public sealed class ConfirmComposeTests : IDisposable
         Assert.True(confirmed.ExitCode == 1, confirmed.Output + confirmed.Errors);
         Assert.Contains("seen: invariants: worker exits with code 1", confirmed.Output, StringComparison.Ordinal);
         Assert.Contains(
-            "docker compose kill redis\nsleep 3\ndocker compose start redis\n",
+            "docker compose kill redis; }\nsleep 3\n[ $mode = control ] || { docker compose start redis; }\n",
             _project.Faultline.RunTool("tar", "xzOf", "bundle.tar.gz", "--wildcards", "*reproduce.sh").Output,
             StringComparison.Ordinal);
     }

@@ -136,7 +136,7 @@ public sealed class ConfirmTests : IDisposable
         var confirmed = _faultline.RunAlone("confirm", "out", "--tries", "2");
         var bundled = _faultline.RunAlone("bundle", "out", "--time-limit", "0s");
         Assert.Equal(0, _faultline.RunTool("tar", "xzf", "out/bundle.tar.gz").ExitCode);
-        var script = _faultline.RunTool("unshare", "-mnpf", "bash", "reproduce.sh");
+        var script = _faultline.RunTool(Path.Combine(Checkout.Root, "tests/beside-bystanders"), "bash", "reproduce.sh");
 
         Assert.Matches("^SEEN: seen in [12] of 2 tries", confirmed.Output);
         Assert.Contains(
@@ -145,6 +145,7 @@ public sealed class ConfirmTests : IDisposable
         Assert.Contains(
             "## On a real kernel", File.ReadAllText(_faultline.PathOf("README.md")), StringComparison.Ordinal);
         Assert.True(script.ExitCode == 1, script.Output + script.Errors);
+        Assert.Matches("(?s)The control, without faults:.*\nSEEN: ", script.Output);
     }
 
     [Fact]

@@ -111,6 +111,9 @@ internal sealed partial class KernelSandbox : Sandbox
         else _places.Add(("/", true));
         AddKernelFolders();
         var copies = place is null ? null : new PlaceMounts(_first, place, Copies);
+
+        // A script can create a private mount namespace only if its root directory is a mount point.
+        if (live?.KeepsRights == true) _first.Mount(Root, Root, null, MS_BIND | MS_REC, null);
         Launcher.Check(_first.Call(SystemCall.chroot, _first.Text(Root)), "the root directory cannot be changed");
         _first.Call(SystemCall.chdir, _first.Text("/"));
         image?.Finish(hostName, names);

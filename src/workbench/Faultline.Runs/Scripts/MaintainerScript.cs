@@ -65,15 +65,18 @@ internal sealed record MaintainerScript(string? Text)
         var (server, length) = Origin;
         var variables = server.Environment.ToDictionary();
         variables[NodeScript.ProjectVariable] = server.Folder;
-        var (code, output) =
-            LiveScript.Run(Text!, server with { Environment = variables }, length + Overtime, cancellation);
+
+        // The control takes as long as the run.
+        var limit = 2 * length + Overtime;
+        var (code, output) = LiveScript.Run(Text!, server with { Environment = variables }, limit, cancellation);
         var lines = output.TrimEnd().Split('\n');
         return (code, lines[^1]) switch
         {
-            (1, NodeScript.Seen) => Works,
-            (0, NodeScript.NotSeen) => Fails,
+            (1, $"SEEN: {NodeScript.Symptom}") => Works,
+            (0, $"NOT SEEN: {NodeScript.Symptom}") => Fails,
+            (2, $"UNDECIDED: {ScriptVerdict.ControlFails}") => Fails,
             (null, _) => "it does not end",
-            _ => $"it cannot run here: {Printable.Line(lines[^1])}",
+            _ => $"it cannot run here: {Printable.Line(string.Join("; ", lines.TakeLast(2)))}",
         };
     }
 }

@@ -19,11 +19,24 @@ namespace Faultline.Workbench.Scripts;
 internal sealed partial class NodeScript(
     CompletedRun run, ProgramOptions server, Transcript transcript, PromiseReport failure)
 {
-    /// <summary>The last line that a script prints.</summary>
-    public const string Seen = "SEEN: the server has done the same as in the failed run", NotSeen = "not seen";
+    /// <summary>What a script looks for, as its last line says.</summary>
+    public const string Symptom = "the behaviour of the failed run";
 
     /// <summary>The variable that names the folder of the server's own files.</summary>
     public const string ProjectVariable = "PROJECT";
+
+    /// <summary>The only way into the trial. Its processes, mounts and addresses end with its namespaces.</summary>
+    private const string Isolation = """
+        temporary=$(mktemp -d) || undecided "cannot create a temporary directory"
+        trap 'rm -rf "$temporary"' EXIT
+        user=--map-root-user
+        [ $EUID != 0 ] || user=
+        run() {
+            setpriv --pdeathsig KILL unshare $user --pid --mount --net --ipc --mount-proc --kill-child \
+                bash -s "$1" "$temporary/$1" "$program" "$project" <<<"$(declare -f trial); trial \"\$@\"" &
+            wait $!
+        }
+        """;
 
     /// <summary>The time for which it waits for an answer, beyond the time that this has taken.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(0.2), LongestWait = TimeSpan.FromSeconds(10);
@@ -58,12 +71,14 @@ internal sealed partial class NodeScript(
     public string Write(string summary)
     {
         var steps = Steps().ToList();
+        string[] trial = [.. Preparation(), "", .. Functions(steps), "", .. steps, "", .. Check()];
         string[] lines =
         [
             "#!/bin/bash", .. ShellText.Comment(summary),
-            $"# Run it in namespaces of its own: {(Has<PowerLossFault>() ? "sudo unshare -" : "unshare -Ur")}mnpf bash "
-                + $"{MaintainerScript.FileName} [PROGRAM]",
-            .. Preparation(steps), "", .. Functions(steps), "", .. steps, "", .. Check(), "",
+            $"# Usage: {(Has<PowerLossFault>() ? "sudo " : "")}bash {MaintainerScript.FileName} [PROGRAM]",
+            "# The server runs in a temporary directory, and in its own PID, mount and network namespaces.",
+            ScriptVerdict.Legend, ScriptVerdict.Undecided, .. Requirements(steps), "",
+            "trial() {", .. trial, "}", "", Isolation, "", .. ScriptVerdict.Lines(Symptom, _faults.Length > 0), "",
         ];
         return string.Join('\n', lines);
     }
@@ -72,20 +87,29 @@ internal sealed partial class NodeScript(
 
     private bool Has<T>() => _faults.Any(static one => one.Fault is T);
 
-    private IEnumerable<string> Preparation(List<string> steps)
+    private string[] OwnFiles() =>
+    [
+        .. server.Words.Append(server.Name).Distinct().Where(word => word is [not ('/' or '-'), ..]
+            && !word.Contains("..", StringComparison.Ordinal) && File.Exists(Path.Combine(Folder, word))),
+    ];
+
+    private IEnumerable<string> Requirements(List<string> steps)
     {
         var hasTracer = steps.Exists(static step => step.Contains("-e inject=", StringComparison.Ordinal));
-        string[] files =
-        [
-            .. server.Words.Append(server.Name).Distinct().Where(word => word is [not ('/' or '-'), ..]
-                && !word.Contains("..", StringComparison.Ordinal) && File.Exists(Path.Combine(Folder, word))),
-        ];
-        var tools = $"{(files.Contains(Tested) ? "" : "\"$program\" ")}ip{(hasTracer ? " strace" : "")}";
-        yield return $"program=${{1:-{Join([Tested])}}}; type {tools} >/dev/null || exit 2";
+        var files = OwnFiles();
+        var tools = $"{(files.Contains(Tested) ? "" : "\"$program\" ")}ip ss{(hasTracer ? " strace" : "")}";
+        yield return $"program=${{1:-{Join([Tested])}}}";
+        yield return $"type {tools} setpriv unshare >/dev/null || undecided 'a program is missing'";
         var bundled = "$(realpath \"$(dirname \"$0\")\")/files" + Join([server.Folder]);
         if (files is not []) yield return $"project=${{{ProjectVariable}:-{bundled}}}";
+    }
+
+    private IEnumerable<string> Preparation()
+    {
+        var files = OwnFiles();
+        yield return "mode=$1 work=$2 program=$3 project=$4";
         yield return $"ip link set lo up && ip address add {Address}/32 dev lo || exit 2";
-        yield return "work=$(mktemp -d) && mkdir \"$work/data\" || exit 2";
+        yield return "mkdir -p \"$work/data\" || exit 2";
         if (server.Words.Any(static word => word.Contains("n1:", StringComparison.Ordinal)))
         {
             yield return $"(cat /etc/hosts; echo {Address} n1) >\"$work/hosts\"";
@@ -150,8 +174,9 @@ internal sealed partial class NodeScript(
         foreach (var (fault, report) in _faults)
         {
             var (begin, end) = ScriptFaults.Of(fault)!.Value;
-            if (!early.Contains((fault, report))) all.Add((fault.Start, TimeSpan.Zero, begin));
-            if (!fault.Forever && end is not "") all.Add((report.End, TimeSpan.Zero, end));
+            if (!early.Contains((fault, report)))
+                all.Add((fault.Start, TimeSpan.Zero, ScriptVerdict.UnlessControl(begin)));
+            if (!fault.Forever && end is not "") all.Add((report.End, TimeSpan.Zero, ScriptVerdict.UnlessControl(end)));
         }
 
         var connections = new Dictionary<ulong, int>();
@@ -178,7 +203,8 @@ internal sealed partial class NodeScript(
         }
 
         yield return early is [var (first, _)]
-            ? $"start strace -fqq -o /dev/null {ScriptFaults.OptionsOf(first)}"
+            ? "if [ $mode = control ]; then start; "
+                + $"else start strace -fqq -o /dev/null {ScriptFaults.OptionsOf(first)}; fi"
             : "start";
         var now = ready == TimeSpan.MaxValue ? TimeSpan.Zero : ready;
         foreach (var (time, takes, line) in all.OrderBy(static one => one.Time))
@@ -205,8 +231,8 @@ internal sealed partial class NodeScript(
         if (HasEnded) yield return "sleep 3; tail \"$work/log\"";
         var test = !HasEnded ? "[ -z \"$differs\" ]"
             : "! kill -0 $server 2>/dev/null" + (isLogged ? $" && grep -a -m1 -e {Join([words])} \"$work/log\"" : "");
-        yield return $"if {test}; then echo '{Seen}'; exit 1; fi";
-        yield return $"echo '{NotSeen}'";
+        yield return $"if {test}; then exit {ScriptVerdict.WithSymptom}; fi";
+        yield return $"exit {ScriptVerdict.WithoutSymptom}";
     }
 
     [GeneratedRegex(@"^[A-Za-z-]*: .*\n", RegexOptions.Multiline)]

@@ -38,7 +38,7 @@ internal static partial class ShellText
         }).Split('\n').ToList();
         lines.InsertRange(
             lines.FindIndex(static line => !line.StartsWith('#')),
-            found.Select(NameOf).Distinct().Select(static name => $": \"${{{name}:?set this secret}}\""));
+            found.Select(NameOf).Distinct().Select(static name => $"(: \"${{{name}:?set this secret}}\") || exit 2"));
         return string.Join('\n', lines);
 
         char? QuoteAt(int index) =>
