@@ -35,7 +35,7 @@ internal static class StepCommand
         var (file, setup) = (opened.File, opened.Setup);
         var moments = new RunMoments(setup);
         var report = ProgressLine.DuringRun(options => Runner.Run(setup, options with { Moments = moments }), cancellation).Report;
-        var violation = FirstViolation.Of(report);
+        var violation = Workbench.Stepping.FirstViolation.Of(report);
         var session = new StepSession(new Stepper(setup, moments), violation);
         if (commands is not null)
         {

@@ -3,6 +3,7 @@ using Faultline.Programs.Exchanges;
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
+using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
 
 namespace Faultline.Workbench.Experiments;
@@ -69,7 +70,8 @@ internal sealed partial class CallExperiments(BoundCluster cluster, ProbeResult 
     private static CallFailure Loss(SeenCall call) =>
         call.ExpectsResponse ? CallFailure.LostResponse : CallFailure.LostRequest;
 
-    private static string Slug(string name) => NoPartOfName.Replace(name, "-").Trim('-').ToLowerInvariant();
+    /// <summary>Masks first: a secret in lower case, or without its punctuation, would no longer be found.</summary>
+    private static string Slug(string name) => NoPartOfName.Replace(Mask.Log(name), "-").Trim('-').ToLowerInvariant();
 
     private bool Fits(SeenCall call, CallFailure failure)
     {
