@@ -43,6 +43,7 @@ const int Met = 0, Missed = 1, BadInput = 4;
         (DnsBenchmark.Name, DnsBenchmark.Run), (PhoneBenchmark.Name, PhoneBenchmark.Run), (SpeechBenchmark.Name, SpeechBenchmark.Run),
         (ArenaBenchmark.Name, ArenaBenchmark.Run), (ProgramsBenchmark.Name, ProgramsBenchmark.Run),
         (InstalledBenchmark.Name, InstalledBenchmark.Run), (ImagesBenchmark.Name, ImagesBenchmark.Run),
+        (LabsBenchmark.Name, LabsBenchmark.Run),
     ];
 if (args is [CheckBenchmark.Name, var row])
 {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Faultline.Checking.Transactions;
+using Faultline.Maelstrom.Labs;
 using Faultline.Maelstrom.Measures;
 using Faultline.Maelstrom.Workloads;
 using Faultline.Programs;
@@ -75,6 +76,9 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
 
     private static readonly ConditionalWeakTable<Cluster, Surroundings> Shared = [];
 
+    private static readonly MaelstromWorkload[] AllWorkloads =
+        [.. MaelstromWorkload.All, .. Lab.All.SelectMany(static lab => lab.Workloads)];
+
     /// <summary>The names of the workloads.</summary>
     public static IReadOnlyList<string> Workloads { get; } = [.. MaelstromWorkload.All.Select(static workload => workload.Name)];
 
@@ -103,7 +107,8 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
 
     public override IReadOnlyList<SystemOption> Options { get; } =
     [
-        new(WorkloadName, "broadcast", "workload to generate and check", Workloads),
+        new(WorkloadName, "broadcast", "workload to generate and check",
+            [.. AllWorkloads.Select(static workload => workload.Name)]),
         new(Program, "", "program to run as a node, with its arguments") { IsText = true },
         new(Folder, "", "working directory of the program; empty for the current one") { IsText = true },
         new(Topology, "grid", "topology that nodes receive in the broadcast workload", Topologies),
@@ -125,11 +130,16 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
 
     public override MessageCodec Codec { get; } = MessageCodec.For<Envelope>();
 
-    public override IReadOnlyList<Promise> Promises(Cluster cluster) =>
-    [
-        .. WorkloadOf(cluster).Guarantees(cluster.Options), Traffic.Guarantee(cluster.Options.Number(MaxMessages)),
-        Availability.Answers, .. Availability.Guarantees(cluster.Options[Available]), Problem.Protocol,
-    ];
+    public override IReadOnlyList<Promise> Promises(Cluster cluster)
+    {
+        var ofWorkload = WorkloadOf(cluster).Guarantees(cluster.Options);
+        if (IsLab(cluster)) return ofWorkload;
+        return
+        [
+            .. ofWorkload, Traffic.Guarantee(cluster.Options.Number(MaxMessages)),
+            Availability.Answers, .. Availability.Guarantees(cluster.Options[Available]), Problem.Protocol,
+        ];
+    }
 
     public override Node CreateNode(Cluster cluster, NodeId self)
     {
@@ -165,6 +175,9 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
             Environment = RunsInRealTime(cluster) ? ProgramOptions.ShellVariables : ProgramOptions.InheritedVariables,
             Folder = folder.Length == 0 ? Environment.CurrentDirectory : folder,
             Memory = cluster.Options.Number(Memory),
+
+            // The node of a lab starts in an empty directory below its code.
+            ScriptFolder = IsLab(cluster) && Path.IsPathRooted(folder) ? Path.GetDirectoryName(folder) : null,
         };
     }
 
@@ -198,11 +211,13 @@ public sealed class MaelstromSystem : SystemDefinition, ILinePrograms
     }
 
     private static Surroundings SharedIn(Cluster cluster) =>
-        Shared.GetValue(cluster, static cluster => new Surroundings(cluster.Nodes.Count));
+        Shared.GetValue(cluster, static cluster => new Surroundings(cluster.Nodes.Count, !IsLab(cluster)));
+
+    private static bool IsLab(Cluster cluster) => WorkloadOf(cluster) is LabWorkload;
 
     private static HostNames NamesOf(Cluster cluster) => new(cluster, cluster.Options[Names]);
 
     private static MaelstromWorkload WorkloadOf(Cluster cluster) => WorkloadOf(cluster.Options[WorkloadName]);
 
-    private static MaelstromWorkload WorkloadOf(string name) => MaelstromWorkload.All.First(workload => workload.Name == name);
+    private static MaelstromWorkload WorkloadOf(string name) => AllWorkloads.First(workload => workload.Name == name);
 }

@@ -31,6 +31,9 @@ internal static class Problem
     /// <summary>Creates the event for a remark that explains why the run does not get on.</summary>
     public static NodeEvent Urgent(string sentence) => new(NodeEventKind.Note, Digest: UrgentMark, Text: sentence);
 
+    /// <summary>Gets whether an event is from <see cref="Create"/>.</summary>
+    public static bool IsProblem(in NodeEvent nodeEvent) => nodeEvent is { Kind: NodeEventKind.Note, Digest: Mark };
+
     /// <summary>Gets whether an event is <see cref="Urgent"/>.</summary>
     public static bool IsUrgent(in NodeEvent nodeEvent) =>
         nodeEvent is { Kind: NodeEventKind.Note, Digest: UrgentMark };
@@ -50,7 +53,7 @@ internal static class Problem
         }
 
         public CheckResult Conclude(History history) => _problems.Words is { } problem
-            ? new CheckResult(Verdict.Broken, problem)
+            ? new CheckResult(Verdict.Broken, problem) { ShownAt = _problems.FirstTime }
             : new CheckResult(Verdict.Held, "every line was a message" + (_remarks.Words is { } remark ? $", but {remark}" : ""));
     }
 
@@ -60,11 +63,14 @@ internal static class Problem
         private string? _first;
         private long _more = -1;
 
+        public TimeSpan? FirstTime { get; private set; }
+
         public string? Words => _more > 0 ? $"{_first} (and {_more} more)" : _first;
 
         public void Add(TimeSpan time, string? sentence)
         {
             _more++;
+            FirstTime ??= time;
             _first ??= $"at {time.TotalSeconds:0.000} s, {sentence}";
         }
     }

@@ -5,10 +5,12 @@ namespace Faultline.Maelstrom;
 
 /// <summary>What the nodes and clients of one run share.</summary>
 /// <param name="nodes">The number of nodes.</param>
-internal sealed class Surroundings(int nodes)
+/// <param name="hasServices">Whether there are services. In a lab, they would do the student's work.</param>
+internal sealed class Surroundings(int nodes, bool hasServices)
 {
     /// <summary>What programs can ask besides each other.</summary>
-    public IReadOnlyDictionary<string, Service> Services { get; } = Service.CreateAll();
+    public IReadOnlyDictionary<string, Service> Services { get; } =
+        hasServices ? Service.CreateAll() : new Dictionary<string, Service>();
 
     /// <summary>The nodes whose program has finished its first start.</summary>
     public HashSet<NodeId> Started { get; } = [];

@@ -10,17 +10,18 @@ using Faultline.Workbench.Shrinking;
 
 namespace Faultline.App.Commands;
 
-/// <summary><c>faultline grade</c>: marks a solution of an exercise, and shows the smallest run that it fails.</summary>
+/// <summary><c>faultline grade</c>: grades a lab or an exercise, and shows a small run that fails.</summary>
 internal static class GradeCommand
 {
-    public const string Help = "Grade a solution to an exercise for Maelstrom nodes.";
+    public const string Help = "Grade your solution to a lab of the course, or to an exercise.";
 
     private static readonly TimeSpan TimeToShrink = TimeSpan.FromSeconds(30);
 
     public static Command Create()
     {
-        var file = new Argument<string>("exercise") { Description = "The exercise (*.yaml)" };
-        var program = CommandOption.Required("--bin", "FILE", "The solution: a program that is a node");
+        var file = CommandArgument.ZeroOrOne(
+            "exercise", "The directory of a lab (default: the current one), or an exercise (*.yaml)");
+        var program = CommandOption.Create<string>("--bin", "FILE", "For an exercise: the program that is a node");
         var realTime = CommandOption.Switch(
             "--real-time", "Run the solution in real time and not enclosed, as on systems other than Linux");
         var folder = CommandOption.Create<string?>(
@@ -32,22 +33,51 @@ internal static class GradeCommand
         {
             file, program, realTime, folder, guess, json, arguments,
         };
+        var lab = new LabOptions();
+        foreach (var option in lab.All) command.Add(option);
         command.SetAction((parsed, cancellation) =>
         {
-            var words = NodeProgram.Read(parsed, program, arguments);
-            var isInRealTime = parsed.GetValue(realTime);
-            if (!isInRealTime && (MachineCheck.Result.Obstacle ?? MachineCheck.Result.RemedyForNamespaces) is { } obstacle)
+            var path = parsed.GetValue(file);
+            if (parsed.GetValue(program) is null)
             {
-                throw new BadInputException(
-                    $"this machine cannot enclose solutions: {obstacle}. To run one that you trust in real time, add {realTime.Name}");
+                if (parsed.GetValue(arguments) is [var surplus, ..])
+                    throw new BadInputException($"\"{surplus}\" is not expected here: name one lab's directory");
+                var solution = LabOptions.FolderOf(path);
+                Refuse(parsed, [realTime, guess], "exercises");
+                RequireSandbox("Labs need Linux, WSL 2 or a Linux virtual machine", MachineCheck.Result.Obstacle);
+                return lab.GradeAsync(parsed, solution, parsed.GetValue(folder), parsed.GetValue(json), cancellation);
             }
 
-            var exercise = Exercise.Read(parsed.GetValue(file)!);
+            if (path is null || Directory.Exists(path))
+                throw new BadInputException("--bin is for exercises: name one (*.yaml), or leave it out for a lab");
+            Refuse(parsed, lab.All, "labs");
+            var words = NodeProgram.Read(parsed, program, arguments);
+            var isInRealTime = parsed.GetValue(realTime);
+            if (!isInRealTime)
+            {
+                RequireSandbox(
+                    $"To run one that you trust in real time, add {realTime.Name}",
+                    MachineCheck.Result.Obstacle ?? MachineCheck.Result.RemedyForNamespaces);
+            }
+
+            var exercise = Exercise.Read(path);
             return RunAsync(
                 exercise, words, isInRealTime, parsed.GetValue(folder), Puzzle.Of(exercise, parsed.GetValue(guess)), parsed.GetValue(json),
                 cancellation);
         });
         return command;
+    }
+
+    private static void Refuse(ParseResult parsed, IEnumerable<Option> options, string purpose)
+    {
+        if (options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given)
+            throw new BadInputException($"{given.Name} is only for {purpose}: leave it out");
+    }
+
+    private static void RequireSandbox(string remedy, string? obstacle)
+    {
+        if (obstacle is not null)
+            throw new BadInputException($"this machine cannot enclose solutions: {obstacle}. {remedy}");
     }
 
     private static async Task<int> RunAsync(

@@ -49,7 +49,7 @@ internal static class WebCommand
     }
 
     /// <summary>Opens an address in the user's browser, if there is a desktop.</summary>
-    private static void Open(string address)
+    public static void Open(string address)
     {
         var hasDesktop = !OperatingSystem.IsLinux() || Environment.GetEnvironmentVariable("DISPLAY") is { Length: > 0 }
             || Environment.GetEnvironmentVariable("WAYLAND_DISPLAY") is { Length: > 0 };

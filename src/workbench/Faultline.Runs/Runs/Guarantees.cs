@@ -2,6 +2,7 @@ using Faultline.Checking.Decisions;
 using Faultline.Checking.Progress;
 using Faultline.Checking.Properties;
 using Faultline.Checking.Verdicts;
+using Faultline.Maelstrom.Labs;
 using Faultline.Workbench.Checks;
 
 namespace Faultline.Workbench.Runs;
@@ -50,7 +51,7 @@ internal static class Guarantees
 
     /// <summary>Returns why a guarantee cannot be checked; null if it can.</summary>
     public static string? Validate(Promise guarantee) =>
-        guarantee is CheckedPromise || IsOfProgress(guarantee) || guarantee.Name == BoundedStaleness
+        guarantee is CheckedPromise or LabRule || IsOfProgress(guarantee) || guarantee.Name == BoundedStaleness
             || GuaranteeRegistry.OfNodes.ContainsKey(guarantee.Name)
             || Consistency.BuiltIn.Any(consistency => consistency.Name == guarantee.Name)
             ? null
@@ -66,6 +67,7 @@ internal static class Guarantees
     /// <summary>Judges a guarantee by the history alone.</summary>
     public static CheckResult Check(Promise guarantee, RunSetup setup, History history, CheckTerms terms)
     {
+        if (guarantee is LabRule rule) return rule.Check(new LabHistory(history, setup.Plan, setup.Cluster));
         if (guarantee.Name == NoLostWrites)
             return LostWritesChecker.Check(history, setup.Settings.Clients, setup.Plan.HealedAt, guarantee.Bound);
         if (guarantee.Name == BoundedStaleness)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Faultline.Maelstrom.Labs;
 using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Trees;
@@ -21,6 +22,7 @@ internal static class PageEndpoints
     {
         app.Get("/", static context => context.PageAsync<SystemsPage>());
         app.Get("/lessons", static context => context.PageAsync<LessonsPage>());
+        foreach (var lab in Lab.All) app.Get($"/labs/{lab.Name}", context => context.PageAsync<LabPage>(lab));
         app.Get("/run", LessonPageAsync<RunPage>);
         app.Get("/compare", LessonPageAsync<ComparePage>);
         app.Get("/paxos", LessonPageAsync<PaxosPage>);

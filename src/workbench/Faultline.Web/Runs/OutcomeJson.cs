@@ -23,7 +23,7 @@ internal static class OutcomeJson
             ["meaning"] = VerdictWords.Sentence(report),
             ["notCovered"] = report.NotCovered,
             ["cause"] = FailureCause.Of(report) is { } cause ? Printable.Line(cause) : null,
-            ["violation"] = FirstViolation.Of(report)?.TotalSeconds,
+            ["violation"] = Workbench.Stepping.FirstViolation.Of(report)?.TotalSeconds,
             ["availability"] = report.ServiceLevels.Availability,
             ["median"] = Figures.Milliseconds(report.ServiceLevels.Latency.P50),
             ["p99"] = Figures.Milliseconds(report.ServiceLevels.Latency.P99),

@@ -1,0 +1,105 @@
+using Faultline.Maelstrom.Labs;
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Workbench.Labs;
+
+/// <summary>Tells a failing run up to its failure, with one sentence for each request and each fault.</summary>
+internal static class LabStory
+{
+    private const int MaxRequests = 14, MaxFaults = 8;
+
+    public static string Title(BrokenRule broken)
+    {
+        var requests = broken.Case.Operations.Count;
+        var isComplete = requests <= MaxRequests && Injected(broken).Count() <= MaxFaults;
+        return $"{(isComplete ? "A" : "The main events of a")} failing run with "
+            + $"{Figures.Count(broken.Case.Nodes, "node")} and {Figures.Count(requests, "request")}";
+    }
+
+    public static IReadOnlyList<LabEvent> Tell(BrokenRule broken)
+    {
+        var faults = Injected(broken).TakeLast(MaxFaults).SelectMany(static one => EventsOf(one.Fault, one.Report));
+        var events = faults.Concat(RequestEvents(broken));
+        if (broken.Rule.Result.Witness is null)
+            events = events.Append(new LabEvent(broken.Time, "A node breaks the protocol.") { IsWrong = true });
+        return [.. events.Where(one => one.Time <= broken.Time).OrderBy(static one => one.Time)];
+    }
+
+    /// <summary>Of many requests, it tells those that prove the failure, or else the last ones.</summary>
+    private static IEnumerable<LabEvent> RequestEvents(BrokenRule broken)
+    {
+        var (run, result) = (broken.Run, broken.Rule.Result);
+        var history = new LabHistory(run.Report.History, run.Plan, run.Setup.Cluster);
+        var requests = history.Sent.Where(entry => entry.Invoked.Time <= broken.Time).ToList();
+        var told = requests.Count > MaxRequests && result.Evidence.Count > 0 ? result.Evidence : requests;
+        foreach (var entry in told.TakeLast(MaxRequests))
+        {
+            var node = history.NodeOf(entry);
+            var request = LabWords.Request(entry.Operation);
+            var isSlow = entry.Completed.Time - entry.Invoked.Time > TimeSpan.FromMilliseconds(5);
+            if (isSlow) yield return new LabEvent(entry.Invoked.Time, $"{request} ...", node);
+
+            var isWrong = entry.Invoked == result.Witness?.Invoked;
+            var response = LabWords.Response(entry);
+            yield return new LabEvent(entry.Completed.Time, $"{request} -> {response}", node) { IsWrong = isWrong };
+        }
+    }
+
+    private static IEnumerable<(Fault Fault, FaultReport Report)> Injected(BrokenRule broken) => broken.Run.Plan.Faults
+        .Zip(broken.Run.Report.Faults, static (fault, report) => (Fault: fault, Report: report))
+        .Where(one => one.Report.Start <= broken.Time && !(one.Fault.When is not null && one.Report.IsInert))
+        .DistinctBy(static one => (one.Report.Start, Describe(one.Fault)));
+
+    private static LabEvent[] EventsOf(Fault fault, FaultReport report)
+    {
+        var (begins, ends) = Describe(fault);
+        var details = fault is PowerLossFault ? report.Details : [];
+        return [new(report.Start, begins) { Details = details }, new(report.End, ends)];
+    }
+
+    private static (string Begins, string Ends) Describe(Fault fault) => fault switch
+    {
+        CrashFault { Nodes: var nodes } => ($"{Doing(nodes, "crashes", "crash")}.", Restart(nodes)),
+        PowerLossFault { Nodes: var nodes } => ($"{Doing(nodes, "loses", "lose")} power.", Restart(nodes)),
+        PartitionFault { OneWay: true } cut => (
+            $"Messages from {Names(cut.Side)} to {Names(cut.Other)} are dropped.",
+            $"The one-way partition of {Names(cut.Side)} ends."),
+        PartitionFault cut => (
+            $"{Doing(cut.Side, "is", "are")} cut off from {Names(cut.Other)}.",
+            $"The partition of {Names(cut.Side)} ends."),
+        LossFault loss => ($"The network loses {loss.Chance} of the messages.", "No more messages are lost."),
+        DuplicationFault twice =>
+            ($"The network duplicates {twice.Chance} of the messages.", "No more messages are duplicated."),
+        DelayFault late => ($"The network delays {late.Chance} of the messages.", "No more messages are delayed."),
+        ClockJumpFault clock => (
+            $"The clock of {Names(clock.Nodes)} is set {(clock.Jump < TimeSpan.Zero ? "back" : "ahead")} by "
+            + $"{Figures.Duration(clock.Jump.Duration())}.",
+            $"The clock of {Names(clock.Nodes)} is right again."),
+        DiskFullFault disk => ($"The disk has room for {Figures.Count(disk.Free, "byte")}.", "The disk has more room."),
+        _ => throw new ArgumentException($"no lab has the fault {fault.Kind}", nameof(fault)),
+    };
+
+    private static string Restart(IReadOnlyList<NodeId> nodes) => $"{Doing(nodes, "starts", "start")} again.";
+
+    private static string Doing(IReadOnlyList<NodeId> nodes, string one, string several) =>
+        $"{Names(nodes)} {(nodes.Count == 1 ? one : several)}";
+
+    private static string Names(IReadOnlyList<NodeId> nodes) =>
+        nodes.Count == 1 ? $"{nodes[0]}" : $"{string.Join(", ", nodes.Order().SkipLast(1))} and {nodes.Max()}";
+}
+
+/// <summary>A step of a story.</summary>
+/// <param name="Time">When it happens.</param>
+/// <param name="Text">What happens.</param>
+/// <param name="Node">The node that gets a request or responds; null for other events.</param>
+internal sealed record LabEvent(TimeSpan Time, string Text, NodeId? Node = null)
+{
+    public bool IsWrong { get; init; }
+
+    /// <summary>What a power loss has done to the files.</summary>
+    public IReadOnlyList<string> Details { get; init; } = [];
+
+    public string Sentence => Printable.Line(Node is null ? Text : $"{Node}: {Text}");
+
+    public string Clock => FormattableString.Invariant($"{Time.TotalSeconds:0.000} s");
+}

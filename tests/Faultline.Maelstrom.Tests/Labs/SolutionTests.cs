@@ -1,0 +1,93 @@
+using Faultline.Maelstrom.Labs;
+using Faultline.Workbench.Labs;
+
+namespace Faultline.Maelstrom.Tests.Labs;
+
+/// <summary>Correct solutions pass every stage, and starters fail as their first line asks.</summary>
+[Slow]
+public sealed class SolutionTests
+{
+    private static readonly Dictionary<string, (int Stage, string? Rule)> StarterFailures = new()
+    {
+        ["checkpoint"] = (2, "linearizable"),
+        ["chat"] = (2, "once"),
+        ["paxos"] = (2, "one-value"),
+        ["chain"] = (2, "most-work"),
+        ["ids"] = (1, "unique"),
+        ["available"] = (2, "converges"),
+    };
+
+    public static MatrixTheoryData<string, string> Starters { get; } = new(Lab.Names, ["python", "javascript", "go"]);
+
+    public static TheoryData<string> LabNames { get; } = [.. Lab.Names];
+
+    [Theory]
+    [InlineData("checkpoint.py")]
+    [InlineData("chat.py")]
+    [InlineData("chat.gossip.js")]
+    [InlineData("paxos.py")]
+    [InlineData("chain.py")]
+    [InlineData("ids.py")]
+    [InlineData("available.py")]
+    [InlineData("available.siblings.py")]
+    public async Task A_solution_passes(string solution)
+    {
+        using var student = Student.With(solution);
+
+        var (stage, failure) = await student.GradeAsync(.., Seeds.First);
+
+        Assert.True(failure is null, $"stage {stage}: {failure?.Reason}");
+    }
+
+    [Theory(Explicit = true)]
+    [InlineData("checkpoint.sqlite.py")]
+    [InlineData("checkpoint.batches.cs.txt")]
+    [InlineData("paxos.registers.py")]
+    [InlineData("ids.microseconds.go")]
+    public Task A_slower_design_passes(string solution) => A_solution_passes(solution);
+
+    [Theory, MemberData(nameof(Starters))]
+    [InlineData("chat", "csharp")]
+    public async Task A_starter_runs_and_breaks_a_rule(string lab, string language)
+    {
+        using var student = new Student(lab, language);
+
+        var (stage, failure) = await student.GradeAsync(..);
+
+        Assert.True(StarterFailures[lab] == (stage, (failure as BrokenRule)?.Rule.Name), $"{stage}: {failure?.Reason}");
+    }
+
+    [Theory(Explicit = true), MemberData(nameof(LabNames))]
+    public Task Each_starter_in_csharp_does(string lab) => A_starter_runs_and_breaks_a_rule(lab, "csharp");
+
+    [Fact]
+    public async Task A_lost_write_shrinks_to_a_write_a_crash_and_a_read()
+    {
+        using var student = new Student("checkpoint", "python");
+        var (_, failure) = await student.GradeAsync(1..2);
+        var runner = await student.BuildAsync();
+
+        var smallest = new LabShrinker(runner, (BrokenRule)failure!, TestContext.Current.CancellationToken).Shrink();
+
+        var story = string.Join('|', LabStory.Tell(smallest).Select(static step => step.Sentence));
+        Assert.Matches(@"^n1: write (.) = v\d+ -> ok\|n1 crashes.\|n1 starts again.\|n1: read \1 -> no value$", story);
+    }
+
+    [Theory]
+    [InlineData("while True: pass", "hangs")]
+    [InlineData("input()", "no answer within 1 s")]
+    [InlineData("while True: print('debug')", "floods its output")]
+    [InlineData("while True: node.send('n1', {'type': 'more', 'text': 'x' * 10_000})", "flood the network")]
+    [InlineData("while True: __import__('os').write(2, b'log\\n' * 10_000)", "let it print less")]
+    [InlineData("1 / 0", "ZeroDivisionError")]
+    [InlineData("node.send('lin-kv', {'type': 'read', 'key': 1})", "there is no such node")]
+    public async Task A_node_that_misbehaves_is_told_how(string statement, string reason)
+    {
+        using var student = new Student("checkpoint", "python");
+        student.Replace("""node.reply(request, {"type": "write_ok"})""", statement);
+
+        var (_, failure) = await student.GradeAsync(..1);
+
+        Assert.Contains(reason, failure?.Reason, StringComparison.Ordinal);
+    }
+}
