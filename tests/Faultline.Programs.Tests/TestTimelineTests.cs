@@ -1,6 +1,6 @@
 using Faultline.Model.Nodes;
 using Faultline.Model.Randomness;
-using Faultline.Programs.Supervision;
+using Faultline.Programs.Drivers;
 using static Faultline.Programs.TestCommandKind;
 
 namespace Faultline.Programs.Tests;

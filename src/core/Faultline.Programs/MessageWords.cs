@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Faultline.Programs.Http;
 using Faultline.Programs.Protocols;
 
 namespace Faultline.Programs;
@@ -11,7 +12,7 @@ internal static partial class MessageWords
     public static string Of(ReadOnlySpan<byte> bytes)
     {
         var text = Encoding.UTF8.GetString(bytes);
-        if (Http1Reader.StartOf(text.Split('\r', 2)[0]) is { } start)
+        if (HttpMessage.StartOf(text.Split('\r', 2)[0]) is { } start)
             return $"{start}\n{text.Split("\r\n\r\n", 2).ElementAtOrDefault(1)}".TrimEnd();
         if (!LikelyResp.IsMatch(text)) return text;
         var lines = new List<string>();

@@ -23,8 +23,9 @@ public sealed class NamespaceTests
     [Fact]
     public void The_simulated_kernel_never_refers_to_the_supervisor() => Assert.Equal(
         [
-            "Faultline.Programs", "Faultline.Programs.BuiltIn", "Faultline.Programs.Guests", "Faultline.Programs.Lines",
-            "Faultline.Programs.Probing", "Faultline.Programs.Snapshots",
+            "Faultline.Programs", "Faultline.Programs.BuiltIn", "Faultline.Programs.Drivers",
+            "Faultline.Programs.Guests", "Faultline.Programs.Lines", "Faultline.Programs.Probing",
+            "Faultline.Programs.Snapshots",
         ],
         UsersIn(typeof(ProgramRunner).Assembly)["Faultline.Programs.Supervision"]);
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 using Faultline.Programs.Sockets;
 using Faultline.Simulation.Transport;
 
@@ -17,7 +17,7 @@ internal sealed class HttpSender
 
     private readonly BuiltInProcess _process;
     private readonly TimeSpan _timeout;
-    private readonly List<HttpExchange> _open = [];
+    private readonly List<HttpConnection> _open = [];
     private TlsHelper? _tls;
 
     /// <param name="process">The program.</param>
@@ -65,7 +65,7 @@ internal sealed class HttpSender
     /// <summary>Tries one address after another, until the request has left.</summary>
     private void Exchange(HttpRequest request, Endpoint[] servers, Action<Reply> done)
     {
-        var exchange = new HttpExchange(_process.Host.Machine.Network.HostOf(_process.Process), request, MaxBody);
+        var exchange = new HttpConnection(_process.Host.Machine.Network.HostOf(_process.Process), request, MaxBody);
         var (isOver, steps) = (false, 0);
         _open.Add(exchange);
         exchange.Open(servers[0], () => _process.Soon(Step));
@@ -78,7 +78,7 @@ internal sealed class HttpSender
             var (response, step) = (exchange.Response, ++steps);
             if (response.IsTooLong) End(Failure($"sends more than {MaxBody >> 20} MiB"));
             else if (response.IsComplete)
-                End(new Reply(response.Body) { Status = response.Status!.Value, Location = response.Location });
+                End(new Reply(response.Body) { Status = response.Status!.Value, Location = response["Location"] });
             else if (exchange.Error is { } error) End(Failure(error));
             else _process.After(_timeout, TimeOut, () => step == steps && !isOver);
         }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 
 namespace Faultline.Programs.BuiltIn;
 

@@ -1,4 +1,4 @@
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 
 namespace Faultline.Programs.BuiltIn;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Faultline.Programs.Files;
+using Faultline.Programs.Http;
 using Faultline.Programs.Lines;
-using Faultline.Programs.Requests;
 
 namespace Faultline.Programs.BuiltIn;
 

@@ -1,8 +1,8 @@
 using Faultline.Programs.Assertions;
+using Faultline.Programs.Http;
 using Faultline.Programs.Live.Disks;
 using Faultline.Programs.Live.Networks;
 using Faultline.Programs.Machines;
-using Faultline.Programs.Requests;
 using Faultline.Programs.Sandboxes;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;

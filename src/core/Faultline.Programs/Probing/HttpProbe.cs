@@ -1,4 +1,4 @@
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 using Faultline.Programs.Supervision;
 using Faultline.Simulation.Transport;
 
@@ -19,7 +19,7 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private readonly List<HttpExchange> _exchanges = [];
+    private readonly List<HttpConnection> _exchanges = [];
     private int? _usual, _status;
     private int _leftOpen;
 
@@ -46,7 +46,7 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     {
         // A few requests without a response stay open, to show whether one ever comes.
         foreach (var exchange in _exchanges)
-            if (_usual is null || exchange is not { Response.Status: null, Error: null } || _leftOpen++ >= MaxLeftOpen)
+            if (_usual is null || exchange is not { Response.HasHead: false, Error: null } || _leftOpen++ >= MaxLeftOpen)
                 exchange.Close();
         _exchanges.Clear();
         Request(url);
@@ -55,7 +55,7 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     protected override bool HasEnded(TimeSpan waited, out ProbeFailure? failure)
     {
         var (status, error) =
-            _exchanges is [.., var last] ? (last.Response.Status, last.Error) : (null, "has no power");
+            _exchanges is [.., var last] ? (last.Response.HasHead ? last.Response.Status : null, last.Error) : (null, "has no power");
         SpeaksHttp |= status is not null;
         if (status is { } code && IsGood(code)) _status = code;
         failure = status is { } bad ? IsGood(bad) ? null : new(Symptom.BadResponse, $"responds to {Name} with {bad}")
@@ -70,19 +70,20 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     private void Request(Uri target)
     {
         if (Host.Host.Host.BlackOuts > 0) return;
-        var exchange = new HttpExchange(Host.Host, new HttpRequest("GET", target), maxBody: 0);
+        var exchange = new HttpConnection(Host.Host, new HttpRequest("GET", target), maxBody: 0);
         _exchanges.Add(exchange);
         exchange.Open(Endpoint.OfV4(Host.Host.Address, port), () =>
         {
-            var hadHead = exchange.Response.Status is not null;
+            var hadHead = exchange.Response.HasHead;
             exchange.Proceed();
             if (!hadHead) Follow(exchange);
         });
     }
 
-    private void Follow(HttpExchange exchange)
+    private void Follow(HttpConnection exchange)
     {
-        if (exchange.Response is { Status: >= 300 and < 400, Location: { } location }
+        if (exchange.Response is { Status: >= 300 and < 400, HasHead: true } response
+            && response["Location"] is { } location
             && _exchanges.Count <= MaxRedirects
             && Uri.TryCreate(exchange.Url, location, out var next)
             && (next.Scheme, next.Authority) == (url.Scheme, url.Authority))

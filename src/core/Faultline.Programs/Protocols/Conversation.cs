@@ -1,3 +1,4 @@
+using Faultline.Programs.Http;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Protocols;
@@ -59,7 +60,7 @@ internal sealed class Conversation
     }
 
     /// <summary>Reports a request.</summary>
-    public RemoteCall Request(Caption caption, bool expectsResponse = true)
+    public RemoteCall Request(Caption caption, bool expectsResponse = true, HttpExchange? http = null)
     {
         var call = new RemoteCall
         {
@@ -72,6 +73,7 @@ internal sealed class Conversation
             Text = caption.Text,
             IsSetup = caption.IsSetup,
             ExpectsResponse = expectsResponse,
+            Http = http,
         };
         (_latest, _needsName) = (call, false);
         if (_caller != _callee) _all.Learn(_callee, _port, Protocol);

@@ -1,3 +1,5 @@
+using Faultline.Programs.Http;
+
 namespace Faultline.Programs.Protocols;
 
 /// <summary>A request that the opener of a TCP connection has written.</summary>
@@ -27,6 +29,9 @@ internal sealed class RemoteCall
     public bool IsSetup { get; init; }
 
     public bool ExpectsResponse { get; init; }
+
+    /// <summary>Gets its request and response; null in other protocols than HTTP/1.</summary>
+    public HttpExchange? Http { get; init; }
 
     /// <summary>Gets or sets the status of HTTP; null before the response, and in other protocols.</summary>
     public int? Status { get; set; }

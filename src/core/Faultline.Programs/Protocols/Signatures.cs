@@ -38,13 +38,13 @@ internal static class Signatures
 
         if (!isOpen && greeting.StartsWith("INFO {"u8)) return Nats;
         var isHttp = Http1Reader.Begins(request);
-        return isHttp == true ? Http : isOpen || isHttp is null ? null : Unknown;
+        return isHttp == true ? ProtocolNames.Http : isOpen || isHttp is null ? null : Unknown;
     }
 
     /// <summary>Creates the reader of a protocol; null if there is none.</summary>
     public static ProtocolReader? ReaderOf(string protocol, Conversation conversation) => protocol switch
     {
-        Http => new Http1Reader(conversation),
+        ProtocolNames.Http => new Http1Reader(conversation),
         Http2 => new Http2Reader(conversation),
         Resp => new RespReader(conversation),
         Postgres => new PostgresReader(conversation),

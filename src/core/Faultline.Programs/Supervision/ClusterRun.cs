@@ -1,3 +1,4 @@
+using Faultline.Programs.Drivers;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Probing;
 using Faultline.Programs.Sandboxes;
@@ -9,19 +10,16 @@ using Faultline.Simulation.Worlds;
 
 namespace Faultline.Programs.Supervision;
 
-/// <summary>One run of a cluster: its clients start when its nodes are ready, and it ends with them.</summary>
+/// <summary>One run of a cluster: its workload starts when its nodes are ready, and it ends with that.</summary>
 /// <remarks>
 /// It goes through each <see cref="RunPhase"/> in order, and only <see cref="Step"/> and <see cref="Conclude"/> lead to
 /// the next. Between two calls all its state is in objects, which a snapshot copies.
 /// </remarks>
-internal sealed class ClusterRun : IDisposable
+internal sealed class ClusterRun : IDrivenRun, IDisposable
 {
     private const int ProgressSteps = 400;
 
     private static readonly TimeSpan OvertimeStep = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>The time for the command that ends a test. Many of them wait until the system has recovered.</summary>
-    private static readonly TimeSpan EndingLimit = TimeSpan.FromMinutes(5);
 
     /// <summary>The time that slow clients may need, besides the overtime, to show whether they are served.</summary>
     private static readonly TimeSpan SettlingLimit = TimeSpan.FromMinutes(20);
@@ -40,8 +38,7 @@ internal sealed class ClusterRun : IDisposable
 
     private ProgramCluster _cluster;
     private Visitor? _visitor;
-    private Prober? _prober;
-    private TestTimeline? _test;
+    private IRunDriver _driver;
     private bool _isBooting;
     private Supervisor[] _nodes = [];
     private StartOrder _order = new([], static _ => { });
@@ -58,6 +55,7 @@ internal sealed class ClusterRun : IDisposable
     public ClusterRun(ProgramCluster cluster, CancellationToken cancellation)
     {
         _cluster = cluster;
+        _driver = new ClientDriver(this);
         _world = new World(new WorldOptions
         {
             Seed = cluster.BootSeed ?? cluster.Seed,
@@ -94,6 +92,12 @@ internal sealed class ClusterRun : IDisposable
 
     public ProgramHosts Hosts => _hosts;
 
+    ProgramCluster IDrivenRun.Cluster => _cluster;
+
+    ClusterClients IDrivenRun.Clients => _clients;
+
+    TimeSpan IDrivenRun.Delay => _delay;
+
     /// <summary>Gets the time as the plan counts it, which a slow start has postponed.</summary>
     public TimeSpan PlanTime => Now - _delay;
 
@@ -103,7 +107,7 @@ internal sealed class ClusterRun : IDisposable
     public bool IsAtRoot { get; private set; }
 
     /// <inheritdoc cref="ProgramResult.Probed"/>
-    public ProbeResult? Probed => _prober?.Result;
+    public ProbeResult? Probed => (_driver as ProbeDriver)?.Result;
 
     /// <summary>Gives each host its sandbox and its program.</summary>
     public void Prepare()
@@ -111,7 +115,7 @@ internal sealed class ClusterRun : IDisposable
         (_nodes, var clients) = ClusterHosts.Add(_hosts, _cluster);
         (_order, _clients) = (new StartOrder(_nodes, Boot), new ClusterClients(clients));
         foreach (var node in _nodes) _meter.Watch(node);
-        if (_cluster.Probes is not null) _prober = new Prober(_cluster, _nodes, clients, TimeOfFaults);
+        if (_cluster.Probes is not null) _driver = new ProbeDriver(this, _nodes);
         if (_cluster is { EndsAt: CrashKinds.None, ChecksHealth: false }) return;
         foreach (var programs in _nodes.Concat(clients)) programs.Crashes.Report = OnCrash;
     }
@@ -190,19 +194,8 @@ internal sealed class ClusterRun : IDisposable
             && Array.Exists(_nodes, static node => node.Policy.AcceptedExitCodes.Contains(0)))
             end = ProgramEnd.Exited;
 
-        // Test commands may take nodes down until the test is over.
         var healed = RestartAfterDiskErrors() ? Now : Healed();
-        var recovered = _test is null && _prober is null ? AwaitNodes(healed) : healed;
-        if (_phase == RunPhase.Serving && !HasFailed && _prober is null) end = Settle(end, healed, recovered);
-        if (_phase == RunPhase.Serving && !HasFailed && _cluster.StopsClients && end != ProgramEnd.Deadlock
-            && _prober?.HasRecovered != false)
-            end = Conclude();
-        if (_phase >= RunPhase.Serving && _test is not null)
-        {
-            Run(Now + _cluster.Overtime + EndingLimit, () => HasFailed || _test.IsOver);
-            AwaitNodes(healed);
-        }
-
+        end = _driver.Finish(end, healed);
         foreach (var host in _nodes.Concat(_clients.All)) host.Crashes.Excuse();
         _reports.End();
         Supervisor[] late = _phase == RunPhase.Starting
@@ -210,7 +203,7 @@ internal sealed class ClusterRun : IDisposable
             : [.. _nodes.Where((_, place) => _states.ElementAtOrDefault(place)?.Trouble is not null)];
         _visitor?.AfterRun(_crash?.Host ?? Array.Find(_nodes, static node => node.HasFailed)?.Id);
         _world.Outages.CountPresent();
-        return new ProgramResult(end, _hosts.Machine.Hash, Now)
+        var result = new ProgramResult(end, _hosts.Machine.Hash, Now)
         {
             Exits =
             [
@@ -222,13 +215,10 @@ internal sealed class ClusterRun : IDisposable
             Phase = _phase,
             Delay = _delay,
             Running = _clients.Running(),
-            Commands = _test?.Runs ?? [],
             SettingUp = _settingUp,
-            MissedEnding = _test?.MissedEnding,
             Crash = _crash,
             Survived = [.. _survived.Values],
             Nodes = _states,
-            Probed = Probed,
             Work = _meter.Work with { Failovers = _roles.Failovers },
             Healed = healed,
             BackoffEnd = BackoffEnd(healed),
@@ -252,6 +242,7 @@ internal sealed class ClusterRun : IDisposable
             Guidance = _hosts.Machine.Assertions.Guidance,
             BadMessage = _hosts.Machine.Assertions.BadMessage,
         };
+        return _driver.AddEvidence(result);
     }
 
     public void Dispose() => _hosts.Dispose();
@@ -263,29 +254,17 @@ internal sealed class ClusterRun : IDisposable
     private TimeSpan StartLimit => Later(_cluster.StartLimit, _cluster.Limit);
 
     /// <summary>Gets the hosts whose disks are watched only if the plan needs that.</summary>
-    private IEnumerable<NodeId> HostsOfPlan => _prober is null ? _hosts.Programs.Keys : [];
+    private IEnumerable<NodeId> HostsOfPlan => _cluster.Probes is null ? _hosts.Programs.Keys : [];
 
-    /// <summary>After their baseline, only the probes say what has failed: one exit must not hide another.</summary>
     private bool HasFailed => _crash is not null || _visitor?.HasLeft == true || _clients.FailedCommand is not null
-        || (_prober is null ? HaveNodesFailed || HasWorkloadFailed
-            : _prober.HasFailed || (_phase < RunPhase.Serving && HaveNodesFailed));
+        || _driver.HasFailed || (HaveNodesFailed && (_phase < RunPhase.Serving || !_driver.OutlastsNodes));
 
     private bool HaveNodesFailed => (_phase == RunPhase.Starting && _order.Unhealthy is not null)
         || Array.Exists(_nodes, static node => node.FailedHook is not null)
         || (!_cluster.OutlastsNodes && Array.Exists(_nodes, static node => node.HasFailed));
 
-    private bool HasWorkloadFailed => (_cluster.StopsClients && _clients.HasFailed) || _test?.HasFailed == true;
-
     /// <summary>Gets whether the present phase has nothing left to wait for.</summary>
-    private bool IsOver => HasFailed || _phase switch
-    {
-        RunPhase.Serving when _prober is not null => _prober.IsOver,
-        RunPhase.Serving when _test is not null => _test.IsOver && _clients.All.Count == 0,
-
-        // The last command needs a cluster that has healed.
-        RunPhase.Serving => _clients.HaveEnded && (_cluster.Finally is null || _cluster.Plan.Faults.Count == 0),
-        _ => _phase == RunPhase.Finished,
-    };
+    private bool IsOver => HasFailed || _phase == RunPhase.Finished || (_phase == RunPhase.Serving && _driver.IsOver);
 
     private ProgramEnd Start() => Run(StartLimit, () => IsOver || _phase >= RunPhase.Serving);
 
@@ -356,7 +335,7 @@ internal sealed class ClusterRun : IDisposable
         }
 
         _visitor?.BetweenTurns();
-        _prober?.BetweenTurns();
+        _driver.BetweenTurns();
         if (!HasFailed || _visitor is not null) GoOnStarting();
     }
 
@@ -367,11 +346,6 @@ internal sealed class ClusterRun : IDisposable
         .Zip(_world.Effects, static (fault, effect) => fault.When is null ? fault : effect.Struck).OfType<Fault>()
         .Where(fault => fault.Start <= Now).Select(static fault => fault.Forever ? fault.Start : fault.End)
         .Select(end => end < Now ? end : Now).DefaultIfEmpty().Max();
-
-    /// <summary>A fault that lasts forever is over for the probes when it has begun, as a step of a clock is.</summary>
-    private (TimeSpan Begin, TimeSpan End) TimeOfFaults() =>
-        (_cluster.ReadyBy!.Value + _delay, _delay + _world.Plan.Faults
-        .Select(static fault => fault.Forever ? fault.Start : fault.End).Append(_cluster.ReadyBy.Value).Max());
 
     /// <summary>Ends the faults, and restarts the nodes that may refuse to work until then.</summary>
     /// <returns>Whether there were any.</returns>
@@ -389,9 +363,7 @@ internal sealed class ClusterRun : IDisposable
         return true;
     }
 
-    /// <summary>Ends the faults, and gives the nodes their time to recover.</summary>
-    /// <returns>The time from which clients can expect to be served.</returns>
-    private TimeSpan AwaitNodes(TimeSpan healed)
+    public TimeSpan AwaitNodes(TimeSpan healed)
     {
         if (_phase < RunPhase.Serving || !_cluster.ChecksHealth || HasFailed) return healed;
         if (_cluster.Plan.HasEndlessFault) return Later(healed, BackoffEnd(healed));
@@ -424,9 +396,14 @@ internal sealed class ClusterRun : IDisposable
         }
     }
 
-    /// <summary>Goes on while it is open whether the clients are served again.</summary>
-    private ProgramEnd Settle(ProgramEnd end, TimeSpan healed, TimeSpan recovered)
+    public void RunFor(TimeSpan time, Func<bool> isDone)
     {
+        if (_phase >= RunPhase.Serving) Run(Now + time, () => HasFailed || isDone());
+    }
+
+    public ProgramEnd AwaitClients(ProgramEnd end, TimeSpan healed, TimeSpan recovered)
+    {
+        if (_phase != RunPhase.Serving || HasFailed) return end;
         var (plan, last) = (_cluster.Plan.Postponed(_delay), Now + (2 * _cluster.Overtime));
         if (_cluster.ChecksHealth) last += SettlingLimit;
         if (end == ProgramEnd.TimeLimit && IsOver) end = ProgramEnd.Exited;
@@ -443,12 +420,12 @@ internal sealed class ClusterRun : IDisposable
         return end;
     }
 
-    /// <summary>Ends the clients, and runs the final read and the last command.</summary>
-    private ProgramEnd Conclude()
+    public ProgramEnd Conclude(ProgramEnd end)
     {
+        if (_phase != RunPhase.Serving || HasFailed || !_cluster.StopsClients || end == ProgramEnd.Deadlock) return end;
         _phase = RunPhase.Stopping;
         _hosts.Do(_clients.Stop);
-        var end = Run(Now + _cluster.Overtime, () => IsOver || _clients.Ending == 0);
+        end = Run(Now + _cluster.Overtime, () => IsOver || _clients.Ending == 0);
         _clients.CheckEnds();
         if (_clients.Ending == 0 && _cluster.FinalRead is { } read) ReadUntilDecided(read);
         if (_clients.Ending > 0 || HasFailed) return end;
@@ -493,8 +470,8 @@ internal sealed class ClusterRun : IDisposable
         var next = Array.FindIndex(_nodes, place, static node => node.IsUp && node.Version.Setup is not null);
         _settingUp = next >= 0 ? _nodes[next].Id : null;
         if (next >= 0) _clients.RunOn(_nodes[next], _nodes[next].Version.Setup!, () => SetUpFrom(next + 1));
-        else if (_cluster.Setup is { } setup) _clients.Run(setup, PrepareTest);
-        else PrepareTest();
+        else if (_cluster.Setup is { } setup) _clients.Run(setup, PrepareWorkload);
+        else PrepareWorkload();
     }
 
     private void LeaveRoot()
@@ -509,15 +486,12 @@ internal sealed class ClusterRun : IDisposable
     {
         _hosts.Runner.Follow(_cluster.Schedule);
         if (_cluster.TestCommands is not [_, ..] commands) return;
-        _test = new TestTimeline(commands, _cluster.TestScript, _world.Random("test"), new TestHosts(_hosts, commands));
+        var hosts = new TestHosts(_hosts, commands);
+        var timeline = new TestTimeline(commands, _cluster.TestScript, _world.Random("test"), hosts);
+        _driver = new TemplateDriver(this, timeline);
     }
 
-    private void PrepareTest()
-    {
-        if (_prober is not null) _prober.Begin(Serve);
-        else if (_test is null) Serve();
-        else _test.Prepare(Serve);
-    }
+    private void PrepareWorkload() => _driver.Prepare(Serve);
 
     private void Serve()
     {
@@ -526,7 +500,6 @@ internal sealed class ClusterRun : IDisposable
         if (_cluster.ReadyBy is not null) _world.Release(_delay);
         var busy = _cluster.Busy?.Postponed(_delay);
         if (busy is not null) _meter.Watch(busy);
-        if (_prober is null) _clients.Start(_cluster.Clients.Select(client => client with { Busy = busy }));
-        _test?.Begin(Limit, _cluster.Overtime);
+        _driver.Start(busy);
     }
 }

@@ -1,5 +1,5 @@
+using Faultline.Programs.Http;
 using Faultline.Programs.Machines;
-using Faultline.Programs.Requests;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Transport;
 using Microsoft.Win32.SafeHandles;

@@ -1,7 +1,7 @@
 using Faultline.Model.Randomness;
 using Faultline.Programs.BuiltIn;
 
-namespace Faultline.Programs.Tests.Requests;
+namespace Faultline.Programs.Tests.Http;
 
 /// <summary>The built-in client finds the numbers in an answer, and takes nothing else for a value.</summary>
 public sealed class AnswerRuleTests

@@ -2,7 +2,7 @@ using Faultline.Programs.Machines;
 using Faultline.Programs.Sockets;
 using Faultline.Simulation.Transport;
 
-namespace Faultline.Programs.Requests;
+namespace Faultline.Programs.Http;
 
 /// <summary>A socket of a host's simulated kernel.</summary>
 internal sealed class SimulatedRequestSocket(ProgramHost host) : IRequestSocket

@@ -1,11 +1,11 @@
 using Faultline.Programs.Machines;
 using Faultline.Simulation.Transport;
 
-namespace Faultline.Programs.Requests;
+namespace Faultline.Programs.Http;
 
-/// <summary>One request and its response, on a connection of its own that the kernel of a host opens.</summary>
+/// <summary>Sends one request on a connection of its own, which the kernel of a host opens.</summary>
 /// <remarks>It reads to the end of the body. A server whose client leaves early would log an error, or die.</remarks>
-internal sealed class HttpExchange
+internal sealed class HttpConnection
 {
     private readonly ProgramHost _host;
     private readonly IRequestSocket _socket;
@@ -17,16 +17,19 @@ internal sealed class HttpExchange
     /// <param name="host">The host that sends it, which must have power.</param>
     /// <param name="request">The request.</param>
     /// <param name="maxBody">The most bytes of the response's body that are kept.</param>
-    public HttpExchange(ProgramHost host, HttpRequest request, int maxBody)
+    public HttpConnection(ProgramHost host, HttpRequest request, int maxBody)
     {
         (_host, _request, Url) = (host, request.ToBytes(), request.Url);
         _socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
-        Response = new(request.Method == "HEAD", maxBody);
+        Exchange = new(HttpMessage.Request(HttpExchange.UsualBody), HttpMessage.ResponseTo(request.Method, maxBody));
+        Exchange.Request.Add(_request);
     }
 
     public Uri Url { get; }
 
-    public HttpResponse Response { get; }
+    public HttpExchange Exchange { get; }
+
+    public HttpMessage Response => Exchange.Response;
 
     /// <summary>Gets whether a part of the request has left, so that it may take effect.</summary>
     public bool WasSent => _sent > 0;

@@ -1,6 +1,6 @@
 using Faultline.Simulation.Transport;
 
-namespace Faultline.Programs.Requests;
+namespace Faultline.Programs.Http;
 
 /// <summary>A TCP socket that Faultline's own code uses on a host. No method waits.</summary>
 internal interface IRequestSocket

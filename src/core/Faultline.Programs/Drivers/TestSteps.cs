@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Supervision;
+namespace Faultline.Programs.Drivers;
 
 /// <summary>Draws the steps of a test from a seed.</summary>
 /// <remarks>

@@ -1,7 +1,8 @@
 using System.Text;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Supervision;
 
-namespace Faultline.Programs.Supervision;
+namespace Faultline.Programs.Drivers;
 
 /// <summary>Runs the commands of a test in the containers of a simulation, and marks them in their logs.</summary>
 internal sealed class TestHosts : ITestHosts

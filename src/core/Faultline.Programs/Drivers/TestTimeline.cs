@@ -1,4 +1,4 @@
-namespace Faultline.Programs.Supervision;
+namespace Faultline.Programs.Drivers;
 
 /// <summary>What a <see cref="TestTimeline"/> needs of a run.</summary>
 internal interface ITestHosts

@@ -1,3 +1,4 @@
+using Faultline.Programs.Drivers;
 using Faultline.Programs.Exchanges;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Supervision;
@@ -12,16 +13,14 @@ namespace Faultline.Programs.Probing;
 /// <remarks>
 /// Nothing before the first fault depends on the plan, so all experiments can go on from one snapshot.
 /// </remarks>
-internal sealed class Prober
+internal sealed class ProbeDriver : IRunDriver
 {
     /// <summary>The most runs of a command during the faults: a few more than most pools have connections.</summary>
     private const int MaxCommands = 12;
 
-    private readonly ProgramCluster _cluster;
+    private readonly IDrivenRun _run;
     private readonly Machine _machine;
     private readonly Supervisor[] _nodes;
-    private readonly IReadOnlyList<Supervisor> _clients;
-    private readonly Func<(TimeSpan Begin, TimeSpan End)> _faults;
     private readonly StormWatch _storms;
     private Baseline? _baseline;
     private Recovery? _recovery;
@@ -30,18 +29,14 @@ internal sealed class Prober
     private TimeSpan? _baselineEnd;
     private bool _haveFaultsBegun;
 
-    /// <param name="cluster">The cluster, which has probes.</param>
-    /// <param name="nodes">Its nodes.</param>
-    /// <param name="clients">Its clients.</param>
-    /// <param name="faults">Gets when the first fault begins, and when the last one ends.</param>
-    public Prober(
-        ProgramCluster cluster, Supervisor[] nodes, IReadOnlyList<Supervisor> clients,
-        Func<(TimeSpan Begin, TimeSpan End)> faults)
+    public ProbeDriver(IDrivenRun run, Supervisor[] nodes)
     {
-        (_cluster, _machine, _nodes, _clients, _faults) = (cluster, nodes[0].Host.Machine, nodes, clients, faults);
+        _run = run;
+        _nodes = nodes;
+        _machine = nodes[0].Host.Machine;
         _storms = new StormWatch(nodes);
         foreach (var node in nodes) node.BacksOff = true;
-        _machine.After(cluster.StartLimit.Ticks * Machine.Tick, () => HasFailed |= _baseline is null);
+        _machine.After(run.Cluster.StartLimit.Ticks * Machine.Tick, () => HasFailed |= _baseline is null);
     }
 
     /// <summary>Gets whether the cluster does not start, or does not pass its probes without faults.</summary>
@@ -50,8 +45,8 @@ internal sealed class Prober
     /// <summary>Gets whether it is decided how the cluster has recovered.</summary>
     public bool IsOver { get => field || _storms.Found is not null; private set; }
 
-    /// <summary>Gets whether all probes are steady again.</summary>
-    public bool HasRecovered => IsOver && Result.Probes.All(static probe => probe.Standing == Standing.Steady);
+    /// <remarks>One exit must not hide another.</remarks>
+    public bool OutlastsNodes => true;
 
     public ProbeResult Result => new(
         [.. Probes.Select(probe => probe.StateOf(StandingOf(probe))), .. OfTraffic], _links)
@@ -65,16 +60,22 @@ internal sealed class Prober
                 .Select(static probe => probe.StateOf(Standing.Lasting) with { Failure = probe.Deception }),
         ],
         BaselineEnd = _baselineEnd,
-        Begun = _faults().Begin,
-        Healed = _faults().End,
+        Begun = FaultsBegin,
+        Healed = FaultsEnd,
         Dropped = _baseline?.Dropped ?? [],
     };
 
-    private ProbeOptions Options => _cluster.Probes!;
+    private ProbeOptions Options => _run.Cluster.Probes!;
 
     private List<Probe> Probes => _baseline?.Probes ?? [];
 
     private TimeSpan Now => _machine.World.Now;
+
+    private TimeSpan FaultsBegin => _run.Cluster.ReadyBy!.Value + _run.Delay;
+
+    /// <summary>A fault that lasts forever is over for the probes when it has begun, as a step of a clock is.</summary>
+    private TimeSpan FaultsEnd => _machine.World.Plan.Faults
+        .Select(fault => _run.Delay + (fault.Forever ? fault.Start : fault.End)).Append(FaultsBegin).Max();
 
     private IEnumerable<CallFault> CallFaults => _machine.World.Plan.Faults.OfType<CallFault>();
 
@@ -83,7 +84,7 @@ internal sealed class Prober
     /// faults a server may not know that it has lost a connection.
     /// </summary>
     private IEnumerable<ServedRequest> Unanswered => !CallFaults.Any() ? [] : _machine.Calls.Open.Where(request =>
-        request.Time >= _faults().Begin && request.Time < _faults().End
+        request.Time >= FaultsBegin && request.Time < FaultsEnd
         && (request.Call.Caller.IsClient || request.Call.Caller == request.Call.Callee)
         && _machine.Calls.EndOf(request.Call.Callee, request.Call) is { State: TcpState.Established, HasOwner: true });
 
@@ -107,14 +108,27 @@ internal sealed class Prober
     }
 
     /// <summary>Begins the baseline.</summary>
-    /// <param name="passed">Is called when it has passed.</param>
-    public void Begin(Action passed)
+    public void Prepare(Action prepared)
     {
-        (_baseline, _passed) = (new Baseline(Options, _nodes, _clients, _machine), passed);
+        (_baseline, _passed) = (new Baseline(Options, _nodes, _run.Clients.All, _machine), prepared);
 
         // Faults begin and end at whole seconds, between two looks.
         _machine.At((((_machine.Now / Machine.Second) + 1) * Machine.Second) + (Machine.Second / 2), Look);
     }
+
+    /// <summary>Does nothing: the probes have been running since the baseline.</summary>
+    public void Start(BusyPeriods? busy)
+    {
+    }
+
+    /// <remarks>Data in a cluster that has not recovered would seem lost, so such a run has no final read.</remarks>
+    public ProgramEnd Finish(ProgramEnd end, TimeSpan healed)
+    {
+        var hasRecovered = IsOver && Result.Probes.All(static probe => probe.Standing == Standing.Steady);
+        return hasRecovered ? _run.Conclude(end) : end;
+    }
+
+    public ProgramResult AddEvidence(ProgramResult result) => result with { Probed = Result };
 
     private Standing StandingOf(Probe probe) => _recovery?.StandingOf(probe, Now)
         ?? (_baseline!.Failed.Contains(probe) ? Standing.Lasting : Standing.Open);
@@ -126,7 +140,7 @@ internal sealed class Prober
         var now = Now;
         _storms.Look(_haveFaultsBegun);
         if (_baselineEnd is null) LookBeforeFaults(now);
-        else if (now < _faults().End || !_haveFaultsBegun) MakeLoad(now);
+        else if (now < FaultsEnd || !_haveFaultsBegun) MakeLoad(now);
         else IsOver = (_recovery ??= BeginRecovery(now)).Look(now) && (now >= _recovery.Deadline || !Unanswered.Any());
         if (!IsOver && !HasFailed) _machine.At((now + Probe.Tick).Ticks * Machine.Tick, Look);
     }
@@ -145,7 +159,7 @@ internal sealed class Prober
     /// <remarks>A fault that breaks many calls needs as many.</remarks>
     private void MakeLoad(TimeSpan now)
     {
-        var isFirst = !_haveFaultsBegun && now >= _faults().Begin;
+        var isFirst = !_haveFaultsBegun && now >= FaultsBegin;
         _haveFaultsBegun |= isFirst;
         var needsMore = _haveFaultsBegun && _machine.World.Plan.Faults.Zip(_machine.World.Effects)
             .Any(static one =>
@@ -163,6 +177,6 @@ internal sealed class Prober
     {
         foreach (var probe in Probes) probe.Restart(now);
         foreach (var node in _nodes) node.AskWhetherReady();
-        return new Recovery(Probes, _links, _nodes, _faults().End, _cluster.Overtime, IsCareful);
+        return new Recovery(Probes, _links, _nodes, FaultsEnd, _run.Cluster.Overtime, IsCareful);
     }
 }

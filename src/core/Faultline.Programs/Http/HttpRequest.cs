@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Faultline.Programs.Requests;
+namespace Faultline.Programs.Http;
 
 /// <summary>A request of HTTP/1.1 that the simulator sends itself.</summary>
 /// <param name="Method">Its method.</param>

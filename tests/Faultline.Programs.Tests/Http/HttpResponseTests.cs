@@ -1,8 +1,8 @@
 using System.Text;
 using Faultline.Model.Randomness;
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 
-namespace Faultline.Programs.Tests.Requests;
+namespace Faultline.Programs.Tests.Http;
 
 /// <summary>A response is read alike, however its bytes are cut.</summary>
 public sealed class HttpResponseTests
@@ -32,11 +32,11 @@ public sealed class HttpResponseTests
     [Fact]
     public void The_response_to_HEAD_has_no_body()
     {
-        var response = new HttpResponse(isToHead: true, maxBody: 9);
+        var response = HttpMessage.ResponseTo("HEAD", maxBody: 9);
 
         response.Add("HTTP/1.1 302 Found\r\nLocation: http://a:1/b\r\nContent-Length: 5\r\n\r\n"u8);
 
-        Assert.Equal((true, "http://a:1/b"), (response.IsComplete, response.Location));
+        Assert.Equal((true, "http://a:1/b"), (response.IsComplete, response["location"]));
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class HttpResponseTests
 
     private static string Read(byte[] bytes, int size)
     {
-        var response = new HttpResponse(isToHead: false, maxBody: 20);
+        var response = HttpMessage.ResponseTo("GET", maxBody: 20);
         foreach (var part in bytes.Chunk(size)) response.Add(part);
         response.End();
         return response.IsForeign ? "foreign"
