@@ -173,7 +173,7 @@ public sealed class RunnerTests
     }
 
     [Theory]
-    [InlineData("crash", 20, "no crash was injected: the run is too short for one")]
+    [InlineData("crash", 14, "no crash was injected: the run is too short for one")]
     [InlineData("all", 14, "no fault was injected: the run is too short for one")]
     [InlineData("none", 20, null)]
     [InlineData("crash", 200, null)]

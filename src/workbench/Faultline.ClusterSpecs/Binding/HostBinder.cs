@@ -1,6 +1,6 @@
 using Faultline.Programs;
 using Faultline.Programs.BuiltIn;
-using Faultline.Programs.Requests;
+using Faultline.Programs.Http;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Specs;

@@ -111,7 +111,7 @@ public sealed record RunFile
         var setup = RunSetup.Create(
             system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan,
             Operations is { } operations ? new WorkloadScript(operations) : null);
-        setup.AsksForFaults = Result.Missing is not null;
+        setup.RecordedMissingFaults = Result.Missing;
         return setup;
     }
 

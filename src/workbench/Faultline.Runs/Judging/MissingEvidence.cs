@@ -77,6 +77,8 @@ internal static class MissingEvidence
         };
         if (reason is not "")
             yield return new(new(FindingKind.Untested, reason, "faults"), Allowances.IdleFaults, $": {remedy}");
+        else if (InertFaults.Doubt(run.Setup) is { } missing)
+            yield return new(missing, Allowances.IdleFaults);
         if (HasNothingToObserve(run))
         {
             yield return new(

@@ -127,6 +127,10 @@ internal sealed class ProgramSystem : SystemDefinition
         Probes = Spec.Probes,
     };
 
+    /// <summary>The faults that its runs have if neither a user's file nor the command line names any.</summary>
+    public string UnaskedFaults =>
+        InstalledSystems.Names.Contains(Name) ? Scenario.Settings.Faults : _cluster.UsualFaults;
+
     /// <inheritdoc cref="ProgramFiles.DigestOf"/>
     public ulong Digest => _digest.Value;
 

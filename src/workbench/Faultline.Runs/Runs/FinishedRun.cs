@@ -40,7 +40,10 @@ internal sealed record FinishedRun
     {
         var (settings, faults) = (Setup.Settings, Setup.Plan.Faults);
         var excess = Coverage.Of(Setup.System, Watch.AtItsSmallest(Setup.Cluster), faults, Effects);
-        var guarantees = GuaranteeChecks.Check(Setup, End, History, Watch, excess, stage, terms);
+
+        // A file of programs can allow missing faults, so their judge has asked this question already.
+        var end = settings.Programs is null ? End with { Doubt = End.Doubt ?? InertFaults.Doubt(Setup) } : End;
+        var guarantees = GuaranteeChecks.Check(Setup, end, History, Watch, excess, stage, terms);
         var sums = new FaultSums();
         foreach (var (fault, effect) in faults.Zip(Effects)) sums.Add(fault.Kind, 1, inert: effect.Count == 0 ? 1 : 0, effect);
         return new RunReport

@@ -15,7 +15,9 @@ public static class InertFaults
     /// <returns>A sentence that names the kinds and the reason; null if each requested kind was injected.</returns>
     internal static string? Missing(RunSetup setup)
     {
-        if (!setup.HasDrawnPlan || setup.Kinds.Count == 0) return null;
+        if (!setup.HasDrawnPlan || setup.Kinds.Count == 0) return setup.RecordedMissingFaults;
+        if (NamedFaults.In(setup.Settings).MissingIn(setup.Plan) is [_, ..] impossible)
+            return $"no {string.Join(" and no ", impossible.Select(NounOf))} was injected: {WhyImpossible(setup)}";
         string[] named = setup.Settings.Profile is null ? setup.Settings.Faults.Split(',', StringSplitOptions.TrimEntries) : [];
         string[] missing =
         [
@@ -29,6 +31,12 @@ public static class InertFaults
                 : "this seed has none; try another one");
     }
 
+    /// <summary>Gets the reason why a run cannot hold if it lacks a fault that the user has named; else null.</summary>
+    internal static RunFinding? Doubt(RunSetup setup) =>
+        Missing(setup) is { } sentence && NamedFaults.In(setup.Settings).MissingIn(setup.Plan).Length > 0
+            ? new RunFinding(FindingKind.Untested, sentence, "faults")
+            : null;
+
     /// <summary>Describes the faults without effect.</summary>
     /// <param name="faults">The faults of a run.</param>
     /// <returns>A sentence such as <c>1 of 2 faults did nothing: crash of n3 from 5s to 6s</c>; null if all had an effect.</returns>
@@ -41,5 +49,15 @@ public static class InertFaults
         var more = inert.Length > MaxNamed ? FormattableString.Invariant($"; and {inert.Length - MaxNamed:N0} more") : "";
         var share = FormattableString.Invariant($"{inert.Length:N0} of {faults.Count:N0}");
         return $"{share} {(faults.Count == 1 ? "fault" : "faults")} had no effect: {named}{more}";
+    }
+
+    private static string NounOf(string name) => FaultKinds.All.Any(kind => kind.Name == name) ? name : $"{name} fault";
+
+    private static string WhyImpossible(RunSetup setup)
+    {
+        var lacking = setup.Kinds.Max(static kind => kind.Shortest) - setup.FaultTime;
+        if (lacking < TimeSpan.Zero) return "this system has nothing that it could affect; leave it out";
+        var needed = TimeSpan.FromSeconds(Math.Ceiling((setup.Settings.Duration + lacking).TotalSeconds));
+        return $"the run is too short for one; give --for more than {Duration.Format(needed)}";
     }
 }

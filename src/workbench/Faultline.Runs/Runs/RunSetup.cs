@@ -44,11 +44,15 @@ public sealed class RunSetup
         if (plan is null || settings.Swarm) Kinds = KindsOf(settings, cluster);
         Graph = NetworkGraph.Create(settings.Topology, Hosts, settings.Links, settings.Seed, settings.Latency);
         var times = Engine.Times;
-        Plan = plan?.Settled(settings.Seed, Hosts, Graph) ?? FaultPlan.Draw(
-            Kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts,
-            settings.Profile?.Calm ?? times?.Calm ?? Calm,
-            settings.Duration - Longer(quiet, times?.QuietIn(settings) ?? settings.Profile?.Quiet), system.Tolerates(cluster), Graph);
-        if (plan is null) Plan = Engine.Complete(Plan, settings, Hosts);
+        var start = settings.Profile?.Calm ?? times?.Calm ?? Calm;
+        var end = settings.Duration - Longer(quiet, times?.QuietIn(settings) ?? settings.Profile?.Quiet);
+        FaultTime = end - start;
+        FaultPlan Draw(IReadOnlyList<FaultKind> kinds) => FaultPlan.Draw(
+            kinds, settings.Seed, system.HasLocalClients ? Hosts with { Clients = [] } : Hosts, start, end,
+            system.Tolerates(cluster), Graph);
+        Plan = plan?.Settled(settings.Seed, Hosts, Graph) ?? Engine.Complete(Draw(Kinds), settings, Hosts);
+        PlanOfSeed = Plan;
+        if (plan is null) Plan = NamedFaults.In(settings).AddTo(Plan, Kinds, FaultTime, kind => Draw([kind]));
         if (Plan.Validate(Hosts, settings.Duration, Graph) is { } objection) throw new BadInputException(objection);
         if (system is not ProgramSystem { Spec.Section: not null }
             && Plan.Faults.Any(
@@ -96,8 +100,18 @@ public sealed class RunSetup
     /// <summary>Whether the plan was generated from the profile and seed, so that the settings alone repeat the run.</summary>
     public bool HasDrawnPlan { get; }
 
+    /// <summary>The plan without the faults that were added only because the user has named their kinds.</summary>
+    internal FaultPlan PlanOfSeed { get; }
+
+    /// <summary>The length of the period in which faults are drawn; negative in a very short run.</summary>
+    internal TimeSpan FaultTime { get; }
+
+    /// <summary>For a recorded run, its <see cref="RunReport.MissingFaults"/>; otherwise null.</summary>
+    internal string? RecordedMissingFaults { get; set; }
+
     /// <summary>Whether faults were asked for, even if the plan has none.</summary>
-    internal bool AsksForFaults { get => field || Plan.Faults.Count > 0 || (HasDrawnPlan && Kinds.Count > 0); set; }
+    internal bool AsksForFaults =>
+        RecordedMissingFaults is not null || Plan.Faults.Count > 0 || (HasDrawnPlan && Kinds.Count > 0);
 
     /// <summary>The scripted operations; null if they are generated from the rate and seed.</summary>
     public WorkloadScript? Script { get; }

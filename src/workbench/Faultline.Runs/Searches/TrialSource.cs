@@ -154,7 +154,8 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
     {
         var settings = NextSettings(OrdinaryDuration);
         settings = Budget?.Boot(settings) ?? settings;
-        return Fit(new Trial(settings, RunSetup.Create(system, settings).Plan) { Strategy = Strategy.Ordinary });
+        var plan = RunSetup.Create(system, settings).PlanOfSeed;
+        return Fit(new Trial(settings, plan) { Strategy = Strategy.Ordinary });
     }
 
     public Trial Fresh()
