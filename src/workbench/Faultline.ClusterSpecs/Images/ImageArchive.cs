@@ -39,6 +39,7 @@ internal sealed class ImageArchive : IDisposable
         if (PackedImage.IsDigest(name))
             return all.Select(one => saved is null ? TryRead(one) : ReadSaved(one))
                 .FirstOrDefault(image => image?.Digest == name);
+        if (FindPinned(name) is { } pinned) return pinned;
         string[] Names(JsonElement one) => saved is not null
             ? one.At("RepoTags").Texts()
             : [.. NameKeys.Select(key => one.At("annotations").At(key).Text()).OfType<string>()];
@@ -57,6 +58,15 @@ internal sealed class ImageArchive : IDisposable
     private static JsonElement IndexOf(JsonElement[] manifests) =>
         JsonElement.Parse(
             $$"""{"manifests":[{{string.Join(',', manifests.Select(static one => one.GetRawText()))}}]}""");
+
+    /// <summary>An image that was saved as <c>name@sha256:...</c> has no tag, but the index has that digest.</summary>
+    private PackedImage? FindPinned(string? name)
+    {
+        if (name?.Split('@') is not [_, var digest]) return null;
+        var manifests = Json("index.json")?.At("manifests").Items() ?? [];
+        var same = Array.FindAll(manifests, manifest => manifest.At("digest").Text() == digest);
+        return same is [] ? null : PackedImage.Read(IndexOf(same), OpenBlob);
+    }
 
     private PackedImage? TryRead(JsonElement manifest)
     {
