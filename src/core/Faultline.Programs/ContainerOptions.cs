@@ -34,6 +34,9 @@ public sealed record ContainerOptions(string Name)
     /// <summary>Gets the state that it must have reached before faults begin. Default: it has started.</summary>
     public ContainerState Needed { get; init; }
 
+    /// <summary>Gets the TCP ports that its file publishes or exposes.</summary>
+    internal IReadOnlyList<int> DeclaredPorts { get; init; } = [];
+
     /// <summary>Gets its health check; null for none.</summary>
     public HealthCheck? HealthCheck { get; init; }
 

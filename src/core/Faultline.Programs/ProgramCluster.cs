@@ -158,6 +158,9 @@ public sealed record ProgramCluster
     /// </summary>
     internal Probing.ProbeOptions? Probes { get; init; }
 
+    /// <summary>Gets the least time for which the <see cref="Probes"/> go on after the last fault.</summary>
+    internal TimeSpan WatchAfterFaults { get; init; }
+
     /// <summary>
     /// Gets the seed until the nodes are ready; null for the <see cref="Seed"/>. Runs with the same nodes and the same
     /// boot seed can all go on from one snapshot of that moment, their root.

@@ -28,8 +28,19 @@ public sealed class ComposeExperimentTests : IDisposable
         var outcome = _project.Command("test");
 
         Assert.Equal(2, outcome.ExitCode);
-        Assert.EndsWith(
-            "a exits with code 3\nThe log of a has:\n  no password\n", outcome.Errors, StringComparison.Ordinal);
+        Assert.Contains("a exits with code 3\nThe log of a has:\n  no password\n", outcome.Errors);
+    }
+
+    [Fact]
+    public void A_failed_baseline_is_saved_and_names_the_signal_and_the_failed_lookup()
+    {
+        Serve("a: { image: BOX, init: true, command: sh -c 'busybox wget http://mail.test; kill -ABRT $$$$' }");
+
+        var outcome = _project.Command("test", "--out", "out");
+
+        Assert.Equal(2, outcome.ExitCode);
+        Assert.Matches("(?s)SIGABRT.*resolve.*mail.test.*faultline logs out/baseline", outcome.Errors);
+        Assert.Contains("bad address 'mail.test'", _project.Faultline.Run("logs", "out/baseline").Output);
     }
 
     [Theory]
@@ -56,7 +67,7 @@ public sealed class ComposeExperimentTests : IDisposable
     }
 
     [Fact]
-    public void A_second_victim_is_found_after_the_first_has_exited()
+    public void All_missing_restart_policies_are_one_finding()
     {
         const string poll = "while busybox wget -qO /dev/null http://web; do sleep";
         Serve(
@@ -65,7 +76,8 @@ public sealed class ComposeExperimentTests : IDisposable
 
         var result = Test(1, "--only", "stop.web.100s");
 
-        Assert.Equal(["quick exit stop.web.100s", "slow exit stop.web.100s"], result.Harms);
+        Assert.Equal(["quick exit stop.web.100s"], result.Harms);
+        Assert.Matches("quick.*slow.*restart policy", $"{result.Findings[0]["remedy"]}");
         Assert.Equal(
             "docker compose stop web; sleep 100; docker compose start web", $"{result.Findings[0]["reproduce"]![0]}");
         Assert.Contains("add `restart: unless-stopped`", $"{result.Findings[0]["remedy"]}", StringComparison.Ordinal);
@@ -98,7 +110,7 @@ public sealed class ComposeExperimentTests : IDisposable
         string[] only = ["--only", "crash.db.3s", "--only", "crash.redis.3s", "--only", "new-address.api"];
 
         Assert.Equal(
-            ["api notServing crash.db.3s", "worker exit crash.redis.3s", "proxy notServing new-address.api"],
+            ["api notServing crash.db.3s", "proxy notServing new-address.api", "worker exit crash.redis.3s"],
             Test(1, only).Harms);
         Assert.Empty(Test(0, ["-f", "compose.yaml", "-f", "compose.fixed.yaml", .. only]).Harms);
     }

@@ -40,7 +40,7 @@ public sealed class RunDeadlineTests : IDisposable
         var (late, early) = (new Timers(), new Timers());
         RunDeadline[] deadlines = [new(TimeSpan.Zero, late), new(500 * Hour, early)];
 
-        foreach (var deadline in deadlines.Concat(deadlines)) deadline.Run(static _ => 0, Cancellation);
+        foreach (var deadline in deadlines.Concat(deadlines)) deadline.TryRun(static _ => 0, Cancellation, out _);
 
         Assert.Equal(TimeSpan.FromMinutes(15), late.Waits[0]);
         Assert.InRange(late.Waits[1], TimeSpan.FromMinutes(2), TimeSpan.FromMinutes(14));
@@ -53,7 +53,7 @@ public sealed class RunDeadlineTests : IDisposable
         var timers = new Timers();
 
         foreach (var limit in (TimeSpan?[])[null, TimeSpan.MaxValue])
-            new RunDeadline(limit, timers).Run(static _ => 0, Cancellation);
+            new RunDeadline(limit, timers).TryRun(static _ => 0, Cancellation, out _);
 
         Assert.Empty(timers.Waits);
     }
@@ -63,8 +63,8 @@ public sealed class RunDeadlineTests : IDisposable
     {
         var deadline = new RunDeadline(Hour, new Timers(firing: 1));
 
-        Assert.Throws<OperationCanceledException>(() => deadline.Run<int>(
-            static stop => throw new OperationCanceledException(stop), new CancellationToken(canceled: true)));
+        Assert.Throws<OperationCanceledException>(() => deadline.TryRun<int>(
+            static stop => throw new OperationCanceledException(stop), new CancellationToken(canceled: true), out _));
     }
 
     [Fact]

@@ -20,6 +20,8 @@ public sealed class NamespaceTests
     private static readonly Lazy<ILookup<string, string>> OfSpecs =
         new(static () => UsersIn(typeof(BadInputException).Assembly));
 
+    private static readonly Lazy<ILookup<string, string>> OfRuns = new(static () => UsersIn(typeof(Runner).Assembly));
+
     [Fact]
     public void The_simulated_kernel_never_refers_to_the_supervisor() => Assert.Equal(
         [
@@ -33,7 +35,7 @@ public sealed class NamespaceTests
     public void Nothing_after_the_readers_knows_compose_files()
     {
         Assert.Equal(["Faultline.Workbench.Readers"], OfSpecs.Value["Faultline.Workbench.Compose"]);
-        Assert.Empty(UsersIn(typeof(Runner).Assembly)["Faultline.Workbench.Compose"]);
+        Assert.Empty(OfRuns.Value["Faultline.Workbench.Compose"]);
     }
 
     [Theory]
@@ -43,6 +45,28 @@ public sealed class NamespaceTests
     [InlineData("Faultline.Workbench.Binding", "")]
     public void Text_is_read_before_images_are_resolved_and_options_are_bound(string used, string users) =>
         Assert.Equal(users, string.Join(' ', OfSpecs.Value[used].Select(static name => name.Split('.')[^1])));
+
+    /// <summary>Campaigns and files only carry experiments to a farm and back.</summary>
+    [Theory]
+    [InlineData("Experiments", "Experiments.Kinds Experiments.Reporting Experiments.Running Files")]
+    [InlineData("Experiments.Kinds", "Experiments Experiments.Reporting Experiments.Running")]
+    [InlineData("Experiments.Running", "Campaigns Experiments Experiments.Reporting Files")]
+    [InlineData("Experiments.Reporting", "Experiments")]
+    public void No_run_and_no_verdict_depends_on_the_test_of_a_project(string used, string users) => Assert.Equal(
+        users, string.Join(' ', OfRuns.Value[$"Faultline.Workbench.{used}"]).Replace("Faultline.Workbench.", ""));
+
+    [Fact]
+    public void Checks_see_only_evidence() => Assert.Equal(
+        ["Faultline.Model.Nodes", "Faultline.Model.Text", "Faultline.Programs", "Faultline.Programs.Probing",
+            "Faultline.Simulation.Faults", "Faultline.Workbench.Specs"],
+        OfRuns.Value.Where(static users => users.Contains("Faultline.Workbench.Judging.Oracles"))
+            .Select(static users => users.Key).Order(StringComparer.Ordinal)
+            .Where(static used => used.StartsWith("Faultline", StringComparison.Ordinal)));
+
+    [Fact]
+    public void The_simulated_kernel_knows_no_workload() => Assert.Equal(
+        ["Faultline.Programs.Probing", "Faultline.Programs.Supervision"],
+        UsersIn(typeof(ProgramRunner).Assembly)["Faultline.Programs.Drivers"]);
 
     [Fact]
     public void The_description_of_a_cluster_cannot_change() => Assert.DoesNotContain(

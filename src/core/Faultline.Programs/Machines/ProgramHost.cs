@@ -170,6 +170,9 @@ internal sealed class ProgramHost : IDisposable
     /// </summary>
     public Action<int, ProgramProcess, bool>? PortChanged { get; set; }
 
+    /// <summary>Gets the first names that it has looked up in vain, and has not found since.</summary>
+    public SortedSet<string> FailedLookups { get; } = new(StringComparer.Ordinal);
+
     /// <summary>
     /// Gets the TCP ports that its kernel has chosen for a <c>bind</c>. Programs find a free port so, close it, and
     /// then ask for it by its number.

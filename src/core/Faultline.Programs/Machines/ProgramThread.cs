@@ -93,6 +93,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets the number of waits that have ended, which tells an outdated timer.</summary>
     public int Waits { get; private set; }
 
+    /// <summary>Gets the bytes that it has read from pipes, sockets and other simulated files.</summary>
+    public long BytesRead { get; private set; }
+
     /// <summary>Gets or sets the signal that the thread gets when it goes on.</summary>
     public int Signal { get; set; }
 
@@ -260,6 +263,7 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Answers the present call.</summary>
     public void Complete(long result)
     {
+        if (result > 0 && Call is SystemCall.read or SystemCall.readv or SystemCall.recvfrom) BytesRead += result;
         Tracee.Skip(result);
         GoOn();
     }

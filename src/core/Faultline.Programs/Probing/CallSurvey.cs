@@ -4,9 +4,7 @@ using Faultline.Programs.Protocols;
 
 namespace Faultline.Programs.Probing;
 
-/// <summary>
-/// Lists the distinct calls between nodes, and compares the requests of clients with those before the faults.
-/// </summary>
+/// <summary>Lists the distinct calls between nodes, each with the request that causes it.</summary>
 internal sealed class CallSurvey
 {
     /// <summary>Names that still have an id in them must not use up the memory.</summary>
@@ -22,12 +20,6 @@ internal sealed class CallSurvey
     private readonly TimeSpan _begun;
     private readonly OrderedDictionary<CallSite, (SeenCall Call, bool Returns, TimeSpan Last)> _usual = [];
     private readonly OrderedDictionary<CallSite, SeenCall> _new = [];
-
-    /// <summary>The statuses that each request of a client has had without faults.</summary>
-    private readonly HashSet<(string Name, int? Status)> _statuses = [];
-
-    /// <summary>The requests of each client since its program last started.</summary>
-    private readonly Dictionary<NodeId, List<RemoteCall>> _requests = [];
 
     /// <summary>When the last pass without faults began, for each command.</summary>
     private readonly Dictionary<NodeId, TimeSpan> _started = [];
@@ -54,33 +46,19 @@ internal sealed class CallSurvey
         }
     }
 
+    /// <summary>Gets the calls that no request has caused, before any fault.</summary>
+    public IEnumerable<SeenCall> InBackground =>
+        _usual.Values.Select(static seen => seen.Call).Where(static call => call.Site.During is null);
+
     /// <summary>Gets the calls between nodes that have come only after a fault had begun.</summary>
     public IEnumerable<SeenCall> New => _new.Values;
 
-    /// <summary>The program of a client starts.</summary>
-    public void BeginAttempt(NodeId client) => _requests[client] = [];
-
     /// <summary>The program of a client, which started at a time, has passed without faults.</summary>
-    public void Learn(NodeId client, TimeSpan started)
-    {
-        _started[client] = started;
-        _statuses.UnionWith(_requests[client].Select(static one => (one.Name, one.Status)));
-    }
-
-    /// <summary>
-    /// Gets whether a client has made requests, and each got a status that it also gets without faults.
-    /// </summary>
-    public bool HadUsualStatuses(NodeId client) => _requests[client] is var all && all.Exists(IsHttp)
-        && all.TrueForAll(one => IsHttp(one)
-            ? one.Status is not null && _statuses.Contains((one.Name, one.Status))
-            : one.Protocol is not (ProtocolNames.Http2 or ProtocolNames.Tls or ProtocolNames.Unknown));
-
-    private static bool IsHttp(RemoteCall call) => call.Protocol == ProtocolNames.Http;
+    public void OnPassed(NodeId client, TimeSpan started) => _started[client] = started;
 
     private void OnCalled(TrackedCall tracked)
     {
         var (call, site, _) = tracked;
-        if (_requests.TryGetValue(site.Caller, out var own) && own.Count < 100 * MaxSites) own.Add(call);
         if (site.Callee.IsClient || _usual.Count + _new.Count >= MaxSites) return;
         var seen = new SeenCall(site, call.Protocol == ProtocolNames.Http, call.ExpectsResponse, call.IsSetup)
         {

@@ -2,18 +2,19 @@ using Faultline.Programs.Supervision;
 
 namespace Faultline.Programs.Probing;
 
-/// <summary>Runs the program of a client, such as a team's own tests. It must exit with 0.</summary>
+/// <summary>Runs the program of a client, such as a team's own tests.</summary>
+/// <remarks>It must exit with 0, and its requests must succeed as in the baseline.</remarks>
 internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe(client, ProbeKind.Command, "command")
 {
     /// <summary>The time in which it must end if nobody knows how long it takes.</summary>
     private static readonly TimeSpan FirstLimit = TimeSpan.FromMinutes(10);
 
+    private readonly CommandRequests _requests = new(client.Id, client.Host.Machine.Conversations);
     private TimeSpan? _longest;
-
-    /// <summary>0 in the baseline, 1 during the faults, and 2 after them.</summary>
-    private int _stage;
-
+    private Stage _stage;
     private TimeSpan _begun, _restarted;
+
+    private enum Stage { Baseline, Faults, Recovery }
 
     /// <summary>Gets whether it has passed twice in a row, which shows that it can be repeated.</summary>
     public bool IsRepeatable { get; private set; }
@@ -27,13 +28,13 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
     /// <summary>
     /// Gets its first failure during the faults in which each request had a usual status; null for none.
     /// </summary>
-    public ProbeFailure? Deception { get; private set; }
+    public ProbeFailure? SilentFailure { get; private set; }
 
     public bool HasFailedUnderFaults { get; private set; }
 
     protected override bool IsCostly => true;
 
-    private bool HasFaults => _stage > 0;
+    private bool HasFaults => _stage != Stage.Baseline;
 
     private TimeSpan Limit => HasFaults && _longest is { } usual ? (3 * usual) + TimeSpan.FromMinutes(1) : FirstLimit;
 
@@ -48,7 +49,7 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
     protected override void Begin(TimeSpan now)
     {
         _begun = now;
-        survey.BeginAttempt(Host.Id);
+        _requests.Clear();
         Host.Kill();
         Host.Start();
     }
@@ -63,16 +64,34 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
         };
 
         // A fault can hold it up for as long as it lasts.
-        if (Host.Exit is null && (_stage == 1 || waited < Limit || _begun + waited < _restarted + Limit)) return false;
+        var hasTime = _stage == Stage.Faults || waited < Limit || _begun + waited < _restarted + Limit;
+        if (Host.Exit is null && hasTime) return false;
         IsEndless = Host.Exit is null;
         if (IsEndless) Host.Kill();
-        if (failure is not null && HasFaults && !IsEndless && !HasFailedUnderFaults && survey.HadUsualStatuses(Host.Id)
-            && (_stage == 1 || _begun < _restarted))
-            Deception = failure with { Time = (_begun, _begun + waited) };
-        HasFailedUnderFaults |= HasFaults && failure is not null;
-        if (failure is not null || HasFaults) return true;
-        survey.Learn(Host.Id, _begun);
-        (IsRepeatable, _longest) = (PassingSince is not null, _longest > waited ? _longest : waited);
+        if (!HasFaults)
+        {
+            if (failure is null) Learn(waited);
+            return true;
+        }
+
+        if (failure is not null) NoteFailure(failure with { Time = (_begun, _begun + waited) });
+        else if (_requests.FindFailure() is { } words) failure = new(Symptom.Command, words);
+        if (failure is not null) failure = failure with { HasBrokenPage = _requests.HasBrokenPage };
         return true;
+    }
+
+    private void Learn(TimeSpan duration)
+    {
+        survey.OnPassed(Host.Id, _begun);
+        _requests.Learn();
+        IsRepeatable = PassingSince is not null;
+        if (!(_longest > duration)) _longest = duration;
+    }
+
+    private void NoteFailure(ProbeFailure failure)
+    {
+        var hasMetFaults = _stage == Stage.Faults || _begun < _restarted;
+        if (hasMetFaults && !IsEndless && !HasFailedUnderFaults && _requests.HadUsualStatuses) SilentFailure = failure;
+        HasFailedUnderFaults = true;
     }
 }

@@ -9,6 +9,8 @@ internal sealed class HealthProbe(Supervisor node, HealthCheck check) : Probe(no
     private StrongBox<bool?> _hasPassed = new();
     private Action? _kill;
 
+    public override bool IsWaiting => _hasPassed.Value is null;
+
     protected override bool IsCostly => true;
 
     /// <summary>Describes the last failure of a node's health check.</summary>

@@ -9,13 +9,13 @@ namespace Faultline.Programs.Probing;
 /// <param name="name">Its name.</param>
 internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
 {
-    /// <summary>The time between two looks at a probe.</summary>
+    /// <summary>The time between two polls of a probe.</summary>
     public static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
     /// <summary>A single attempt can fail long after a fault, on a connection from before it.</summary>
     private const int MinFailures = 3;
 
-    private TimeSpan? _begun;
+    private TimeSpan? _begun, _queuedAt;
     private TimeSpan _since, _due, _passedAt;
     private ProbeFailure? _first, _last;
     private int _inARow;
@@ -43,7 +43,16 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     /// <summary>Gets or sets whether its attempts follow each other quickly while they are only load.</summary>
     public bool Hurries { get; set; }
 
+    /// <summary>Gets or sets whether it keeps the pace of a control run, although it has passed for long.</summary>
+    public bool KeepsPace { get; set; }
+
+    /// <summary>Gets whether its last poll has asked for an attempt, which has not begun yet.</summary>
+    public bool IsDue => _queuedAt is not null;
+
     public bool IsBusy => _begun is not null;
+
+    /// <summary>Gets whether its attempt still keeps a service busy, so that the next probe should wait.</summary>
+    public virtual bool IsWaiting => false;
 
     /// <summary>Gets the number of attempts that have ended in this stage.</summary>
     public int Attempts { get; private set; }
@@ -55,8 +64,10 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     /// <summary>Gets whether an attempt starts programs, so that there should be few.</summary>
     protected virtual bool IsCostly => false;
 
-    /// <inheritdoc cref="ProbeState.Change"/>
-    protected virtual string? Change => null;
+    /// <summary>Fixes what later attempts are compared with.</summary>
+    public virtual void OnBaselinePassed()
+    {
+    }
 
     /// <summary>Gets whether it has passed for a whole window, and also after a time.</summary>
     public virtual bool IsSteady(TimeSpan window, TimeSpan after) => HasPassedAfter(after)
@@ -66,27 +77,38 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     public virtual void Restart(TimeSpan now) =>
         (_since, _due, _first, _last, PassingSince, Attempts, _inARow, _recent) = (now, now, null, null, null, 0, 0, 0);
 
-    /// <summary>Takes the result of an attempt, and begins the next one if it is due.</summary>
+    /// <summary>Takes the result of an attempt, and decides whether the next one is due.</summary>
     /// <param name="now">The time.</param>
     /// <param name="mayBegin">Whether an attempt may begin.</param>
     /// <param name="window">The time for which it must pass; null while its attempts are only load.</param>
-    public void Look(TimeSpan now, bool mayBegin, TimeSpan? window)
+    public void Poll(TimeSpan now, bool mayBegin, TimeSpan? window)
     {
         if (_begun is { } begun && HasEnded(now - begun, out var failure)) Count(begun, now, failure, window);
-        if (IsBusy || !mayBegin || now < _due) return;
-        _begun = now;
-        Begin(now);
-        if (kind == ProbeKind.Process && HasEnded(TimeSpan.Zero, out failure)) Count(now, now, failure, window);
+        _queuedAt = !IsBusy && mayBegin && now >= _due ? now : null;
+        if (kind != ProbeKind.Process || !IsDue) return;
+
+        // It only looks at the supervisor, so it needs no turn.
+        _queuedAt = null;
+        HasEnded(TimeSpan.Zero, out failure);
+        Count(now, now, failure, window);
     }
 
-    public ProbeState StateOf(Standing standing) => new(host.Id, kind, name, standing)
+    /// <summary>Begins the attempt that is due. Its time is that of the poll.</summary>
+    public void BeginAttempt()
+    {
+        if (_queuedAt is not { } now) return;
+        _queuedAt = null;
+        _begun = now;
+        Begin(now);
+    }
+
+    public virtual ProbeState StateOf(Standing standing) => new(host.Id, kind, name, standing)
     {
         Failure = _last,
         FirstFailure = _first,
         PassingSince = PassingSince,
         Ports = [.. host.Ports.Open],
         Passes = Passes,
-        Change = Change,
     };
 
     protected bool HasPassedAfter(TimeSpan time) => PassingSince is not null && _passedAt >= time;
@@ -133,6 +155,8 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
         (_, _, null) when IsCostly => 1 << Math.Min(_inARow, 6),
         (_, _, null) => _inARow < 30 ? 1 : _inARow < 60 ? 5 : 20,
         (ProbeKind.Command, _, _) => 0,
-        _ => _passedAt - PassingSince >= window || IsCostly ? 60 : 1 << Math.Min(_inARow, 4),
+        _ when IsCostly => KeepsPace ? 30 : 60,
+        _ when _passedAt - PassingSince >= window => KeepsPace ? 10 : 60,
+        _ => 1 << Math.Min(_inARow, 4),
     };
 }

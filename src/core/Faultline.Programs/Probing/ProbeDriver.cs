@@ -21,20 +21,34 @@ internal sealed class ProbeDriver : IRunDriver
     private readonly IDrivenRun _run;
     private readonly Machine _machine;
     private readonly Supervisor[] _nodes;
-    private readonly StormWatch _storms;
+    private readonly ProbeQueue _queue;
+    private readonly TrafficLog _traffic;
+    private readonly ProcessWatch[] _processes;
+    private readonly StormWatch[] _storms;
+    private readonly BusyLoopWatch _loops;
     private Baseline? _baseline;
     private Recovery? _recovery;
-    private Action? _passed;
+    private Action? _prepared;
     private ServiceLink[] _links = [];
     private TimeSpan? _baselineEnd;
     private bool _haveFaultsBegun;
+
+    /// <summary>A storm or a busy loop. It makes virtual time pass very slowly, so it ends the run at once.</summary>
+    private ProbeState? _runaway;
+
+    /// <summary>What was known when the probes ended; null before that.</summary>
+    private ProbeResult? _final;
 
     public ProbeDriver(IDrivenRun run, Supervisor[] nodes)
     {
         _run = run;
         _nodes = nodes;
         _machine = nodes[0].Host.Machine;
-        _storms = new StormWatch(nodes);
+        _queue = new ProbeQueue(_machine);
+        _traffic = new TrafficLog(nodes);
+        _processes = Array.ConvertAll(nodes, static node => new ProcessWatch(node));
+        _storms = Array.ConvertAll(nodes, static _ => new StormWatch());
+        _loops = new BusyLoopWatch(_machine);
         foreach (var node in nodes) node.BacksOff = true;
         _machine.After(run.Cluster.StartLimit.Ticks * Machine.Tick, () => HasFailed |= _baseline is null);
     }
@@ -42,26 +56,32 @@ internal sealed class ProbeDriver : IRunDriver
     /// <summary>Gets whether the cluster does not start, or does not pass its probes without faults.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Gets whether it is decided how the cluster has recovered.</summary>
-    public bool IsOver { get => field || _storms.Found is not null; private set; }
+    public bool IsOver { get => field || _runaway is not null; private set; }
 
     /// <remarks>One exit must not hide another.</remarks>
     public bool OutlastsNodes => true;
 
-    public ProbeResult Result => new(
-        [.. Probes.Select(probe => probe.StateOf(StandingOf(probe))), .. OfTraffic], _links)
+    /// <summary>Gets what the probes have observed so far.</summary>
+    public ProbeResult Result => _final ?? new(
+        [.. Probes.Select(probe => probe.StateOf(StandingOf(probe))), .. TrafficFailures()], _links)
     {
         Calls = [.. _baseline?.Survey.Usual ?? []],
+        BackgroundCalls = [.. _baseline?.Survey.InBackground ?? []],
         NewCalls = [.. _baseline?.Survey.New ?? []],
+        CallHistories = [.. _traffic.Calls],
+        Uses = [.. _traffic.Uses],
+        Services = [.. _processes.Select(static watch => watch.State)],
         HasCommandFailed = Probes.Exists(static probe => probe is CommandProbe { HasFailedUnderFaults: true }),
-        Deceived =
+        FailedSilently =
         [
-            .. Probes.OfType<CommandProbe>().Where(static probe => probe.Deception is not null)
-                .Select(static probe => probe.StateOf(Standing.Lasting) with { Failure = probe.Deception }),
+            .. Probes.OfType<CommandProbe>().Where(static probe => probe.SilentFailure is not null)
+                .Select(static probe => probe.StateOf(Standing.Failing) with { Failure = probe.SilentFailure }),
         ],
         BaselineEnd = _baselineEnd,
         Begun = FaultsBegin,
         Healed = FaultsEnd,
+        Ended = Now,
+        Deadline = _recovery?.Deadline ?? FaultsEnd + Recovery.UsualPatience,
         Dropped = _baseline?.Dropped ?? [],
     };
 
@@ -88,32 +108,20 @@ internal sealed class ProbeDriver : IRunDriver
         && (request.Call.Caller.IsClient || request.Call.Caller == request.Call.Callee)
         && _machine.Calls.EndOf(request.Call.Callee, request.Call) is { State: TcpState.Established, HasOwner: true });
 
-    private IEnumerable<ProbeState> OfTraffic => _storms.Found is { } storm ? [storm] : !IsOver ? [] : Unanswered
-        .Where(_ => Now >= _recovery!.Deadline).DistinctBy(static request => request.Call.Callee)
-        .Select(request => (request.Call, Failure: new ProbeFailure(
-            Symptom.Unanswered, $"never responds to `{request.Call.Name}`, and keeps its connection open")
-        {
-            Time = (request.Time, Now),
-        }))
-        .Select(static one => new ProbeState(one.Call.Callee, ProbeKind.Traffic, one.Call.Name, Standing.Lasting)
-        {
-            Failure = one.Failure,
-            FirstFailure = one.Failure,
-        });
-
-    /// <summary>Does what is due between two turns of programs.</summary>
     public void BetweenTurns()
     {
-        if (_haveFaultsBegun) _storms.BetweenTurns(_machine);
+        if (_loops.Poll(isBaseline: _baselineEnd is null) is var (node, words)) OnRunaway(node, words);
     }
 
     /// <summary>Begins the baseline.</summary>
     public void Prepare(Action prepared)
     {
-        (_baseline, _passed) = (new Baseline(Options, _nodes, _run.Clients.All, _machine), prepared);
+        _baseline = new Baseline(_run.Cluster, _nodes, _run.Clients.All);
+        _prepared = prepared;
+        _traffic.KeepsCalls = true;
 
-        // Faults begin and end at whole seconds, between two looks.
-        _machine.At((((_machine.Now / Machine.Second) + 1) * Machine.Second) + (Machine.Second / 2), Look);
+        // Faults begin and end at whole seconds, between two polls.
+        _machine.At((((_machine.Now / Machine.Second) + 1) * Machine.Second) + (Machine.Second / 2), Poll);
     }
 
     /// <summary>Does nothing: the probes have been running since the baseline.</summary>
@@ -124,36 +132,80 @@ internal sealed class ProbeDriver : IRunDriver
     /// <remarks>Data in a cluster that has not recovered would seem lost, so such a run has no final read.</remarks>
     public ProgramEnd Finish(ProgramEnd end, TimeSpan healed)
     {
-        var hasRecovered = IsOver && Result.Probes.All(static probe => probe.Standing == Standing.Steady);
+        _traffic.OnWatchEnded();
+        _final = Result;
+        var hasRecovered = IsOver && _final.Probes.All(static probe => probe.Standing == Standing.Steady);
         return hasRecovered ? _run.Conclude(end) : end;
     }
 
     public ProgramResult AddEvidence(ProgramResult result) => result with { Probed = Result };
 
+    private static ProbeState TrafficFailure(NodeId node, ProbeFailure failure) =>
+        new(node, ProbeKind.Traffic, "traffic", Standing.Failing) { Failure = failure, FirstFailure = failure };
+
+    private IEnumerable<ProbeState> TrafficFailures()
+    {
+        if (_runaway is not null) return [_runaway];
+        if (!IsOver || Now < _recovery?.Deadline) return [];
+        return Unanswered.DistinctBy(static request => request.Call.Callee).Select(request =>
+        {
+            var words = $"never responds to `{request.Call.Name}`, and keeps its connection open";
+            return TrafficFailure(request.Call.Callee, new(Symptom.Unanswered, words) { Time = (request.Time, Now) });
+        });
+    }
+
+    private void OnRunaway(NodeId node, string words) =>
+        _runaway ??= TrafficFailure(node, new(Symptom.Storm, words) { Time = (Now, Now) });
+
     private Standing StandingOf(Probe probe) => _recovery?.StandingOf(probe, Now)
-        ?? (_baseline!.Failed.Contains(probe) ? Standing.Lasting : Standing.Open);
+        ?? (_baseline!.Failed.Contains(probe) ? Standing.Failing : Standing.Open);
 
-    private bool IsCareful(Probe command) => Options.SparesCommands || Options.OnlyAfter.Contains(command.Host.Id);
+    private bool WaitsForRecovery(Probe command) =>
+        Options.SparesCommands || Options.OnlyAfter.Contains(command.Host.Id);
 
-    private void Look()
+    private FaultStage StageAt(TimeSpan now)
+    {
+        if (_baselineEnd is null) return FaultStage.Before;
+        if (!_haveFaultsBegun || now < FaultsEnd) return FaultStage.During;
+        return _recovery is null ? FaultStage.JustEnded : FaultStage.After;
+    }
+
+    private void Poll()
     {
         var now = Now;
-        _storms.Look(_haveFaultsBegun);
-        if (_baselineEnd is null) LookBeforeFaults(now);
-        else if (now < FaultsEnd || !_haveFaultsBegun) MakeLoad(now);
-        else IsOver = (_recovery ??= BeginRecovery(now)).Look(now) && (now >= _recovery.Deadline || !Unanswered.Any());
-        if (!IsOver && !HasFailed) _machine.At((now + Probe.Tick).Ticks * Machine.Tick, Look);
+        var stage = StageAt(now);
+        foreach (var watch in _processes) watch.Poll(now, FaultsEnd);
+        foreach (var (node, storms) in _nodes.Zip(_storms))
+        {
+            if (storms.Poll(node.Host.Stack.Attempts, _traffic.CountsOf(node.Id), stage) is { } words)
+                OnRunaway(node.Id, words);
+        }
+
+        if (stage == FaultStage.Before) PollBaseline(now);
+        else if (stage == FaultStage.During) MakeLoad(now);
+        else PollRecovery(now);
+        if (IsOver || HasFailed) return;
+        _queue.BeginDue(Probes);
+        _machine.At((now + Probe.Tick).Ticks * Machine.Tick, Poll);
     }
 
-    private void LookBeforeFaults(TimeSpan now)
+    private void PollBaseline(TimeSpan now)
     {
-        var hasPassed = _baseline!.Look(now);
+        var hasPassed = _baseline!.Poll(now);
         HasFailed = _baseline.Failed.Count > 0;
-        if (hasPassed || HasFailed) _links = _baseline.Links;
+        if (hasPassed || HasFailed) _links = [.. _traffic.Links];
         if (!hasPassed) return;
         _baselineEnd = now;
-        _passed!();
+        foreach (var probe in Probes) probe.OnBaselinePassed();
+        foreach (var watch in _processes) watch.OnBaselinePassed();
+        foreach (var node in _nodes) node.Ports.Required = [.. node.Ports.Open.Where(port => IsRequired(node, port))];
+        _prepared!();
     }
+
+    /// <summary>A port must come back if it is declared or used.</summary>
+    private bool IsRequired(Supervisor node, int port) => _traffic.IsUsed(node.Id, port)
+        || node.Policy.DeclaredPorts.Contains(port) || node.Version.ReadyPort == port
+        || Options.Urls.Any(url => url.Host == node.Id && url.Port == port);
 
     /// <summary>During the faults no result counts. A command runs once, also if they take no time.</summary>
     /// <remarks>A fault that breaks many calls needs as many.</remarks>
@@ -161,6 +213,7 @@ internal sealed class ProbeDriver : IRunDriver
     {
         var isFirst = !_haveFaultsBegun && now >= FaultsBegin;
         _haveFaultsBegun |= isFirst;
+        if (isFirst && _machine.World.Plan.Faults.Count == 0) _links = [.. _links.Union(_traffic.Links)];
         var needsMore = _haveFaultsBegun && _machine.World.Plan.Faults.Zip(_machine.World.Effects)
             .Any(static one =>
                 one.First is CallFault { Times: { } times } && one.Second[EffectUnit.CallsBroken] < times);
@@ -169,14 +222,22 @@ internal sealed class ProbeDriver : IRunDriver
             if (isFirst) probe.Restart(now);
             probe.Hurries = needsMore;
             var isWanted = isFirst || (needsMore && probe.Attempts < MaxCommands);
-            probe.Look(now, probe is not CommandProbe || (isWanted && !IsCareful(probe)), window: null);
+            probe.Poll(now, probe is not CommandProbe || (isWanted && !WaitsForRecovery(probe)), window: null);
         }
+    }
+
+    private void PollRecovery(TimeSpan now)
+    {
+        _recovery ??= BeginRecovery(now);
+        var isDecided = _recovery.Poll(now);
+        IsOver = isDecided && (now >= _recovery.Deadline || !Unanswered.Any());
     }
 
     private Recovery BeginRecovery(TimeSpan now)
     {
+        _traffic.OnFaultsEnded();
         foreach (var probe in Probes) probe.Restart(now);
         foreach (var node in _nodes) node.AskWhetherReady();
-        return new Recovery(Probes, _links, _nodes, FaultsEnd, _run.Cluster.Overtime, IsCareful);
+        return new Recovery(Probes, _links, _nodes, FaultsEnd, _run.Cluster, WaitsForRecovery);
     }
 }

@@ -14,8 +14,26 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
     /// <summary>Gets when the last fault ended.</summary>
     public TimeSpan Healed { get; init; }
 
+    /// <summary>Gets when the probes ended. The final read comes after that.</summary>
+    public TimeSpan Ended { get; init; }
+
+    /// <inheritdoc cref="Recovery.Deadline"/>
+    public TimeSpan Deadline { get; init; }
+
+    /// <summary>Gets the processes of each node when the probes ended.</summary>
+    public IReadOnlyList<ServiceState> Services { get; init; } = [];
+
+    /// <summary>Gets the successes of each call between nodes, since the nodes were ready.</summary>
+    public IReadOnlyList<CallHistory> CallHistories { get; init; } = [];
+
+    /// <summary>Gets when each host, a client too, has last used each node.</summary>
+    public IReadOnlyList<LinkUse> Uses { get; init; } = [];
+
     /// <inheritdoc cref="CallSurvey.Usual"/>
     public IReadOnlyList<SeenCall> Calls { get; init; } = [];
+
+    /// <inheritdoc cref="CallSurvey.InBackground"/>
+    public IReadOnlyList<SeenCall> BackgroundCalls { get; init; } = [];
 
     /// <inheritdoc cref="CallSurvey.New"/>
     public IReadOnlyList<SeenCall> NewCalls { get; init; } = [];
@@ -23,7 +41,7 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
     /// <summary>
     /// Gets the commands that have failed during the faults, although their requests had the usual statuses.
     /// </summary>
-    public IReadOnlyList<ProbeState> Deceived { get; init; } = [];
+    public IReadOnlyList<ProbeState> FailedSilently { get; init; } = [];
 
     /// <summary>Gets whether a command has failed at all since the faults began.</summary>
     public bool HasCommandFailed { get; init; }
@@ -54,10 +72,14 @@ internal sealed record ProbeState(NodeId Host, ProbeKind Kind, string Name, Stan
     /// <summary>Gets the number of its attempts that have passed in the whole run.</summary>
     public int Passes { get; init; }
 
-    /// <summary>
-    /// Gets how its response differs from that before the faults, although it passes; null if it does not.
-    /// </summary>
-    public string? Change { get; init; }
+    /// <summary>Gets the port to which it sends requests; 0 if it sends none.</summary>
+    public int Port { get; init; }
+
+    /// <summary>Gets the responses to these requests in the whole run, without repetitions.</summary>
+    public IReadOnlyList<ResponseChange> Responses { get; init; } = [];
+
+    /// <summary>Gets whether its last response was a success. A constant 4xx reaches no useful code.</summary>
+    public bool IsServed => Responses is [.., { Kind.IsSuccess: true }];
 }
 
 /// <summary>A failed attempt.</summary>
@@ -65,11 +87,11 @@ internal sealed record ProbeState(NodeId Host, ProbeKind Kind, string Name, Stan
 /// <param name="Words">What follows the name of the host, such as <c>no longer listens on port 80</c>.</param>
 internal sealed record ProbeFailure(Symptom Symptom, string Words)
 {
-    /// <summary>Gets the exit code of a node that has exited; otherwise null.</summary>
-    public int? ExitCode { get; init; }
-
     /// <summary>Gets when the attempt began, and when it had ended.</summary>
     public (TimeSpan From, TimeSpan Until) Time { get; init; }
+
+    /// <summary>Gets whether a command has got only server errors for a GET that succeeds without faults.</summary>
+    public bool HasBrokenPage { get; init; }
 }
 
 /// <summary>One node opens connections to another, or sends it the first datagram.</summary>
@@ -109,9 +131,11 @@ internal enum ProbeKind
     Traffic,
 }
 
+/// <summary>The ways in which a project can fail. Probes observe those up to an unanswered request.</summary>
 internal enum Symptom
 {
     Exit, Restarts, NotReady, ClosedPort, Unhealthy, BadResponse, NoResponse, Command, Operation, Storm, Unanswered,
+    OutOfMemory, Crash, Stalled, HiddenFailure, WrongData,
 }
 
 internal enum Standing
@@ -120,7 +144,7 @@ internal enum Standing
     Steady,
 
     /// <summary>It fails, although a correct system has had its time.</summary>
-    Lasting,
+    Failing,
 
     /// <summary>It has shown neither.</summary>
     Open,

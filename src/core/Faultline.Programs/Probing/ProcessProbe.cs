@@ -22,7 +22,7 @@ internal sealed class ProcessProbe(Supervisor node, Supervisor[] all) : Probe(no
     protected override bool HasEnded(TimeSpan waited, out ProbeFailure? failure)
     {
         failure = Host.Result is { } code
-            ? new(Symptom.Exit, $"exits with code {code} and stays down") { ExitCode = code }
+            ? new(Symptom.Exit, $"exits with code {code} and stays down")
             : _recovery.TroubleOf(Host) switch
             {
                 NodeTrouble.Restarting => new(Symptom.Restarts, "exits and restarts again and again"),

@@ -32,7 +32,7 @@ internal sealed class StalledConnections
     /// <summary>Gets the same for the ends that have opened their connections.</summary>
     public TimeSpan CallersUntil { get; private set; }
 
-    public void Look(TimeSpan now)
+    public void Poll(TimeSpan now)
     {
         var sinceHealed = (now - _healed).Ticks;
         _open.RemoveAll(one => one.Connection is { HasOwner: false } or { State: TcpState.Close or TcpState.TimeWait }

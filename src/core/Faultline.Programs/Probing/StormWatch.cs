@@ -1,74 +1,65 @@
-using Faultline.Programs.Machines;
-using Faultline.Programs.Supervision;
-
 namespace Faultline.Programs.Probing;
 
-/// <summary>Finds a node that retries without a pause. To retry forever at a sane rate is correct.</summary>
-/// <remarks>Such a node also makes virtual time pass very slowly, so its run ends at once.</remarks>
-/// <param name="nodes">The nodes.</param>
-internal sealed class StormWatch(Supervisor[] nodes)
+/// <summary>Notices when one node retries without a pause, makes no progress, and does not stop by itself.</summary>
+/// <remarks>To retry forever at a sane rate is correct, and so is a burst that sends a backlog.</remarks>
+internal sealed class StormWatch
 {
-    /// <summary>A storm has so many attempts in each of two seconds, and ten times the most without faults.</summary>
-    private const int MinAttempts = 200, Factor = 10;
+    /// <summary>A storm has so many attempts in each second, and ten times the most without faults.</summary>
+    private const int MinRate = 200, Factor = 10;
 
-    /// <summary>A busy loop makes so many system calls without waiting, and of no more kinds.</summary>
-    private const int MinCalls = 300_000, MaxKinds = 6;
+    /// <summary>After so many failures in a row, nobody is just trying each item of a queue once.</summary>
+    private const int MaxFailures = 5_000;
 
-    private const long Glance = Machine.Second / 100;
+    /// <summary>A backlog of the longest outage is sent in a third of this many seconds.</summary>
+    private const int MaxSeconds = 30;
 
-    private readonly (long Count, long Last, long Usual)[] _attempts = new (long, long, long)[nodes.Length];
-    private readonly SortedSet<SystemCall> _kinds = [];
-    private (ProgramThread? Thread, int Calls, long Time) _busy;
-    private long _nextGlance;
+    private long _attempts, _usualAttempts, _usualFailures, _failuresInARow;
+    private CallCounts _counts;
+    private int _failingSeconds, _busySeconds;
 
-    /// <summary>Gets the node that storms; null while none does.</summary>
-    public ProbeState? Found { get; private set; }
-
-    /// <summary>Counts the connections and the failed lookups of the last second.</summary>
-    public void Look(bool hasFaults)
+    /// <summary>Takes the totals of the node, once a second.</summary>
+    /// <param name="totalAttempts">Its attempts to connect, and its failed lookups.</param>
+    /// <param name="counts">What has become of its connections and calls.</param>
+    /// <param name="stage">The stage of the run.</param>
+    /// <returns>The words that follow the name of the node; null if there is no storm.</returns>
+    public string? Poll(long totalAttempts, CallCounts counts, FaultStage stage)
     {
-        foreach (var (place, node) in nodes.Index())
+        var attempts = totalAttempts - _attempts;
+        var connections = counts.Connections - _counts.Connections;
+        var successes = counts.Successes - _counts.Successes;
+        var failedCalls = Math.Max(0, counts.Calls - _counts.Calls - successes);
+        var failures = Math.Max(0, attempts - connections) + failedCalls;
+        var progress = Math.Max(successes, connections - failedCalls);
+        _attempts = totalAttempts;
+        _counts = counts;
+        if (stage == FaultStage.Before)
         {
-            var (count, last, usual) = _attempts[place];
-            var now = node.Host.Stack.Attempts - count;
-            _attempts[place] = (count + now, now, hasFaults ? usual : Math.Max(usual, now));
-            if (hasFaults && Math.Min(now, last) > Math.Max(MinAttempts, Factor * usual))
-            {
-                Find(node, $"retries without a pause: it tries to connect {Figures.Count(now)} times a second, against "
-                    + $"at most {Figures.Count(usual)} without faults");
-            }
+            _usualAttempts = Math.Max(_usualAttempts, attempts);
+            _usualFailures = Math.Max(_usualFailures, failures);
+            return null;
         }
+
+        // Only a part of this second had the fault.
+        var hasLastedUntilHealed = stage == FaultStage.JustEnded && _failingSeconds >= 2 && failures > MinRate / 4;
+        if (hasLastedUntilHealed) return DescribeFailures();
+
+        var isFailing = IsHigh(failures, _usualFailures) && failures > Factor * progress;
+        _failingSeconds = isFailing ? _failingSeconds + 1 : 0;
+        _failuresInARow = isFailing ? _failuresInARow + failures : 0;
+        if (_failingSeconds >= 2 && _failuresInARow >= MaxFailures) return DescribeFailures();
+
+        _busySeconds = IsHigh(attempts, _usualAttempts) ? _busySeconds + 1 : 0;
+        return _busySeconds >= MaxSeconds ? Describe("connects", attempts, _usualAttempts) : null;
     }
 
-    /// <summary>Looks between two turns for a thread that takes nearly all the time, with the same few calls.</summary>
-    public void BetweenTurns(Machine machine)
-    {
-        if (_busy.Thread is { } watched) _kinds.Add(watched.Call);
-        if (machine.Now < _nextGlance) return;
-        _nextGlance = machine.Now + Glance;
-        var calls = (_busy.Thread?.Waits ?? 0) - _busy.Calls;
-        if (_busy.Thread is null || 4L * calls * Machine.Microsecond < machine.Now - _busy.Time
-            || _kinds.Count > MaxKinds)
-        {
-            var thread = machine.Runnable.Find(static one => !one.Process.Host.Host.Id.IsClient);
-            _busy = (thread, thread?.Waits ?? 0, machine.Now);
-            _kinds.Clear();
-        }
-        else if (calls >= MinCalls)
-        {
-            Find(Array.Find(nodes, node => node.Host == _busy.Thread.Process.Host)!,
-                $"runs a busy loop: it calls {string.Join(", ", _kinds)} again and again without waiting");
-        }
-    }
+    private static bool IsHigh(long rate, long usual) => rate > Math.Max(MinRate, Factor * usual);
 
-    private void Find(Supervisor node, string words)
-    {
-        var now = node.Host.Machine.World.Now;
-        var failure = new ProbeFailure(Symptom.Storm, words) { Time = (now, now) };
-        Found ??= new(node.Id, ProbeKind.Traffic, "retries", Standing.Lasting)
-        {
-            Failure = failure,
-            FirstFailure = failure,
-        };
-    }
+    private static string Describe(string verb, long rate, long usual) =>
+        $"retries without a pause: it {verb} {Figures.Count(rate)} times a second, against at most "
+        + $"{Figures.Count(usual)} without faults";
+
+    private string DescribeFailures() => Describe("fails", _failuresInARow / _failingSeconds, _usualFailures);
 }
+
+/// <summary>Where a second of a run lies, relative to its faults.</summary>
+internal enum FaultStage { Before, During, JustEnded, After }

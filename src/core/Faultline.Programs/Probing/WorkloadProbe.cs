@@ -29,7 +29,7 @@ internal sealed class WorkloadProbe(List<Supervisor> clients, IWorkload workload
 
     protected override void Begin(TimeSpan now)
     {
-        _begun = now;
+        _begun = Host.Host.Machine.World.Now;
         foreach (var (place, client) in clients.Index())
         {
             client.Host.Machine.After(place * Spread / clients.Count, () =>

@@ -40,8 +40,10 @@ internal static partial class Names
     public static string Table(string name) => name.Count(char.IsAsciiDigit) <= 1 ? Cut(name) : Stable(name);
 
     /// <summary>Gets the name of a request of HTTP, which has neither the server nor the query.</summary>
-    public static string OfHttp(string method, string target) =>
-        $"{method} {Stable(AroundPath.Replace(target, ""))}";
+    public static string OfHttp(string method, string target) => $"{method} {OfPath(target)}";
+
+    /// <summary>Gets the path of a URL, without its ids.</summary>
+    public static string OfPath(string url) => Stable(AroundPath.Replace(url, ""));
 
     private static string Cut(string text, int most = MaxText) =>
         text.Length <= most ? text : text[..(char.IsLowSurrogate(text[most - 1]) ? most - 2 : most - 1)] + "…";

@@ -9,6 +9,9 @@ public sealed record Future(FaultPlan Plan)
     /// <inheritdoc cref="ProgramCluster.ReadyBy"/>
     public TimeSpan? ReadyBy { get; init; }
 
+    /// <inheritdoc cref="ProgramCluster.WatchAfterFaults"/>
+    internal TimeSpan WatchAfterFaults { get; init; }
+
     /// <inheritdoc cref="ProgramCluster.Progress"/>
     public Action<TimeSpan, long> Progress { get; init; } = static (_, _) => { };
 

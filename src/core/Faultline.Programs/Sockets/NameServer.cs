@@ -14,7 +14,7 @@ internal static class NameServer
     /// <summary>The content of <c>/etc/resolv.conf</c>.</summary>
     public const string Settings = "nameserver 127.0.0.11\n";
 
-    private const int HeaderSize = 12, LongestLabel = 63;
+    private const int HeaderSize = 12, LongestLabel = 63, MaxFailedLookups = 20;
 
     /// <summary>So many addresses fit into the 512 bytes of a datagram, with the longest name.</summary>
     private const int MaxRecords = 15;
@@ -38,8 +38,9 @@ internal static class NameServer
         // Behind the name come its type and class.
         if (end + 5 > query.Length || (query[2] & IsResponse) != 0) return null;
         var type = BinaryPrimitives.ReadUInt16BigEndian(query[(end + 1)..]);
-        var (code, all) = Find(host, string.Join('.', labels), type);
-        if (code != NoError && type == AddressType) host.Stack.Attempts++;
+        var name = string.Join('.', labels);
+        var (code, all) = Find(host, name, type);
+        if (type == AddressType) CountLookup(host, name, isFound: code == NoError);
 
         // A time to live of 0 keeps caches from hiding an outage.
         var records = all.SelectMany(IEnumerable<byte> (data) =>
@@ -57,8 +58,20 @@ internal static class NameServer
         Endpoint[] found = [.. AddressesOf(name, InHostsFile(host))];
         if (name == "localhost") return [.. found, NetworkInterface.SixLoopback];
         if (found is []) found = [.. AddressesOf(name, Known(host) ?? [])];
-        if (found is []) host.Stack.Attempts++;
+        CountLookup(host, name, isFound: found is not []);
         return found;
+    }
+
+    private static void CountLookup(ProgramHost host, string name, bool isFound)
+    {
+        if (isFound)
+        {
+            host.FailedLookups.Remove(name);
+            return;
+        }
+
+        host.Stack.Attempts++;
+        if (host.FailedLookups.Count < MaxFailedLookups) host.FailedLookups.Add(name);
     }
 
     /// <summary>Gets the names that the server has for a host; null during an outage.</summary>

@@ -178,7 +178,13 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
     public void Continue(Future future, object? own, CancellationToken cancellation)
     {
         if (IsAtRoot && future.AfterRoot is { } describe) _cluster = describe(own);
-        _cluster = _cluster with { Plan = future.Plan, ReadyBy = future.ReadyBy, Progress = future.Progress };
+        _cluster = _cluster with
+        {
+            Plan = future.Plan,
+            ReadyBy = future.ReadyBy,
+            WatchAfterFaults = future.WatchAfterFaults,
+            Progress = future.Progress,
+        };
         _world.Replan(future.Plan);
         _hosts.Renew(_cluster.Watch, cancellation);
     }

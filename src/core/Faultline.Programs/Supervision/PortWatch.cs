@@ -7,7 +7,8 @@ namespace Faultline.Programs.Supervision;
 /// </summary>
 /// <remarks>
 /// Those are the ports that it opens before the first fault, or else its first one. A port that the kernel has chosen
-/// does not count, nor one that a program gives up on purpose while the host serves at another.
+/// does not count, nor one that a program gives up on purpose while the host serves at another. Whoever knows better
+/// can name the <see cref="Required"/> ones.
 /// </remarks>
 internal sealed class PortWatch
 {
@@ -23,8 +24,12 @@ internal sealed class PortWatch
     public IEnumerable<int> Open => _ports.Keys.Where(port => Listens(port));
 
     /// <summary>Gets those at which it must listen, and does not.</summary>
-    public IEnumerable<int> Missing => _ports.Where(port => !Listens(port.Key) && !IsGivenUp(port.Value))
-        .Select(static port => port.Key);
+    public IEnumerable<int> Missing => Required.Count > 0
+        ? Required.Where(port => !Listens(port))
+        : _ports.Where(port => !Listens(port.Key) && !IsGivenUp(port.Value)).Select(static port => port.Key);
+
+    /// <summary>Gets or sets exactly the ports that must come back. Default: none, for the usual rule.</summary>
+    public IReadOnlyList<int> Required { get; set; } = [];
 
     /// <summary>Gets whether it has taken over a port since the faults began, as a new leader does.</summary>
     public bool HasTakenOver(int port) =>

@@ -95,6 +95,15 @@ internal sealed class Supervisor
     /// <summary>Gets or sets whether the pause before a restart doubles while it keeps failing, as in Docker.</summary>
     public bool BacksOff { get; set; }
 
+    /// <summary>Gets or sets whether a program without a restart policy restarts anyway, unless it is done.</summary>
+    public bool AssumesRestartPolicy { get; set; }
+
+    /// <summary>Gets the first exit after which only <see cref="AssumesRestartPolicy"/> has restarted it.</summary>
+    public ProgramExit? ExitWithoutPolicy { get; private set; }
+
+    /// <summary>Gets or sets what is told of each process that ends while the program that began it runs.</summary>
+    public Action<ProgramProcess>? ChildEnded { get; set; }
+
     /// <summary>Gets the processes of its programs.</summary>
     public IEnumerable<ProgramProcess> Processes => _services.SelectMany(static service => service.Processes);
 
@@ -410,6 +419,8 @@ internal sealed class Supervisor
         var isCommand = process.Root == process && !_services.Exists(one => one.Process == process);
         if (_ended is var (last, handler, mustServe) && last == process) Crashes.OnEnded(process, handler, mustServe);
         else Crashes.OnEnded(process, isCommand ? CrashHandler.Parent : CrashHandler.Nobody, mustServe: false);
+        if (_state == HostState.Running && _services.Exists(service => service.Process == process.Root))
+            ChildEnded?.Invoke(process);
         StopFaultsProgram.Obey(process);
         NoticeStop();
     }
@@ -421,19 +432,22 @@ internal sealed class Supervisor
         var (exitCode, rule) = (service.Process!.ExitCode, service.Options.Restart);
         var applies = (rule == RestartRule.Always || (rule == RestartRule.OnFailure && exitCode != 0))
             && _restarts < Policy.MaxRestarts;
+        var isAssumed = AssumesRestartPolicy && rule == RestartRule.Never
+            && (exitCode != 0 || MustServe(service, place));
         var (handler, mustServe) = (CrashHandler.Nobody, false);
         if (IsToEnd)
         {
             Enter(HostState.Stopped);
-            if (applies) handler = CrashHandler.Parent;
+            if (applies || isAssumed) handler = CrashHandler.Parent;
         }
         else if (exitCode != 0 && Host.DiskError is { } error)
         {
             RestartAll(error);
             handler = applies ? CrashHandler.RestartPolicy : CrashHandler.DiskRestart;
         }
-        else if (applies)
+        else if (applies || isAssumed)
         {
+            if (isAssumed) NoteMissingPolicy(exitCode);
             Restart(service);
             handler = CrashHandler.RestartPolicy;
         }
@@ -449,6 +463,13 @@ internal sealed class Supervisor
         }
 
         _ended = (last, handler, mustServe);
+    }
+
+    private void NoteMissingPolicy(int exitCode)
+    {
+        if (ExitWithoutPolicy is not null) return;
+        ExitWithoutPolicy = new ProgramExit(Id, exitCode, _machine.World.Now);
+        Commands.Say("the service has no restart policy; the test restarts it anyway, to look for further problems");
     }
 
     /// <summary>Gets whether a program is a server, which must not exit even with 0, and no job.</summary>

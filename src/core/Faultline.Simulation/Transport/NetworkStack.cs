@@ -50,6 +50,12 @@ internal sealed class NetworkStack
     /// </summary>
     public SortedDictionary<NodeId, int> Callers { get; } = [];
 
+    /// <summary>Gets or sets who learns of each connection that it accepts from a host, with its own port.</summary>
+    public Action<NodeId, int>? Accepted { get; set; }
+
+    /// <summary>Gets or sets who learns of each datagram from another host.</summary>
+    public Action<NodeId>? DatagramArrived { get; set; }
+
     /// <summary>Gets or sets how often it has asked another host for a connection, or in vain for a name.</summary>
     public long Attempts { get; set; }
 
@@ -183,6 +189,7 @@ internal sealed class NetworkStack
         if (Hears?.Invoke(from) == false) return;
         if (packet is Datagram && from != Id && !Of(_world, from).Callers.ContainsKey(Id))
             Callers.TryAdd(from, packet.ToPort);
+        if (packet is Datagram { IsRefusal: false } && from != Id) DatagramArrived?.Invoke(from);
         if (Wire is { } wire) wire.Deliver(from, packet);
         else if (packet is Segment segment) Take(from, segment);
         else if (packet is Datagram { IsRefusal: true } refusal) Refusals?.Invoke(refusal);
@@ -207,11 +214,19 @@ internal sealed class NetworkStack
     public void Offer(NodeId from, Segment request, TcpSocket listener)
     {
         if (listener.IsFull) return;
-        if (from != Id) Callers.TryAdd(from, request.ToPort);
+        OnAccepted(from, request.ToPort);
         var key = new ConnectionKey(request.To(), request.From());
         var connection = new TcpConnection(this, from, key, request.Connection, listener.Options with { });
         Ports.Add(connection);
         connection.Agree(request, listener);
+    }
+
+    /// <summary>A listener has agreed to a connection.</summary>
+    public void OnAccepted(NodeId from, int port)
+    {
+        if (from == Id) return;
+        Callers.TryAdd(from, port);
+        Accepted?.Invoke(from, port);
     }
 
     /// <summary>Forgets all sockets and connections, without a word to anybody.</summary>

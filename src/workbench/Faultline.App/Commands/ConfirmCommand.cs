@@ -80,15 +80,23 @@ internal static class ConfirmCommand
         var folder = isOwn
             ? new RunFolder(Path.GetDirectoryName(path) is [_, ..] own ? own : ".")
             : ResultFolder.Of(named, $"{name}-confirm");
-        opened?.HandDown(folder);
-        folder.WriteText(Confirmation.FileName, output => output.Write(result.ToJson() + "\n"));
         var logs = new RunFolder(Path.Combine(folder.Path, LogFolder));
-        if (shown is var (run, _)) logs.WriteLogs(run);
-        var simulated = options.Changed.Count == 0 ? result.AddTo(confirmer.Simulated) : confirmer.Simulated;
-        if (isOwn) await RunFiles.WriteReportAsync(simulated, folder, cancellation).ConfigureAwait(false);
-        else await RunFiles.WriteWithoutCauseAsync(simulated, folder).ConfigureAwait(false);
-        if (json) Terminal.Data(result.ToJson());
-        else ConfirmScreen.Show(result, folder.Path, shown is null ? null : logs.Path);
+        try
+        {
+            opened?.HandDown(folder);
+            folder.WriteText(Confirmation.FileName, output => output.Write(result.ToJson() + "\n"));
+            if (shown is var (run, _)) logs.WriteLogs(run);
+            var simulated = options.Changed.Count == 0 ? result.AddTo(confirmer.Simulated) : confirmer.Simulated;
+            if (isOwn) await RunFiles.WriteReportAsync(simulated, folder, cancellation).ConfigureAwait(false);
+            else await RunFiles.WriteWithoutCauseAsync(simulated, folder).ConfigureAwait(false);
+        }
+        finally
+        {
+            // The result is shown even if the disk is full.
+            if (json) Terminal.Data(result.ToJson());
+            else ConfirmScreen.Show(result, folder.Path, shown is null ? null : logs.Path);
+        }
+
         return result.Seen > 0 ? ExitCode.Broken : ExitCode.Undecided;
     }
 

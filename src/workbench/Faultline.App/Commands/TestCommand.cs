@@ -78,6 +78,7 @@ internal static class TestCommand
     {
         using var reserved = await request.ReserveAsync(Name, options.Cancellation).ConfigureAwait(false);
         var output = new TestOutput(request);
+        output.DeleteEarlierVerdict();
         using var line = new ProgressLine();
         line.ShowStage("starting the project without faults");
         var test = ProjectTest.Prepare(request.Settings, options with
@@ -85,6 +86,8 @@ internal static class TestCommand
             Results = output.Folder,
             Notice = line.Note,
             Save = output.Save,
+            SaveBaseline = output.SaveBaseline,
+            SurvivesSaveErrors = true,
             Progress = line.Show,
         });
         output.MakeRoom();
@@ -93,14 +96,25 @@ internal static class TestCommand
         {
             using (line) test.Run(farm);
         }
-        finally
+        catch
         {
             await output.WriteAsync(test.Report).ConfigureAwait(false);
+            throw;
         }
 
+        // The verdict is shown even if the disk is full.
         var report = test.Report;
-        if (request.Json) JsonOutput.Write(report);
-        else TestScreen.Show(report, output, request.Verbose);
+        try
+        {
+            await output.WriteAsync(report).ConfigureAwait(false);
+        }
+        finally
+        {
+            if (request.Json) JsonOutput.Write(report);
+            else TestScreen.Show(report, output, request.Verbose);
+        }
+
+        if (test.SaveError is { } error) throw error;
         return report is { Stopped: true, Verdict: not Verdict.Broken } ? ExitCode.Stopped
             : ExitCode.Of(report.Verdict);
     }

@@ -1,5 +1,7 @@
 using System.Text;
+using Faultline.App.Screens;
 using Faultline.Reports;
+using Faultline.Workbench;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
@@ -17,8 +19,44 @@ internal sealed class TestOutput(RunRequest request)
 
     public string Page => Path.Combine(Folder, "test.html");
 
+    private string Summary => Path.ChangeExtension(Page, ".md");
+
     /// <summary>Moves an earlier result aside, unless the user has named the directory.</summary>
     public void MakeRoom() => ResultFolder.Of(request.Out, request.FolderName(TestCommand.Name));
+
+    /// <summary>Deletes the verdict of an earlier test, which a killed command would leave in its place.</summary>
+    public void DeleteEarlierVerdict()
+    {
+        if (request.Out is null) return;
+        foreach (var path in new[] { Page, Summary }.Where(File.Exists))
+        {
+            try
+            {
+                File.Delete(path);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                throw new BadInputException($"{path} cannot be replaced: give --out another directory", error);
+            }
+        }
+    }
+
+    /// <summary>Writes a baseline that has failed.</summary>
+    /// <returns>The last line of the error: how to read its logs, or why it was not saved.</returns>
+    public string SaveBaseline(CompletedRun run)
+    {
+        const string name = "baseline";
+        try
+        {
+            MakeRoom();
+            Save(name, run);
+            return $"\nTo read all logs: {Screen.Command("logs", Path.Combine(Folder, name))}";
+        }
+        catch (BadInputException error)
+        {
+            return $"\nThe run was not saved: {error.Message}";
+        }
+    }
 
     /// <summary>Writes the run of an experiment. Several threads can call it.</summary>
     public void Save(string name, CompletedRun run)
@@ -38,7 +76,7 @@ internal sealed class TestOutput(RunRequest request)
     public async Task WriteAsync(TestReport report)
     {
         if (request.JUnit is { } junit) Write(junit, TestFiles.JUnit(report));
-        Write(Path.ChangeExtension(Page, ".md"), TestFiles.Summary(report));
+        Write(Summary, TestFiles.Summary(report));
         using var html = new StringWriter();
         await HtmlReport.RenderAsync(report, html, CancellationToken.None).ConfigureAwait(false);
         Write(Page, Mask.Markup(html.ToString()));

@@ -10,6 +10,9 @@ internal static class TestScreen
 {
     private const int MaxNames = 3, MaxNotes = 3, MaxFindings = 10, MaxRows = 12;
 
+    /// <summary>Ten columns of "not exercised" would not fit into a terminal.</summary>
+    private const string Unexercised = "unused";
+
     public static void Show(TestReport report, TestOutput output, bool isVerbose)
     {
         Screen.Headline(report.Verdict, report.Sentence);
@@ -18,7 +21,9 @@ internal static class TestScreen
         foreach (var (place, finding) in report.Findings.Take(shown).Index()) Show(finding, place + 1, isVerbose);
         if (report.Findings.Count > shown) Screen.EndOfRows(report.Findings.Count, shown);
         foreach (var table in report.Matrix) Show(table, isVerbose);
-        Terminal.Paragraph($"  {MatrixTable.Legend}", Terminal.Grey);
+        var hasUnexercised = report.Experiments.Any(static result => result.Outcome == ExperimentOutcome.NotExercised);
+        Terminal.Paragraph(
+            $"  {MatrixTable.Legend}{(hasUnexercised ? $"; {Unexercised}: not exercised" : "")}", Terminal.Grey);
         Terminal.Line();
         ShowNotes(report, isVerbose ? int.MaxValue : MaxNotes);
         var first = report.Experiments.FirstOrDefault(
@@ -59,17 +64,19 @@ internal static class TestScreen
         Screen.EndOfRows(matrix.Rows.Count, rows.Count);
     }
 
-    private static Cell CellOf(MatrixEntry? entry) => new(entry?.Text ?? "", entry?.Result.Outcome switch
+    private static Cell CellOf(MatrixEntry? entry) => entry?.Result.Outcome switch
     {
-        ExperimentOutcome.Broken => ConsoleColor.Red,
-        ExperimentOutcome.Undecided or ExperimentOutcome.Accepted => Terminal.Warning,
-        _ => null,
-    });
+        null => new Cell("", null),
+        ExperimentOutcome.Broken => new Cell(entry.Text, ConsoleColor.Red),
+        ExperimentOutcome.Undecided or ExperimentOutcome.Accepted => new Cell(entry.Text, Terminal.Warning),
+        ExperimentOutcome.NotExercised => new Cell(Unexercised, Terminal.Warning),
+        _ => new Cell(entry.Text, null),
+    };
 
     private static void ShowNotes(TestReport report, int most)
     {
         var table = new PlainTable();
-        var undecided = report.Experiments.Where(static one => one.Reason is not null)
+        var undecided = report.Experiments.Where(static one => one.Outcome == ExperimentOutcome.Undecided)
             .Select(static one => (Label: "undecided", Text: $"{one.Name}: {one.Reason}"));
         var notes = report.Notes.OrderBy(static note => note.Kind)
             .Select(static note => (Label: RunNote.LabelOf(note.Kind), note.Text));

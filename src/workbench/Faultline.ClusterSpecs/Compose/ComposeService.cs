@@ -60,6 +60,13 @@ internal sealed partial class ComposeService
     public bool HasTcpPorts => Ports.Any(static one => one.Port.Protocol == "tcp")
         || Map.Items("expose").Any(port => !Map.TextOf(port).EndsWith("/udp", StringComparison.Ordinal));
 
+    /// <summary>The TCP ports that it publishes or exposes. Of an exposed range, only the first counts.</summary>
+    public IEnumerable<int> TcpPorts => Map.Items("expose").Select(item => Map.TextOf(item))
+        .Where(static text => !text.EndsWith("/udp", StringComparison.Ordinal))
+        .Select(static text => int.TryParse(text.Split('-', '/')[0], out var port) ? port : 0)
+        .Where(static port => port > 0)
+        .Union(Ports.Where(static item => item.Port.Protocol == "tcp").Select(static item => item.Port.Target));
+
     /// <summary>The ports that it publishes, each with its entry.</summary>
     public IReadOnlyList<(ComposePort Port, YamlNode Entry)> Ports { get; }
 

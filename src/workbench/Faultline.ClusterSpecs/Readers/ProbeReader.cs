@@ -23,6 +23,8 @@ internal static class ProbeReader
         return spec with
         {
             Probes = choice,
+            MayCounterLag = file.Find("check") is null
+                && spec.Clients.Any(static client => client.Programs[0].Client is { Object.Model: "counter" }),
             Clients = choice is { Service: null, Command: [_, ..] words }
                 ? [.. clients, OnUsersMachine(words, choice.Folder, place)]
                 : [.. clients],

@@ -107,6 +107,9 @@ internal sealed record ClusterSpec(
     /// <summary>What the probes of its runs try; null if its runs are no experiments.</summary>
     public ProbeChoice? Probes { get; init; }
 
+    /// <summary>Whether the built-in client's counter must be complete only in the final read.</summary>
+    public bool MayCounterLag { get; init; }
+
     /// <summary>The patterns of the experiments whose findings are known.</summary>
     public IReadOnlyList<Template> Accepted { get; init; } = [];
 

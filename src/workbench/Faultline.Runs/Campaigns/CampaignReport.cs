@@ -44,7 +44,7 @@ public sealed record SeedReport(
     internal IReadOnlyList<(string Name, string Statement)> Checked { get; init; } = [];
 
     /// <summary>The result of an experiment of <c>faultline test</c>; null for other trials.</summary>
-    internal Experiments.ExperimentTrial? Experiment { get; init; }
+    internal Experiments.Running.ExperimentTrial? Experiment { get; init; }
 
     /// <summary>The strategies of this trial of a search.</summary>
     internal IReadOnlyList<Strategy> Strategies { get; init; } = [];
@@ -53,10 +53,13 @@ public sealed record SeedReport(
     internal string? Refusal { get; init; }
 
     /// <summary>Creates the report of a trial that is refused, with the options that the search has given it.</summary>
-    internal static SeedReport Refused(RunSettings trial, BadInputException error) =>
+    internal static SeedReport Refused(RunSettings trial, BadInputException error) => Refused(trial, error.Message);
+
+    /// <summary>Creates the report of a trial that has no result for some reason.</summary>
+    internal static SeedReport Refused(RunSettings trial, string reason) =>
         new(trial.Seed, Verdict.Undecided, "", [], 0, 0, 0, 0, default, [])
         {
-            Refusal = error.Message + (trial.Options.Count == 0 ? "" : "\nThe options were: ")
+            Refusal = reason + (trial.Options.Count == 0 ? "" : "\nThe options were: ")
                 + string.Join(", ", trial.Options.Select(static option => $"{option.Key}={option.Value}")),
         };
 

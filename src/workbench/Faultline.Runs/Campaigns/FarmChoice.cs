@@ -35,8 +35,10 @@ public sealed record FarmChoice(string Host, string Title)
         }
 
         var setup = RunSetup.Create(order.Settings, order.Plan);
-        return order.Experiments is { } plans ? new Experiments.FarmExperiments(setup, plans, new SeedCodec(setup))
-            : order.IsSearch ? new FarmSearch.Runner(setup.System, order, new SeedCodec(setup))
+        if (order.Experiments is { } experiments)
+            return new Experiments.Running.FarmExperiments(setup, experiments, new SeedCodec(setup));
+        return order.IsSearch
+            ? new FarmSearch.Runner(setup.System, order, new SeedCodec(setup))
             : new FarmSeeds.Runner(setup, order, new SeedCodec(setup));
     });
 

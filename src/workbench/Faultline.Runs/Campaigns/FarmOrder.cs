@@ -27,8 +27,8 @@ internal sealed record FarmOrder(RunSettings Settings, ulong Seed, IReadOnlyList
     /// <summary>The runs with which a search begins.</summary>
     public IReadOnlyList<Trial> First { get; init; } = [];
 
-    /// <summary>The plan of each experiment of <c>faultline test</c>; null for other campaigns.</summary>
-    public IReadOnlyList<FaultPlan>? Experiments { get; init; }
+    /// <summary>The experiments of <c>faultline test</c>; null for other campaigns.</summary>
+    public IReadOnlyList<Experiments.Running.PlannedRun>? Experiments { get; init; }
 
     /// <summary>The environment of Linux programs.</summary>
     public IReadOnlyDictionary<string, string> Variables { get; init; } = new Dictionary<string, string>();

@@ -22,6 +22,7 @@ public sealed class Confirmer
     private readonly ConfirmOptions _options;
     private readonly ProgramSystem _system;
     private readonly RunSettings _settings;
+    private readonly ControlRuns _controls;
     private readonly Transcript _transcript = new();
     private readonly List<RealTry> _tries = [];
 
@@ -45,13 +46,15 @@ public sealed class Confirmer
             options.Changed.Aggregate(setup.Settings, static (run, one) => run.WithOption(one.Key, one.Value));
         if (LiveNeeds.Refusal(ProgramsOf(RunSetup.Create(_system, changed, setup.Plan))) is { } refusal)
             throw new BadInputException(refusal);
-        using var run = new ProgramRun(setup, options.Runs with { Sent = _transcript.Take });
+        _controls = new ControlRuns(_system, setup.Settings, options.Runs);
+        using var run = new ProgramRun(setup, options.Runs with { Sent = _transcript.Take, Controls = _controls });
         if (DependsOnLeader(setup) && run.RunUntil(FirstFault(setup))) _leader = run.Leader;
         Simulated = run.Finish();
         if (FailuresOf(Simulated).FirstOrDefault()?.Id is { Kind: FindingKind.OutOfMemory })
             throw new BadInputException(
                 "this run fails at a memory limit, which `confirm` does not apply: try it on a container engine");
         _settings = Simulated.Setup.Settings with { Options = changed.Options };
+        if (options.Changed.Count > 0) _controls = new ControlRuns(_system, changed, options.Runs);
     }
 
     /// <summary>Gets the simulated run.</summary>
@@ -125,6 +128,7 @@ public sealed class Confirmer
     private RunOptions OptionsOf(LiveRun? live, string stage) => _options.Runs with
     {
         Live = live,
+        Controls = _controls,
         Progress = progress => _options.Runs.Progress?.Invoke(progress with { Stage = stage }),
     };
 

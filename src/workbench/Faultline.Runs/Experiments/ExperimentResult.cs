@@ -1,7 +1,4 @@
 using System.Text.Json.Serialization;
-using Faultline.Programs.Probing;
-using Faultline.Simulation.Faults;
-using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments;
 
@@ -18,13 +15,13 @@ public sealed record ExperimentResult(ExperimentOutcome Outcome)
     /// <summary>Its place in the matrix.</summary>
     public MatrixCell Cell { get; init; } = new("", "", "");
 
-    /// <summary>The whole seconds from the end of the fault until all probes passed; null if they did not.</summary>
+    /// <summary>The whole seconds from the end of the fault until the project had recovered; otherwise null.</summary>
     public int? RecoverySeconds { get; init; }
 
     /// <summary>What does not work again.</summary>
     public IReadOnlyList<Victim> Victims { get; init; } = [];
 
-    /// <summary>Why it is undecided; null if it is not.</summary>
+    /// <summary>Why it is undecided or not exercised; otherwise null.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The virtual seconds from the start of its fault to its verdict.</summary>
@@ -41,31 +38,6 @@ public sealed record ExperimentResult(ExperimentOutcome Outcome)
     public string? Folder { get; init; }
 }
 
-/// <summary>The result of an experiment, with what only its campaign needs.</summary>
-/// <param name="Result">The result, without its name and place.</param>
-/// <param name="Plan">The faults of the run that shows it.</param>
-/// <param name="SparesCommands">Whether commands have waited for the end of the faults in that run.</param>
-internal sealed record ExperimentTrial(ExperimentResult Result, FaultPlan Plan, bool SparesCommands = false)
-{
-    /// <inheritdoc cref="ProbeOutcome.NewCalls"/>
-    public IReadOnlyList<SeenCall> NewCalls { get; init; } = [];
-
-    /// <summary>That run; null if it came to no end, or was on another machine.</summary>
-    [JsonIgnore]
-    public CompletedRun? Run { get; init; }
-
-    public ExperimentTrial Undecided(string reason) => this with
-    {
-        Result = Result with
-        {
-            Outcome = ExperimentOutcome.Undecided,
-            Victims = [],
-            RecoverySeconds = null,
-            Reason = reason,
-        },
-    };
-}
-
 /// <summary>The outcomes of an experiment.</summary>
 [JsonConverter(typeof(CamelCaseConverter<ExperimentOutcome>))]
 public enum ExperimentOutcome
@@ -73,7 +45,7 @@ public enum ExperimentOutcome
     /// <summary>It was stopped or left out.</summary>
     NotRun,
 
-    /// <summary>All probes pass again.</summary>
+    /// <summary>The project does again what it does without the fault.</summary>
     Recovered,
 
     /// <summary>Its fault met nothing.</summary>
@@ -82,9 +54,12 @@ public enum ExperimentOutcome
     /// <summary>Something does not work again, and does without the fault.</summary>
     Broken,
 
-    /// <summary>The same, and the file accepts it.</summary>
+    /// <summary>The same, and the file accepts or allows it.</summary>
     Accepted,
 
     /// <summary>It shows neither a failure of the project nor its recovery.</summary>
     Undecided,
+
+    /// <summary>Nothing has failed, but what the fault has disturbed was not used again.</summary>
+    NotExercised,
 }

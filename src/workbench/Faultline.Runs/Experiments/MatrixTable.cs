@@ -39,6 +39,7 @@ public sealed record MatrixTable(
             { RecoverySeconds: < 120 and var seconds } => FormattableString.Invariant($"{seconds}s"),
             { RecoverySeconds: { } seconds } => FormattableString.Invariant($"{seconds / 60}min"),
             { Outcome: ExperimentOutcome.NoEffect } => "-",
+            { Outcome: ExperimentOutcome.NotExercised } => "not exercised",
             { Outcome: ExperimentOutcome.Accepted } => "known",
             { Outcome: ExperimentOutcome.Undecided } => "?",
             _ => "#" + string.Join(',', report.Findings.Index().Where(one => one.Item.Experiments.Contains(result.Name))

@@ -1,12 +1,13 @@
 using System.Diagnostics;
-using Faultline.Checking.Verdicts;
-using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Binding;
 using Faultline.Workbench.Campaigns;
-using Faultline.Workbench.Programs;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Reporting;
+using Faultline.Workbench.Experiments.Running;
+using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Scripts;
 using Faultline.Workbench.Snapshots;
 using Faultline.Workbench.Specs;
 
@@ -16,33 +17,20 @@ namespace Faultline.Workbench.Experiments;
 public sealed class ProjectTest
 {
     private readonly Stopwatch _watch;
-    private readonly BoundCluster _cluster;
-    private readonly ProbeResult _baseline;
-    private readonly CallExperiments _calls;
-    private readonly List<Experiment> _all;
-    private readonly List<(Experiment Experiment, ExperimentTrial Trial)> _chosen = [];
+    private readonly ProjectOutline _project;
+    private readonly List<Experiment> _all = [];
+    private readonly List<ChosenExperiment> _chosen = [];
     private readonly List<RunNote> _notes = [];
 
-    private ProjectTest(ExperimentRunner runner, RunSetup setup, TestOptions options, Stopwatch watch)
+    private ProjectTest(
+        ExperimentRunner runner, RunSetup setup, ProjectOutline project, TestOptions options, Stopwatch watch)
     {
-        (Runner, Setup, Options, _watch, _baseline) = (runner, setup, options, watch, runner.Baseline());
-        var (name, start) = (setup.Settings.System, ExperimentRunner.StartAfter(_baseline));
-        (_cluster, Tally) = (setup.Settings.Programs!.With(setup.Settings), new CampaignTally($"{name}, test"));
-        _calls = new CallExperiments(_cluster, _baseline, start);
-        _all = WithOwnNames(
-            new ExperimentList(_cluster, _baseline, start, new EngineCommands(_cluster, name)).With(_calls));
-        if (_all.Count == 0)
-            throw new BadInputException($"{name} has no service that keeps running: use `faultline run`");
-
-        // A second fault needs its first one.
-        string[] wanted = [.. options.Only.Select(static pattern => pattern.Split(CallExperiments.Then)[0])];
-        if (Array.Find(wanted, pattern => !_all.Exists(one => one.Matches(pattern))) is { } unknown)
-        {
-            throw new BadInputException($"--only cannot be \"{unknown}\": there are experiments such as "
-                + string.Join(", ", _all.DistinctBy(static one => one.Kind).Select(static one => one.Name)));
-        }
-
-        Choose(_all, wanted);
+        Runner = runner;
+        Setup = setup;
+        Options = options;
+        Tally = new CampaignTally($"{setup.Settings.System}, test");
+        _project = project;
+        _watch = watch;
     }
 
     /// <summary>Gets what the experiments have shown so far.</summary>
@@ -50,14 +38,16 @@ public sealed class ProjectTest
     {
         System = Setup.Settings.System,
         Seed = Setup.Settings.Seed,
-        Findings =
-            FindingGroups.Of(_cluster, _baseline.Links, _chosen.Select(static one => (one.Experiment, ResultOf(one)))),
-        Experiments = [.. _chosen.Select(ResultOf)],
-        AllNotes = [.. BaselineNotes.Of(_cluster, _baseline, Setup.Settings, _all), .. _notes, .. Happened],
-        DataChecked = BaselineNotes.ChecksData(_baseline, Setup),
-        IsBlind = BaselineNotes.IsBlind(_baseline),
+        Findings = FindingGroups.Of(_project, _chosen),
+        Experiments = [.. _chosen.Select(static chosen => chosen.Result)],
+        AllNotes = [.. BaselineNotes.Of(_project, Setup.Settings, _all), .. _notes, .. Happened],
+        DataChecked = BaselineNotes.ChecksData(_project.Baseline, Setup),
+        Gap = TestCoverage.GapOf(_project, _chosen),
         Tally = Tally,
     };
+
+    /// <summary>Gets why the run of an experiment could not be saved; null if all were.</summary>
+    internal BadInputException? SaveError { get; private set; }
 
     internal ExperimentRunner Runner { get; }
 
@@ -90,23 +80,17 @@ public sealed class ProjectTest
     {
         ArgumentNullException.ThrowIfNull(settings);
         ArgumentNullException.ThrowIfNull(options);
+        var watch = Stopwatch.StartNew();
         var deadline = new RunDeadline(options.TimeLimit, options.Timers);
-        for (var watch = Stopwatch.StartNew(); ;)
-        {
-            var setup = RunSetup.Create(settings with { Faults = "none", Profile = null }, FaultPlan.Empty);
-            var common = new RunOptions
-            {
-                Snapshots = options.UsesSnapshot ? new SnapshotStore() : null,
-                Results = options.Results,
-                Notice = options.Notice,
-                Cancellation = options.Cancellation,
-            };
-            ExperimentRunner runner = new((ProgramSystem)setup.System, setup.Settings, common) { Deadline = deadline };
-            var (probes, once) = (settings.Probes!, ExperimentRunner.PassedOnce(runner.Baseline()).ToList());
-            if (once.Count == 0) return new ProjectTest(runner, setup, options, watch);
-            string[] names = [.. probes.OnlyAfter ?? [], .. once.Select(setup.Naming.NameOf)];
-            settings = settings with { Probes = probes with { OnlyAfter = names } };
-        }
+        var (setup, runner) = RunBaseline(settings with { Faults = "none", Profile = null }, options, deadline);
+        var cluster = setup.Settings.Programs!.With(setup.Settings);
+        var baseline = runner.Baseline();
+        var engine = new EngineCommands(cluster, setup.Settings);
+        var control = runner.Control();
+        var project = new ProjectOutline(cluster, baseline, control, ExperimentRunner.StartAfter(baseline), engine);
+        var test = new ProjectTest(runner, setup, project, options, watch);
+        test.ChooseFirstFaults();
+        return test;
     }
 
     /// <summary>
@@ -119,12 +103,11 @@ public sealed class ProjectTest
         try
         {
             RunFrom(0, farm);
-            var (first, second) = (_chosen.Count, WithOwnNames(_calls.After(_chosen
-                .Where(static one => one.Trial.Result.Outcome == ExperimentOutcome.Recovered)
-                .Select(static one => (one.Experiment, one.Trial.NewCalls)))));
-            _all.AddRange(second);
-            Choose(second, Options.Only);
-            RunFrom(first, farm);
+            var done = _chosen.Count;
+            var survived = _chosen.Where(static chosen => chosen.Result.Outcome == ExperimentOutcome.Recovered)
+                .Select(static chosen => (chosen.Experiment, chosen.Trial.NewCalls));
+            Choose(SecondFaults.List(_project, survived), Options.Only);
+            RunFrom(done, farm);
             ConfirmFindings();
         }
         catch (OperationCanceledException) when (Options.Cancellation.IsCancellationRequested)
@@ -137,52 +120,83 @@ public sealed class ProjectTest
         }
     }
 
-    /// <summary>Saves the run of an experiment, and lets go of it.</summary>
-    internal ExperimentTrial Save(int place, ExperimentTrial trial)
+    /// <summary>Saves the run of an experiment, and lets go of it. A full disk must not cost the verdict.</summary>
+    internal ExperimentTrial Save(ExperimentTrial trial)
     {
-        var name = _chosen[place].Experiment.Name;
-        if (trial.Run is not { } run || Options.Save is null) return trial with { Run = null };
-        Options.Save(name, run);
-        return trial with { Run = null, Result = trial.Result with { Folder = name } };
+        var name = trial.Planned.Spec.Name;
+        var unsaved = trial with { Run = null };
+        if (trial.Run is not { } run || Options.Save is null) return unsaved;
+        try
+        {
+            Options.Save(name, run);
+            return unsaved with { Result = trial.Result with { Folder = name } };
+        }
+        catch (BadInputException error) when (Options.SurvivesSaveErrors)
+        {
+            SaveError ??= error;
+            return unsaved;
+        }
     }
 
-    /// <summary>Takes the result of an experiment, without the victims that the file accepts.</summary>
-    internal void Take(int place, ExperimentTrial trial)
+    /// <summary>Takes the result of an experiment.</summary>
+    internal void Take(int index, ExperimentTrial trial)
     {
-        var (experiment, result) = (_chosen[place].Experiment, trial.Result);
-        bool IsKnown(Victim victim) => _cluster.Spec.Accepted
-            .Concat(_cluster.Naming.Find(victim.Name) is { IsClient: false } node ? _cluster.SpecOf(node).Accepted : [])
-            .Any(pattern => experiment.Matches(pattern.Text));
-        result = result.Victims.Count > 0 && result.Victims.All(IsKnown)
-            ? result with { Outcome = ExperimentOutcome.Accepted }
-            : result with { Victims = [.. result.Victims.Where(victim => !IsKnown(victim))] };
-        _chosen[place] = (experiment, trial with { Result = result });
-        Options.Progress?.Invoke(ResultOf(_chosen[place]), _chosen.Count);
+        _chosen[index].Trial = trial;
+        Options.Progress?.Invoke(_chosen[index].Result, _chosen.Count);
     }
 
-    private static ExperimentResult ResultOf((Experiment Experiment, ExperimentTrial Trial) one) =>
-        one.Trial.Result with { Name = one.Experiment.Name, Fault = one.Experiment.Words, Cell = one.Experiment.Cell };
-
-    /// <summary>Two calls can differ only in letters that a name leaves out.</summary>
-    private static List<Experiment> WithOwnNames(IEnumerable<Experiment> experiments)
+    /// <summary>Runs the baseline, and again without the commands that pass only once.</summary>
+    private static (RunSetup, ExperimentRunner) RunBaseline(
+        RunSettings settings, TestOptions options, RunDeadline deadline)
     {
-        var counts = new Dictionary<string, int>();
-        return
-        [
-            .. experiments.Select(one =>
-                (counts[one.Name] = counts.GetValueOrDefault(one.Name) + 1) is > 1 and var number
-                    ? one with { Name = $"{one.Name}.{number}" }
-                    : one),
-        ];
+        var setup = RunSetup.Create(settings, FaultPlan.Empty);
+        var common = new RunOptions
+        {
+            Snapshots = options.UsesSnapshot ? new SnapshotStore() : null,
+            Results = options.Results,
+            Notice = options.Notice,
+            Cancellation = options.Cancellation,
+        };
+        var runner = new ExperimentRunner(setup, common) { Deadline = deadline, SaveBaseline = options.SaveBaseline };
+        var passedOnce = ExperimentRunner.PassedOnce(runner.Baseline()).Select(setup.Naming.NameOf).ToList();
+        if (passedOnce.Count == 0) return (setup, runner);
+        var probes = settings.Probes! with { OnlyAfter = [.. settings.Probes.OnlyAfter ?? [], .. passedOnce] };
+        return RunBaseline(settings with { Probes = probes }, options, deadline);
     }
 
-    private void Choose(IEnumerable<Experiment> experiments, IReadOnlyList<string> patterns) => _chosen.AddRange(
-        experiments.Where(one => patterns.Count == 0 || patterns.Any(one.Matches))
-            .Select(static one => (one, new ExperimentTrial(new(ExperimentOutcome.NotRun), one.Plan))));
+    private void ChooseFirstFaults()
+    {
+        if (_project.Services.Count == 0)
+        {
+            throw new BadInputException(
+                $"{Setup.Settings.System} has no service that keeps running: use `faultline run`");
+        }
+
+        // A second fault needs its first one.
+        var experiments = Catalog.List(_project);
+        string[] patterns = [.. Options.Only.Select(SecondFaults.FirstOf)];
+        var unknown = Array.Find(patterns, pattern => !experiments.Exists(experiment => experiment.Matches(pattern)));
+        if (unknown is not null)
+        {
+            var examples = experiments.DistinctBy(static experiment => experiment.Kind.Name);
+            throw new BadInputException($"--only cannot be \"{unknown}\": there are experiments such as "
+                + string.Join(", ", examples.Select(static experiment => experiment.Name)));
+        }
+
+        Choose(experiments, patterns);
+    }
+
+    private void Choose(List<Experiment> experiments, IReadOnlyList<string> patterns)
+    {
+        var schedule = new ExperimentSchedule(_project.Start, RecurringCallCheck.WatchFor(_project.Control));
+        _all.AddRange(experiments);
+        _chosen.AddRange(experiments.Where(experiment => patterns.Count == 0 || patterns.Any(experiment.Matches))
+            .Select(experiment => new ChosenExperiment(experiment, schedule)));
+    }
 
     private void RunFrom(int first, FarmChoice? farm)
     {
-        Experiment[] experiments = [.. _chosen.Skip(first).Select(static one => one.Experiment)];
+        PlannedRun[] experiments = [.. _chosen.Skip(first).Select(static chosen => chosen.Trial.Planned)];
         var time = Options.TimeLimit - _watch.Elapsed;
         if (experiments.Length > 0 && !(time <= TimeSpan.Zero))
             new TestSource(this, first, experiments, time).Run(farm, Options.Cancellation);
@@ -195,23 +209,25 @@ public sealed class ProjectTest
     private void ConfirmFindings()
     {
         var confirmed = new HashSet<string>();
-        while (Report.Findings.Select(static one => one.Experiments[0]).Where(confirmed.Add).ToList() is [_, ..] names)
+        while (true)
         {
-            var places = names.ConvertAll(name => _chosen.FindIndex(one => one.Experiment.Name == name));
-            foreach (var (place, trial) in places.Zip(Threads.Select(places, Options.Threads, Confirm, progress: null)))
-                _chosen[place] = (_chosen[place].Experiment, trial);
+            var names = Report.Findings.Select(static finding => finding.Experiments[0]).Where(confirmed.Add).ToList();
+            var due = _chosen.FindAll(chosen => names.Contains(chosen.Experiment.Name));
+            if (due.Count == 0) return;
+            var repeated = Threads.Select(due, Options.Threads, chosen => Confirm(chosen.Trial), progress: null);
+            foreach (var (chosen, trial) in due.Zip(repeated)) chosen.Trial = trial;
         }
     }
 
-    private ExperimentTrial Confirm(int place)
+    private ExperimentTrial Confirm(ExperimentTrial trial)
     {
-        var (experiment, trial) = _chosen[place];
-        var run = Runner.Repeat(trial);
-        if (run.Report.TraceHash == trial.Result.TraceHash)
-            return trial.Result.Folder is null ? Save(place, trial with { Run = run }) : trial;
-        var reason = $"{experiment.Name} ran differently when it was repeated without the snapshot";
-        lock (_notes) _notes.Add(new(NoteKind.Happened, run.Warning is { } warning ? $"{reason}: {warning}" : reason));
-        trial = Save(place, trial with { Run = run, Result = trial.Result with { TraceHash = run.Report.TraceHash } });
-        return run.Report.Verdict == Verdict.Broken ? trial : trial.Undecided(reason);
+        var again = Runner.Repeat(trial.Planned);
+        if (again.Result.TraceHash == trial.Result.TraceHash) return trial.Result.Folder is null ? Save(again) : trial;
+        var reason = $"{trial.Planned.Spec.Name} ran differently when it was repeated without the snapshot";
+        var warning = again.Run?.Warning;
+        lock (_notes) _notes.Add(new(NoteKind.Happened, warning is null ? reason : $"{reason}: {warning}"));
+        return Save(again.Findings.Count > 0
+            ? again
+            : ExperimentTrial.Undecided(trial.Planned, reason) with { Run = again.Run });
     }
 }

@@ -38,20 +38,24 @@ public static class TestFiles
     public static string JUnit(TestReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        return CampaignFiles.JUnit(report.Tally,
-        [
-            .. report.Experiments.Select(one => (one.Name, one.Outcome switch
-            {
-                ExperimentOutcome.Recovered when report.IsBlind => Outcome("failure", report.Sentence),
-                ExperimentOutcome.Recovered => null,
-                ExperimentOutcome.Broken => Outcome("failure", Failure(one)),
-                ExperimentOutcome.Accepted => Outcome("skipped", $"accepted: {Failure(one)}"),
-                ExperimentOutcome.Undecided => Outcome(report.Findings.Count > 0 ? "skipped" : "failure", one.Reason!),
-                _ => Outcome(
-                    "skipped", one.Outcome == ExperimentOutcome.NoEffect ? "the fault met nothing" : "it did not run"),
-            })),
-        ]);
+        var cases = report.Experiments.Select(result => (result.Name, OutcomeOf(report, result))).ToList();
+
+        // CI must not show only passed and skipped tests for a result that is undecided.
+        if (report.Findings.Count == 0 && report.Gap == report.Sentence)
+            cases.Add(("coverage", Outcome("failure", report.Sentence)));
+        return CampaignFiles.JUnit(report.Tally, [.. cases]);
     }
+
+    private static XElement? OutcomeOf(TestReport report, ExperimentResult result) => result.Outcome switch
+    {
+        ExperimentOutcome.Recovered => null,
+        ExperimentOutcome.Broken => Outcome("failure", Failure(result)),
+        ExperimentOutcome.Accepted => Outcome("skipped", $"accepted: {Failure(result)}"),
+        ExperimentOutcome.Undecided => Outcome(report.Findings.Count > 0 ? "skipped" : "failure", result.Reason!),
+        ExperimentOutcome.NotExercised => Outcome("skipped", $"not exercised: {result.Reason}"),
+        ExperimentOutcome.NoEffect => Outcome("skipped", "the fault had no effect"),
+        _ => Outcome("skipped", "it did not run"),
+    };
 
     private static string Failure(ExperimentResult result) => $"after {result.Fault}, "
         + string.Join("; ",

@@ -32,6 +32,12 @@ public sealed record TestOptions
     /// <summary>Stops the baseline and the experiments.</summary>
     public CancellationToken Cancellation { get; init; }
 
+    /// <summary>Saves a baseline that has failed, and returns the end of the error, which says where.</summary>
+    internal Func<CompletedRun, string>? SaveBaseline { get; init; }
+
+    /// <summary>Whether the test goes on if <see cref="Save"/> fails. Its caller then reports the error.</summary>
+    internal bool SurvivesSaveErrors { get; init; }
+
     /// <summary>Makes the timers of the <see cref="RunDeadline"/>.</summary>
     internal TimeProvider Timers { get; init; } = TimeProvider.System;
 }

@@ -15,12 +15,16 @@ public sealed record TestReport
     /// <summary>The seed of all its runs.</summary>
     public required ulong Seed { get; init; }
 
-    /// <summary>Broken with a finding. Otherwise undecided if it was stopped, or an experiment is undecided.</summary>
+    /// <summary>
+    /// Broken with a finding. Otherwise undecided if it was stopped, has shown too little, or an experiment is.
+    /// </summary>
     [JsonIgnore]
-    public Verdict Verdict => Findings.Count > 0 ? Verdict.Broken
-        : Tally.Unfinished is not null || IsBlind || Count(ExperimentOutcome.Undecided) > 0
-            || Count(ExperimentOutcome.Recovered) + Count(ExperimentOutcome.Accepted) == 0 ? Verdict.Undecided
-        : Verdict.Held;
+    public Verdict Verdict => (Findings.Count, Doubt) switch
+    {
+        ( > 0, _) => Verdict.Broken,
+        (_, null) => Verdict.Held,
+        _ => Verdict.Undecided,
+    };
 
     /// <summary>The verdict as a word: <c>held</c>, <c>broken</c> or <c>undecided</c>.</summary>
     [JsonPropertyName("verdict")]
@@ -29,14 +33,7 @@ public sealed record TestReport
     /// <summary>The result in one sentence.</summary>
     public string Sentence => Findings.Count > 0
         ? $"{Figures.Count(Findings.Count, "finding")} in {Count(ExperimentOutcome.Broken)} of {Done}"
-        : IsBlind
-            ? "nothing shows that the services work: none listens or talks to another, and none has a health check"
-        : Count(ExperimentOutcome.Undecided) is > 0 and var open ? $"{open} of {Done} decided nothing"
-        : Verdict == Verdict.Undecided ? $"{Tally.Unfinished ?? "no fault had an effect"}; no finding in {Done}"
-        : $"recovers in {Done}"
-            + (Count(ExperimentOutcome.Accepted) is > 0 and var known ? $", apart from {known} that the file accepts"
-                : "")
-            + (DataChecked ? ", and keeps its data" : "; data was not checked");
+        : Doubt ?? DescribeRecovery();
 
     /// <summary>True if the user has stopped it; otherwise absent.</summary>
     public bool? Stopped => Tally.IsStopped ? true : null;
@@ -50,7 +47,7 @@ public sealed record TestReport
     /// <summary>The virtual time of all experiments in seconds, without their baseline.</summary>
     public double VirtualSeconds => Experiments.Sum(static one => one.VirtualSeconds);
 
-    /// <summary>The findings, with those of dependencies last.</summary>
+    /// <summary>The findings, with those of dependencies and then missing restart policies last.</summary>
     public required IReadOnlyList<TestFinding> Findings { get; init; }
 
     /// <summary>The experiments, in the order in which they begin.</summary>
@@ -80,12 +77,33 @@ public sealed record TestReport
 
     internal IReadOnlyList<RunNote> AllNotes { get; init; } = [];
 
-    internal bool IsBlind { get; init; }
+    /// <inheritdoc cref="Reporting.TestCoverage.GapOf"/>
+    internal string? Gap { get; init; }
 
     internal CampaignTally Tally { get; init; } = new("");
 
     private string Done => Figures.Count(Experiments.Count - Count(ExperimentOutcome.NotRun), "experiment")
         + (Count(ExperimentOutcome.NotRun) is > 0 and var left ? $" ({Figures.Count(left)} more did not run)" : "");
+
+    /// <summary>Why the test cannot hold, even without a finding; null if it can.</summary>
+    private string? Doubt
+    {
+        get
+        {
+            if (Count(ExperimentOutcome.Undecided) is > 0 and var open) return $"{open} of {Done} decided nothing";
+            return Tally.Unfinished is { } reason ? $"{reason}; no finding in {Done}" : Gap;
+        }
+    }
+
+    private string DescribeRecovery()
+    {
+        var (accepted, idle) = (Count(ExperimentOutcome.Accepted), Count(ExperimentOutcome.NotExercised));
+        var exceptions = new List<string>();
+        if (accepted > 0) exceptions.Add($"{accepted} that the file accepts");
+        if (idle > 0) exceptions.Add($"{idle} that {(idle == 1 ? "was" : "were")} not exercised");
+        var apart = exceptions.Count > 0 ? $", apart from {string.Join(" and ", exceptions)}" : "";
+        return $"recovers in {Done}{apart}{(DataChecked ? ", and keeps its data" : "; data was not checked")}";
+    }
 
     private int Count(ExperimentOutcome outcome) => Experiments.Count(one => one.Outcome == outcome);
 }

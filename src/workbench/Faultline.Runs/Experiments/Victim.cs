@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Faultline.Programs.Probing;
+using Faultline.Workbench.Judging.Oracles;
+using Observed = Faultline.Programs.Probing.Symptom;
 
 namespace Faultline.Workbench.Experiments;
 
@@ -16,19 +17,40 @@ public sealed record Victim(string Name, HarmKind Harm, string Symptom)
     /// <summary>The line of a log that says most about it; null for none.</summary>
     public string? Log { get; init; }
 
-    /// <summary>For data: the operations that show the failure. Otherwise null.</summary>
+    /// <summary>The operations or observations that show the failure; null if the symptom says all.</summary>
     public string? Evidence { get; init; }
 
     /// <summary>Whether it is software of others, which the project only uses.</summary>
     public bool IsDependency { get; init; }
 
-    /// <summary>Whether it has exited with 0.</summary>
-    internal bool IsFinishedJob { get; init; }
-
     /// <summary>Its name and its symptom.</summary>
     /// <returns>The sentence, without a full stop.</returns>
     public override string ToString() =>
         Harm == HarmKind.WrongData ? Symptom : $"{Name}{(IsDependency ? " (a dependency)" : "")} {Symptom}";
+
+    internal static Victim Of(Finding finding) => new(finding.Subject, HarmOf(finding), finding.Description)
+    {
+        Log = finding.Log,
+        Evidence = finding.Evidence,
+        IsDependency = finding.IsDependency,
+    };
+
+    internal static HarmKind HarmOf(Finding finding) => finding.Symptom switch
+    {
+        Observed.Exit => HarmKind.Exit,
+        Observed.Restarts => HarmKind.Restarts,
+        Observed.NotReady or Observed.ClosedPort => HarmKind.NotListening,
+        Observed.Storm => HarmKind.Storm,
+        Observed.Unanswered => HarmKind.Unanswered,
+        Observed.HiddenFailure => HarmKind.HiddenFailure,
+        Observed.Command => HarmKind.Command,
+        Observed.Operation => HarmKind.Operations,
+        Observed.WrongData => HarmKind.WrongData,
+        Observed.OutOfMemory => HarmKind.OutOfMemory,
+        Observed.Crash => HarmKind.Crash,
+        Observed.Stalled => HarmKind.Stalled,
+        _ => HarmKind.NotServing,
+    };
 }
 
 /// <summary>The ways in which something can fail to work again.</summary>
@@ -67,32 +89,12 @@ public enum HarmKind
 
     /// <summary>A process is killed for exceeding the memory limit of its host.</summary>
     OutOfMemory,
-}
 
-/// <summary>What the probes of one run have shown.</summary>
-/// <param name="Victims">What does not work again, without what only suffers from that.</param>
-/// <param name="Recovery">The time from the end of the fault until all probes passed for good.</param>
-internal sealed record ProbeOutcome(IReadOnlyList<Victim> Victims, TimeSpan Recovery)
-{
-    /// <summary>Whether a command that keeps failing has said the same at its first attempt after the fault.</summary>
-    public bool FailsAlike { get; init; }
+    /// <summary>A process has a memory error, or dies and is never replaced.</summary>
+    Crash,
 
-    /// <summary>Whether a command has failed during the fault, although each request had its usual status.</summary>
-    public bool IsDeceived { get; init; }
-
-    /// <summary>
-    /// The last problem that a service has logged since the fault began, with its name; null for none.
-    /// </summary>
-    public string? LastComplaint { get; init; }
-
-    /// <summary>Whether a command has failed at all since the faults began.</summary>
-    public bool HasCommandFailed { get; init; }
-
-    /// <summary>Whether a caller has made a broken call again for the same request.</summary>
-    public bool IsRepeated { get; init; }
-
-    /// <summary>The calls between services that have come only after the fault had begun.</summary>
-    public IReadOnlyList<SeenCall> NewCalls { get; init; } = [];
+    /// <summary>A service no longer makes a recurring call, or a job never finishes.</summary>
+    Stalled,
 }
 
 /// <summary>Writes the values of an enumeration as JSON writes names.</summary>

@@ -40,6 +40,10 @@ public sealed record RunFile
     /// <summary>The fault plan.</summary>
     public required FaultPlan Plan { get; init; }
 
+    /// <summary>The experiment of <c>faultline test</c> that the run is; null for others, and before 0.6.0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ExperimentSpec? Experiment { get; init; }
+
     /// <summary>The scripted operations; null if they are generated from the rate and seed.</summary>
     public IReadOnlyList<ScriptedOperation>? Operations { get; init; }
 
@@ -86,6 +90,7 @@ public sealed record RunFile
         Command = Mask.Log(run.Report.Command),
         Settings = run.Report.Settings.WithoutSecrets(),
         Plan = run.Plan,
+        Experiment = run.Report.Settings.Experiment,
         Operations = run.Setup.Script?.Operations,
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings) is [_, ..] images ? images : null,
@@ -107,7 +112,7 @@ public sealed record RunFile
     /// <exception cref="BadInputException">The run is not possible.</exception>
     public RunSetup Setup(SystemDefinition system)
     {
-        var settings = Settings.WithSecrets();
+        var settings = Settings.WithSecrets() with { Experiment = Experiment };
         var setup = RunSetup.Create(
             system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan,
             Operations is { } operations ? new WorkloadScript(operations) : null);
@@ -144,8 +149,14 @@ public sealed record RunFile
                 $"{path} has the format \"{file.Format}\", and this build reads {CurrentFormat}: run it again with this build");
         }
 
+        if (file.Experiment is { } experiment && !IsValid(experiment, file.Settings.Nodes))
+            throw new BadInputException($"{path} has an invalid `experiment`: run `faultline test` again");
         return file;
     }
+
+    private static bool IsValid(ExperimentSpec experiment, int nodes) =>
+        experiment is { Name: not null, Targets.Count: <= 2, Schedule.Watch.TotalHours: >= 0 and <= 12 }
+        && experiment.Targets.All(node => node.Number >= 1 && node.Number <= nodes);
 
     /// <summary>The rest of the file must stay as it is, for a replay.</summary>
     private static RunSummary Masked(RunSummary result) => Mask.IsEmpty ? result : JsonSerializer.Deserialize(

@@ -24,7 +24,7 @@ namespace Faultline.Workbench.Files;
 [JsonSerializable(typeof(CorpusFile))]
 [JsonSerializable(typeof(Confirming.Confirmation))]
 [JsonSerializable(typeof(Campaigns.FarmOrder))]
-[JsonSerializable(typeof(Experiments.ExperimentTrial))]
+[JsonSerializable(typeof(Experiments.Running.ExperimentTrial))]
 [JsonSerializable(typeof(Searches.FailedTrial))]
 [JsonSerializable(typeof(Searches.KeptTrial))]
 internal sealed partial class RunJson : JsonSerializerContext

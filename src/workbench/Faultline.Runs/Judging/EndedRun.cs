@@ -1,4 +1,5 @@
 using Faultline.Programs;
+using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Programs;
@@ -43,6 +44,10 @@ internal sealed record EndedRun(
         healed > TimeSpan.Zero ? $", although the last fault ended at {TimeWords.Of(healed)}" : "";
 
     public string NameOf(NodeId host) => Cluster.NameOf(host);
+
+    /// <summary>Gets the name by which a user knows the host of a probe.</summary>
+    public string SubjectOf(ProbeState probe) =>
+        probe.Kind == Faultline.Programs.Probing.ProbeKind.Workload ? "clients" : NameOf(probe.Host);
 
     public ContainerOptions PolicyOf(NodeId node) => Cluster.Programs.Containers[node];
 

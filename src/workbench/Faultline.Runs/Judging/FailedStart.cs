@@ -9,12 +9,13 @@ internal static class FailedStart
 {
     /// <summary>Gets the end of such a run.</summary>
     /// <param name="run">The run.</param>
+    /// <param name="policy">The policy of its file.</param>
     /// <param name="failure">The process that has ended it; null if its time was over.</param>
     /// <exception cref="BadInputException">No fault has had an effect.</exception>
-    public static RunEnd Judge(EndedRun run, Problem? failure)
+    public static RunEnd Judge(EndedRun run, Policy policy, Problem? failure)
     {
         // A race is a bug whenever it shows.
-        if (failure is { Finding.Id.Kind: FindingKind.Report } && !run.Spec.Undecided.Has(failure.Name))
+        if (failure is { Finding.Id.Kind: FindingKind.Report } && policy.RulingOn(failure) == Ruling.Broken)
             return new RunEnd(failure.WithRemedy, failure.Time, IsStopped: false);
         var hadFaults = run.FirstEffect is not null;
         if (failure is { Ended: var (failed, ending) })
@@ -22,7 +23,7 @@ internal static class FailedStart
             if (!hadFaults) Refuse(run, failed, ending);
 
             // Few systems promise to form a cluster under faults.
-            return failed.IsClient || run.Spec.Undecided.Has(failure.Name)
+            return failed.IsClient || policy.RulingOn(failure) == Ruling.Undecided
                 ? Undecided(failure.Finding)
                 : new RunEnd(failure.WithRemedy, failure.Time, IsStopped: false);
         }

@@ -37,6 +37,9 @@ internal sealed class FinalReads(BoundCluster cluster, Liveness liveness)
     /// </summary>
     public string? Unreadable => _hasReadValue || _targets is [] ? null : _unreadable;
 
+    /// <summary>Gets when the final reads began; null if they have not.</summary>
+    public TimeSpan? Begun => _begun;
+
     public IEnumerable<RunNote> Notes
     {
         get

@@ -72,9 +72,12 @@ internal static class Observations
             yield return handler switch
             {
                 CrashHandler.Parent => new(NoteKind.Happened, $"{what}, and its parent went on"),
+                CrashHandler.RestartPolicy when run.Result.Probed?.Services.Any(
+                    service => service.ExitWithoutPolicy?.Host == first.Host) == true =>
+                    new(NoteKind.Happened, $"{what}, and the test restarted it"),
                 CrashHandler.RestartPolicy => new(NoteKind.Happened, $"{what}, and its restart policy applied"),
                 CrashHandler.DiskRestart => new(NoteKind.Happened, $"{what}, and was restarted after a disk error"),
-                _ when run.OomKills.Contains(first) => new(NoteKind.Happened, what),
+                _ when run.OomKills.Contains(first) || run.Result.Probed is not null => new(NoteKind.Happened, what),
                 _ => Allowed(Allowances.NameOf(first.Kind), what),
             };
         }

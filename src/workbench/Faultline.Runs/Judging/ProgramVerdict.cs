@@ -4,7 +4,7 @@ using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Judging;
 
-/// <summary>The rule by which a run of programs gets its verdict, besides the checks of its history.</summary>
+/// <summary>Judges a run of programs that has no control run, besides the checks of its history.</summary>
 /// <remarks>
 /// 1. A mistake in the test is bad input (<see cref="TestMistakes"/>).
 /// 2. It is broken only if the system under test has a culprit (<see cref="Culprits"/>).
@@ -17,30 +17,13 @@ internal static class ProgramVerdict
     /// <exception cref="BadInputException">The test has a mistake.</exception>
     public static RunEnd Of(EndedRun run)
     {
-        var (spec, culprits) = (run.Spec, Culprits.Of(run).ToList());
+        var policy = new Policy(run.Cluster);
+        var culprits = Culprits.Of(run).ToList();
         TestMistakes.Refuse(run);
         var end = run.HasFormed
-            ? Decide(run, culprits, [.. MissingEvidence.Of(run)])
-            : FailedStart.Judge(run, culprits.Find(one => !spec.Allowed.Has(one.Name)));
+            ? policy.Decide(culprits, [.. MissingEvidence.Of(run)], Observations.Of(run))
+            : FailedStart.Judge(run, policy, culprits.Find(failure => policy.RulingOn(failure) != Ruling.Tolerated));
         return end with { Assertions = RunAssertions.Of(run.Cluster, run.Result) };
-    }
-
-    private static RunEnd Decide(EndedRun run, List<Problem> culprits, List<Problem> missing)
-    {
-        var (allowed, undecided) = (run.Spec.Allowed, run.Spec.Undecided);
-        var culprit = culprits.Find(one => !allowed.Has(one.Name) && !undecided.Has(one.Name));
-        var doubt = culprits.Find(one => !allowed.Has(one.Name))?.With(" (the file says that the test may be to blame)")
-            ?? missing.Find(one => !allowed.Has(one.Name))?.WithRemedy;
-        return new RunEnd(culprit?.WithRemedy, culprit?.Time, IsStopped: false)
-        {
-            Doubt = culprit is null ? doubt : null,
-            Notes =
-            [
-                .. Observations.Of(run),
-                .. culprits.Concat(missing).Where(one => allowed.Has(one.Name))
-                    .Select(static one => Observations.Allowed(one.Name!, one.Finding.Text)),
-            ],
-        };
     }
 }
 
@@ -50,6 +33,12 @@ internal static class ProgramVerdict
 /// <param name="Remedy">The end of the message, which says what the user can do.</param>
 internal sealed record Problem(RunFinding Finding, string? Name = null, string Remedy = "")
 {
+    /// <summary>Gets the host whose own <c>accept</c> applies to it; null for none.</summary>
+    public NodeId? Host { get; init; }
+
+    /// <summary>Gets whether the evidence is too weak to accuse the system.</summary>
+    public bool IsUnproven { get; init; }
+
     /// <summary>Gets when it was noticed.</summary>
     public TimeSpan? Time { get; init; }
 

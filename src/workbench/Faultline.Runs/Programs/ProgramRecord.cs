@@ -8,7 +8,6 @@ using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
 using Faultline.Simulation.Tracing;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Runs;
 
@@ -62,6 +61,7 @@ internal sealed class ProgramRecord
         var programs = cluster.Programs with
         {
             ReadyBy = future.ReadyBy,
+            WatchAfterFaults = future.WatchAfterFaults,
             EmulatesSandbox = !_system.HasNamespaces && options.Live is null,
             Live = options.Live,
             IsUnsettled = state => Liveness.IsOpen(state, setup.Promises.Count == 0 && !cluster.Programs.StopsClients),
@@ -98,7 +98,15 @@ internal sealed class ProgramRecord
 
     /// <summary>Reads the operations so far.</summary>
     /// <exception cref="BadInputException">Clients print what is no history.</exception>
-    public History ReadHistory() => Printed.Read(_system.Name);
+    /// <remarks>After a late response, a counter that goes back shows the response to another request.</remarks>
+    public History ReadHistory(FaultPlan plan) => ReadHistory(
+        withFinalReads: true, mayGoBack: plan.Faults is not [CallFault { Failure: CallFailure.LateResponse }]);
+
+    private History ReadHistory(bool withFinalReads, bool mayGoBack)
+    {
+        var history = Printed.Read(_system.Name, withFinalReads);
+        return _cluster.Spec.MayCounterLag ? LateReads.Remove(history, FinalReads.Begun, mayGoBack) : history;
+    }
 
     /// <summary>
     /// Whoever gives a node several processors wants its threads tested, so some seeds switch them at more places.
@@ -119,7 +127,7 @@ internal sealed class ProgramRecord
 
     private bool IsBroken(RunSetup setup, bool withFinalReads)
     {
-        var history = Printed.Read(_system.Name, withFinalReads);
+        var history = ReadHistory(withFinalReads, mayGoBack: true);
         return setup.Promises.OfType<CheckedPromise>()
             .Any(guarantee => guarantee.Start().Conclude(history).Verdict == Verdict.Broken);
     }

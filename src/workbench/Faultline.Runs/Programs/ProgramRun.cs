@@ -4,9 +4,11 @@ using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Searches;
+using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
 using Faultline.Workbench.Judging;
+using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Snapshots;
 using Faultline.Workbench.Specs;
@@ -71,6 +73,7 @@ internal sealed class ProgramRun : IDisposable
         var future = new Future(setup.Plan)
         {
             ReadyBy = ReadyBy(_system, setup),
+            WatchAfterFaults = setup.Settings.Experiment?.Schedule.Watch ?? TimeSpan.Zero,
             Progress = (time, events) =>
                 options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
         };
@@ -156,8 +159,8 @@ internal sealed class ProgramRun : IDisposable
 
     /// <summary>Checks the operations so far.</summary>
     public IReadOnlyList<PromiseReport> CheckSoFar() => GuaranteeChecks.Check(
-        _setup, new RunEnd(null, null, IsStopped: true), _record.ReadHistory(), new RunWatch(_setup), excess: null,
-        static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation));
+        _setup, new RunEnd(null, null, IsStopped: true), _record.ReadHistory(_setup.Plan), new RunWatch(_setup),
+        excess: null, static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation));
 
     /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
     public void Visit(HostVisit visit) => Guard(() =>
@@ -166,11 +169,45 @@ internal sealed class ProgramRun : IDisposable
         return true;
     });
 
-    /// <summary>Runs the programs to their end. An observer gets the steps after the run.</summary>
-    /// <exception cref="BadInputException">Clients print what is no history.</exception>
+    /// <summary>Runs the programs to their end, and judges them. An observer gets the steps after the run.</summary>
+    /// <exception cref="BadInputException">The test has a mistake, or clients print what is no history.</exception>
     public CompletedRun Finish()
     {
-        var (system, setup, options, watch) = (_system, _setup, _options, _watch);
+        var ended = End();
+        if (ended.Result.Probed is null) return Complete(ended, ProgramVerdict.Of(ended));
+        var (run, evidence) = Observe(ended);
+        var controls = _options.Controls ?? new ControlRuns(_system, _setup.Settings, _options);
+        var report = ExperimentVerdict.Of(ended, run.Report, evidence, controls.For(_setup.Plan));
+        return run with { Report = report };
+    }
+
+    /// <summary>Runs a control run to its end. It needs no verdict of its own.</summary>
+    /// <exception cref="BadInputException">The project does not work without faults.</exception>
+    public RunEvidence FinishAsControl() => Observe(End()).Evidence;
+
+    /// <summary>Ends a run whose baseline has failed, so that users can look into it.</summary>
+    /// <param name="reason">Why it has failed, with the lines of logs that show it.</param>
+    public CompletedRun FinishAsFailedBaseline(out string reason)
+    {
+        var ended = End();
+        reason = FailedBaseline.Describe(ended);
+        var obstacle = new RunFinding(FindingKind.NotStarted, reason.Split('\n')[0]);
+        return Complete(ended, new RunEnd(null, null, IsStopped: false) { Obstacle = obstacle });
+    }
+
+    public void Dispose() => _run.Dispose();
+
+    private (CompletedRun Run, RunEvidence Evidence) Observe(EndedRun ended)
+    {
+        if (FailedBaseline.HasFailed(ended)) throw new BadInputException(FailedBaseline.Describe(ended));
+        var assertions = RunAssertions.Of(_cluster, ended.Result);
+        var run = Complete(ended, new RunEnd(null, null, IsStopped: false) { Assertions = assertions });
+        return (run, EvidenceReader.Read(ended, run.Report));
+    }
+
+    private EndedRun End()
+    {
+        var (system, setup, options) = (_system, _setup, _options);
         var result = Guard(_run.Finish);
         _run.Dispose();
         _record.Log.End(result.VirtualTime);
@@ -179,30 +216,34 @@ internal sealed class ProgramRun : IDisposable
         if (options.Observer is { } observer)
             foreach (var step in _record.Steps.Entries)
                 observer.OnTrace(step);
-        var history = _record.ReadHistory();
-        var command = CommandLine.Of(setup);
+        var history = _record.ReadHistory(setup.Plan);
         setup = setup.Postponed(result.Delay);
 
         // The clients of an experiment may be commands, which only pass or fail.
         if (result.Probed is not null && history.Entries.Count == 0) setup = setup.WithoutGuarantees();
-        var ended = new EndedRun(_cluster, setup, result, _record, history);
+        return new EndedRun(_cluster, setup, result, _record, history);
+    }
+
+    private CompletedRun Complete(EndedRun ended, RunEnd end)
+    {
+        var (_, setup, result, _, history) = ended;
         var finished = new FinishedRun
         {
             Setup = setup,
-            End = result.Probed is null ? ProgramVerdict.Of(ended) : ProbeVerdict.Of(ended),
+            End = end,
             History = history,
             Wanted = [.. history.Entries.Select(static entry => entry.Invoked.Time)],
             Watch = new RunWatch(setup),
             Effects = result.Effects,
             Network = Runner.Report(result.Network),
             Duration = result.VirtualTime,
-            Clock = watch,
+            Clock = _watch,
         };
-        var report = finished.Report(static _ => { }, new CheckTerms(options.CheckLimits, options.Cancellation));
+        var report = finished.Report(static _ => { }, new CheckTerms(_options.CheckLimits, _options.Cancellation));
         var naming = _cluster.Naming;
         report = report with
         {
-            Command = command,
+            Command = CommandLine.Of(_setup),
             Faults =
             [
                 .. report.Faults.Select(fault =>
@@ -231,8 +272,6 @@ internal sealed class ProgramRun : IDisposable
             ],
         };
     }
-
-    public void Dispose() => _run.Dispose();
 
     /// <summary>
     /// Gets the time by which the plan expects the set-up to have ended; null if it does not wait for that.

@@ -170,7 +170,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
         var options = Declared.ToDictionary(static option => option.Option.Name, option => option.ValueIn(run));
         var test = Declared.FirstOrDefault(option => option.IsOfNodes && option.WrittenIn(run) != ClientScript.Random);
-        var end = run.Probes is null ? Times.EndIn(run) : Experiments.ProbedCluster.Limit;
+        var end = run.Probes is null ? Times.EndIn(run) : ProbedCluster.Limit;
         var until = end.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         return _cluster.Bind(options, until, run.Nodes, run.Clients, test?.StepsIn(run));
     }

@@ -59,7 +59,6 @@ internal sealed record FinishedRun
             Swarm = settings.Swarm ? [.. Setup.Kinds.Select(static kind => kind.Name)] : null,
             Promises = guarantees,
             Notes = End.Notes,
-            Probed = End.Probed,
             Asserted = End.Assertions,
             History = History,
             Wanted = Wanted,

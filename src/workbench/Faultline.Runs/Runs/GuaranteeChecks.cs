@@ -31,17 +31,23 @@ internal static class GuaranteeChecks
 
         reports.AddRange(end.Assertions.Failures.Select(one =>
             one with { Result = excess?.Excuse(one.Result, one.Result.ShownAt, isProgress: false) ?? one.Result }));
+        reports.Add(OfEnd(setup, end, excess));
+        return reports;
+    }
+
+    /// <summary>Reports the guarantee that every system has: its run does not end badly.</summary>
+    public static PromiseReport OfEnd(RunSetup setup, RunEnd end, Excess? excess = null)
+    {
         var invariants = end.Finding is { } found
             ? new(Verdict.Broken, found.Text) { ShownAt = end.FoundAt, Anomaly = found.Anomaly }
             : (end.Obstacle ?? end.Doubt) is { } obstacle ? new CheckResult(Verdict.Undecided, obstacle.Text)
             : new CheckResult(Verdict.Held, string.Join(
                 "; ", (RunNote.TextsOf(end.Notes, NoteKind.Checked) ?? []).Prepend("none was broken")));
         invariants = excess?.Excuse(invariants, end.FoundAt, isProgress: false) ?? invariants;
-        reports.Add(new PromiseReport(Invariants, setup.Engine.Invariants, invariants)
+        return new PromiseReport(Invariants, setup.Engine.Invariants, invariants)
         {
             Id = (end.Finding ?? end.Obstacle ?? end.Doubt)?.Id ?? new(Invariants),
-        });
-        return reports;
+        };
     }
 
     /// <summary>Broken if any is; else exceeded if any is; else undecided if any is; else held.</summary>
@@ -67,9 +73,6 @@ internal sealed record RunEnd(RunFinding? Finding, TimeSpan? FoundAt, bool IsSto
 
     /// <inheritdoc cref="RunReport.Notes"/>
     public IReadOnlyList<RunNote> Notes { get; init; } = [];
-
-    /// <inheritdoc cref="RunReport.Probed"/>
-    public Experiments.ProbeOutcome? Probed { get; init; }
 
     /// <summary>The assertions inside programs.</summary>
     public RunAssertions Assertions { get; init; } = RunAssertions.None;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 
 namespace Faultline.Workbench.Runs;
 
@@ -11,6 +12,10 @@ namespace Faultline.Workbench.Runs;
 /// <param name="timers">Makes the timers that stop runs.</param>
 internal sealed class RunDeadline(TimeSpan? limit, TimeProvider timers)
 {
+    /// <summary>What users are told of a run that was stopped.</summary>
+    public const string StoppedRun = "a very slow run was stopped because the time limit had passed. It may hide a "
+        + "finding, such as a program that retries in a tight loop: give a longer --time-limit";
+
     /// <summary>A run may take so many times as long as the slowest one that has ended.</summary>
     private const int Tolerance = 4;
 
@@ -27,26 +32,31 @@ internal sealed class RunDeadline(TimeSpan? limit, TimeProvider timers)
     /// <summary>Performs a run.</summary>
     /// <param name="run">The run, which ends when its token is cancelled.</param>
     /// <param name="cancellation">The user's way to end it.</param>
-    /// <param name="stopped">Called if it was stopped because of the limit; null for nothing.</param>
-    /// <exception cref="BadInputException">It was stopped because of the limit.</exception>
-    public T Run<T>(Func<CancellationToken, T> run, CancellationToken cancellation, Action? stopped = null)
+    /// <param name="result">Its result.</param>
+    /// <returns>False if it was stopped because of the limit.</returns>
+    public bool TryRun<T>(
+        Func<CancellationToken, T> run, CancellationToken cancellation, [MaybeNullWhen(false)] out T result)
     {
         var start = _watch.Elapsed;
-        if (limit - start is not { } left || left > MaxWait) return run(cancellation);
+        if (limit - start is not { } left || left > MaxWait)
+        {
+            result = run(cancellation);
+            return true;
+        }
+
         var patience = Patience();
         using var timer = new CancellationTokenSource(left > patience ? left : patience, timers);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, timer.Token);
         try
         {
-            var result = run(either.Token);
+            result = run(either.Token);
             Learn(_watch.Elapsed - start);
-            return result;
+            return true;
         }
         catch (OperationCanceledException) when (timer.IsCancellationRequested && !cancellation.IsCancellationRequested)
         {
-            stopped?.Invoke();
-            throw new BadInputException("a very slow run was stopped because the time limit had passed. It may hide a "
-                + "finding, such as a program that retries in a tight loop: give a longer --time-limit");
+            result = default;
+            return false;
         }
     }
 

@@ -54,6 +54,9 @@ public sealed record RunOptions
     /// <summary>Takes each packet that a host of Linux programs sends, with its time; null for nobody.</summary>
     internal Action<TimeSpan, NodeId, Simulation.Transport.IpPacket>? Sent { get; init; }
 
+    /// <summary>The control runs that experiments of one project share; null if each runs its own.</summary>
+    internal Programs.ControlRuns? Controls { get; init; }
+
     /// <summary>How Linux programs run on the real kernel; null to simulate it.</summary>
     internal Faultline.Programs.Live.LiveRun? Live { get; init; }
 

@@ -62,8 +62,8 @@ public sealed record RunReport
     /// <summary>The assertions inside Linux programs. Those that failed are among the guarantees too.</summary>
     public IReadOnlyList<AssertionCount> Assertions => Asserted.Counts;
 
-    /// <summary>What the probes of an experiment have shown; null for other runs.</summary>
-    internal Experiments.ProbeOutcome? Probed { get; init; }
+    /// <summary>Why an experiment has its verdict; null for other runs.</summary>
+    internal Judging.Judgement? Judgement { get; init; }
 
     internal RunAssertions Asserted { get; init; } = RunAssertions.None;
 

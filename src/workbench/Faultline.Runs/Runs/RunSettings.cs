@@ -126,6 +126,9 @@ public sealed record RunSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Specs.ProbeChoice? Probes { get; init; }
 
+    /// <summary>Which experiment the run is; null for a control run, and for one of release 0.5.0.</summary>
+    internal ExperimentSpec? Experiment { get; init; }
+
     /// <summary>The time that a node needs for each message and request. Default: none.</summary>
     public LatencyDistribution? Service { get; init; }
 

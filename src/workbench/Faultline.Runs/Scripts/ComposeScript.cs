@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Scripts;
@@ -18,7 +17,7 @@ internal static class ComposeScript
 
     public static string Of(CompletedRun run, BoundCluster cluster, string summary)
     {
-        var commands = new EngineCommands(cluster, run.Setup.Settings.System);
+        var commands = new EngineCommands(cluster, run.Setup.Settings);
         var steps = Steps(run, commands).ConvertAll(line => InCopy(line, run, cluster));
         var hasFaults = run.Report.Faults.Any(static fault => !fault.IsInert);
         string[] lines =

@@ -136,7 +136,13 @@ public sealed class SearchSource : CampaignSource
             var options = BugSearch.OptionsFor(root, features, _store, cancellation) with { Notice = _options.Notice };
             CompletedRun? Run(RunOptions own) =>
                 _branching is null ? Runner.Run(setup, own) : _branching.Run(trial, setup, branch, own);
-            run = _deadline.Run(stop => Run(options with { Cancellation = stop }), cancellation, () => Skip(setup));
+            if (!_deadline.TryRun(stop => Run(options with { Cancellation = stop }), cancellation, out run))
+            {
+                Skip(setup);
+                lock (Gate) Tally.Add(SeedReport.Refused(trial.Settings, RunDeadline.StoppedRun));
+                return;
+            }
+
             if (run is { IsResumed: true } && HasNewFinding(trial, run))
             {
                 features.Clear();

@@ -76,16 +76,10 @@ internal sealed class Oracle(PromiseReport guarantee, ShrinkOptions options)
     {
         var digest = candidate.Digest();
         if (_known.TryGetValue(digest, out var known)) return known;
-        try
-        {
-            var run = _deadline.Run(
-                stop => Run(candidate, stop), options.Cancellation, stopped: () => End = ShrinkEnd.OutOfTime);
+        if (_deadline.TryRun(stop => Run(candidate, stop), options.Cancellation, out var run))
             return _known[digest] = run is not null && Fails(candidate.Rules, run);
-        }
-        catch (BadInputException) when (End != ShrinkEnd.Minimal)
-        {
-            return false;
-        }
+        End = ShrinkEnd.OutOfTime;
+        return false;
     }
 
     /// <summary>Whether a run fails like the original one.</summary>

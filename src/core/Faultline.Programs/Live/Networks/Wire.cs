@@ -109,7 +109,7 @@ internal sealed class Wire : IWire, IDisposable
             if (peer != _host.Host.Id) _host.Stack.Attempts++;
         }
 
-        if (kind == SegmentKind.Accept && peer != _host.Host.Id) _host.Stack.Callers.TryAdd(peer, key.Local.Port);
+        if (kind == SegmentKind.Accept) _host.Stack.OnAccepted(peer, key.Local.Port);
         var end = _ends.GetValueOrDefault(key);
         var (sequence, acknowledged) = end?.Send(frame, kind) ?? default;
         return new Segment(

@@ -1,0 +1,14 @@
+using Faultline.Programs.Probing;
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Workbench.Experiments.Kinds;
+
+/// <summary>The connection is reset after a call has taken effect.</summary>
+internal sealed class LostResponse() : CallKind("lost-response", CallFailure.LostResponse)
+{
+    public override bool Fits(ProjectOutline project, SeenCall call) =>
+        base.Fits(project, call) && call.ExpectsResponse;
+
+    public override string Describe(string caller, string callee, string call) =>
+        $"the response of {callee} to {call} from {caller} is lost";
+}

@@ -1,0 +1,17 @@
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Workbench.Experiments.Kinds;
+
+/// <summary>All services restart at once, in no order, as after a reboot of their machine.</summary>
+internal sealed class Reboot() : ExperimentKind("reboot")
+{
+    public override IEnumerable<Experiment> List(ProjectOutline project)
+    {
+        NodeId[] nodes = [.. project.Services.Where(node => !project.IsSpared(node, AbsentFault.Name))];
+        if (nodes.Length == 0) return [];
+        var experiment = OfProject("all services restart at once", project.Stop(UntilKilled, nodes));
+        return [experiment with { Commands = project.Engine.Reboot() }];
+    }
+
+    public override string? Advise(Diagnosis diagnosis) => new RestartWithout().Advise(diagnosis);
+}

@@ -1,0 +1,91 @@
+using Faultline.Programs.Probing;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Running;
+using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Experiments.Reporting;
+
+/// <summary>Groups the findings of experiments by service and cause. One bug shows in many of them.</summary>
+internal static class FindingGroups
+{
+    /// <summary>Gets one finding for each bug: the project's own, then dependencies, then restart policies.</summary>
+    public static List<TestFinding> Of(ProjectOutline project, IEnumerable<ChosenExperiment> all)
+    {
+        var sightings = all.SelectMany(static chosen => chosen.Trial.Findings, (chosen, finding) =>
+                new Sighting(finding, chosen.Experiment, CauseOf(project, chosen.Experiment, finding))
+                {
+                    IsCallRepeated = chosen.Result.CallRepeated,
+                })
+            .OrderBy(RankOf).ToLookup(static sighting => sighting.Finding.LacksRestartPolicy);
+        var groups = ByCause(sightings[false]).GroupBy(static group => AppearanceOf(group[0]))
+            .Select(static alike => alike.SelectMany(static group => group).ToList())
+            .OrderBy(static group => group[0].Finding.IsDependency).ToList();
+        if (sightings[true].Any()) groups.Add([.. sightings[true].OrderBy(static seen => seen.Finding.IsDependency)]);
+        return groups.ConvertAll(group => Describe(project, group));
+    }
+
+    /// <summary>What disturbs all services joins a narrower cause. One call explains wrong data best.</summary>
+    private static (bool, bool) RankOf(Sighting sighting) => (
+        sighting.Cause is null,
+        sighting.IsOfData && sighting.Experiment.Plan.Faults is not [CallFault { Times: null }]);
+
+    /// <summary>Of the services that an experiment disturbs, a failing one misses the one that it calls.</summary>
+    private static NodeId? CauseOf(ProjectOutline project, Experiment experiment, Finding finding)
+    {
+        if (experiment.Targets.Count == 0 || experiment.Kind is ClockBack) return null;
+        if (finding.Host is not { IsClient: false } node) return experiment.Targets[0];
+        return experiment.Targets.OrderBy(target => !ServiceLink.Leads(project.Links, node, target)).First();
+    }
+
+    private static List<List<Sighting>> ByCause(IEnumerable<Sighting> sightings)
+    {
+        var groups = new List<List<Sighting>>();
+        foreach (var sighting in sightings)
+        {
+            var alike = groups.FindAll(group => group[0].Harm == sighting.Harm);
+
+            // A bug in the start of a service shows in each experiment that restarts it, whatever else happens.
+            var group = alike.Find(group => sighting.Cause is null || group[0].Cause == sighting.Cause)
+                ?? alike.Find(group => group[0].Cause is { } cause && sighting.Experiment.Restarted.Contains(cause));
+            if (group is null) groups.Add([sighting]);
+            else group.Add(sighting);
+        }
+
+        return groups;
+    }
+
+    /// <summary>A service that fails in the same words for several causes has one bug, as with replicas.</summary>
+    private static (object, FindingId, string) AppearanceOf(Sighting first) => (
+        first.Harm, FindingId.OfEnd(FindingKind.NoRecovery, said: first.Finding.Log ?? $"{first.Cause}"),
+        first.Experiment.Kind.Name);
+
+    private static TestFinding Describe(ProjectOutline project, List<Sighting> group)
+    {
+        var (finding, experiment, _) = group[0];
+        var names = group.Select(static sighting => sighting.Experiment.Name).Distinct();
+        return new TestFinding(Victim.Of(finding), experiment.Description, [.. names])
+        {
+            Repeater = group[0].IsCallRepeated && experiment.Targets is [_, var caller] ? project.NameOf(caller) : null,
+            Remedy = Remedies.For(project, group),
+            Reproduce = experiment.Commands,
+        };
+    }
+}
+
+/// <summary>A finding in one experiment.</summary>
+/// <param name="Finding">The finding.</param>
+/// <param name="Experiment">The experiment.</param>
+/// <param name="Cause">The service whose fault shows it; null if all were disturbed.</param>
+internal sealed record Sighting(Finding Finding, Experiment Experiment, NodeId? Cause)
+{
+    /// <inheritdoc cref="ExperimentResult.CallRepeated"/>
+    public bool IsCallRepeated { get; init; }
+
+    public bool IsOfData => Finding.Symptom == Symptom.WrongData;
+
+    /// <summary>Gets who fails in what way. Lost data and doubled data are different bugs.</summary>
+    public (string, HarmKind, string) Harm =>
+        (Finding.Subject, Victim.HarmOf(Finding), IsOfData ? Finding.Description : "");
+}
