@@ -57,6 +57,14 @@ public sealed class ComposeExperimentTests : IDisposable
     }
 
     [Fact]
+    public void A_mount_below_directories_that_the_image_lacks_survives_the_snapshot()
+    {
+        Serve("deep: { image: BOX, command: busybox httpd -f -h /new/site/www, volumes: ['./www:/new/site/www'] }");
+
+        Assert.Equal("recovered", $"{Test(0, "--only", "pause.deep.3s")["pause.deep.3s"]["outcome"]}");
+    }
+
+    [Fact]
     public void Jobs_are_no_victims_even_if_they_end_late()
     {
         Serve("early: { image: BOX, command: sleep 1 }", "late: { image: BOX, command: sleep 60 }");

@@ -44,7 +44,9 @@ internal sealed unsafe class SavedEntry
         if (state.IsFile) _content = SparseBytes.Of(path, state.Size);
         if (state.IsLink) _target = SandboxFiles.LinkTarget(path) ?? "";
         if (!state.IsFolder || isOpen) return;
-        _isOpaque = path != view && IsOpaque(path);
+
+        // The kernel also marks a folder that the sandbox has made for a mount. To replace it would empty that mount.
+        _isOpaque = path != view && IsOpaque(path) && tree.Mounts?.Any(mount => SandboxFiles.IsIn(mount, view)) != true;
         foreach (var name in NamesIn(path))
         {
             var entry = StateOf($"{path}/{name}");
