@@ -206,7 +206,10 @@ public sealed class OpenedRun : IDisposable
     private RunSetup SetupOfPrograms(BundleTerms terms)
     {
         _places.Add(new BundlePlace(Folder, _manifest!, terms));
-        return Explaining(() => _places[^1].Setup(File.Settings, File.Plan, File.Images));
+        var settings = File.Settings with { Experiment = File.Experiment };
+        var setup = Explaining(() => _places[^1].Setup(settings, File.Plan, File.Images));
+        setup.RecordedMissingFaults = File.Result.Missing;
+        return setup;
     }
 
     private RunSetup Approved(RunSetup setup)
