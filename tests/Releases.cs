@@ -2,23 +2,22 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Faultline.Tests;
 
-/// <summary>What each release has packed and stored, in <c>shared/released</c> beside the checkout.</summary>
+/// <summary>
+/// What the releases have stored: one in <c>tests/Released</c>, and all in <c>shared/released</c> beside the checkout,
+/// if that exists.
+/// </summary>
 /// <remarks>Paths begin with the commit of the release, such as <c>7cac0c3/data/kv-paxos</c>.</remarks>
 internal static class Releases
 {
-    private static readonly string? Root = FindRoot();
+    private static readonly string[] Roots = [Path.Combine(Checkout.Root, "tests", "Released"), .. SharedRoot()];
 
-    /// <summary>Finds files and directories in all releases; none if the releases are not at hand.</summary>
+    /// <summary>Finds files and directories in all releases that are at hand.</summary>
     /// <param name="pattern">A path within a release. Each of its parts can have wildcards.</param>
-    public static IEnumerable<string> Find(string pattern) => $"*/{pattern}".Split('/')
-        .Aggregate(
-            Root is null ? Enumerable.Empty<string>() : [Root],
-            static (found, part) => found.Where(Directory.Exists)
-                .SelectMany(directory => Directory.EnumerateFileSystemEntries(directory, part)))
-        .Select(static path => Path.GetRelativePath(Root!, path).Replace('\\', '/')).Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Find(string pattern) =>
+        Roots.SelectMany(root => FindIn(root, pattern)).Distinct().Order(StringComparer.Ordinal);
 
     /// <summary>Gets the full path of an original, which tests must not change.</summary>
-    public static string PathOf(string path) => Path.Combine(Root!, path);
+    public static string PathOf(string path) => Roots.Select(root => Path.Combine(root, path)).First(Path.Exists);
 
     /// <summary>Copies a directory. Only the owner can read the copies, as keys require.</summary>
     public static void Copy(string path, string target)
@@ -40,12 +39,20 @@ internal static class Releases
         return new StoppedClock(authority.NotBefore.AddDays(7));
     }
 
-    private static string? FindRoot()
+    private static IEnumerable<string> FindIn(string root, string pattern)
+    {
+        IEnumerable<string> found = [root];
+        foreach (var part in $"*/{pattern}".Split('/'))
+            found = found.Where(Directory.Exists).SelectMany(parent => Directory.GetFileSystemEntries(parent, part));
+        return found.Select(path => Path.GetRelativePath(root, path).Replace('\\', '/'));
+    }
+
+    private static string[] SharedRoot()
     {
         for (var parent = Directory.GetParent(Checkout.Root); parent is not null; parent = parent.Parent)
             if (Path.Combine(parent.FullName, "shared", "released") is var root && Directory.Exists(root))
-                return root;
-        return null;
+                return [root];
+        return [];
     }
 
     private sealed class StoppedClock(DateTimeOffset now) : TimeProvider

@@ -23,7 +23,7 @@ public sealed class ReleasedStoreTests : IDisposable
 
     public static TheoryData<string> Backups => [.. Releases.Find("data/*.backup")];
 
-    [Theory(SkipTestWithoutData = true), MemberData(nameof(Directories))]
+    [Theory, MemberData(nameof(Directories))]
     public async Task A_cluster_goes_on_with_every_value(string path)
     {
         Releases.Copy(path, _faultline.Folder);
@@ -31,7 +31,7 @@ public sealed class ReleasedStoreTests : IDisposable
         await AssertServesAsync(_faultline.Folder, ValuesOf(path));
     }
 
-    [Theory(SkipTestWithoutData = true), MemberData(nameof(Backups))]
+    [Theory, MemberData(nameof(Backups))]
     public async Task A_backup_is_restored_with_every_value(string path)
     {
         var values = ValuesOf(path);
