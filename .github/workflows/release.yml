@@ -14,6 +14,9 @@ defaults:
     shell: bash
 
 jobs:
+  gate:
+    uses: ./.github/workflows/gate.yml
+
   build:
     runs-on: ubuntu-24.04
     # The archives carry the OpenSSL of Debian 12.
@@ -75,7 +78,7 @@ jobs:
           docker run --rm faultline doctor
 
   draft:
-    needs: check
+    needs: [gate, check]
     if: github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     permissions:
