@@ -55,7 +55,7 @@ public sealed class DebugTests : IDisposable
         foreach (var name in (string[])["look.sh", "input", "server.yaml"]) File.Delete(_faultline.PathOf(name));
         var replay = _maintainer.RunAlone("replay", "failure.tar.gz", "--yes");
 
-        Assert.Matches(@"variables +HOME, PATH\n", packed);
+        Assert.Matches(@"values of +HOME, PATH\n", packed);
         Assert.Contains("/input\n", packed, StringComparison.Ordinal);
         Assert.DoesNotContain("/private", packed, StringComparison.Ordinal);
         Assert.Equal(1, replay.ExitCode);

@@ -63,7 +63,7 @@ public sealed class SecretTests : IDisposable
         Assert.Contains("${GREETING}", Read("all/run/report.html"), StringComparison.Ordinal);
         Assert.Contains("no login with ${API_TOKEN}", Read("all/test/test.md"), StringComparison.Ordinal);
         Assert.Contains(
-            $"{Greeting} ${{API_TOKEN}} 1 ${{DB_PASSWORD}} ${{SIGNING_KEY}} ${{LITERAL_SECRET}}\n",
+            "${GREETING} ${API_TOKEN} 1 ${DB_PASSWORD} ${SIGNING_KEY} ${LITERAL_SECRET}\n",
             Read("all/run/db.log"), StringComparison.Ordinal);
         Assert.Contains(
             "user postgres has password=${PG_PASSWORD}", Read("all/run/db.log"), StringComparison.Ordinal);
@@ -77,12 +77,13 @@ public sealed class SecretTests : IDisposable
     {
         PlantCompose();
         Command(1, "run", "compose.yaml", "--out", "out");
-        Command(0, "bundle", "out", "--time-limit", "0s", "--out", "without.tar.gz");
+        Command(0, "bundle", "out", "--time-limit", "0s", "--out", "without.tar.gz", "--with-value", "GREETING");
         Command(0, "bundle", "out", "--time-limit", "0s", "--out", "with.tar.gz", "--with-secrets");
         Unpack("with.tar.gz", "with");
         (string Name, string Value)[] secrets =
         [
-            ("API_TOKEN", Token), ("DATABASE_URL_PASSWORD", Marked + "url%40pw"), ("DB_PASSWORD", Password),
+            ("API_TOKEN", Token), ("DATABASE_URL", $"postgres://app:{Marked}url%40pw@db/app"),
+            ("DB_PASSWORD", Password),
             ("LITERAL_SECRET", Marked + "literal"), ("PG_PASSWORD", "postgres"), ("SIGNING_KEY", Marked + "envfile"),
             ("VAULT", Marked + "vault"), ("key", Key), ("login.yaml", Read("login.yaml")[..^1]),
         ];
@@ -283,8 +284,7 @@ public sealed class SecretTests : IDisposable
             .Append((Name: "terminal", Text: $"{_printed}"));
         var leaks =
             from output in outputs
-            let isPage = Path.GetExtension(output.Name) is "" or ".html" or ".md" or ".xml" or ".junit"
-            from value in (string[])[Marked, login, .. isPage ? [Greeting] : Array.Empty<string>()]
+            from value in (string[])[Marked, login, Greeting]
             let place = output.Text.IndexOf(value, StringComparison.Ordinal)
             where place >= 0
             select $"{output.Name}: {string.Concat(output.Text.Skip(place - 40).Take(80))}";

@@ -38,8 +38,8 @@ public sealed class ValueFinderTests
 
     [Theory]
     [InlineData("log in with Xk29…", "log in with <TOKEN>…")]
-    [InlineData("\"Xk29fjA0\"...", "\"<TOKEN>\"...")]
-    [InlineData("Xk29fjA0%2…", "<TOKEN>%2…")]
+    [InlineData("\"Xk29fjA0/q\"...", "\"<TOKEN>\"...")]
+    [InlineData("Xk29fjA0%2…", "<TOKEN_PART>%2…")]
     [InlineData("A0/qLm4Zr8Ty1Vb6Nc3Wd5He7 arrives", "<TOKEN> arrives")]
     [InlineData("Xk29 is a code", "Xk29 is a code")]
     public void A_part_counts_if_it_is_cut_short_or_long(string text, string expected) =>
@@ -82,6 +82,6 @@ public sealed class ValueFinderTests
     {
         var values = new KnownValues();
         values.AddSecretsIn(variables.ToDictionary());
-        return Mask.Replace(text, values.Finders.All.Find(text), static found => $"<{found.Of.Name}>");
+        return Mask.Replace(text, values.Finder.Find(text), static found => $"<{found.Of.Name}>");
     }
 }

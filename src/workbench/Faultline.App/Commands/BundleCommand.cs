@@ -15,8 +15,6 @@ internal static class BundleCommand
 {
     public const string Help = "Pack a failing run with its files and report, to share it.";
 
-    private const int MaxFiles = 20;
-
     public static Command Create()
     {
         var path = RunFileArgument.Create("The run.json of a run, or its directory");
@@ -27,16 +25,19 @@ internal static class BundleCommand
             "Time limit for shrinking, unless that was done; 0s for none (default: as for shrink)");
         var secrets = CommandOption.Switch(
             "--with-secrets", "Pack the secrets that the run uses (default: the receiver supplies them)");
-        var command = new Command("bundle", Help) { path, output, timeLimit, secrets };
+        var values = CommandOption.Create<string[]>(
+            "--with-value", "NAME", "Pack this value although it could be a secret; may be repeated", []);
+        var command = new Command("bundle", Help) { path, output, timeLimit, values, secrets };
         command.SetAction((parsed, cancellation) => BundleAsync(
             parsed.GetValue(path)!, parsed.GetValue(output),
             OptionValues.Time(parsed, timeLimit, static time => time >= TimeSpan.Zero), parsed.GetValue(secrets),
-            cancellation));
+            parsed.GetValue(values)!, cancellation));
         return command;
     }
 
     private static async Task<int> BundleAsync(
-        string path, string? output, TimeSpan? timeLimit, bool packsSecrets, CancellationToken cancellation)
+        string path, string? output, TimeSpan? timeLimit, bool packsSecrets, string[] allowedValues,
+        CancellationToken cancellation)
     {
         var folder = Path.GetDirectoryName(path) ?? "";
         output ??= Path.Combine(folder, "bundle.tar.gz");
@@ -53,7 +54,7 @@ internal static class BundleCommand
                 + $"{RunSummary.NameOf(run.Report.Verdict)} now: see `faultline replay {opened.Path}`");
         }
 
-        using var draft = new BundleDraft { PacksSecrets = packsSecrets };
+        using var draft = new BundleDraft { PacksSecrets = packsSecrets, AllowedValues = allowedValues };
         run = ProgressLine.DuringRun(options => draft.Take(run, options), cancellation);
         var repeated = run;
         var isSmall = Path.GetFileName(
@@ -92,18 +93,21 @@ internal static class BundleCommand
         facts.Add("pages", "README.md for a bug tracker, report.html, and the logs");
         if (draft.Script is { } script) facts.Add("script", script);
         if (draft.Confirmation is { } real) facts.Add("real kernel", real.Answer);
-        if (draft.Variables.Count > 0) facts.Add("variables", string.Join(", ", draft.Variables));
+        if (draft.PackedValues.Count > 0) facts.Add("values of", string.Join(", ", draft.PackedValues));
         if (draft.PacksSecrets)
             facts.Add("secrets", "those that the run uses are in its files and environment variables");
-        else if (draft.MissingSecrets is [_, ..] missing)
-            facts.Add("secrets", $"none. The receiver must supply {string.Join(", ", missing)}");
         if (draft.NeedsHome) facts.Add("home", "its programs need files of your home directory that it lacks");
         facts.Show();
         if (draft.Files is [_, ..] files)
         {
             Terminal.Line("and these files of yours, with their paths:");
-            foreach (var file in files.Take(MaxFiles)) Terminal.Line($"  {file}");
-            Screen.EndOfRows(files.Count, MaxFiles);
+            foreach (var file in files) Terminal.Line($"  {file}");
+        }
+
+        if (draft.MissingSecrets.Count > 0)
+        {
+            Terminal.Line("These values could be secrets, and are withheld. To pack one, add --with-value NAME:");
+            foreach (var name in draft.MissingSecrets) Terminal.Line($"  {name}");
         }
 
         if (draft.Images.Where(static image => image.Origin is null).ToList() is [_, ..] own)

@@ -107,7 +107,6 @@ internal sealed class ComposeLoader
             ? EnvFile.ReadRaw(path, text, outer, variables)
             : EnvFile.Read(path, text, outer, variables);
         _variableFiles.Add(new(path, entries, IsOfService: true, isRaw));
-        foreach (var entry in entries) Mask.Values.AddSetting(entry.Name, entry.Value);
     }
 
     /// <summary>Gets the <c>.env</c> of a directory, if it has one.</summary>

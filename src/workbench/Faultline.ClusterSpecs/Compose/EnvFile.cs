@@ -67,6 +67,7 @@ internal static partial class EnvFile
     private static string Add(List<EnvEntry> entries, EnvEntry entry)
     {
         Mask.Values.AddSecretsIn([new(entry.Name, entry.Value)]);
+        Mask.Values.AddSetting(entry.Name, entry.Value);
         entries.Add(entry);
         return entry.Value;
     }

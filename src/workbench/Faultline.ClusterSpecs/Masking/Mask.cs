@@ -14,7 +14,7 @@ public static partial class Mask
     private const int PartLength = 1 << 18;
 
     /// <summary>Gets whether there is nothing to hide.</summary>
-    public static bool IsEmpty => Values.Finders.All.IsEmpty;
+    public static bool IsEmpty => Values.Finder.IsEmpty;
 
     internal static KnownValues Values { get; private set; } = new();
 
@@ -24,15 +24,15 @@ public static partial class Mask
     /// <summary>Masks the secrets and the other variables in a text that people read.</summary>
     /// <param name="text">Any text.</param>
     /// <returns>The text with <c>${NAME}</c> for each value.</returns>
-    public static string Text(string text) => Hide(text, Values.Finders.All);
+    public static string Text(string text) => Hide(text, Values.Finder);
 
-    /// <summary>Masks only the secrets, as in the log of a program.</summary>
+    /// <summary>Masks the log of a program, as <see cref="Text"/> does.</summary>
     /// <inheritdoc cref="Text"/>
-    public static string Log(string text) => Hide(text, Values.Finders.Secrets);
+    public static string Log(string text) => Text(text);
 
     /// <summary>Masks the strings of JSON as <see cref="Text"/> does. Its structure stays valid.</summary>
     /// <inheritdoc cref="Text"/>
-    public static string Json(string text) => InStrings(text, Values.Finders.All);
+    public static string Json(string text) => InStrings(text, Values.Finder);
 
     /// <summary>Masks the texts and attributes of HTML or XML, but not its styles and its code.</summary>
     /// <inheritdoc cref="Text"/>
@@ -46,10 +46,8 @@ public static partial class Mask
     internal static string InFile(string name, string text) => Path.GetExtension(name) switch
     {
         ".html" => Markup(text),
-        ".json" => Json(text),
-        ".jsonl" => InStrings(text, Values.Finders.Secrets),
-        ".md" => Text(text),
-        _ => Log(text),
+        ".json" or ".jsonl" => Json(text),
+        _ => Text(text),
     };
 
     /// <summary>Replaces some parts of a text.</summary>

@@ -13,7 +13,7 @@ public sealed class MaskedOutput(Stream output) : IDisposable
     /// <param name="bytes">The bytes.</param>
     public void Write(ReadOnlySpan<byte> bytes)
     {
-        var finder = Mask.Values.Finders.Secrets;
+        var finder = Mask.Values.Finder;
         if (finder.IsEmpty)
         {
             output.Write(bytes);

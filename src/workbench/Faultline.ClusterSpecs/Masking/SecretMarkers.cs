@@ -13,7 +13,7 @@ internal static partial class SecretMarkers
     /// <summary>Replaces the secrets that a text has as they are.</summary>
     public static string Conceal(string text) => Mask.Replace(
         text,
-        Mask.Values.Finders.Secrets.Find(text).Where(static one => one.CanBePutBack),
+        Mask.Values.Finder.Find(text, static found => found.CanBePutBack),
         static found => Of(found.Of.Name));
 
     public static IEnumerable<string> NamesIn(string text) =>

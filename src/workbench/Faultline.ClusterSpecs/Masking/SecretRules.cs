@@ -11,6 +11,7 @@ internal static partial class SecretRules
         "password", "passwd", "secret", "example", "default", "changeme", "testing", "development", "production",
         "localhost", "database", "postgres", "postgresql", "mariadb", "mongodb", "rabbitmq", "elastic", "keycloak",
         "docker", "compose", "broken", "undecided", "exceeded", "recovered", "invariants", "faultline",
+        "unless-stopped", "on-failure", "bearer", "base64", "sha256", "sha512", "utf8mb4", "C.UTF-8", "en_US.UTF-8",
     };
 
     /// <summary>Gets whether a variable is a secret: its name says so, and its value is no switch or path.</summary>
@@ -28,9 +29,21 @@ internal static partial class SecretRules
     public static bool IsCommon(string secret) => Common.Contains(secret)
         || secret.Length < (secret.All(char.IsAsciiDigit) ? 8 : secret.All(char.IsLetter) ? 6 : 4);
 
-    /// <summary>Gets whether a value that is no secret can only have come from its variable.</summary>
-    public static bool IsDistinctive(string value) => value.Any(char.IsLetter) && !Common.Contains(value)
-        && value.Length >= (value.All(char.IsLower) ? 13 : 8) && !IsPath(value);
+    /// <summary>Gets whether a value could be a secret, because it is no short word, quantity or plain path.</summary>
+    public static bool IsDistinctive(string value)
+    {
+        if (Common.Contains(value) || Quantity.IsMatch(value) || IsPath(value)) return false;
+        if (PathLike.IsMatch(value)) return ValueParts.Of(value, isSecret: false).Any();
+
+        // Limits such as 10000000 have few different digits.
+        if (value.All(char.IsAsciiDigit)) return value.Length >= 8 && value.Distinct().Count() >= 4;
+        if (value.All(char.IsLower)) return value.Length >= 13;
+        return value.Length >= (value.Any(char.IsDigit) ? 6 : 8);
+    }
+
+    /// <summary>Gets whether a value that is no path has a long word of both letters and digits.</summary>
+    public static bool HasToken(string value) => !IsPath(value) && LongWord.Matches(value)
+        .Any(static word => word.Value.Any(char.IsLetter) && word.Value.Any(char.IsDigit));
 
     /// <summary>Gets whether a variable names an account or a database, which all logs mention.</summary>
     public static bool IsAccount(string name) => Account.IsMatch(name);
@@ -39,8 +52,19 @@ internal static partial class SecretRules
     public static bool IsPassword(ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         BeforePassword.IsMatch(before) || (after is ['@', ..] && BeforeLogin.IsMatch(before));
 
-    private static bool IsPath(string value) =>
-        value is ['/', ..] && (Path.Exists(value) || value.StartsWith("/run/secrets/", StringComparison.Ordinal));
+    /// <summary>Gets whether a value is the path of a file, or a list such as <c>PATH</c>.</summary>
+    private static bool IsPath(string value) => value is ['/', ..]
+        && (value.Split(':').Any(Path.Exists) || value.StartsWith("/run/secrets/", StringComparison.Ordinal));
+
+    [GeneratedRegex(@"^[.~]{0,2}/[\w./-]*\z")]
+    private static partial Regex PathLike { get; }
+
+    /// <summary>A size, a duration, a version, or an IP address with ports.</summary>
+    [GeneratedRegex(@"^v?\d{1,5}([.:/]\d{1,5}){0,5}([kmgt]i?b?|m?s|h|d)?\z", RegexOptions.IgnoreCase)]
+    private static partial Regex Quantity { get; }
+
+    [GeneratedRegex("[A-Za-z0-9]{10,}")]
+    private static partial Regex LongWord { get; }
 
     [GeneratedRegex(@"[\W_]+|(?<=[a-z])(?=[A-Z])")]
     private static partial Regex WordEnd { get; }
@@ -63,7 +87,8 @@ internal static partial class SecretRules
     private static partial Regex Account { get; }
 
     [GeneratedRegex(
-        @"://[^/:@\s]*:(?<password>[^/\s]+)@|(?:^|[;?& ])(?:password|pwd|token|api_?key)=(?<password>[^;&\s'""]+)",
+        @"://[^/:@\s]*:(?<password>[^/\s]+)@|(?:^|[;?& ])(?:password|pwd|token|api_?key)=(?<password>[^;&\s'""]+)"
+        + @"|^[^/:@\s]+:(?<password>\S+)@(?:tcp|unix)\(",
         RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex Login { get; }
 

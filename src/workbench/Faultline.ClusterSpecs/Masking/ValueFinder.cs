@@ -22,7 +22,7 @@ internal enum ValueKind
     /// <summary>A line of a secret with several. Logs put their own text between such lines.</summary>
     Line,
 
-    /// <summary>The value of any other variable, which is found as a whole word.</summary>
+    /// <summary>The value of any other variable. Unlike a secret, it can begin with an ordinary word.</summary>
     Setting,
 }
 
@@ -58,7 +58,7 @@ internal sealed partial class ValueFinder
     {
         foreach (var value in values)
         {
-            if (value.Kind is ValueKind.Secret or ValueKind.Common) _secrets.Add(value);
+            if (value.Kind != ValueKind.Line) _secrets.Add(value);
             foreach (var form in FormsOf(value).DistinctBy(static form => form.Text))
             {
                 if (value.Kind == ValueKind.Common) _common.Add(form);
@@ -73,7 +73,9 @@ internal sealed partial class ValueFinder
     public static string AsBytes(string text) => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(text));
 
     /// <summary>Gets the values in a text, in its order and without overlaps.</summary>
-    public List<FoundValue> Find(string text)
+    /// <param name="text">The text.</param>
+    /// <param name="matters">Selects the occurrences. One that it rejects does not hide those within it.</param>
+    public List<FoundValue> Find(string text, Predicate<FoundValue>? matters = null)
     {
         var (all, apart) = (new List<FoundValue>(), new List<FoundValue>());
         if (IsEmpty) return apart;
@@ -84,6 +86,7 @@ internal sealed partial class ValueFinder
             FindLogins(layer, all);
         }
 
+        if (matters is not null) all = all.FindAll(matters);
         foreach (var one in all.OrderBy(static one => (one.Start, -one.End, !one.IsExact, !one.IsWhole, one.Of.Kind)))
         {
             var end = apart is [.., var last] ? last.End : 0;
@@ -117,9 +120,10 @@ internal sealed partial class ValueFinder
             // In the bytes of a file in UTF-16, of either byte order.
             Encoding.Latin1.GetString(Encoding.Unicode.GetBytes(text)).TrimEnd('\0'),
         ];
+        var encoded = value.Kind is ValueKind.Secret or ValueKind.Setting ? InBase64(text) : [];
         return written.Index().SelectMany(one => DecodedText.LayersOf(one.Item)
                 .Select(layer => new Form(value, layer.Text, IsExact: one.Index < 2 && layer.IsOriginal)))
-            .Concat(value.Kind == ValueKind.Secret ? InBase64(text).Select(one => new Form(value, one, false)) : []);
+            .Concat(encoded.Select(code => new Form(value, code, IsExact: false)));
     }
 
     /// <summary>Gets the characters that depend on a text alone, for each of its three alignments.</summary>
@@ -151,9 +155,9 @@ internal sealed partial class ValueFinder
     private static bool Counts(string text, int start, int end, Form form, bool isBeginning)
     {
         var (length, isSetting) = (end - start, form.Of.Kind == ValueKind.Setting);
-        if (length == form.Text.Length) return (length >= Unmistakable && !isSetting) || IsWord(text, start, end);
+        if (length == form.Text.Length) return length >= Unmistakable || IsWord(text, start, end);
         return (isBeginning && (length >= Unmistakable || !isSetting) && Ellipsis.IsMatch(text, end))
-            || (length >= LongPiece && !isSetting && !text.AsSpan(start, length).ContainsAny(" :"));
+            || (length >= LongPiece && !text.AsSpan(start, length).ContainsAny(" :"));
     }
 
     private void Index(Form form)
@@ -167,19 +171,20 @@ internal sealed partial class ValueFinder
 
     private void FindIndexed(DecodedText layer, List<FoundValue> all)
     {
-        var (text, covered) = (layer.Text, 0);
+        var text = layer.Text;
+        var foundUntil = new Dictionary<Form, int>(ReferenceEqualityComparer.Instance);
         for (var i = 0; i + KeyLength <= text.Length; i++)
         {
             if (!_index.TryGetValue(KeyAt(text, i), out var forms)) continue;
             foreach (var (form, offset) in forms)
             {
                 var (start, end) = (i, i + text.AsSpan(i).CommonPrefixLength(form.Text.AsSpan(offset)));
-                if (end <= covered && offset > 0) continue;
+                if (offset > 0 && end <= foundUntil.GetValueOrDefault(form)) continue;
                 while (start > 0 && i - start < offset && text[start - 1] == form.Text[offset - (i - start) - 1])
                     start--;
                 if (!Counts(text, start, end, form, isBeginning: i - start == offset)) continue;
                 all.Add(Found(layer, start, end, form));
-                covered = Math.Max(covered, end);
+                foundUntil[form] = Math.Max(foundUntil.GetValueOrDefault(form), end);
             }
         }
     }

@@ -4,6 +4,7 @@ using Faultline.Workbench.Compose;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Readers;
@@ -20,6 +21,13 @@ public static partial class ClusterSecrets
         Mask.Values.AddSecretsIn(ProgramOptions.ShellVariables);
         AddEnvFile(".", ProgramOptions.ShellVariables);
     }
+
+    /// <summary>Adds the values that a cluster takes from outside its files, as far as they can be read.</summary>
+    internal static void AddCluster(string path, string? profiles, ProbeChoice? probes) => Try(() =>
+    {
+        var documents = ClusterReader.Open(path, "a cluster");
+        ClusterReader.Read(documents, ProgramOptions.ShellVariables, place: null, profiles, probes);
+    });
 
     /// <summary>Adds a compose secret that is a file, or the files of one that is a directory.</summary>
     internal static void AddFile(string name, string path) => Try(() =>
@@ -41,15 +49,26 @@ public static partial class ClusterSecrets
         foreach (var name in file.Node.AllNodes.OfType<YamlScalarNode>().SelectMany(static one => NamesIn($"{one}")))
             if (shell.TryGetValue(name, out var value))
                 Mask.Values.AddSetting(name, value);
+
+        // Its programs inherit the other variables too. Most of those describe the machine, so only tokens count.
+        foreach (var (name, value) in shell.OrderBy(static variable => variable.Key, StringComparer.Ordinal))
+            if (ProgramOptions.InheritedVariables.ContainsKey(name) && SecretRules.HasToken(value))
+                Mask.Values.AddSetting(name, value);
         AddEnvFile(Path.GetDirectoryName(Path.GetFullPath(file.Path))!, shell);
     }
 
     /// <summary>Adds the secrets of a directory's <c>.env</c>, which many programs read.</summary>
-    internal static void AddEnvFile(string folder, IReadOnlyDictionary<string, string> shell) => Try(() =>
+    /// <returns>Its entries; none if it cannot be read.</returns>
+    internal static List<EnvEntry> AddEnvFile(string folder, IReadOnlyDictionary<string, string> shell)
     {
-        foreach (var path in ComposeLoader.UsualEnvFile(folder).Where(IsShortFile))
-            EnvFile.Read(path, InputFile.ReadText(path), shell, new Dictionary<string, string>());
-    });
+        var entries = new List<EnvEntry>();
+        Try(() =>
+        {
+            foreach (var path in ComposeLoader.UsualEnvFile(folder).Where(IsShortFile))
+                entries = EnvFile.Read(path, InputFile.ReadText(path), shell, new Dictionary<string, string>());
+        });
+        return entries;
+    }
 
     /// <summary>Gets the variables that a text names as <c>$NAME</c> or <c>${NAME}</c>.</summary>
     internal static IEnumerable<string> NamesIn(string text) =>

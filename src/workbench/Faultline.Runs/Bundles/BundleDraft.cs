@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Unicode;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Workbench.Confirming;
@@ -31,6 +32,12 @@ public sealed class BundleDraft : IDisposable
     /// <summary>Gets whether secrets are packed. Default: false, the receiver supplies them.</summary>
     /// <remarks>The pages and the logs are masked in any case.</remarks>
     public bool PacksSecrets { get; init; }
+
+    /// <summary>Gets the names of the values to pack although they could be secrets. Default: none.</summary>
+    public IReadOnlyCollection<string> AllowedValues { get; init; } = [];
+
+    /// <summary>Gets the names of the values that it has from the shell and from files such as <c>.env</c>.</summary>
+    public IReadOnlyList<string> PackedValues { get; private set; } = [];
 
     /// <summary>Gets the names of the secrets that its receiver must supply.</summary>
     public IReadOnlyList<string> MissingSecrets => [.. _manifest.Missing];
@@ -77,7 +84,7 @@ public sealed class BundleDraft : IDisposable
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings);
         var secrets = new WithheldSecrets(isOn: !PacksSecrets);
         var files = new BundledFiles(system, run, secrets);
-        foreach (var name in files.Settings.SecretNames()) secrets.Add(name);
+        foreach (var name in files.Settings.SecretNames(run.Plan)) secrets.Add(name);
         try
         {
             _manifest = files.CopyTo(Copy);
@@ -91,6 +98,12 @@ public sealed class BundleDraft : IDisposable
         var inFiles = secrets.Values.Keys.ToList();
         var values = named.ToDictionary(
             static name => name, name => secrets.Variable(name, ProgramOptions.ShellVariables[name]));
+
+        // The files and variables can have made more values known.
+        var inSettings = settings.SecretNames(run.Plan);
+        foreach (var name in inSettings) secrets.Add(name);
+        inFiles.AddRange(inSettings);
+        CheckAllowedValues(secrets, named);
         List(secrets, secrets.Values.Keys);
         var repeated = Search(run, settings, values, secrets, options);
         var homes = PrivateFolders.Homes();
@@ -163,12 +176,34 @@ public sealed class BundleDraft : IDisposable
         .Where(static one => one.Result.Verdict == Verdict.Broken).Take(1)
         .Select(static one => one.Id with { Evidence = "" });
 
+    private void CheckAllowedValues(WithheldSecrets secrets, IEnumerable<string> namedVariables)
+    {
+        var texts = secrets.Values.Where(static secret => Utf8.IsValid(secret.Value)).Select(static text => text.Key);
+        var known = texts.Union(secrets.PackedEntries).Union(Variables).Union(namedVariables).ToList();
+        if (PacksSecrets || AllowedValues.Except(known).FirstOrDefault() is not { } unknown) return;
+        throw new BadInputException($"--with-value cannot be \"{unknown}\": name one of {string.Join(", ", known)}");
+    }
+
+    /// <summary>Gets whether a value is allowed, or is a part of an allowed one, such as <c>URL_PART</c>.</summary>
+    private bool IsAllowed(string name, WithheldSecrets secrets) => AllowedValues.Any(allowed =>
+        name.StartsWith(allowed, StringComparison.Ordinal)
+        && secrets.Values.TryGetValue(allowed, out var whole)
+        && whole.AsSpan().IndexOf(secrets.Values[name]) >= 0);
+
     /// <summary>Names some secrets in the manifest.</summary>
     private void List(WithheldSecrets secrets, IEnumerable<string> names)
     {
         var listed = new SortedDictionary<string, string?>(StringComparer.Ordinal);
         foreach (var name in names.Where(secrets.Values.ContainsKey))
-            listed[name] = PacksSecrets ? Encoding.UTF8.GetString(secrets.Values[name]) : null;
+        {
+            var value = secrets.Values[name];
+            listed[name] = PacksSecrets || IsAllowed(name, secrets) ? Encoding.UTF8.GetString(value) : null;
+        }
+
+        var variables = _manifest.Variables.Where(static variable => !SecretMarkers.NamesIn(variable.Value).Any())
+            .Select(static variable => variable.Key);
+        var allowed = listed.Where(static secret => secret.Value is not null).Select(static secret => secret.Key);
+        PackedValues = [.. secrets.PackedEntries.Union(variables).Union(allowed).Order(StringComparer.Ordinal)];
         _manifest = _manifest with
         {
             Secrets = listed.Count > 0 ? listed : null,

@@ -28,7 +28,7 @@ internal sealed class BundlePlace : IDisposable
         foreach (var name in bundle.Secrets?.Keys.ToList() ?? []) Mask.Values.AddSecret(name, TextOf(name) ?? "");
         try
         {
-            CopyFiles(folder, _scratch, bundle.Missing.Any() ? Reveal : null);
+            CopyFiles(folder, _scratch, bundle.Secrets is null ? null : Reveal);
         }
         catch (BadInputException)
         {
@@ -81,7 +81,7 @@ internal sealed class BundlePlace : IDisposable
             FileList.Map(_bundle.System!, path => Copy + path), settings.System, store, new RunOrigin(place, variables),
             settings.ComposeProfiles, settings.Probes);
         system.RepeatsEmulation = !_bundle.HadNamespaces;
-        return RunSetup.Create(system, settings, plan);
+        return RunSetup.Create(system, settings, plan.WithSecrets(TextOf));
     }
 
     public void Dispose() => Directory.Delete(_scratch, recursive: true);

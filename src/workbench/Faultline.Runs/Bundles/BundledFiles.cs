@@ -120,7 +120,13 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
     {
         if (system.Spec.Inputs.SecretFiles.FirstOrDefault(one => IsIn(path, one.Path)) is ({ } top, var name))
             return secrets.Content(path, name + path[top.Length..].Replace('/', '.'));
-        return _used.TextOf(path, secrets) is { } text ? ValueFinder.AsBytes(text) : secrets.Content(path, null);
+        if (_used.TextOf(path, secrets) is { } text) return ValueFinder.AsBytes(text);
+        if (Path.GetFileName(path) != ".env") return secrets.Content(path, null);
+
+        // A program has read this .env by itself. If its syntax is unknown, any of it could be a secret.
+        var entries = ClusterSecrets.AddEnvFile(Path.GetDirectoryName(path)!, ProgramOptions.ShellVariables);
+        if (entries.Count == 0) return secrets.Content(path, ".env");
+        return ValueFinder.AsBytes(string.Concat(entries.Select(entry => secrets.Entry(entry, isRaw: false) + "\n")));
     }
 
     /// <summary>

@@ -45,15 +45,15 @@ internal static partial class IssuePage
             Section("Reproduce it", verbs.Select(verb =>
                 $"{ThisProgram.Command} {verb} {archive}{(verb == "logs" ? "" : bundle.Options)}")),
             bundle.MissingSecrets is [] ? null
-                : "The bundle has no secrets. Get them from its sender, or try values of your own. `--secret NAME` "
-                    + "takes one from your shell, and `--secret NAME=FILE` from a file.\n",
+                : "The bundle lacks the values that could be secrets. Get them from its sender, or try your own. "
+                    + "`--secret NAME` takes one from your shell, and `--secret NAME=FILE` from a file.\n",
             $"The trace hash is `{report.TraceHash}`, with Faultline {BuildIdentity.Current}. If a machine gets another one, "
                 + "`replay` names the programs and libraries that differ.\n",
             Section("In the bundle",
             [
                 "README.md, report.html, run.json, history.jsonl, the logs, and bundle.json with the hashes of all other used files",
                 .. bundle.Script is { } script ? (string[])[$"a script that needs no Faultline: {script}"] : [],
-                .. bundle.Variables.Count > 0 ? (string[])[$"the variables {string.Join(", ", bundle.Variables)}"] : [],
+                .. bundle.PackedValues.Count > 0 ? Wrap($"the values of {string.Join(", ", bundle.PackedValues)}") : [],
                 .. bundle.Files.Select(static path => BundleManifest.FilesFolder + path),
             ]),
         ];

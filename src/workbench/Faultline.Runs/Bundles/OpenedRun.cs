@@ -58,7 +58,8 @@ public sealed class OpenedRun : IDisposable
     {
         get
         {
-            var standIns = _manifest?.Missing.ToDictionary(static name => name, static _ => "1"u8.ToArray());
+            var standIns = _manifest?.Missing.ToDictionary(
+                static name => name, name => _terms.Secrets.GetValueOrDefault(name) ?? "1"u8.ToArray());
             var setup = HasOwnFiles ? SetupOfPrograms(_terms with { Secrets = standIns! }) : Setup;
             return (setup.Cluster, setup.Naming);
         }

@@ -20,25 +20,35 @@ internal sealed class WithheldSecrets(bool isOn)
     /// <summary>Gets the names of the secrets that are a whole file.</summary>
     public SortedSet<string> Files { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Gets the names of the entries of files such as <c>.env</c> that keep their values.</summary>
+    public SortedSet<string> PackedEntries { get; } = new(StringComparer.Ordinal);
+
     public static string Read(string path) => Encoding.Latin1.GetString(File.ReadAllBytes(path));
 
     /// <summary>Takes a secret for which the settings of a run have a marker.</summary>
     public void Add(string name) => Take(name, Encoding.UTF8.GetBytes(Mask.Values.ValueOf(name) ?? ""));
 
     /// <summary>Gets what a bundle has for the value of a variable.</summary>
-    public string Variable(string name, string value) => !isOn ? value
-        : !SecretRules.IsSecret(name, value) && Conceal(value, Encoding.UTF8) is { } rest ? rest
-        : SecretMarkers.Of(Take(name, Encoding.UTF8.GetBytes(value)));
+    public string Variable(string name, string value)
+    {
+        Mask.Values.AddSetting(name, value);
+        if (!isOn) return value;
+        if (!Mask.Values.Withholds(name, value) && Conceal(value, Encoding.UTF8) is { } rest) return rest;
+        return SecretMarkers.Of(Take(name, Encoding.UTF8.GetBytes(value)));
+    }
 
     /// <summary>Gets what a bundle has for an entry of a file such as <c>.env</c>.</summary>
     public string Entry(EnvEntry entry, bool isRaw)
     {
-        if (!isOn) return entry.Written;
-        var isWhole = SecretRules.IsSecret(entry.Name, entry.Value)
-            || Mask.Values.ValueOf(entry.Name) == entry.Value.TrimEnd('\n');
-        if (!isWhole && Conceal(entry.Written, Encoding.UTF8) is { } rest) return rest;
+        if (PackedText(entry) is { } text)
+        {
+            PackedEntries.Add(entry.Name);
+            return text;
+        }
+
         var name = Take(entry.Name, Encoding.UTF8.GetBytes(entry.Value));
-        return $"{entry.Name}={(isRaw ? SecretMarkers.Of(name) : SecretMarkers.Quoted(name))}";
+        var export = entry.Written.StartsWith("export ", StringComparison.Ordinal) ? "export " : "";
+        return $"{export}{entry.Name}={(isRaw ? SecretMarkers.Of(name) : SecretMarkers.Quoted(name))}";
     }
 
     /// <summary>Gets what a bundle has for a file. One with an encoded secret is left out as a whole.</summary>
@@ -61,10 +71,17 @@ internal sealed class WithheldSecrets(bool isOn)
     private static bool Matters(FoundValue found) => found.IsWhole
         && (found.Of.Kind != ValueKind.Line || (found.Of.Value.Length >= 24 && !found.Of.Value.Contains(' ')));
 
+    /// <returns>Null if the whole value is withheld.</returns>
+    private string? PackedText(EnvEntry entry)
+    {
+        if (!isOn) return entry.Written;
+        return Mask.Values.Withholds(entry.Name, entry.Value) ? null : Conceal(entry.Written, Encoding.UTF8);
+    }
+
     /// <returns>The text with markers; null if it has a secret in a form that cannot be put back.</returns>
     private string? Conceal(string text, Encoding encoding)
     {
-        var found = Mask.Values.Finders.Secrets.Find(text).FindAll(Matters);
+        var found = Mask.Values.Finder.Find(text, Matters);
         return !found.TrueForAll(static one => one.CanBePutBack)
             ? null
             : Mask.Replace(

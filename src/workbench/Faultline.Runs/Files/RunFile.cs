@@ -7,6 +7,7 @@ using Faultline.Workbench.Bundles;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
 
@@ -89,7 +90,7 @@ public sealed record RunFile
         Build = run.Report.Build,
         Command = Mask.Log(run.Report.Command),
         Settings = run.Report.Settings.WithoutSecrets(),
-        Plan = run.Plan,
+        Plan = run.Plan.WithoutSecrets(),
         Experiment = run.Report.Settings.Experiment,
         Operations = run.Setup.Script?.Operations,
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
@@ -114,7 +115,7 @@ public sealed record RunFile
     {
         var settings = Settings.WithSecrets() with { Experiment = Experiment };
         var setup = RunSetup.Create(
-            system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan,
+            system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan.WithSecrets(),
             Operations is { } operations ? new WorkloadScript(operations) : null);
         setup.RecordedMissingFaults = Result.Missing;
         return setup;
@@ -174,11 +175,17 @@ public sealed record RunFile
         if (IsInBundle && (HasPrograms || SystemRegistry.Of(Settings) is Maelstrom.MaelstromSystem))
             throw new BadInputException($"{Folder} is a bundle, whose programs this command cannot run: use `replay`");
         var (name, images) = (Settings.System, new ImageStore { Recorded = Images ?? [] });
-        var settings = Settings.WithSecrets();
-        if (!Scenario.IsFile(name)) return SystemRegistry.Of(settings);
+        if (!Scenario.IsFile(name)) return SystemRegistry.Of(Settings.WithSecrets());
         var first = FileList.Split(name)[0];
-        ProgramSystem At(string path) =>
-            ProgramSystem.Read(path, name, images, origin: null, settings.ComposeProfiles, settings.Probes);
+        ProgramSystem At(string path)
+        {
+            // A marker in the settings can stand for a value of the project's own env_file.
+            if (Settings.SecretNames(FaultPlan.Empty).Count > 0)
+                ClusterSecrets.AddCluster(path, Settings.ComposeProfiles, Settings.Probes);
+            var settings = Settings.WithSecrets();
+            return ProgramSystem.Read(path, name, images, origin: null, settings.ComposeProfiles, settings.Probes);
+        }
+
         if (Path.IsPathRooted(first) || File.Exists(first)) return At(name);
 
         // The path begins where the run was started, and its results usually lie below that folder.

@@ -1,39 +1,67 @@
 using Faultline.Programs;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Readers;
 
 namespace Faultline.Workbench.Runs;
 
-/// <summary>Keeps the secrets that a shell has put into a command line out of the stored settings of a run.</summary>
+/// <summary>Keeps secrets out of the stored settings of a run, and out of the calls that its faults name.</summary>
 internal static class SettingSecrets
 {
     /// <summary>Gets the settings with a marker for each secret.</summary>
     public static RunSettings WithoutSecrets(this RunSettings settings) => Change(settings, SecretMarkers.Conceal);
 
-    /// <summary>Gets the names of the secrets in some settings.</summary>
-    public static List<string> SecretNames(this RunSettings settings)
+    /// <summary>Gets the faults with a marker for each secret.</summary>
+    public static FaultPlan WithoutSecrets(this FaultPlan plan) => Change(plan, SecretMarkers.Conceal);
+
+    /// <summary>Gets the names of the secrets in the settings and the faults of a run.</summary>
+    public static List<string> SecretNames(this RunSettings settings, FaultPlan plan)
     {
         var names = new List<string>();
-        Change(settings.WithoutSecrets(), text =>
-        {
-            names.AddRange(SecretMarkers.NamesIn(text));
-            return text;
-        });
+        Change(settings, Collect);
+        Change(plan, Collect);
         return names;
+
+        string Collect(string text)
+        {
+            names.AddRange(SecretMarkers.NamesIn(SecretMarkers.Conceal(text)));
+            return text;
+        }
     }
 
     /// <summary>Puts the secrets of a bundle back.</summary>
     public static RunSettings WithSecrets(this RunSettings settings, Func<string, string?> valueOf) =>
         Change(settings, text => SecretMarkers.Reveal(text, valueOf));
 
+    /// <summary>Puts the secrets of a bundle back.</summary>
+    public static FaultPlan WithSecrets(this FaultPlan plan, Func<string, string?> valueOf) =>
+        Change(plan, text => SecretMarkers.Reveal(text, valueOf));
+
     /// <summary>Puts the secrets of the user's own run back.</summary>
     /// <exception cref="BadInputException">The shell lacks one.</exception>
-    public static RunSettings WithSecrets(this RunSettings settings) => settings.WithSecrets(static name =>
+    public static RunSettings WithSecrets(this RunSettings settings) => settings.WithSecrets(OwnSecret);
+
+    /// <inheritdoc cref="WithSecrets(RunSettings)"/>
+    public static FaultPlan WithSecrets(this FaultPlan plan) => plan.WithSecrets(OwnSecret);
+
+    private static string OwnSecret(string name)
     {
         ClusterSecrets.AddShell();
         return ProgramOptions.ShellVariables.GetValueOrDefault(name) ?? Mask.Values.ValueOf(name)
             ?? throw new BadInputException($"the command of this run has the secret {name}: set it in your shell");
-    });
+    }
+
+    private static FaultPlan Change(FaultPlan plan, Func<string, string> change)
+    {
+        if (!plan.Faults.OfType<CallFault>().Any()) return plan;
+        return plan with { Faults = [.. plan.Faults.Select(ChangeFault)] };
+
+        Fault ChangeFault(Fault fault) => fault is CallFault call
+            ? call with { Call = ChangeName(call.Call), During = ChangeName(call.During) }
+            : fault;
+
+        string? ChangeName(string? name) => name is null ? null : change(name);
+    }
 
     /// <summary>Settings without secrets stay the same object.</summary>
     private static RunSettings Change(RunSettings settings, Func<string, string> change)

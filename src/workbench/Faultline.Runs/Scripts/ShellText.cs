@@ -27,7 +27,7 @@ internal static partial class ShellText
     /// <returns>The script; null if a secret is escaped or encoded.</returns>
     public static string? WithVariables(string script)
     {
-        var found = Mask.Values.Finders.Secrets.Find(script);
+        var found = Mask.Values.Finder.Find(script);
         if (!found.TrueForAll(static one => one.CanBePutBack)) return null;
         var quotes = Quotation.Matches(script);
         var lines = Mask.Replace(script, found, one => QuoteAt(one.Start) switch
