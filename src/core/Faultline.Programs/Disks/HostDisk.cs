@@ -284,7 +284,11 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         if (_awaited is not null && effect.Struck is not null)
             effect.Describe($"{_host.Host.Id}: the power failed {_awaited}");
         CompareAll();
+        var sizeBefore = Device.Room is null ? 0 : SizeOfFiles();
         var failure = _cache.LosePower(fault.Keeps, _random, Ticks);
+
+        // Lost data needs no room any more, and data whose removal was lost needs it again.
+        if (Device.Room is { } room) Free(Math.Max(-room, sizeBefore - SizeOfFiles()));
         effect.Add(EffectUnit.BytesLost, failure.BytesLost);
         foreach (var sentence in failure.Sentences) effect.Describe($"{_host.Host.Id}: {sentence}");
         Dispose();
@@ -358,6 +362,13 @@ internal sealed class HostDisk : IRenumbered, IDisposable
     }
 
     private void Free(long bytes) => Device.Refuses(-bytes);
+
+    private long SizeOfFiles()
+    {
+        var size = 0L;
+        _paths.Visit((_, file) => size += file is { State.IsFolder: false } ? file.Length : 0);
+        return size;
+    }
 
     /// <summary>Notes what programs have written through maps, which counts as written now.</summary>
     private void Compare(RealFile file, long start, long end)
