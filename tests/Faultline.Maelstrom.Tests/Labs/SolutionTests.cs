@@ -61,6 +61,24 @@ public sealed class SolutionTests
     public Task Each_starter_in_csharp_does(string lab) => A_starter_runs_and_breaks_a_rule(lab, "csharp");
 
     [Fact]
+    public async Task Data_that_a_power_loss_takes_leaves_its_room_on_the_small_disk()
+    {
+        using var student = new Student("checkpoint", "python");
+        student.Replace("node.run()", "open('scratch', 'w').write('x' * 25_000)\nnode.run()");
+        var run = new Schedule(student.Lab.Stages[0], run: 0, seed: 1);
+        for (var restart = 0; restart < 5; restart++)
+        {
+            run.Wait(500);
+            run.Stop(run.Nodes, Outage.PowerLoss, 100);
+        }
+
+        run.LimitDisksSoFar(60_000);
+        var tried = new LabCase(student.Lab.Stages[0].Workload, Nodes: 1, Seed: 1, run.Faults, Operations: []);
+
+        Assert.Null((await student.BuildAsync()).Run(tried, TestContext.Current.CancellationToken)?.Reason);
+    }
+
+    [Fact]
     public async Task A_lost_write_shrinks_to_a_write_a_crash_and_a_read()
     {
         using var student = new Student("checkpoint", "python");
@@ -74,11 +92,10 @@ public sealed class SolutionTests
     }
 
     [Theory]
-    [InlineData("while True: pass", "hangs")]
+    [InlineData("while True: pass", "does it hang")]
     [InlineData("input()", "no answer within 1 s")]
     [InlineData("while True: print('debug')", "floods its output")]
     [InlineData("while True: node.send('n1', {'type': 'more', 'text': 'x' * 10_000})", "flood the network")]
-    [InlineData("while True: __import__('os').write(2, b'log\\n' * 10_000)", "let it print less")]
     [InlineData("1 / 0", "ZeroDivisionError")]
     [InlineData("node.send('lin-kv', {'type': 'read', 'key': 1})", "there is no such node")]
     public async Task A_node_that_misbehaves_is_told_how(string statement, string reason)

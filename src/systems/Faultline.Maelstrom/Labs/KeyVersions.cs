@@ -53,13 +53,13 @@ internal sealed class KeyVersions(LabHistory history, IReadOnlyList<HistoryEntry
             return null;
         }
 
-        var returned = $"{history.NodeOf(read)} responded to `{LabWords.Request(read.Operation)}` with "
+        var returned = $"{history.NodeOf(read)} responded to \"{LabWords.Request(read.Operation)}\" with "
             + LabWords.Response(read);
         var newer = value is null ? writes[^1] : sources.Select(Replacement).FirstOrDefault();
         return newer is null
             ? new Violation($"{returned}, which nobody has written to that key", read)
             : new Violation(
-                $"{returned}, although it must know the later `{LabWords.Request(newer.Operation)}`",
+                $"{returned}, although it must know the later \"{LabWords.Request(newer.Operation)}\"",
                 read, [newer, .. sources.TakeLast(1)]);
     }
 }

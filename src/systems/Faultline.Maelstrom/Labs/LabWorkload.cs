@@ -38,11 +38,16 @@ internal abstract class LabWorkload : MaelstromWorkload
     protected virtual bool MustSucceed(LabHistory history, HistoryEntry request) =>
         !history.WasDown(history.NodeOf(request), request.Invoked.Time - TimeToRestart, request.Completed.Time);
 
+    protected bool HasTimedOut(HistoryEntry request) =>
+        request.Completed.Time - request.Invoked.Time >= TimeSpan.FromMilliseconds(Timeout);
+
     private IEnumerable<Violation> FindUnanswered(LabHistory history) =>
         from request in history.Sent
         where request is { HasEnded: true, Outcome: not OperationOutcome.Ok } && MustSucceed(history, request)
+        let hadFaults = history.FaultsDuring(TimeSpan.Zero, request.Completed.Time).Any()
         select new Violation(
-            $"{history.NodeOf(request)} had to serve `{LabWords.Request(request.Operation)}`, "
-            + $"but its client got {LabWords.Response(request)}",
+            $"{history.NodeOf(request)} had to serve \"{LabWords.Request(request.Operation)}\", "
+            + $"but its client got {LabWords.Response(request)}"
+            + (hadFaults || !HasTimedOut(request) ? "" : ". No fault was injected: does it hang, or forget to reply?"),
             request);
 }

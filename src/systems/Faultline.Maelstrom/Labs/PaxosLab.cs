@@ -19,7 +19,8 @@ internal static class PaxosLab
             + "loser tries again with a higher ballot, after a random pause, and adopts any value that it finds."),
         new("partitions", Consensus, [3, 3, 3, 4, 5], Values(Partitions),
             "Any two majorities share a node, so a chosen value is always found. That needs more than half of the "
-            + "nodes, each counted once and for this ballot only, and the accepted value of the highest ballot."),
+            + "nodes, each counted once and for this ballot only, and the accepted value of the highest ballot. An "
+            + "acceptance is also a promise."),
         new("crashes", Consensus, [3, 3, 3], Values(static (run, proposals) => Outages(run, proposals, Outage.Crash)),
             "The node that two majorities share is of no use if it forgets. An acceptor must keep both its promise "
             + "and its accepted value across a restart."),
@@ -61,6 +62,8 @@ internal static class PaxosLab
         proposals.Split();
         if (run.Nodes.Count == 3)
         {
+            proposals.LatePromise(lateness: 1);
+            proposals.LatePromise(lateness: run.Between(300, 1_200));
             Repeat(2, () => proposals.Bridge(outage: null));
             Repeat(8, proposals.Handover);
         }

@@ -97,6 +97,38 @@ internal sealed class Proposals(Schedule run)
         run.Wait(Episode + 100);
     }
 
+    /// <summary>
+    /// The shared node promises the left side, and then accepts a value of the right side, whose prepare it has missed.
+    /// Its promise arrives only after that value is chosen.
+    /// </summary>
+    /// <param name="lateness">The milliseconds in between, in which the left side may begin a new ballot.</param>
+    public void LatePromise(int lateness)
+    {
+        const int hop = 10;
+        var (left, shared, right) = Quorums.Draw(run);
+        var instances = NewInstances(2);
+        run.Hold([shared], left, (4 * hop) + lateness);
+        run.Cut(right, left, hop, oneWay: true);
+        Propose(left[0], instances);
+        run.Wait(hop);
+
+        // The prepare of the right side reaches only the left side.
+        run.Cut(right, [shared], hop, oneWay: true);
+        run.Hold(left, right, hop);
+        Propose(right[0], instances);
+        run.Wait(hop);
+
+        // Its accept reaches only the shared node.
+        run.Cut(right, left, 2 * hop, oneWay: true);
+        run.Hold([shared], right, 2 * hop);
+        run.Wait(2 * hop);
+
+        // Nobody else learns what it has chosen.
+        run.Isolate(right, lateness + Episode, oneWay: true);
+        run.Cut(left, [shared], lateness, oneWay: true);
+        run.Wait(lateness + Episode + 100);
+    }
+
     /// <summary>The only acceptor that two majorities share goes down as it accepts, or soon afterwards.</summary>
     public void Amnesia(Outage outage)
     {

@@ -18,9 +18,8 @@ internal sealed class ReplicatedStoreWorkload : StoreWorkload
     /// <summary>A proposer that loses to a rival cannot always retry safely, so it may respond with an error.</summary>
     protected override bool MustSucceed(LabHistory history, HistoryEntry request)
     {
-        var hasTimedOut = request.Completed.Time - request.Invoked.Time >= TimeSpan.FromMilliseconds(Timeout);
         var hadRival = history.Sent.Any(
             other => other != request && other.Invoked < request.Completed && request.Invoked < other.Completed);
-        return Majority.WasStable(history, request) && (hasTimedOut || !hadRival);
+        return Majority.WasStable(history, request) && (HasTimedOut(request) || !hadRival);
     }
 }

@@ -87,6 +87,10 @@ internal sealed class Schedule(LabStage stage, int run, ulong seed)
     public void Isolate(IReadOnlyList<NodeId> side, int time, bool oneWay = false) =>
         Cut(side, [.. Nodes.Except(side)], time, oneWay);
 
+    /// <summary>Holds back the messages in one direction, and delivers them when the time is over.</summary>
+    public void Hold(IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to, int time) => _faults.Add(
+        new PartitionFault { Start = Now, End = In(time), Side = from, Other = to, OneWay = true, Delays = true });
+
     public void Lose(int percent, int time) =>
         BetweenNodes(new LossFault { Start = Now, End = In(time), Chance = Chance.Percent(percent) });
 

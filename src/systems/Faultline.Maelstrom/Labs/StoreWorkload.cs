@@ -39,9 +39,9 @@ internal abstract class StoreWorkload : LabWorkload
         if (result.Verdict != Verdict.Broken) yield break;
 
         var wrong = result.Witness ?? result.Evidence.Last(static entry => entry.IsAnswered);
-        var reason = result.Anomaly?.Meaning.TrimEnd('.') ?? "No order of the requests explains that";
+        var reason = result.Anomaly?.Meaning ?? "No order of the requests explains that.";
         yield return new Violation(
-            $"{history.NodeOf(wrong)} responded to `{LabWords.Request(wrong.Operation)}` with "
+            $"{history.NodeOf(wrong)} responded to \"{LabWords.Request(wrong.Operation)}\" with "
             + $"\"{LabWords.Response(wrong)}\". {reason}",
             wrong, result.Evidence);
     }

@@ -103,6 +103,9 @@ internal sealed class LabGrading
     private async Task<string> SaveAsync(LabResult result, BrokenRule broken)
     {
         var html = await new LabReplay(result.Lab, result.FailedStage, broken).RenderAsync().ConfigureAwait(false);
+
+        // A node that has printed nothing must not keep the log of an earlier failure.
+        foreach (var node in broken.Run.Setup.Cluster.Nodes) Output.WriteText($"{node}.log", static _ => { });
         Output.Write(broken.Run);
         return Output.WriteText(PageName, page => page.Write(html));
     }
@@ -110,7 +113,7 @@ internal sealed class LabGrading
     private static BrokenRule Shrink(LabRunner runner, BrokenRule broken, CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(TimeToShrink);
+        limit.CancelAfter(Patience.For(TimeToShrink));
         var smallest = Showing("shrinking the failure", new LabShrinker(runner, broken, limit.Token).Shrink);
         cancellation.ThrowIfCancellationRequested();
         return smallest;

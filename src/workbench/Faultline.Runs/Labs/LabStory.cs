@@ -61,9 +61,12 @@ internal static class LabStory
     {
         CrashFault { Nodes: var nodes } => ($"{Doing(nodes, "crashes", "crash")}.", Restart(nodes)),
         PowerLossFault { Nodes: var nodes } => ($"{Doing(nodes, "loses", "lose")} power.", Restart(nodes)),
+        PartitionFault { Delays: true } hold => (
+            $"Messages from {Names(hold.Side)} to {Names(hold.Other)} are held back.",
+            $"The messages from {Names(hold.Side)} to {Names(hold.Other)} are released."),
         PartitionFault { OneWay: true } cut => (
             $"Messages from {Names(cut.Side)} to {Names(cut.Other)} are dropped.",
-            $"The one-way partition of {Names(cut.Side)} ends."),
+            $"The one-way partition from {Names(cut.Side)} to {Names(cut.Other)} ends."),
         PartitionFault cut => (
             $"{Doing(cut.Side, "is", "are")} cut off from {Names(cut.Other)}.",
             $"The partition of {Names(cut.Side)} ends."),

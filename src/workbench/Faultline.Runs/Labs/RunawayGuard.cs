@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using Faultline.Maelstrom;
 using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
@@ -10,11 +9,11 @@ namespace Faultline.Workbench.Labs;
 /// <summary>Cancels a run in which a solution hangs or floods, and says why. It changes no run that ends.</summary>
 internal sealed class RunawayGuard : WorldObserver, IDisposable
 {
-    private const int MaxMessages = 200_000, MaxInvalidLines = 10_000;
-    private const long MaxBytes = 500_000_000;
+    private const int MaxMessages = 200_000, MaxInvalidLines = 2_000;
+    private const long MaxBytes = 250_000_000;
 
-    private readonly TimeSpan _maxStandstill = TimeSpan.FromSeconds(30 * Slowdown());
-    private readonly TimeSpan _maxRun = TimeSpan.FromMinutes(5 * Slowdown());
+    private readonly TimeSpan _maxStandstill = Patience.For(TimeSpan.FromSeconds(30));
+    private readonly TimeSpan _maxRun = Patience.For(TimeSpan.FromMinutes(5));
     private readonly CancellationTokenSource _stop;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private (NodeId Node, Envelope Message)? _lastArrival;
@@ -64,15 +63,6 @@ internal sealed class RunawayGuard : WorldObserver, IDisposable
     }
 
     public void Dispose() => _stop.Dispose();
-
-    /// <summary>Gets the number of processes per core, so that a busy machine is not taken for a hang.</summary>
-    private static int Slowdown()
-    {
-        const string file = "/proc/loadavg";
-        if (!File.Exists(file)) return 1;
-        var load = int.Parse(File.ReadAllText(file).Split('.')[0], CultureInfo.InvariantCulture);
-        return Math.Max(1, load / Environment.ProcessorCount);
-    }
 
     private void OnProgress()
     {

@@ -9,7 +9,7 @@ internal sealed class SolutionBuild(Solution solution, CancellationToken cancell
 {
     private const int MaxLines = 20, MaxCharacters = 8_000;
 
-    private static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(5);
+    private readonly TimeSpan _timeLimit = Patience.For(TimeSpan.FromMinutes(5));
 
     /// <summary>Compiles the solution, and returns the compiler's errors; null if there are none.</summary>
     /// <exception cref="BadInputException">The compiler is not installed.</exception>
@@ -66,12 +66,12 @@ internal sealed class SolutionBuild(Solution solution, CancellationToken cancell
         try
         {
             var end = Task.WhenAll(output, process.WaitForExitAsync(cancellation));
-            await end.WaitAsync(TimeLimit, cancellation).ConfigureAwait(false);
+            await end.WaitAsync(_timeLimit, cancellation).ConfigureAwait(false);
             return (process.ExitCode == 0, string.Join('\n', await output.ConfigureAwait(false)));
         }
         catch (TimeoutException)
         {
-            return (false, $"it did not finish within {Figures.Duration(TimeLimit)}");
+            return (false, $"it did not finish within {Figures.Duration(_timeLimit)}");
         }
         finally
         {
