@@ -83,10 +83,15 @@ public sealed class LayerTests
             [
                 "Faultline.ClusterSpecs to Faultline.Runs",
                 "Faultline.Internet to Faultline.Serving",
+                "Faultline.Maelstrom to Faultline.App", "Faultline.Maelstrom to Faultline.Runs",
+                "Faultline.Maelstrom to Faultline.Web",
                 "Faultline.Programs to Faultline.ClusterSpecs",
                 "Faultline.Programs to Faultline.Runs", "Faultline.Programs to Faultline.Testing",
+                "Faultline.Runs to Faultline.App", "Faultline.Runs to Faultline.Reports",
+                "Faultline.Runs to Faultline.Web",
                 "Faultline.Simulation to Faultline.Programs", "Faultline.Simulation to Faultline.Runs",
                 "Faultline.Simulation to Faultline.Testing",
+                "Faultline.Web to Faultline.App",
             ],
             friends.Order(StringComparer.Ordinal));
     }
