@@ -19,7 +19,9 @@ internal static class LabStory
     public static IReadOnlyList<LabEvent> Tell(BrokenRule broken)
     {
         var faults = Injected(broken).TakeLast(MaxFaults).SelectMany(static one => EventsOf(one.Fault, one.Report));
-        var events = faults.Concat(RequestEvents(broken));
+
+        // A response comes before the crash that it triggers, at the same time.
+        var events = RequestEvents(broken).Concat(faults);
         if (broken.Rule.Result.Witness is null)
             events = events.Append(new LabEvent(broken.Time, "A node breaks the protocol.") { IsWrong = true });
         return [.. events.Where(one => one.Time <= broken.Time).OrderBy(static one => one.Time)];
