@@ -29,7 +29,7 @@ public sealed class ConversationTests
     {
         var large = Caller(Command($"SET k {new string('x', 300)} EX 5"), "SET k");
 
-        Assert.Equal("GET /orders/17?token=x", Play(Http).Calls[0].Text);
+        Assert.Equal("GET /orders/17?token=x", Play(Samples.Http).Calls[0].Text);
         Assert.Equal("HSET bull:mails:17 a b", Play(Resp).Calls[3].Text);
         Assert.Equal("insert into orders values ($1)", Play(Postgres).Calls[6].Text);
         Assert.Equal($"SET k {new string('x', 193)}…", Check(large).Calls[0].Text);
