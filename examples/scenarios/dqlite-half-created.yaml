@@ -1,4 +1,5 @@
 summary: A new node that crashes between the creation of its two YAML files cannot start again
+# shows: inconsistent info.yaml and cluster.yaml
 system: ../dqlite.yaml
 clients: 1
 options:

@@ -1,4 +1,5 @@
 summary: A node that crashes after the leader has added it tries to join again forever, and never becomes ready
+# shows: n3:8000 refuses the connection
 system: ../dqlite.yaml
 clients: 1
 options:

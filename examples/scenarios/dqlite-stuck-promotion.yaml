@@ -1,4 +1,5 @@
 summary: If the leader crashes while it promotes the second voter, the cluster never elects a leader again
+# shows: no longer listens on port 8000
 system: ../dqlite.yaml
 clients: 1
 options:

@@ -1,4 +1,5 @@
 summary: The error of a write to a full disk is lost, so an object is acknowledged without its data
+# shows: acknowledged element .* cannot be read
 system: ../garage.yaml
 options:
   script: 1s c1 add, 4s c1 add

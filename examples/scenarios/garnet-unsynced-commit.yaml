@@ -1,4 +1,5 @@
 summary: With --aof-commit-wait nothing is synced, so a power loss takes an acknowledged write
+# shows: was added but is missing
 system: ../garnet.yaml
 options:
   script: 1s c1 add

@@ -1,4 +1,5 @@
 summary: A new database does not sync its series files, and hangs at its start after a power loss
+# shows: no longer listens on port 8086
 system: ../influxdb.yaml
 options:
   script: 1s c1 add

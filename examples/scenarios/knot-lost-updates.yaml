@@ -1,4 +1,5 @@
 summary: The journal drops updates that only a zone file without an fsync has, so a power loss destroys them
+# shows: was added but is missing
 system: ../knot.yaml
 options:
   # The first 50 updates grow the journal to its full size. The last 25 are more than it keeps.

@@ -1,4 +1,5 @@
 summary: A new database does not sync its file VERSION, so it cannot start after a power loss
+# shows: Version file is corrupted
 system: ../meilisearch.yaml
 options:
   script: 1s c1 add

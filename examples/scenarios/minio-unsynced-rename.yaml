@@ -1,4 +1,5 @@
 summary: The rename that publishes an object is not synced, so a power loss takes the object
+# shows: was added but is missing
 system: ../minio.yaml
 options:
   script: 1s c1 add, 2.5s c1 add

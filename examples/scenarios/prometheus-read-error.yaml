@@ -1,4 +1,5 @@
 summary: A read error during a start makes the server delete its write-ahead log
+# shows: was added but is missing
 system: ../prometheus.yaml
 options:
   script: 1s c1 add

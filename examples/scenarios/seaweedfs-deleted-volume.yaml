@@ -1,4 +1,5 @@
 summary: After a failed write, the server deletes the whole volume
+# shows: was added but is missing
 system: ../seaweedfs.yaml
 options:
   script: 1s c1 add, 3s c1 add

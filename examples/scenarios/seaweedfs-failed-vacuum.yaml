@@ -1,4 +1,5 @@
 summary: After a failed rename in a vacuum, the volume stays closed
+# shows: no final read at n1 has succeeded.*element 1000000
 system: ../seaweedfs.yaml
 options:
   script: 1s c1 add, 3s c1 add

@@ -1,4 +1,5 @@
 summary: With fsync=true the index is not synced, so a power loss takes an upload
+# shows: was added but is missing
 system: ../seaweedfs.yaml
 options:
   script: 1s c1 add

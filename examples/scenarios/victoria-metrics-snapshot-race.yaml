@@ -1,4 +1,5 @@
 summary: The server panics if all snapshots are deleted while it creates one
+# shows: panic
 system: ../victoria-metrics.yaml
 options:
   script: 2.5s c1 add

@@ -44,7 +44,12 @@ public sealed class ExampleTests : IDisposable
         var path = Path.Combine(Folder, "scenarios", $"{name}.yaml");
         var system = File.ReadLines(path).First(static line => line.StartsWith("system: ", StringComparison.Ordinal));
 
-        Assert.Equal("broken", $"{Run(Path.GetFileNameWithoutExtension(system), path)["verdict"]}");
+        var result = Run(Path.GetFileNameWithoutExtension(system), path);
+
+        var failures = result["promises"]!.AsArray().Where(static promise => $"{promise!["verdict"]}" == "broken")
+            .Select(static promise => $"{promise!["name"]}: {promise["detail"]}");
+        Assert.Equal("broken", $"{result["verdict"]}");
+        Assert.Contains(failures, ScenarioSymptom.Of(path).IsMatch);
     }
 
     public void Dispose() => _faultline.Dispose();

@@ -1,4 +1,5 @@
 summary: Compaction deletes an old log before it has copied its last job, so a crash loses that job
+# shows: was added but is missing
 system: beanstalkd
 options:
   script: 1s c1 add, 6s c1 add

@@ -1,4 +1,5 @@
 summary: Jobs that follow a sync within 50 ms stay unsynced until the next write, and a power loss takes them back
+# shows: was added but is missing
 system: beanstalkd
 options:
   sync: "50"

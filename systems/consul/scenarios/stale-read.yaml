@@ -1,4 +1,5 @@
 summary: A server that is cut off answers a stale read with an old value
+# shows: ^linearizable: .* returned .*, but .* had completed
 system: consul
 options:
   reads: stale

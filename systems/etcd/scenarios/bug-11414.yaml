@@ -1,4 +1,5 @@
 summary: etcd 3.4.3 drops the password of a user who is added through its gateway (etcd issue 11414)
+# shows: refuses the password
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: etcd 3.4.23 grants a lock to a lease that has ended while it waited (etcd issue 11456)
+# shows: a lock was granted
 system: etcd
 nodes: 1
 options:

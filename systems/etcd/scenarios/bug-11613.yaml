@@ -1,4 +1,5 @@
 summary: etcd 3.4.3 crashes in a defragmentation, and the next one brings a deleted role back (etcd pull request 11613)
+# shows: deleted role .* has returned
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: After a restart etcd 3.4.3 forgets leases with negative ids, and their keys stay for ever (etcd issue 12535)
+# shows: (outlived its|cannot be renewed.*) "?lease -|different revisions
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: etcd 3.4.23 crashes just after it has created its log, and then never knows its members (etcd issue 12578)
+# shows: still waits
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: A single etcd 3.4.3 confirms a put before its log is synced, and a power loss takes it (etcd issue 14370)
+# shows: revision has gone back|role .* is lost|^linearizable
 system: etcd
 nodes: 1
 options:

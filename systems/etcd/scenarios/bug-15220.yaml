@@ -1,4 +1,5 @@
 summary: etcd 3.4.23 tells a watch of progress, and then sends it an older event (etcd issue 15220)
+# shows: after a notice of progress
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: A leader of etcd 3.4.23 whose disk stalls ends leases that another leader has renewed (etcd issue 15247)
+# shows: before its time is over|revoked lease was renewed
 system: etcd
 options:
   client: leases

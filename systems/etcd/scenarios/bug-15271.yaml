@@ -1,4 +1,5 @@
 summary: A member of etcd 3.4.23 catches up from a snapshot, and sends its watches old events again (etcd issue 15271)
+# shows: a watch has gone back
 system: etcd
 options:
   client: key-space

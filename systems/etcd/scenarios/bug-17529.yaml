@@ -1,4 +1,5 @@
 summary: A watch of etcd 3.4.23 skips compacted revisions silently if its stream is full (etcd issue 17529)
+# shows: missed several revisions
 system: etcd
 nodes: 1
 options:

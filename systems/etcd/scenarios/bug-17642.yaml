@@ -1,4 +1,5 @@
 summary: A leader of etcd 3.4.23 that has stepped down says that a lease lives for centuries (etcd pull request 17642)
+# shows: far more time left
 system: etcd
 options:
   client: leases

@@ -1,4 +1,5 @@
 summary: etcd 3.4.23 crashes in a compaction, and returns with an earlier revision (etcd issue 17780)
+# shows: revision has gone back|different revisions
 system: etcd
 nodes: 1
 options:

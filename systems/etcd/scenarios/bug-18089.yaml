@@ -1,4 +1,5 @@
 summary: In etcd 3.4.23 a watch from the compacted revision misses the deletion in it (etcd issue 18089)
+# shows: missed one revision
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: After a full disk has made a defragmentation fail, etcd 3.4.23 panics at a nil pointer (etcd issue 18810)
+# shows: nil pointer
 system: etcd
 nodes: 1
 options:

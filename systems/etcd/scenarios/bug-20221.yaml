@@ -1,4 +1,5 @@
 summary: After a snapshot, a watch of etcd 3.4.23 from a future revision gets earlier events (etcd issue 20221)
+# shows: from before its start
 system: etcd
 options:
   client: key-space

@@ -1,4 +1,5 @@
 summary: A server that returns from a partition makes a leader step down that was well all the time
+# shows: had to step down
 system: etcd
 options:
   client: leader

@@ -1,4 +1,5 @@
 summary: A client that is cut off loses its lock with its lease, and does not know it, so that two clients change the same value
+# shows: was added but is missing
 system: etcd
 options:
   client: locks

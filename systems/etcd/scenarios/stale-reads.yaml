@@ -1,4 +1,5 @@
 summary: A server that is cut off answers serializable reads with old values, as etcd's documents say
+# shows: ^linearizable: .* returned .*, but .* had completed
 system: etcd
 options:
   client: serializable-reads

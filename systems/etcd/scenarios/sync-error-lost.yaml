@@ -1,4 +1,5 @@
 summary: A new member of etcd 3.5 loses the error of a failed sync, goes on without a log, and panics at a nil pointer
+# shows: nil pointer
 system: etcd
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: Servers that write their log once a second lose commits when all of them crash
+# shows: was added but is missing
 system: galera
 options:
   flush: "0"

@@ -1,4 +1,5 @@
 summary: Without any fault, two transactions read the same list, and both append to it
+# shows: lost-update
 system: galera
 options:
   check: snapshot-isolation

@@ -1,4 +1,5 @@
 summary: A server with a slow disk answers a read before it has applied a commit of another server
+# shows: ^linearizable: .* returned .*, but .* had completed
 system: galera
 options:
   check: linearizable

@@ -1,4 +1,5 @@
 summary: A primary that is cut off confirms a write alone, and takes it back when it returns
+# shows: was added but is missing
 system: mongodb
 options:
   w: "1"

@@ -1,4 +1,5 @@
 summary: After a crash NATS 2.9.10 stores a message again if it has refused another before (NATS pull request 4777)
+# shows: but has confirmed it at
 system: nats
 options:
   script: 4s c1 repeat, 4.5s c1 add

@@ -1,4 +1,5 @@
 summary: Servers acknowledge messages that they sync within two minutes, so a power loss of all of them takes some back
+# shows: was added but is missing
 system: nats
 options:
   script: 8s c1 add, 44s c1 add, 44.5s c1 add

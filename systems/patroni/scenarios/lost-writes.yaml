@@ -1,4 +1,5 @@
 summary: A primary that is cut off acknowledges writes until Patroni demotes it, and a replica takes over without them
+# shows: was added but is missing
 system: patroni
 options:
   synchronous: "false"

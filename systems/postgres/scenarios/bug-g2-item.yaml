@@ -1,4 +1,5 @@
 summary: Serializable transactions of PostgreSQL 12.3 have a cycle, as Jepsen found (commit 5940ffb221)
+# shows: ^serializable
 system: postgres
 nodes: 1
 options:

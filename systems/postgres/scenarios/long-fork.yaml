@@ -1,4 +1,5 @@
 summary: Without any fault, the primary and a replica show two transactions in different orders
+# shows: G-nonadjacent
 system: postgres
 options:
   check: snapshot-isolation

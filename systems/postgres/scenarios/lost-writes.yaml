@@ -1,4 +1,5 @@
 summary: A primary that is cut off acknowledges writes that no replica has, and loses them in the failover
+# shows: was added but is missing
 system: postgres
 options:
   synchronous-commit: local

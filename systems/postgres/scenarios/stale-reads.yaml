@@ -1,4 +1,5 @@
 summary: A replica that is cut off answers with old values
+# shows: ^linearizable: .* returned .*, but .* had completed
 system: postgres
 options:
   check: linearizable

@@ -1,4 +1,5 @@
 summary: A queue gives the message of a client that it has lost to another one, so that both hold the lock
+# shows: acquired the lock .* held it
 system: rabbitmq
 options:
   check: linearizable

@@ -1,4 +1,5 @@
 summary: Both sides of a partition confirm messages of a mirrored queue, and those of one side are lost when it heals
+# shows: was added but is missing
 system: rabbitmq
 options:
   queue: mirrored

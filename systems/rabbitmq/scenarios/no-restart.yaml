@@ -1,4 +1,5 @@
 summary: A server is killed between emptying and writing its file of feature flags, and then cannot start
+# shows: n1 .*exit
 system: rabbitmq
 options:
   script: 12s c1 add

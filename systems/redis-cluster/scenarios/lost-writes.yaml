@@ -1,4 +1,5 @@
 summary: A master that is cut off acknowledges writes until the node timeout, and its replica takes over without them
+# shows: was added but is missing
 system: redis-cluster
 options:
   check: set-elements

@@ -1,4 +1,5 @@
 summary: Redis 7.0.0 does not sync the folder of a snapshot, so a power loss takes a SAVE back (Redis pull request 10737)
+# shows: ^set-elements
 system: redis
 nodes: 1
 options:

@@ -1,4 +1,5 @@
 summary: In Redis 7.0.0 BZMPOP takes its other arguments for keys, and pops from them (Redis pull request 10764)
+# shows: another key than it named.*bzmpop
 system: redis
 nodes: 1
 clients: 1

@@ -1,4 +1,5 @@
 summary: Redis 7.0.0 aborts in ZRANGESTORE if sorted sets are never packed (Redis pull request 10767)
+# shows: SIGABRT
 system: redis
 nodes: 1
 clients: 1

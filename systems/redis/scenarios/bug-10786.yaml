@@ -1,4 +1,5 @@
 summary: After a failed snapshot Redis 7.0.0 sends an empty line with each error (Redis pull request 10786)
+# shows: does not follow the protocol
 system: redis
 nodes: 1
 clients: 1

@@ -1,4 +1,5 @@
 summary: Redis 7.0.4 never syncs the old log when a rewrite begins, so everysec loses old writes (Redis pull request 11004)
+# shows: ^set-elements
 system: redis
 nodes: 1
 options:

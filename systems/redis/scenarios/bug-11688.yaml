@@ -1,4 +1,5 @@
 summary: In Redis 7.0.4 a command with a timeout of 1 ms waits for ever (Redis pull request 11688)
+# shows: after its timeout.* 0\.001
 system: redis
 nodes: 1
 clients: 1

@@ -1,4 +1,5 @@
 summary: Redis 7.0.0 does not log how many entries a group has read (Redis pull request 12898)
+# shows: has changed without a command: entries-read
 system: redis
 nodes: 1
 clients: 1

@@ -1,4 +1,5 @@
 summary: In Redis 7.2.0 a timeout starts again when another consumer gets an entry (Redis pull request 13004)
+# shows: after its timeout.*xreadgroup
 system: redis
 nodes: 1
 clients: 1

@@ -1,4 +1,5 @@
 summary: Redis 7.0.0 reports a wrong lag of a group once entries are gone (Redis pull requests 13338 and 13473)
+# shows: the lag of a group
 system: redis
 nodes: 1
 clients: 1

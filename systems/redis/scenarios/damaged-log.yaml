@@ -1,4 +1,5 @@
 summary: The power fails just as a rewrite begins. Redis then refuses its old log, and redis-check-aof cannot repair it
+# shows: Bad file format reading the append only file
 system: redis
 nodes: 1
 clients: 1

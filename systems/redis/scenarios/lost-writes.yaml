@@ -1,4 +1,5 @@
 summary: A master that is cut off acknowledges writes that are lost when it returns, as Redis's documents say
+# shows: was added but is missing
 system: redis
 options:
   check: set-elements

@@ -1,4 +1,5 @@
 summary: A leader goes on although it could not store its accepted epoch, and then refuses to start again
+# shows: exit code 1|accepted epoch
 system: zookeeper
 options:
   script: 4s c1 put, 24s c1 get

@@ -1,4 +1,5 @@
 summary: A server answers reads alone, so they can be older than what another client has written
+# shows: ^linearizable: .* returned .*, but .* had completed
 system: zookeeper
 options:
   reads: plain

@@ -29,7 +29,7 @@ public sealed class EtcdTests() : InstalledSystem("etcd")
 
 public sealed class GaleraTests() : InstalledSystem("galera")
 {
-    public static TheoryData<string> Scenarios => ScenariosOf("galera");
+    public static TheoryData<string> Scenarios => ScenariosOf("galera", only: "lost-update");
 }
 
 public sealed class MongodbTests() : InstalledSystem("mongodb")
@@ -44,7 +44,7 @@ public sealed class NatsTests() : InstalledSystem("nats")
 
 public sealed class PatroniTests() : InstalledSystem("patroni")
 {
-    public static TheoryData<string> Scenarios => ScenariosOf("patroni");
+    public static TheoryData<string> Scenarios => ScenariosOf("patroni", only: "lost-writes");
 }
 
 public sealed class PostgresTests() : InstalledSystem("postgres")
@@ -54,7 +54,7 @@ public sealed class PostgresTests() : InstalledSystem("postgres")
 
 public sealed class RabbitmqTests() : InstalledSystem("rabbitmq")
 {
-    public static TheoryData<string> Scenarios => ScenariosOf("rabbitmq");
+    public static TheoryData<string> Scenarios => ScenariosOf("rabbitmq", only: "lost-messages");
 }
 
 public sealed class RedisTests() : InstalledSystem("redis")

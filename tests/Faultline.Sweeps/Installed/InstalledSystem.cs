@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Nodes;
 using Faultline.Simulation.Faults;
@@ -5,11 +6,12 @@ using Faultline.Workbench;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Xunit.Sdk;
 
 namespace Faultline.Sweeps.Installed;
 
 /// <summary>Tests of a system such as etcd, as its users install it. They are skipped if it is missing.</summary>
-/// <remarks>Each system has a class of its own, because <c>.ci/run</c> chooses whole classes.</remarks>
+/// <remarks>Each system has a class of its own, because classes run in parallel.</remarks>
 public abstract class InstalledSystem(string name)
 {
     private const int MaxSeeds = 20;
@@ -27,8 +29,7 @@ public abstract class InstalledSystem(string name)
         };
         var report = Run(settings);
 
-        // A short run can end before clients read what they have written.
-        Assert.True(report.Verdict is Verdict.Held or Verdict.Undecided, $"{report.Verdict}: {report.Command}");
+        Assert.True(report.Verdict == Verdict.Held, $"{report.Command}: {string.Join('\n', ReasonsOf(report))}");
         Assert.True(report.ServiceLevels.Ok > 0, $"no operation has succeeded: {report.Command}");
         Assert.Equal(report.TraceHash, Run(settings).TraceHash);
     }
@@ -67,24 +68,50 @@ public abstract class InstalledSystem(string name)
     [MemberData("Scenarios")]
     public void A_scenario_comes_to_the_verdict_that_it_expects(string path)
     {
-        var scenario = Scenario.Read(Path.Combine(Checkout.Root, path));
+        path = Path.Combine(Checkout.Root, path);
+        var scenario = Scenario.Read(path);
 
-        // Programs may do something else on another machine, so that a failure needs another seed.
-        var seeds = Enumerable.Range(0, scenario.Expect == "held" ? 1 : MaxSeeds)
-            .Select(more => scenario.Settings.Seed + (ulong)more);
-        var report = seeds.Select(seed => Run(scenario.Settings with { Seed = seed }, scenario.Plan))
-            .FirstOrDefault(run => scenario.Expects(run.Verdict));
+        var report = scenario.Expect == "held"
+            ? Run(scenario.Settings, scenario.Plan)
+            : RunUntil(scenario, ScenarioSymptom.Of(path));
 
-        Assert.NotNull(report);
+        Assert.True(scenario.Expects(report.Verdict), string.Join('\n', ReasonsOf(report)));
 
         // Some published bugs need a load. If a server never starts, no client does.
         if (!Path.GetFileName(path).StartsWith("bug-", StringComparison.Ordinal))
             Assert.InRange(report.History.Entries.Count, report.Verdict == Verdict.Undecided ? 0 : 1, 9);
     }
 
-    protected static TheoryData<string> ScenariosOf(string name) =>
-        [.. Checkout.Files($"systems/{name}/scenarios", ".yaml")
-            .Select(static path => Path.GetRelativePath(Checkout.Root, path))];
+    /// <summary>Gets the paths of a system's scenarios.</summary>
+    /// <param name="name">The system.</param>
+    /// <param name="only">The one scenario of a slow system that is not left to the release; null for all.</param>
+    protected static TheoryData<string> ScenariosOf(string name, string? only = null) =>
+    [
+        .. Checkout.Files($"systems/{name}/scenarios", ".yaml").Select(path =>
+            new TheoryDataRow<string>(Path.GetRelativePath(Checkout.Root, path))
+            {
+                Explicit = only is not null && only != Path.GetFileNameWithoutExtension(path),
+            }),
+    ];
+
+    /// <summary>Programs may do something else on another machine, so a failure can need another seed.</summary>
+    private static RunReport RunUntil(Scenario scenario, Regex symptom)
+    {
+        var reasons = new HashSet<string>();
+        for (var more = 0UL; more < MaxSeeds; more++)
+        {
+            var report = Run(scenario.Settings with { Seed = scenario.Settings.Seed + more }, scenario.Plan);
+            if (scenario.Expects(report.Verdict) && ReasonsOf(report).Any(symptom.IsMatch)) return report;
+            reasons.UnionWith(ReasonsOf(report));
+        }
+
+        throw FailException.ForFailure($"no seed shows \"{symptom}\":\n{string.Join('\n', reasons)}");
+    }
+
+    /// <summary>Gets the guarantees that have the verdict of the run, each with its detail.</summary>
+    private static IEnumerable<string> ReasonsOf(RunReport report) => report.Promises
+        .Where(promise => promise.Result.Verdict == report.Verdict)
+        .Select(static promise => $"{promise.Name}: {promise.Result.Detail}");
 
     private static RunReport Run(RunSettings settings, FaultPlan? plan = null) => Runner.Run(
         SetupOf(settings, plan), new RunOptions { Cancellation = TestContext.Current.CancellationToken }).Report;
