@@ -1,8 +1,10 @@
+using System.Runtime.Versioning;
 using Faultline.Cli.Tests.Images;
 using Faultline.Workbench.Images;
 
 namespace Faultline.Workbench.Tests.Programs;
 
+[SupportedOSPlatform("linux")]
 public sealed class PinnedImageTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
@@ -10,6 +12,7 @@ public sealed class PinnedImageTests : IDisposable
     [Fact]
     public void An_image_without_its_tag_is_found_by_the_digest_that_pins_it()
     {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "images need Linux");
         var image = new TestImage().File("/one", "first");
         using var archive = new ImageArchive(image.SaveFolder(_folder.FullName));
 

@@ -3,7 +3,6 @@ using Faultline.Checking.Verdicts;
 using Faultline.Measurement;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Stepping;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Web.Runs;
