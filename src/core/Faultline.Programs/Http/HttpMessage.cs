@@ -120,6 +120,12 @@ internal sealed partial class HttpMessage
         var start = "HTTP/1."u8;
         var mayBeStatusLine = line.CommonPrefixLength(start) == Math.Min(line.Length, start.Length);
         IsForeign = line.Length > MaxLine || (_isResponse && IsAtStart && !mayBeStatusLine);
+        if (IsForeign)
+        {
+            _line.Clear();
+            _line.TrimExcess();
+        }
+
         if (end < 0 || IsForeign) return bytes.Length;
         IsForeign = !TryRead(Encoding.UTF8.GetString(line).TrimEnd('\r'));
         _line.Clear();
