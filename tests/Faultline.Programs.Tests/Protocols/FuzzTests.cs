@@ -1,6 +1,7 @@
 using System.Text;
 using Faultline.Exploring.Copies;
 using Faultline.Model.Randomness;
+using Faultline.Programs.Http;
 using Faultline.Programs.Protocols;
 
 namespace Faultline.Programs.Tests.Protocols;
@@ -40,7 +41,8 @@ public sealed class FuzzTests
             for (var i = 0; i < 8; i++) dialogue.Write(turns[count].IsCaller, filler);
 
             var parts = GraphCopy.Of(dialogue, static _ => null).Parts;
-            Assert.InRange(parts.OfType<byte[]>().Sum(static bytes => bytes.Length), 0, Direction.Window);
+            var limit = Direction.Window + (protocol == "HTTP" ? HttpExchange.UsualBody : 0);
+            Assert.InRange(parts.OfType<byte[]>().Sum(static bytes => bytes.Length), 0, limit);
         }
     }
 
