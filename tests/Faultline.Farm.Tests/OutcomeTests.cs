@@ -112,7 +112,7 @@ public sealed class OutcomeTests(OutcomeTests.OneWorker farm) : IClassFixture<Ou
 
         var (here, there) = (Results(isOnFarm: false), Results(isOnFarm: true));
 
-        Assert.Equal(["crash.n1.3s broken", "pause.n1.3s recovered"], here);
+        Assert.Equal(["crash.n1.3s broken", "pause.n1.3s notExercised"], here);
         Assert.Equal(here, there);
 
         string[] Results(bool isOnFarm)
