@@ -18,13 +18,14 @@ internal static class LabStory
 
     public static IReadOnlyList<LabEvent> Tell(BrokenRule broken)
     {
-        var faults = Injected(broken).TakeLast(MaxFaults).SelectMany(static one => EventsOf(one.Fault, one.Report));
+        var faults = Injected(broken).TakeLast(MaxFaults)
+            .SelectMany(static injected => EventsOf(injected.Fault, injected.Report));
 
         // A response comes before the crash that it triggers, at the same time.
         var events = RequestEvents(broken).Concat(faults);
         if (broken.Rule.Result.Witness is null)
             events = events.Append(new LabEvent(broken.Time, "A node breaks the protocol.") { IsWrong = true });
-        return [.. events.Where(one => one.Time <= broken.Time).OrderBy(static one => one.Time)];
+        return [.. events.Where(step => step.Time <= broken.Time).OrderBy(static step => step.Time)];
     }
 
     /// <summary>Of many requests, it tells those that prove the failure, or else the last ones.</summary>
@@ -49,8 +50,9 @@ internal static class LabStory
 
     private static IEnumerable<(Fault Fault, FaultReport Report)> Injected(BrokenRule broken) => broken.Run.Plan.Faults
         .Zip(broken.Run.Report.Faults, static (fault, report) => (Fault: fault, Report: report))
-        .Where(one => one.Report.Start <= broken.Time && !(one.Fault.When is not null && one.Report.IsInert))
-        .DistinctBy(static one => (one.Report.Start, Describe(one.Fault)));
+        .Where(planned => planned.Report.Start <= broken.Time)
+        .Where(static planned => planned.Fault.When is null || !planned.Report.IsInert)
+        .DistinctBy(static injected => (injected.Report.Start, Describe(injected.Fault)));
 
     private static LabEvent[] EventsOf(Fault fault, FaultReport report)
     {

@@ -32,9 +32,10 @@ internal static class ComposeScript
 
     private static IEnumerable<string> Requirements(CompletedRun run, EngineCommands commands)
     {
-        var impossible = run.Plan.Faults.Zip(run.Report.Faults)
-            .Where(one => !one.Second.IsInert && commands.Of(one.First).Begin.Length == 0);
-        foreach (var kind in impossible.Select(static one => one.First.Kind).Distinct())
+        var injected = run.Plan.Faults.Zip(run.Report.Faults, static (fault, report) => (Fault: fault, report.IsInert))
+            .Where(static planned => !planned.IsInert).Select(static planned => planned.Fault);
+        var impossible = injected.Where(fault => commands.Of(fault).Begin.Length == 0);
+        foreach (var kind in impossible.Select(static fault => fault.Kind).Distinct())
             yield return $"echo 'No command can inject the {kind} of this run, so the script leaves it out.'";
 
         // A container that a fault leaves stopped is no symptom, and neither does a running one show correct data.
@@ -94,7 +95,7 @@ internal static class ComposeScript
 
         var lines = new List<string>();
         var now = run.Work?.ReadyAt ?? TimeSpan.Zero;
-        foreach (var (time, step) in steps.OrderBy(static one => one.Time))
+        foreach (var (time, step) in steps.OrderBy(static step => step.Time))
         {
             lines.AddRange([.. ShellText.Sleep(time - now), .. step]);
             now = time > now ? time : now;
