@@ -36,6 +36,8 @@ internal static class ControlCalls
                 // The real one was opened in a way that does not wait.
                 var flags = thread.RunInKernel() & ~(O_ACCMODE | O_NONBLOCK);
                 return flags | (long)end.Access | (end.IsNonblocking ? O_NONBLOCK : 0L);
+            case (F_GETFL, { StandInAccess: { } access }):
+                return (thread.RunInKernel() & ~O_ACCMODE) | (long)access;
             case (F_SETFL, { } file):
                 file.IsNonblocking = (value & O_NONBLOCK) != 0;
                 (file as PipeEnd)?.WritesPackets = (value & O_DIRECT) != 0;

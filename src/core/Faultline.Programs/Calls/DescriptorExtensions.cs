@@ -12,13 +12,14 @@ internal static class DescriptorExtensions
     /// Opens a simulated file, behind which the kernel has one of another kind, of which there are enough.
     /// </summary>
     /// <param name="thread">Who opens it.</param>
-    /// <param name="flags">May have <c>O_NONBLOCK</c> and <c>O_CLOEXEC</c>.</param>
+    /// <param name="flags">The access mode, perhaps with <c>O_NONBLOCK</c> and <c>O_CLOEXEC</c>.</param>
     /// <param name="file">The file.</param>
     public static Answer OpenStandIn(this ProgramThread thread, int flags, OpenFile file)
     {
         thread.Tracee.Registers.Call = SystemCall.eventfd2;
         thread.Tracee.Registers.Arguments = CallArguments.Of([0, flags & (O_NONBLOCK | O_CLOEXEC)]);
         file.IsNonblocking = (flags & O_NONBLOCK) != 0;
+        file.StandInAccess = flags & O_ACCMODE;
         return thread.Open(() => file);
     }
 

@@ -72,7 +72,8 @@ internal static class StateCalls
         if (isFolder)
             (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);
         SetTimes(thread, state, file, isFolder, (accessedAt, changedAt, touchedAt));
-        At<TimeValue>(state, createdAt) = At<TimeValue>(state, changedAt);
+        At<TimeValue>(state, createdAt) =
+            file?.CreatedAt is { } created ? TimeValue.Nanoseconds(created) : At<TimeValue>(state, changedAt);
         (At<uint>(state, 0), At<long>(state, mountAt)) = (At<uint>(state, 0) & ~hasMount, 0);
         thread.Tracee.Write(place, state);
         return Answer.Done;
@@ -160,8 +161,7 @@ internal static class StateCalls
 
     /// <summary>
     /// <see cref="FileTimes"/> has corrected what calls have changed. A real time that is left, as of a pipe or a
-    /// memory map, becomes the start of the run. Nobody can correct <c>ctime</c>, and others read this machine's files,
-    /// as they do those of images.
+    /// memory map, becomes the start of the run. Others read this machine's files, as they do those of images.
     /// </summary>
     private static void SetTimes(
         ProgramThread thread, Span<byte> state, Inode? file, bool isFolder, (int Accessed, int Changed, int Touched) at)
@@ -178,7 +178,15 @@ internal static class StateCalls
         if (isHidden || thread.Sandbox.Container is not null || !run.Contains(touched)
             || IsReal(At<TimeValue>(state, at.Accessed)))
             At<TimeValue>(state, at.Accessed) = changed;
-        At<TimeValue>(state, at.Touched) = changed;
+        At<TimeValue>(state, at.Touched) = LastChange(file?.TouchedAt, changed, thread.Clock.Date);
+    }
+
+    /// <summary>Gets <c>ctime</c>. An <c>mtime</c> in the future was set by a program, and is no write.</summary>
+    private static TimeValue LastChange(long? touchedAt, TimeValue modified, long now)
+    {
+        if (touchedAt is not { } touched) return modified;
+        var wasWrittenSince = modified.ToNanoseconds() > touched && modified.ToNanoseconds() <= now;
+        return wasWrittenSince ? modified : TimeValue.Nanoseconds(touched);
     }
 
     private static ref T At<T>(Span<byte> state, int place)

@@ -1,6 +1,7 @@
 using Faultline.Programs.Calls;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
 
@@ -8,9 +9,9 @@ namespace Faultline.Programs.Files;
 
 /// <summary>Gives changed files and folders the virtual time of their last change, where the kernel has written the real one.</summary>
 /// <remarks>
-/// Calls with a path are followed to their end. What is written to an open file gets its time before the thread's next call or another
-/// thread's turn, and of many writes in a row only the last one counts. Not followed: memory maps, and the time at which the kernel changed
-/// what it knows about a file (<c>ctime</c>), which nobody can set.
+/// Calls with a path are followed to their end. What is written to an open file gets its time before the thread's next
+/// call or another thread's turn, and of many writes in a row only the last one counts. Memory maps are not followed.
+/// <see cref="AttributeCalls"/> keeps <c>ctime</c>.
 /// </remarks>
 internal sealed class FileTimes
 {
@@ -56,7 +57,9 @@ internal sealed class FileTimes
             && (FlagsOfOpen(thread) & (O_CREAT | O_TRUNC | (O_TMPFILE & ~O_DIRECTORY))) == 0)
             return;
         var date = thread.Clock.Date;
-        if (IsChangeOfOpenFile(thread.Call) || !Paths.ContainsKey(thread.Call))
+        var hasNoPath = thread.Call is SystemCall.utimensat or SystemCall.futimesat
+            && thread.Tracee.Read<byte>(thread.Arguments[1]) == 0;
+        if (hasNoPath || !Paths.ContainsKey(thread.Call))
         {
             if (thread.Process.Files[descriptor] is null) thread.Changes = [new FileChange(null, descriptor, date)];
             return;
@@ -97,7 +100,8 @@ internal sealed class FileTimes
         if (thread != _thread) Settle();
         _thread = thread;
         if (thread.Changes is not { } changes) return;
-        if (changes is [{ Path: null } written]) (_written, thread.Changes) = (written, null);
+        if (changes is [{ Path: null } written] && !AttributeCalls.SetsTimes(thread.Call))
+            (_written, thread.Changes) = (written, null);
         else if (thread.State != RunState.AwaitsKernel || thread.FinishCall()) SetChanged(thread);
         else thread.Changes = null;
     }

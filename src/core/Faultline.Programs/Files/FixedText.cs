@@ -5,6 +5,7 @@ using Faultline.Programs.Machines;
 using Faultline.Programs.Resources;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
+using Faultline.Programs.Tracing;
 using static System.FormattableString;
 
 namespace Faultline.Programs.Files;
@@ -80,7 +81,24 @@ internal static partial class FixedText
         if (memory != descriptor) throw new ProgramException($"{path} cannot be simulated: `memfd_create` fails");
         using var file = SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(descriptor), O_RDWR);
         RandomAccess.Write(file!, Encoding.UTF8.GetBytes(Fix(thread.Process, path, content)), 0);
+        OpenAsAsked(thread, descriptor);
         return true;
+    }
+
+    /// <summary>A new file in memory is open for writing. Chromium ends if its flags are not those it gave.</summary>
+    private static void OpenAsAsked(ProgramThread thread, int descriptor)
+    {
+        var (tracee, flags) = (thread.Tracee, FileTimes.FlagsOfOpen(thread) & ~O_NOFOLLOW);
+        tracee.Write(ClockPage.Scratch, PathText.BytesOf(Invariant($"/proc/thread-self/fd/{descriptor}\0")).AsSpan());
+        var reopened = tracee.Inject(SystemCall.openat, AT_FDCWD, (long)ClockPage.Scratch, flags);
+        if (reopened < 0)
+        {
+            thread.Differs("/proc", "has a file that is open for writing too");
+            return;
+        }
+
+        tracee.Inject(SystemCall.dup3, reopened, descriptor, flags & O_CLOEXEC);
+        tracee.Inject(SystemCall.close, reopened);
     }
 
     private static string Fix(ProgramProcess reader, string path, string content)

@@ -13,6 +13,9 @@ internal abstract class OpenFile(Machine machine)
     /// <summary>Gets or sets whether calls return at once where they would wait.</summary>
     public bool IsNonblocking { get; set; }
 
+    /// <summary>Gets or sets its access mode, if the real file behind it is of another kind.</summary>
+    public int? StandInAccess { get; set; }
+
     /// <summary>Gets the entries of readiness lists that watch this file.</summary>
     public List<ReadinessEntry> Watchers { get; } = [];
 

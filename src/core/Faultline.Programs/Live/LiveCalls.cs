@@ -28,8 +28,8 @@ internal static class LiveCalls
     /// <summary>Gets the filter for the programs of a host.</summary>
     public static byte[] FilterFor(ProgramHost host) => CallFilter.Only(
     [
-        .. SystemCallTable.Rows.Where(TableCalls.Stops).Select(static row => row.Call)
-            .Except([getdents64, readlink, readlinkat]).Concat(Always).Select(static call => new CallRule(call)),
+        .. SystemCallTable.Rows.Where(TableCalls.IsAboutUsers).Select(static row => row.Call)
+            .Concat(Always).Select(static call => new CallRule(call)),
         new(open, 1, O_CREAT, IsMask: true), new(openat, 2, O_CREAT, IsMask: true),
         new(write, 0, 1), new(write, 0, 2), new(writev, 0, 1), new(writev, 0, 2),
         .. LiveFaultCalls.RulesFor(host), .. LiveClock.RulesFor(host),

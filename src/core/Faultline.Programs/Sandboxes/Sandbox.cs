@@ -116,22 +116,29 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
     public bool TryFinishAlone(ProgramThread thread)
     {
         if (CallFilter.Selects(thread.Tracee.Registers)) return false;
-        TryFinish(new KernelCall(thread));
+        if (AttributeCalls.SetsAttribute(thread.Tracee.Registers.Call)) FinishAndFollow(thread);
+        else TryFinish(new KernelCall(thread));
         return true;
     }
 
     /// <inheritdoc cref="Tracee.FinishCall"/>
     public bool FinishCall(ProgramThread thread)
     {
-        var note = OwnerCalls.Follow(thread, table);
-        var isAtEnd = TryFinish(new KernelCall(thread)) ?? thread.Tracee.FinishCall();
-        if (!isAtEnd) return false;
+        if (!FinishAndFollow(thread)) return false;
         RealLimits.AfterCall(thread);
-        if (thread.Tracee.Registers.Result is >= 0 and var result) note?.Invoke(result);
         return true;
     }
 
     /// <summary>Finishes the call at which a thread stands, if the sandbox has to change it.</summary>
     /// <returns>Whether the thread is at the end of the call; null if the call needs no change.</returns>
     protected abstract bool? TryFinish(KernelCall call);
+
+    /// <summary>Finishes a call, and enters its effect into the <see cref="Table"/>.</summary>
+    private bool FinishAndFollow(ProgramThread thread)
+    {
+        var note = OwnerCalls.Follow(thread, table);
+        var isAtEnd = TryFinish(new KernelCall(thread)) ?? thread.Tracee.FinishCall();
+        if (isAtEnd && thread.Tracee.Registers.Result is >= 0 and var result) note?.Invoke(result);
+        return isAtEnd;
+    }
 }

@@ -7,8 +7,8 @@ namespace Faultline.Programs.Calls.Table;
 internal static class DiskRows
 {
     private const string States =
-        "`ctime` is the same as `mtime`, which writes through a map set to the start of the run. Directories "
-        + "have one link.";
+        "Writes through a map set `mtime` to the start of the run. `ctime` is never before an `mtime` that has "
+        + "passed. Directories have one link.";
     private const string Disks = "Each disk has 4 GiB or `disk_limit`, all free unless a fault fills it.";
 
     public static readonly SystemCallRow[] All =
@@ -99,7 +99,7 @@ internal static class DiskRows
         new(copy_file_range, 326, 285, Kernel, DiskCalls.CopyFileRange),
         new(pwritev2, 328, 287, Kernel, DiskCalls.Write),
         new(statx, 332, 291, Partial, StateCalls.Statx, Emulated.Paths,
-            "As `stat`. The time of creation is `mtime` too, and mounts have no numbers."),
+            "As `stat`. A file from before the run was created at its `mtime`, and mounts have no numbers."),
         new(io_pgetevents, 333, 292, Partial, AsyncCalls.GetEvents, Note: "Ignores its mask of signals."),
         new(io_uring_setup, 425, 425, Missing, DiskCalls.RefuseRing,
             Note: "Fails with `EPERM`, as where it is turned off."),

@@ -40,20 +40,8 @@ internal static class ReadOnlyRoot
     public static long? Answer(KernelCall call)
     {
         if (call.Thread.Sandbox.Container is not { IsReadOnly: true } container) return null;
-        string? Named(int folder, int argument, bool follows = true) =>
-            call.Tracee.ReadText(call.Arguments[argument]) is [_, ..] path
-                ? OwnerCalls.Resolve(call.Thread, folder, path, follows)
-                : null;
-        var found = call.Name switch
-        {
-            SystemCall.chmod or SystemCall.setxattr or SystemCall.removexattr => Named(AT_FDCWD, 0),
-            SystemCall.lsetxattr or SystemCall.lremovexattr => Named(AT_FDCWD, 0, follows: false),
-            SystemCall.fchmodat => Named(call.Int(0), 1),
-            SystemCall.fchmod or SystemCall.fsetxattr or SystemCall.fremovexattr =>
-                OwnerCalls.Resolve(call.Thread, call.Int(0), "", follows: true),
-            _ when call.AsksToWrite => call.Name == SystemCall.access ? Named(AT_FDCWD, 0) : Named(call.Int(0), 1),
-            _ => null,
-        };
+        if (!AttributeCalls.SetsAttribute(call.Name) && !call.AsksToWrite) return null;
+        var found = AttributeCalls.FileOf(call.Thread);
         return found is not null && container.Protects(found) ? -EROFS : null;
     }
 }

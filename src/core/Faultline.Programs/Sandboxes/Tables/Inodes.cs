@@ -90,4 +90,10 @@ internal sealed class Inode(ulong number, long? hiddenTime)
 
     /// <summary>Gets or sets whether a program has given it another name.</summary>
     public bool WasLinked { get; set; }
+
+    /// <summary>Gets or sets the virtual date at which a program created it; null if none did.</summary>
+    public long? CreatedAt { get; set; }
+
+    /// <summary>Gets or sets the virtual date of the last change of its attributes or names; null for none.</summary>
+    public long? TouchedAt { get; set; }
 }

@@ -33,6 +33,7 @@ internal static class OwnerCalls
         var (file, user, group) = (table.InodeAt(found), call.Int(first), call.Int(first + 1));
         file.Owner = (user == -1 ? file.Owner.User : user, group == -1 ? file.Owner.Group : group);
         file.IsLent &= user == -1;
+        file.TouchedAt = call.Thread.Clock.Date;
         return 0;
     }
 
@@ -68,7 +69,7 @@ internal static class OwnerCalls
         return (isOwn ? caller : inodes[inner].Owner, device, inodes[inner]);
     }
 
-    /// <summary>Prepares to note what the call at which a thread stands does to names.</summary>
+    /// <summary>Prepares to note what the call at which a thread stands does to names and attributes.</summary>
     /// <returns>What to do with its result, if that is no error; null for nothing.</returns>
     public static Action<long>? Follow(ProgramThread thread, FileTable table)
     {
@@ -90,17 +91,18 @@ internal static class OwnerCalls
             SystemCall.mkdirat or SystemCall.mknodat => Make(Entry(0, 1)),
             SystemCall.symlink => Make(Entry(null, 1)),
             SystemCall.symlinkat => Make(Entry(1, 2)),
-            SystemCall.link => Link(table, Entry(null, 0), Entry(null, 1)),
+            SystemCall.link => Link(thread, table, Entry(null, 0), Entry(null, 1)),
             SystemCall.linkat => Link(
-                table, Resolve(thread, (int)arguments[0], Text(thread, 1), (arguments[4] & AT_SYMLINK_FOLLOW) != 0),
+                thread, table,
+                Resolve(thread, (int)arguments[0], Text(thread, 1), (arguments[4] & AT_SYMLINK_FOLLOW) != 0),
                 Entry(2, 3)),
-            SystemCall.unlink or SystemCall.rmdir => Remove(table, Entry(null, 0)),
-            SystemCall.unlinkat => Remove(table, Entry(0, 1)),
+            SystemCall.unlink or SystemCall.rmdir => Remove(thread, table, Entry(null, 0)),
+            SystemCall.unlinkat => Remove(thread, table, Entry(0, 1)),
             SystemCall.rename => Rename(thread, table, Entry(null, 0), Entry(null, 1), exchanges: false),
             SystemCall.renameat or SystemCall.renameat2 => Rename(
                 thread, table, Entry(0, 1), Entry(2, 3),
                 thread.Tracee.Registers.Call == SystemCall.renameat2 && (arguments[4] & RENAME_EXCHANGE) != 0),
-            _ => null,
+            _ => AttributeCalls.Follow(thread),
         };
     }
 
@@ -111,19 +113,25 @@ internal static class OwnerCalls
         if ((thread.Sandbox.Files.StateAt(folder)?.Mode & SetsGroup) > 0)
             owner.Group = table.InodeAt(folder).Owner.Group;
         var (inodes, inner, _) = table.Locate(path!);
-        inodes.Create(inner, new(owner));
+        inodes.Create(inner, new(owner)).CreatedAt = thread.Clock.Date;
     }
 
-    private static Action<long>? Link(FileTable table, string? from, string? to) =>
+    private static Action<long>? Link(ProgramThread thread, FileTable table, string? from, string? to) =>
         !FileTable.Has(from) || !FileTable.Has(to) ? null : _ =>
         {
             var (inodes, path, _) = table.Locate(to!);
             inodes.Link(path, table.InodeAt(from!));
             inodes[path].WasLinked = true;
+            inodes[path].TouchedAt = thread.Clock.Date;
         };
 
-    private static Action<long>? Remove(FileTable table, string? path) =>
-        !FileTable.Has(path) ? null : _ => table.Locate(path!).Inodes.Remove(table.Locate(path!).Path);
+    private static Action<long>? Remove(ProgramThread thread, FileTable table, string? path) =>
+        !FileTable.Has(path) ? null : _ =>
+        {
+            var (inodes, inner, _) = table.Locate(path!);
+            inodes[inner].TouchedAt = thread.Clock.Date;
+            inodes.Remove(inner);
+        };
 
     private static Action<long>? Rename(
         ProgramThread thread, FileTable table, string? from, string? to, bool exchanges) =>
@@ -141,6 +149,7 @@ internal static class OwnerCalls
             if (exchanges) moves.AddRange(Moved(target, source, from!));
             else inodes.Remove(target);
             foreach (var (path, file) in moves) inodes.Link(path, file);
+            inodes[target].TouchedAt = inodes[source].TouchedAt = thread.Clock.Date;
         };
 
     private static string Text(ProgramThread thread, int argument) =>

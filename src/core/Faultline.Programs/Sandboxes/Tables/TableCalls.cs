@@ -8,8 +8,12 @@ namespace Faultline.Programs.Sandboxes.Tables;
 internal static class TableCalls
 {
     /// <summary>Gets whether a program has to stop at a call for this, or for <see cref="DescriptorLinks"/>.</summary>
-    public static bool Stops(SystemCallRow row) => row.Emulated == Emulated.Identity || IsChown(row.Call)
-        || row.Call is SystemCall.getgroups or SystemCall.getdents64 or SystemCall.readlink or SystemCall.readlinkat;
+    public static bool Stops(SystemCallRow row) => IsAboutUsers(row) || AttributeCalls.SetsAttribute(row.Call)
+        || row.Call is SystemCall.getdents64 or SystemCall.readlink or SystemCall.readlinkat;
+
+    /// <summary>Gets whether a call reads or changes the user of a process, or changes the owner of a file.</summary>
+    public static bool IsAboutUsers(SystemCallRow row) =>
+        row.Emulated == Emulated.Identity || IsChown(row.Call) || row.Call == SystemCall.getgroups;
 
     /// <returns>The result; null if the call is none of these.</returns>
     public static long? Answer(KernelCall call, FileTable table) => call.Name switch

@@ -1,0 +1,54 @@
+using Faultline.Programs.Machines;
+
+namespace Faultline.Programs.Sandboxes.Tables;
+
+/// <summary>The calls for the mode, the times and the extended attributes of a file.</summary>
+/// <remarks>Nobody can set the real <c>ctime</c>, so the <see cref="FileTable"/> keeps a virtual one.</remarks>
+internal static class AttributeCalls
+{
+    /// <summary>Gets whether a call changes the mode or an extended attribute.</summary>
+    public static bool SetsAttribute(SystemCall call) => SetsMode(call)
+        || call is SystemCall.setxattr or SystemCall.lsetxattr or SystemCall.fsetxattr
+        || call is SystemCall.removexattr or SystemCall.lremovexattr or SystemCall.fremovexattr;
+
+    /// <summary>Gets whether a call is <c>utime</c> in any form.</summary>
+    public static bool SetsTimes(SystemCall call) =>
+        call is SystemCall.utime or SystemCall.utimes or SystemCall.futimesat or SystemCall.utimensat;
+
+    /// <inheritdoc cref="OwnerCalls.Follow"/>
+    public static Action<long>? Follow(ProgramThread thread)
+    {
+        var call = thread.Tracee.Registers.Call;
+        if (!SetsAttribute(call) && !SetsTimes(call)) return null;
+        var path = FileOf(thread);
+        if (!FileTable.Has(path)) return null;
+        return _ => thread.Sandbox.Table.InodeAt(path!).TouchedAt = thread.Clock.Date;
+    }
+
+    /// <summary>Finds the file of such a call, or of <c>access</c> or <c>getxattr</c> in any form.</summary>
+    /// <returns>Its path without links; null if there is none.</returns>
+    public static string? FileOf(ProgramThread thread)
+    {
+        var arguments = thread.Tracee.Registers.Arguments;
+        string? Open() => OwnerCalls.Resolve(thread, (int)arguments[0], "", follows: true);
+        string? Named(int folder, int argument, bool follows) =>
+            thread.Tracee.ReadText(arguments[argument]) is [_, ..] path
+                ? OwnerCalls.Resolve(thread, folder, path, follows)
+                : null;
+        return thread.Tracee.Registers.Call switch
+        {
+            SystemCall.fchmod or SystemCall.fsetxattr or SystemCall.fgetxattr or SystemCall.fremovexattr => Open(),
+            SystemCall.futimesat or SystemCall.utimensat when thread.Tracee.Read<byte>(arguments[1]) == 0 => Open(),
+            SystemCall.fchmodat or SystemCall.futimesat or SystemCall.faccessat =>
+                Named((int)arguments[0], 1, follows: true),
+            SystemCall.utimensat or SystemCall.faccessat2 =>
+                Named((int)arguments[0], 1, follows: (arguments[3] & AT_SYMLINK_NOFOLLOW) == 0),
+            SystemCall.lsetxattr or SystemCall.lgetxattr or SystemCall.lremovexattr =>
+                Named(AT_FDCWD, 0, follows: false),
+            _ => Named(AT_FDCWD, 0, follows: true),
+        };
+    }
+
+    private static bool SetsMode(SystemCall call) =>
+        call is SystemCall.chmod or SystemCall.fchmod or SystemCall.fchmodat;
+}
