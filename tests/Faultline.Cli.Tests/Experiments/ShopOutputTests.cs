@@ -78,7 +78,7 @@ public sealed class ShopOutputTests : ShopTestBase
     [Theory]
     [InlineData("--only nothing", "--only cannot be \"nothing\": there are experiments such as crash.store.3s")]
     [InlineData("--url http://nobody:1/", "leads to no service: use one of store, app")]
-    [InlineData("--url https://app/", "needs TLS")]
+    [InlineData("--url ftp://app/", "--url cannot be")]
     [InlineData("--url app", "--url cannot be \"app\"")]
     [InlineData("--service app", "is no compose file")]
     [InlineData("--", "no command follows --")]

@@ -27,7 +27,7 @@ internal sealed partial record AnswerRule(bool IsJson, string Text)
     }
 
     /// <summary>Gets whether an answer begins like an error. Tools such as redis-cli still exit with 0 then.</summary>
-    public static bool IsError(string answer) => Error.IsMatch(answer);
+    public static bool IsError(string answer) => Error.IsMatch(EmptyError.Replace(answer, "none"));
 
     /// <summary>Gets the whole numbers in an answer.</summary>
     /// <param name="answer">The answer.</param>
@@ -89,6 +89,11 @@ internal sealed partial record AnswerRule(bool IsJson, string Text)
         + "|NOAUTH|NOPERM|MISCONF|OOM|TRYAGAIN|BUSY|WRONGTYPE) ",
         RegexOptions.Multiline | RegexOptions.CultureInvariant)]
     private static partial Regex Error { get; }
+
+    /// <summary>Gets a field of JSON that says that there is no error.</summary>
+    [GeneratedRegex("""(?i)"(err|error|fatal)"\s*:\s*(null|false|0|""|\[\s*\]|\{\s*\})(?=\s*[,}])""",
+        RegexOptions.CultureInvariant)]
+    private static partial Regex EmptyError { get; }
 
     [GeneratedRegex(@"null|none|\(nil\)|nil|\(empty \w+\)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Nothing { get; }

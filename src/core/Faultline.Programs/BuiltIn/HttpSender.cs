@@ -5,7 +5,7 @@ using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.BuiltIn;
 
-/// <summary>Sends the requests of a built-in program over HTTP, one at a time, and follows redirects.</summary>
+/// <summary>Sends the requests of a built-in program one at a time, with cookies, and follows redirects.</summary>
 internal sealed class HttpSender
 {
     private const int MaxSends = 5, MaxBody = 64 << 20;
@@ -18,7 +18,7 @@ internal sealed class HttpSender
     private readonly BuiltInProcess _process;
     private readonly TimeSpan _timeout;
     private readonly List<HttpConnection> _open = [];
-    private TlsHelper? _tls;
+    private readonly CookieJar _cookies = new();
 
     /// <param name="process">The program.</param>
     /// <param name="timeout">The longest wait for a connection, and then for each part of the response.</param>
@@ -33,23 +33,34 @@ internal sealed class HttpSender
 
     private void Send(HttpRequest request, int sends, Action<Reply> done)
     {
-        if (request.Url.Scheme == Uri.UriSchemeHttps)
-            (_tls ??= new TlsHelper(_process)).Send(request, _timeout, Follow);
-        else if (AddressesOf(request.Url) is [_, ..] servers)
-            Exchange(request, servers, Follow);
+        if (AddressesOf(request.Url) is [_, ..] servers)
+            Exchange(request.WithDefault("Cookie", _cookies.HeaderFor(request.Url)), servers, Follow);
         else
             _process.Soon(() => done(Reply.Failure($"{request.Url.Host} has no address", isUnsent: true)));
 
         void Follow(Reply reply)
         {
-            if (sends > 1 && reply is { Status: 301 or 302 or 307 or 308, Location: { } place }
-                && Uri.TryCreate(
-                    $"{request.Url.Scheme}://{request.Url.Authority}{request.Target}", default, out var own)
-                && Uri.TryCreate(own, place, out var next) && HttpRequest.UrlOf(next.AbsoluteUri) is { } url)
-                Send(request with { Url = url }, sends - 1, done);
-            else
+            if (reply.Response is not null) _cookies.Take(request.Url, reply.Response);
+            if (sends == 1 || reply.Response is null || Next(request, reply.Response) is not { } next)
+            {
                 done(reply);
+                return;
+            }
+
+            var mayHaveEffect = next.Method != request.Method;
+            Send(next, sends - 1, last => done(last with { IsUnsent = last.IsUnsent && !mayHaveEffect }));
         }
+    }
+
+    /// <summary>
+    /// A server that points to its leader or to HTTPS has not done the work. A GET there would look like a success.
+    /// </summary>
+    private static HttpRequest? Next(HttpRequest request, HttpMessage response)
+    {
+        if (Redirects.Repeat(request, response) is not { } same) return null;
+        var isOtherServer = same.Url.Host != request.Url.Host || same.Url.Port != request.Url.Port;
+        var isPassedOn = response.Status == Redirects.Found && isOtherServer && same.Target == request.Target;
+        return isPassedOn || response.Status == Redirects.MovedPermanently ? same : Redirects.Next(request, response);
     }
 
     private Endpoint[] AddressesOf(Uri url)
@@ -78,7 +89,7 @@ internal sealed class HttpSender
             var (response, step) = (exchange.Response, ++steps);
             if (response.IsTooLong) End(Failure($"sends more than {MaxBody >> 20} MiB"));
             else if (response.IsComplete)
-                End(new Reply(response.Body) { Status = response.Status!.Value, Location = response["Location"] });
+                End(new Reply(response.Body) { Status = response.Status!.Value, Response = response });
             else if (exchange.Error is { } error) End(Failure(error));
             else _process.After(_timeout, TimeOut, () => step == steps && !isOver);
         }

@@ -69,17 +69,10 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
         }
 
         var (method, url, body) = (request.Words[0], request.Words[1], request.Words[2]);
-        var isJson = Json.IsMatch(body)
-            && !request.Headers.Any(static one => one.Name.Equals("Content-Type", StringComparison.OrdinalIgnoreCase));
         var target = HttpRequest.UrlOf(url) ?? throw new ProgramException($"{process.Host.Name} cannot ask \"{url}\": "
             + "write a URL such as http://n1:8080/items");
-        _http.Send(
-            new HttpRequest(method, target)
-            {
-                Headers = isJson ? [("Content-Type", "application/json"), .. request.Headers] : request.Headers,
-                Body = body,
-            },
-            Judge);
+        var message = new HttpRequest(method, target) { Headers = request.Headers, Body = body };
+        _http.Send(message.WithDefault("Content-Type", TypeOf(body)), Judge);
 
         void Judge(Reply reply) => done(
             reply.Status == NotFound && isMissingEmpty ? new Reply("")
@@ -87,6 +80,12 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
                 ? Reply.Failure($"HTTP {reply.Status}: {Reply.LastLine(reply.Text)}") with { Status = reply.Status }
             : AnswerRule.IsError(reply.Text) ? Reply.Failure(Reply.LastLine(reply.Text))
             : reply);
+    }
+
+    private static string? TypeOf(string body)
+    {
+        if (Json.IsMatch(body)) return "application/json";
+        return Form.IsMatch(body) ? "application/x-www-form-urlencoded" : null;
     }
 
     private void Print(string type, string function, JsonNode? value, JsonObject fields, string? error = null)
@@ -99,4 +98,7 @@ internal sealed partial class Operations(BuiltInProcess process, bool isSet, Tim
 
     [GeneratedRegex("""\A(\[|\{\s*")""")]
     private static partial Regex Json { get; }
+
+    [GeneratedRegex(@"\A[\w.%\[\]-]+=")]
+    private static partial Regex Form { get; }
 }

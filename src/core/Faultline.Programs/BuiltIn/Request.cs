@@ -45,8 +45,8 @@ internal readonly record struct Reply(string Text, string? Error = null)
     /// <summary>Gets the status of a response; 0 for none.</summary>
     public int Status { get; init; }
 
-    /// <summary>Gets the place to which a response redirects; null for none.</summary>
-    public string? Location { get; init; }
+    /// <summary>Gets the whole response; null for none.</summary>
+    public Http.HttpMessage? Response { get; init; }
 
     /// <summary>Gets whether it has reached no server, and so certainly had no effect.</summary>
     public bool IsUnsent { get; init; }

@@ -1,4 +1,5 @@
 using Faultline.Programs.Machines;
+using Faultline.Programs.Tls;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Http;
@@ -10,7 +11,11 @@ internal sealed class HttpConnection
     private readonly ProgramHost _host;
     private readonly IRequestSocket _socket;
     private readonly byte[] _request;
-    private int _sent;
+    private readonly Channel _channel;
+
+    /// <summary>The place of the request in the stream; null until a handshake has ended.</summary>
+    private long? _start;
+
     private bool _isClosed;
 
     /// <summary>Prepares a request.</summary>
@@ -21,6 +26,9 @@ internal sealed class HttpConnection
     {
         (_host, _request, Url) = (host, request.ToBytes(), request.Url);
         _socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
+        _channel = new Channel(_socket);
+        if (Url.Scheme == Uri.UriSchemeHttps)
+            _channel.StartTls(TlsSession.Connect(Url.IdnHost, host.Machine.RandomBytes(TlsSession.SeedSize)));
         Exchange = new(HttpMessage.Request(HttpExchange.UsualBody), HttpMessage.ResponseTo(request.Method, maxBody));
         Exchange.Request.Add(_request);
     }
@@ -32,7 +40,10 @@ internal sealed class HttpConnection
     public HttpMessage Response => Exchange.Response;
 
     /// <summary>Gets whether a part of the request has left, so that it may take effect.</summary>
-    public bool WasSent => _sent > 0;
+    public bool WasSent => _channel.Sent > _start;
+
+    /// <summary>Gets whether the server has sent a record of TLS, whatever the URL has asked for.</summary>
+    public bool HasMetTls => _channel.FirstByte is TlsSession.Alert or TlsSession.Handshake;
 
     /// <summary>Gets why no more of the response comes, as in <c>refuses the connection</c>; null until then.</summary>
     public string? Error { get; private set; }
@@ -52,17 +63,17 @@ internal sealed class HttpConnection
     {
         if (_isClosed || Error is not null) return;
         _host.CatchUp();
-        if (_sent < _request.Length) _sent += _socket.Send(_request.AsSpan(_sent));
-        Span<byte> bytes = stackalloc byte[8192];
-        while (!_isClosed && _socket.Receive(bytes, out var count) is var error and not TcpError.EAGAIN)
+        Send();
+        while (!_isClosed && _channel.Read(out var data) is var error and not TcpError.EAGAIN)
         {
-            Response.Add(bytes[..count]);
-            if (count > 0 && !Response.IsForeign) continue;
+            Response.Add(data);
+            if (data.Length > 0 && !Response.IsForeign) continue;
             if (error == TcpError.None) Response.End();
-            Error = Response.IsForeign ? "sends what is no HTTP" : WordsOf(error);
+            Error = WordsOf(error);
             Close();
         }
 
+        if (!_isClosed) Send();
         _host.Stack.Flush();
     }
 
@@ -71,12 +82,25 @@ internal sealed class HttpConnection
         if (_isClosed) return;
         _isClosed = true;
         _host.CatchUp();
-        _socket.Close();
+        _channel.Close();
         _host.Stack.Flush();
     }
 
-    private static string WordsOf(TcpError error) => error switch
+    private void Send()
     {
+        if (_start is null && _channel.CanWrite)
+        {
+            _start = _channel.Written;
+            _channel.Write(_request);
+        }
+
+        _channel.Flush();
+    }
+
+    private string WordsOf(TcpError error) => error switch
+    {
+        _ when Response.IsForeign => "sends what is no HTTP",
+        _ when _channel.TlsError is { } alert => HasMetTls ? $"fails in TLS ({alert})" : "does not speak TLS",
         TcpError.ECONNREFUSED => "refuses the connection",
         TcpError.EHOSTUNREACH => "cannot be reached",
         _ => "closes the connection",

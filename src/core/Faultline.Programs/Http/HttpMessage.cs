@@ -18,7 +18,7 @@ internal sealed partial class HttpMessage
     private readonly bool _isResponse;
     private readonly int _maxBody;
     private Part _part;
-    private bool _isChunked;
+    private bool _isChunked, _isCut;
 
     /// <summary>The bytes that the body or its chunk still has; null if the end of the connection ends it.</summary>
     private long? _left;
@@ -59,10 +59,19 @@ internal sealed partial class HttpMessage
     public bool IsForeign { get; private set; }
 
     /// <summary>Gets whether the body has more bytes than are kept.</summary>
-    public bool IsTooLong { get; private set; }
+    public bool IsTooLong => _isCut || (IsComplete && Coding is not null && Content.Length > _maxBody);
 
-    /// <summary>Gets the body, as far as it has come and is kept.</summary>
-    public string Body => Encoding.UTF8.GetString(CollectionsMarshal.AsSpan(_body));
+    /// <summary>Gets the decompressed body, as far as it has come and is kept.</summary>
+    public string Body => Encoding.UTF8.GetString(Content);
+
+    /// <summary>Gets all header fields, in their order.</summary>
+    public IReadOnlyList<(string Name, string Value)> Fields => _fields;
+
+    private string? Coding => this["Content-Encoding"];
+
+    private ReadOnlySpan<byte> Content => Coding is { } coding
+        ? Compression.Decode([.. _body], coding, _maxBody + 1L)
+        : CollectionsMarshal.AsSpan(_body);
 
     /// <summary>Gets the last value of a header field; null for none.</summary>
     public string? this[string name] => _fields.FindLast(field => AreSame(field.Name, name)).Value;
@@ -106,7 +115,7 @@ internal sealed partial class HttpMessage
         var count = (int)Math.Min(bytes.Length, _left ?? long.MaxValue);
         var kept = Math.Min(count, _maxBody - _body.Count);
         _body.AddRange(bytes[..kept]);
-        IsTooLong |= kept < count;
+        _isCut |= kept < count;
         _left -= count;
         if (_left == 0) _part = _isChunked ? Part.ChunkEnd : Part.End;
         return count;

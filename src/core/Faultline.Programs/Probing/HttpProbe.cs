@@ -13,8 +13,8 @@ namespace Faultline.Programs.Probing;
 /// <param name="port">Its port.</param>
 /// <param name="url">The URL.</param>
 /// <param name="isNamed">Whether the user has named it, so that it must not end in an error of the client.</param>
-internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed) : Probe(
-    node, ProbeKind.Http, isNamed ? $"GET {url.Scheme}://{url.Authority}{url.PathAndQuery}" : $"GET / on port {port}")
+internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed)
+    : Probe(node, ProbeKind.Http, NameOf(port, url, isNamed))
 {
     private const int MaxRedirects = 5, MaxLeftOpen = 2, NotImplemented = 501;
 
@@ -25,6 +25,9 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     private readonly List<ResponseChange> _changes = [];
 
+    /// <summary>The cookies of the present attempt. Each attempt is a new visitor.</summary>
+    private CookieJar _cookies = new();
+
     /// <summary>The last response of the baseline; null during the baseline.</summary>
     private ResponseKind? _usual;
 
@@ -33,6 +36,8 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     public int Port => port;
 
+    public Uri Url => url;
+
     public bool IsNamed => isNamed;
 
     /// <summary>Gets the last response; null if the server has never sent one.</summary>
@@ -40,6 +45,9 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
     /// <summary>Gets whether the server has sent something else than HTTP instead.</summary>
     public bool IsForeign => _requests is [.., { Response.IsForeign: true }] && Last is null;
+
+    /// <summary>Gets whether the server has reacted as one does that expects TLS.</summary>
+    public bool MayNeedTls => _requests is [{ HasMetTls: true }] || (Last is null ? !IsForeign : Last.Status == 400);
 
     /// <summary>Gets or sets the probes of the same port on the replicas of its node.</summary>
     public IReadOnlyList<HttpProbe> Replicas { get; set; } = [];
@@ -72,7 +80,8 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
 
         _requests.Clear();
         _begun = now;
-        Request(url);
+        _cookies = new CookieJar();
+        Send(new HttpRequest("GET", url), port);
     }
 
     protected override bool HasEnded(TimeSpan waited, out ProbeFailure? failure)
@@ -90,6 +99,12 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
         if (response != Last) _changes.Add(new(_begun, response));
         if (!IsGood(response)) failure = new(Symptom.BadResponse, $"responds to {Name} with {response.Describe()}");
         return true;
+    }
+
+    private static string NameOf(int port, Uri url, bool isNamed)
+    {
+        var isPlainRoot = !isNamed && url is { Scheme: "http", Host: "localhost", PathAndQuery: "/" };
+        return isPlainRoot ? $"GET / on port {port}" : $"GET {url.Scheme}://{url.Authority}{url.PathAndQuery}";
     }
 
     private ResponseKind? ReadResponse() => _requests is [.., var last]
@@ -110,26 +125,35 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     private bool HasSwappedRoles(ResponseKind response) => !response.IsSuccess
         && Replicas.Any(replica => replica._usual?.Status == response.Status && replica.Last is { IsSuccess: true });
 
-    private void Request(Uri target)
+    private void Send(HttpRequest request, int target)
     {
         var host = Host.Host;
         if (host.Host.BlackOuts > 0) return;
-        var request = new HttpConnection(host, new HttpRequest("GET", target), HttpExchange.UsualBody);
-        _requests.Add(request);
-        request.Open(Endpoint.OfV4(host.Address, port), () =>
+        var withCookies = request.WithDefault("Cookie", _cookies.HeaderFor(request.Url));
+        var connection = new HttpConnection(host, withCookies, HttpExchange.UsualBody);
+        _requests.Add(connection);
+        connection.Open(Endpoint.OfV4(host.Address, target), () =>
         {
-            var hadHead = request.Response.HasHead;
-            request.Proceed();
-            if (!hadHead && _requests.Contains(request)) Follow(request);
+            var hadHead = connection.Response.HasHead;
+            connection.Proceed();
+            if (!hadHead && _requests.LastOrDefault() == connection) Follow(request, connection.Response);
         });
     }
 
-    private void Follow(HttpConnection request)
+    private void Follow(HttpRequest request, HttpMessage response)
     {
-        if (request.Response is not { HasHead: true, Status: >= 300 and < 400 } || _requests.Count > MaxRedirects)
-            return;
-        if (request.Response["Location"] is { } location && Uri.TryCreate(request.Url, location, out var next)
-            && (next.Scheme, next.Authority) == (url.Scheme, url.Authority))
-            Request(next);
+        if (!response.HasHead || _requests.Count > MaxRedirects) return;
+        _cookies.Take(request.Url, response);
+        if (Redirects.Next(request, response) is { } next && PortOf(next.Url) is { } target) Send(next, target);
+    }
+
+    /// <summary>Gets the port of a URL that is on the same server, or on its port for HTTPS; else null.</summary>
+    private int? PortOf(Uri next)
+    {
+        if (next.Host != url.Host) return null;
+        if (next.Scheme == url.Scheme) return next.Port == url.Port ? port : null;
+        var published = (Host.Policy.Network?.Ports ?? []).Where(mapping => mapping.Published == next.Port);
+        var target = published.Select(static mapping => mapping.Target).FirstOrDefault(next.Port);
+        return next.Scheme == Uri.UriSchemeHttps && target != port && Host.Ports.Open.Contains(target) ? target : null;
     }
 }

@@ -15,6 +15,7 @@ internal sealed class PortFinder(ProgramCluster cluster, Supervisor[] nodes, Lis
     private static readonly TimeSpan TimeForCallers = TimeSpan.FromSeconds(3);
 
     private readonly HashSet<(NodeId, int)> _tried = [];
+    private readonly List<SiteFinder> _sites = [];
 
     /// <inheritdoc cref="ProbeResult.Dropped"/>
     public List<ProbeState> Dropped { get; } = [];
@@ -32,8 +33,13 @@ internal sealed class PortFinder(ProgramCluster cluster, Supervisor[] nodes, Lis
                 var protocol = ProtocolAt(node, port);
                 if (protocol is null && elapsed < TimeForCallers && IsNeededByOthers(node)) continue;
                 _tried.Add((node.Id, port));
-                if (protocol is null or ProtocolNames.Http) Add(node, port);
+                if (MayBeHttp(protocol)) AddRoot(node, port, protocol == ProtocolNames.Tls ? "https" : "http");
             }
+        }
+
+        foreach (var finder in _sites)
+        {
+            if (finder.Poll() is { } url) AddSite(finder, url);
         }
     }
 
@@ -48,8 +54,7 @@ internal sealed class PortFinder(ProgramCluster cluster, Supervisor[] nodes, Lis
         {
             var state = probe.StateOf(Standing.Open);
             var hasHadItsTime = now - state.FirstFailure!.Time.From >= patience;
-            var isOtherProtocol = probe.IsForeign
-                || ProtocolAt(probe.Host, probe.Port) is not (null or ProtocolNames.Http);
+            var isOtherProtocol = probe.IsForeign || !MayBeHttp(ProtocolAt(probe.Host, probe.Port));
             if (hasHadItsTime && IsStandby(probe))
             {
                 probe.StandbyStatus = Unavailable;
@@ -61,6 +66,8 @@ internal sealed class PortFinder(ProgramCluster cluster, Supervisor[] nodes, Lis
             }
         }
     }
+
+    private static bool MayBeHttp(string? protocol) => protocol is null or ProtocolNames.Http or ProtocolNames.Tls;
 
     private static string? ProtocolAt(Supervisor node, int port) =>
         node.Host.Machine.Conversations.ProtocolAt(node.Id, port);
@@ -78,12 +85,34 @@ internal sealed class PortFinder(ProgramCluster cluster, Supervisor[] nodes, Lis
     private bool IsNeededByOthers(Supervisor node) => Array.Exists(nodes, other =>
         other.Version.After.Contains(node.Id) || other.Policy.DependsOn.Any(needed => needed.Host == node.Id));
 
-    private void Add(Supervisor node, int port)
+    private void AddRoot(Supervisor node, int port, string scheme)
     {
-        var url = new Uri($"http://localhost:{Published(node, port) ?? port}/");
-        probes.Add(new HttpProbe(node, port, url, isNamed: false));
+        var root = Add(node, port, new Uri($"{scheme}://localhost:{Published(node, port) ?? port}/"));
+        _sites.Add(new SiteFinder(root, SiteNames.For(node, nodes)));
+    }
+
+    /// <summary>Adds a probe for a URL that works, in place of a root that does not.</summary>
+    private void AddSite(SiteFinder finder, Uri url)
+    {
+        var root = finder.Root;
+        if (finder.IsRootRefused)
+        {
+            probes.Remove(root);
+            Dropped.RemoveAll(state => state.Host == root.Host.Id && state.Port == root.Port);
+        }
+
+        var added = Add(root.Host, root.Port, url);
+        if (url.Host == root.Url.Host && url.PathAndQuery == "/") finder.Root = added;
+    }
+
+    private HttpProbe Add(Supervisor node, int port, Uri url)
+    {
+        var added = new HttpProbe(node, port, url, isNamed: false);
+        probes.Add(added);
         var replicas = probes.OfType<HttpProbe>().Where(probe => !probe.IsNamed && probe.Port == port
+            && probe.Url.Host == url.Host && probe.Url.PathAndQuery == url.PathAndQuery
             && cluster.ProgramOf(probe.Host.Id) == cluster.ProgramOf(node.Id)).ToList();
         foreach (var probe in replicas) probe.Replicas = replicas;
+        return added;
     }
 }

@@ -8,7 +8,7 @@ internal static class Signatures
 {
     private static readonly (string Pattern, string Protocol)[] OfCaller =
     [
-        ("\u0016\u0003???\u0001", Tls),
+        ("\u0016\u0003???\u0001", ProtocolNames.Tls),
         ("PRI * HTTP/2.0\r", Http2),
         ("AMQP\0\0\u0009\u0001", Amqp),
         ("AMQP\u0001\u0001\0\u0009", Amqp),

@@ -132,7 +132,7 @@ public sealed class RunSnapshot
     /// <summary>Gets whether an object never changes, is for many runs, or is replaced before a copy goes on.</summary>
     private static bool IsShared(object part) => part
         is ProgramOptions or ContainerImage or FunctionTable or CodeCoverage or CoveredProgram or Sockets.SocketOption
-        or TracerThread or Watchdog or TracerProcessor or Uri;
+        or TracerThread or Watchdog or TracerProcessor or Uri || Tls.TlsSession.IsConstant(part);
 
     private (State State, IReadOnlyCollection<object> Parts) Copy(State state)
     {

@@ -1,7 +1,6 @@
 using Faultline.Programs;
 using Faultline.Programs.BuiltIn;
 using Faultline.Programs.Http;
-using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Specs;
 
@@ -164,7 +163,7 @@ internal sealed class HostBinder
     }
 
     private static ProgramOptions BuiltIn(ProgramOptions start, BuiltInProgram program) =>
-        start with { Name = "faultline", BuiltIn = program, ScriptFolder = start.ScriptFolder ?? ToolFiles.Systems };
+        start with { Name = "faultline", BuiltIn = program };
 
     private Dictionary<string, string> With(
         IReadOnlyDictionary<string, string> inherited, IReadOnlyList<(string, Template?)> own)

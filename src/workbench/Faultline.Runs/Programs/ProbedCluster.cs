@@ -35,12 +35,8 @@ internal static class ProbedCluster
     /// <summary>Finds the node of a URL: by a published port at <c>localhost</c>, or by one of its names.</summary>
     private static ProbedUrl Resolve(BoundCluster cluster, string text)
     {
-        if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || url.Scheme != Uri.UriSchemeHttp)
-        {
-            throw new BadInputException(url?.Scheme == Uri.UriSchemeHttps
-                ? $"--url {text} needs TLS, which the built-in probes lack: use a command, as in `-- curl -fk {text}`"
-                : $"--url cannot be \"{text}\": write one such as http://localhost:8080/health");
-        }
+        if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
+            throw new BadInputException($"--url cannot be \"{text}\": write one such as http://localhost:8080/health");
 
         var nodes =
             cluster.Programs.Hosts.Nodes.Select(id => (Id: id, Policy: cluster.Programs.Containers[id])).ToList();
@@ -51,6 +47,11 @@ internal static class ProbedCluster
         if (nodes.Find(node => node.Policy.Aliases.Append(cluster.NameOf(node.Id)).Append($"{node.Id}")
             .Contains(url.Host, StringComparer.OrdinalIgnoreCase)) is { Id.IsNone: false } named)
             return new(named.Policy.Network?.SharedWith ?? named.Id, url.Port, url);
+
+        // The public name of a site leads to the user's machine too.
+        if (url.Host.Contains('.', StringComparison.Ordinal) && url.HostNameType == UriHostNameType.Dns
+            && published.Find(port => port.Published == url.Port) is { Published: > 0 } site)
+            return new(site.Node, site.Target, url);
         var places = published.Select(static port => $"localhost:{port.Published}")
             .Concat(nodes.Select(node => cluster.NameOf(node.Id)));
         throw new BadInputException($"--url {text} leads to no service: use one of {string.Join(", ", places)}");

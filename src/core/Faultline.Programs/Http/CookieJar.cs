@@ -1,0 +1,88 @@
+using System.Globalization;
+
+namespace Faultline.Programs.Http;
+
+/// <summary>The cookies of one user (RFC 6265).</summary>
+/// <remarks>It has no clock: a cookie stays until its server replaces it, or sends it again as expired.</remarks>
+internal sealed class CookieJar
+{
+    private const int MaxCookies = 300;
+
+    private static readonly string[] DateFormats = ["d MMM yyyy H:mm:ss", "d MMM yy H:mm:ss"];
+
+    private readonly List<Cookie> _cookies = [];
+
+    /// <summary>Stores and removes the cookies that a response sets.</summary>
+    public void Take(Uri url, HttpMessage response)
+    {
+        var now = DateOf(response["Date"]) ?? ProgramDate.Usual;
+        foreach (var (name, value) in response.Fields)
+        {
+            if (name.Equals("Set-Cookie", StringComparison.OrdinalIgnoreCase)) Set(url, value, now);
+        }
+    }
+
+    /// <summary>Gets the value of the header <c>Cookie</c> for a URL; null if it has no cookies.</summary>
+    public string? HeaderFor(Uri url)
+    {
+        var pairs = _cookies.Where(cookie => cookie.IsFor(url)).OrderByDescending(static cookie => cookie.Path.Length)
+            .Select(static cookie => $"{cookie.Name}={cookie.Value}").ToList();
+        return pairs.Count == 0 ? null : string.Join("; ", pairs);
+    }
+
+    private void Set(Uri url, string text, DateTimeOffset now)
+    {
+        var parts = Array.ConvertAll(text.Split(';'), static part => part.Split('=', 2, StringSplitOptions.TrimEntries));
+        if (parts[0] is not [{ Length: > 0 } name, var value]) return;
+        var attributes = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var part in parts.Skip(1)) attributes[part[0]] = part.ElementAtOrDefault(1) ?? "";
+
+        var domain = attributes.GetValueOrDefault("Domain", "").TrimStart('.').ToLowerInvariant();
+        if (domain is not "" && !IsIn(url.Host, domain)) return;
+        var path = attributes.GetValueOrDefault("Path", "");
+        if (!path.StartsWith('/')) path = PathOf(url)[..Math.Max(1, PathOf(url).LastIndexOf('/'))];
+        var cookie = new Cookie(name, value, domain is "" ? url.Host : domain, path)
+        {
+            HasSubdomains = domain is not "",
+            IsSecure = attributes.ContainsKey("Secure"),
+        };
+
+        _cookies.RemoveAll(old => old.Name == name && old.Domain == cookie.Domain && old.Path == path);
+        if (!IsExpired(attributes, now)) _cookies.Add(cookie);
+        if (_cookies.Count > MaxCookies) _cookies.RemoveAt(0);
+    }
+
+    private static bool IsExpired(Dictionary<string, string> attributes, DateTimeOffset now) =>
+        long.TryParse(attributes.GetValueOrDefault("Max-Age"), CultureInfo.InvariantCulture, out var seconds)
+            ? seconds <= 0
+            : DateOf(attributes.GetValueOrDefault("Expires")) <= now;
+
+    private static DateTimeOffset? DateOf(string? text)
+    {
+        var words = (text ?? "").Split([' ', '-', ','], StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(4);
+        var isDate = DateTimeOffset.TryParseExact(
+            string.Join(' ', words), DateFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
+            out var date);
+        return isDate ? date : null;
+    }
+
+    private static string PathOf(Uri url) => url.AbsolutePath is "" ? "/" : url.AbsolutePath;
+
+    private static bool IsIn(string host, string domain) => $".{host}".EndsWith($".{domain}", StringComparison.Ordinal);
+
+    private sealed record Cookie(string Name, string Value, string Domain, string Path)
+    {
+        public bool HasSubdomains { get; init; }
+
+        public bool IsSecure { get; init; }
+
+        public bool IsFor(Uri url)
+        {
+            var isSafe = url.Scheme == Uri.UriSchemeHttps || url.IsLoopback || IsIn(url.Host, "localhost");
+            var hasHost = HasSubdomains ? IsIn(url.Host, Domain) : url.Host == Domain;
+            var hasPath = PathOf(url) == Path
+                || PathOf(url).StartsWith(Path.TrimEnd('/') + '/', StringComparison.Ordinal);
+            return hasHost && hasPath && (isSafe || !IsSecure);
+        }
+    }
+}
