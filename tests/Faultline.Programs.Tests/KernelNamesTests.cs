@@ -15,7 +15,7 @@ public sealed class KernelNamesTests : IDisposable
         "linux/rtnetlink", "linux/seccomp", "sys/timex", "limits", "termios", "unistd", "sys/file", "sys/inotify",
         "sys/msg", "sys/random", "sys/sem", "netinet/udp", "netinet/ip_icmp", "netinet/icmp6",
         "linux/errqueue", "linux/sockios", "linux/membarrier", "linux/loop", "linux/fuse", "linux/if_packet",
-        "linux/if_ether", "linux/veth", "linux/ioprio",
+        "linux/if_ether", "linux/veth", "linux/ioprio", "linux/securebits",
     ];
 
     /// <summary>The kernel hides these, has them on one processor, or spells them unlike the manual.</summary>

@@ -45,6 +45,7 @@ public sealed class SnapshotTests
 
     [Theory]
     [InlineData("python3 state.py", Python, 0.25)]
+    [InlineData("python3 confined.py", Python, 0.25)]
     [InlineData("bash processes.sh", "/bin/bash", 0.01)]
     [InlineData("bash redis.sh", "/usr/bin/redis-server", 5)]
     [InlineData("bash etcd.sh 3 2", "/usr/bin/etcdctl", 0.5)]

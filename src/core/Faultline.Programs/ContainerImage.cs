@@ -36,6 +36,10 @@ public sealed record ContainerImage(string Name, string Digest, string Root)
     public IReadOnlyDictionary<string, (int User, int Group)> Owners { get; init; } =
         new Dictionary<string, (int, int)>();
 
+    /// <summary>Gets the setuid and setgid bits of its files by their paths. The unpacked ones lack them.</summary>
+    internal IReadOnlyDictionary<string, UnixFileMode> SetIdBits { get; init; } =
+        new Dictionary<string, UnixFileMode>();
+
     /// <summary>Gets its whole configuration as JSON, which also has its health check, ports and labels.</summary>
     public string Configuration { get; init; } = "{}";
 

@@ -110,6 +110,8 @@ internal static class ProcessCalls
         if (option is PR_SET_TSC or PR_SET_SYSCALL_USER_DISPATCH)
             return MachineCalls.Lack(
                 thread, option == PR_SET_TSC ? nameof(PR_SET_TSC) : nameof(PR_SET_SYSCALL_USER_DISPATCH));
+        if (option == PR_SET_SECCOMP && value == SECCOMP_MODE_FILTER) return FilterCalls.Add(thread, flags: 0);
+        if (CapabilityCalls.Prctl(thread) is { } result) return result;
         if (option == PR_SET_CHILD_SUBREAPER) thread.Process.AdoptsOrphans = value != 0;
 
         // Huge pages would make the charged memory depend on the machine.

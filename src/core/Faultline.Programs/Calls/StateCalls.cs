@@ -40,6 +40,7 @@ internal static class StateCalls
         var (ownerAt, linksAt) = (Processor.Own.Layout.OwnerAt, Processor.Own.Layout.LinksAt);
         var (disk, file) = Show(thread, state, ownerAt, linksAt, numberAt: 8, sizeAt, blockSizeAt, blocksAt);
         At<ulong>(state, 0) = disk.Joined;
+        At<int>(state, Processor.Own.Layout.ModeAt) |= file?.SetIdBits ?? 0;
         var isFolder = IsFolderOnDisk(At<int>(state, Processor.Own.Layout.ModeAt), At<int>(state, blockSizeAt));
         if (isFolder)
         {
@@ -68,6 +69,7 @@ internal static class StateCalls
         if (result != 0 || thread.Tracee.Read(place, state) < size) return Answer.Done;
         var (disk, file) = Show(thread, state, ownerAt, linksAt, numberAt, sizeAt, blockSizeAt, blocksAt);
         At<DeviceNumber>(state, deviceAt) = disk;
+        At<ushort>(state, modeAt) |= (ushort)(file?.SetIdBits ?? 0);
         var isFolder = IsFolderOnDisk(At<ushort>(state, modeAt), At<int>(state, blockSizeAt));
         if (isFolder)
             (At<(long, long)>(state, sizeAt), At<int>(state, linksAt)) = ((BlockSize, BlockSize / SectorSize), 1);

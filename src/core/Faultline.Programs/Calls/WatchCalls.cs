@@ -40,7 +40,9 @@ internal static class WatchCalls
 
         if (thread.Process.Host.Disk is not null || thread.Sandbox is EmulatedSandbox)
             thread.Differs("inotify", "also reports the simulator's own use of files");
-        return thread.Process.Host.RealFiles.Watcher.Add(list, file, mask);
+        var found = thread.Sandbox.Files.PathOf(SandboxFiles.PathOf(file));
+        var known = new WatchedFile(found, thread.Sandbox.Table.InodeAt(found));
+        return thread.Process.Host.RealFiles.Watcher.Add(list, file, known, mask);
     }
 
     public static Answer RemoveWatch(ProgramThread thread)

@@ -73,7 +73,15 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
     /// <summary>Gets a path that means it for the tracer.</summary>
     public string Link => Invariant($"/proc/self/fd/{Place}");
 
-    private SafeFileHandle Reader => _reader ??= Open(O_RDONLY);
+    /// <summary>No watcher may see it open or close: a restored run opens it at another time.</summary>
+    private SafeFileHandle Reader
+    {
+        get
+        {
+            if (_reader is null) host.RealFiles.Watcher.Hide(() => _reader = Open(O_RDONLY));
+            return _reader!;
+        }
+    }
 
     private SafeFileHandle Writer
     {
@@ -207,7 +215,7 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
     public void Dispose()
     {
         EndChanges();
-        _reader?.Dispose();
+        if (_reader is not null) host.RealFiles.Watcher.Hide(_reader.Dispose);
         _place.Dispose();
         _reader = null;
     }

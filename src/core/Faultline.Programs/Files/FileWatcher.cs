@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
 using Microsoft.Win32.SafeHandles;
 
@@ -17,41 +18,51 @@ internal sealed unsafe class FileWatcher : IDisposable
     private const int MaxAtOnce = 4096;
 
     private readonly List<Watch> _watches = [];
+
+    /// <summary>The events that have been read from the kernel, and not passed on yet.</summary>
+    private readonly List<(WatchEvent Head, byte[] Name)> _fetched = [];
+
     private SafeFileHandle? _real;
 
     /// <summary>The kernel numbers renamings for the whole machine. The two events of one follow each other.</summary>
     private (uint Real, uint Own) _renaming;
-
-    public bool IsWatching => _watches.Count > 0;
 
     /// <summary>Forgets the kernel's side, which belongs to the run of which this is a copy.</summary>
     public void LetGo() => _real = null;
 
     /// <summary>Adds a watch, or changes the one that a list has for a file.</summary>
     /// <returns>Its number in the list, or a negative error number.</returns>
-    public long Add(WatchList list, SafeFileHandle file, uint mask)
+    public long Add(WatchList list, SafeFileHandle file, WatchedFile known, uint mask)
     {
         Collect();
-        if (_real is null)
-        {
-            var descriptor = Libc.Call(SystemCall.inotify_init1, O_NONBLOCK | O_CLOEXEC);
-            _real = descriptor >= 0
-                ? new SafeFileHandle((nint)descriptor, ownsHandle: true)
-                : throw new ProgramException("no more files can be watched: raise fs.inotify.max_user_instances");
-        }
-
-        // IN_UNMOUNT comes in any case, and the kernel refuses an empty mask.
-        var wanted = (mask & (IN_ALL_EVENTS | IN_ONLYDIR | IN_EXCL_UNLINK)) | IN_MASK_ADD | IN_UNMOUNT;
-        long real;
-        fixed (byte* link =
-            Encoding.UTF8.GetBytes(FormattableString.Invariant($"/proc/self/fd/{file.DangerousGetHandle()}\0")))
-            real = Libc.Call(SystemCall.inotify_add_watch, _real.DangerousGetHandle(), (long)link, wanted);
-        if (real < 0) return -Marshal.GetLastSystemError();
+        var real = AddReal(file, mask);
+        if (real < 0) return real;
         var watch = _watches.Find(watch => watch.List == list && watch.Real == real);
         if (watch is not null && (mask & IN_MASK_CREATE) != 0) return -EEXIST;
-        if (watch is null) _watches.Add(watch = new Watch(list, list.CountWatch(), (int)real));
+        if (watch is null) _watches.Add(watch = new Watch(list, list.CountWatch(), known) { Real = real });
         watch.Mask = (mask & IN_MASK_ADD) != 0 ? watch.Mask | mask : mask;
         return watch.Number;
+    }
+
+    /// <summary>Watches the files of a restored sandbox. <see cref="Discard"/> must follow the restore.</summary>
+    /// <param name="open">Opens the place of a file; null if it is gone.</param>
+    /// <exception cref="IOException">A file cannot be watched.</exception>
+    public void WatchAgain(Func<WatchedFile, SafeFileHandle?> open)
+    {
+        var numbers = new Dictionary<int, int>();
+        foreach (var watch in _watches)
+        {
+            if (_fetched.Exists(one => one.Head.Watch == watch.Real && one.Head.Mask == IN_IGNORED)) continue;
+            using var file = open(watch.File);
+            var real = numbers[watch.Real] = file is null ? -ENOENT : AddReal(file, watch.Mask);
+            if (real < 0) throw new IOException($"{watch.File.Path} cannot be watched again");
+        }
+
+        // A watch that has ended gets a number that the kernel will not give out.
+        int Renumber(int former) => former < 0 ? former : numbers.GetValueOrDefault(former, ~former);
+        foreach (var watch in _watches) watch.Real = Renumber(watch.Real);
+        foreach (ref var one in CollectionsMarshal.AsSpan(_fetched))
+            one.Head = one.Head with { Watch = Renumber(one.Head.Watch) };
     }
 
     /// <summary>Removes a watch.</summary>
@@ -68,14 +79,27 @@ internal sealed unsafe class FileWatcher : IDisposable
     public void Remove(WatchList list) => _watches.FindAll(watch => watch.List == list).ForEach(End);
 
     /// <summary>Passes on what has happened since the last time.</summary>
-    public void Collect() => Read(isOfPrograms: true);
+    public void Collect()
+    {
+        Fetch();
+        if (_fetched.Count == 0) return;
+        var events = _fetched.ToArray();
+        _fetched.Clear();
+        foreach (var (head, name) in events) Tell(head, name);
+    }
+
+    /// <summary>Takes the kernel's events, and keeps them for <see cref="Collect"/>. That wakes no thread.</summary>
+    public void Fetch() => Read(isOfPrograms: true);
+
+    /// <summary>Drops the events that the simulator has caused since the last <see cref="Fetch"/>.</summary>
+    public void Discard() => Read(isOfPrograms: false);
 
     /// <summary>Lets the simulator use files, of which programs learn nothing.</summary>
     public void Hide(Action use)
     {
-        Collect();
+        Fetch();
         use();
-        Read(isOfPrograms: false);
+        Discard();
     }
 
     public void Dispose()
@@ -84,17 +108,34 @@ internal sealed unsafe class FileWatcher : IDisposable
         _real?.Dispose();
     }
 
+    /// <returns>The kernel's number of the watch, or a negative error number.</returns>
+    private int AddReal(SafeFileHandle file, uint mask)
+    {
+        if (_real is null)
+        {
+            var descriptor = Libc.Call(SystemCall.inotify_init1, O_NONBLOCK | O_CLOEXEC);
+            _real = descriptor >= 0
+                ? new SafeFileHandle((nint)descriptor, ownsHandle: true)
+                : throw new ProgramException("no more files can be watched: raise fs.inotify.max_user_instances");
+        }
+
+        // IN_UNMOUNT comes in any case, and the kernel refuses an empty mask.
+        var wanted = (mask & (IN_ALL_EVENTS | IN_ONLYDIR | IN_EXCL_UNLINK)) | IN_MASK_ADD | IN_UNMOUNT;
+        fixed (byte* link = Encoding.UTF8.GetBytes(FormattableString.Invariant($"/proc/self/fd/{file.Number}\0")))
+            return (int)OwnCalls.Try(SystemCall.inotify_add_watch, _real.Number, (long)link, wanted);
+    }
+
     private void Read(bool isOfPrograms)
     {
-        if (_watches.Count == 0) return;
+        if (_watches.Count == 0 || _real is null) return;
         var buffer = stackalloc byte[MaxAtOnce];
-        while (Libc.Call(SystemCall.read, _real!.DangerousGetHandle(), (long)buffer, MaxAtOnce) is var length and > 0)
+        while (Libc.Call(SystemCall.read, _real.DangerousGetHandle(), (long)buffer, MaxAtOnce) is var length and > 0)
         {
             for (var rest = new ReadOnlySpan<byte>(buffer, (int)length); !rest.IsEmpty;)
             {
                 var head = MemoryMarshal.Read<WatchEvent>(rest);
                 if (isOfPrograms || (head.Mask & IN_IGNORED) != 0)
-                    Tell(head, rest.Slice(sizeof(WatchEvent), head.Length));
+                    _fetched.Add((head, rest.Slice(sizeof(WatchEvent), head.Length).ToArray()));
                 rest = rest[(sizeof(WatchEvent) + head.Length)..];
             }
         }
@@ -117,22 +158,29 @@ internal sealed unsafe class FileWatcher : IDisposable
     {
         _watches.Remove(watch);
         watch.List.Add(new WatchEvent(watch.Number, IN_IGNORED, 0, 0), []);
-        if (!_watches.Exists(other => other.Real == watch.Real))
-            _ = Libc.Call(SystemCall.inotify_rm_watch, _real!.DangerousGetHandle(), watch.Real);
+        if (_real is not null && !_watches.Exists(other => other.Real == watch.Real))
+            _ = Libc.Call(SystemCall.inotify_rm_watch, _real.DangerousGetHandle(), watch.Real);
     }
 
     /// <summary>A watched file, with its number in its list and its number in the kernel.</summary>
-    private sealed class Watch(WatchList list, int number, int real)
+    private sealed class Watch(WatchList list, int number, WatchedFile file)
     {
         public WatchList List { get; } = list;
 
         public int Number { get; } = number;
 
-        public int Real { get; } = real;
+        public WatchedFile File { get; } = file;
+
+        public int Real { get; set; }
 
         public uint Mask { get; set; }
     }
 }
+
+/// <summary>Identifies a watched file. To hold it open would delay the event of its removal.</summary>
+/// <param name="Path">Its path without links when the watch began.</param>
+/// <param name="Inode">The file, which may have been renamed or removed since.</param>
+internal sealed record WatchedFile(string Path, Inode Inode);
 
 /// <summary>A program's own <c>inotify</c>: the events of its watches that it has not read yet.</summary>
 /// <param name="machine">The machine on which it was opened.</param>

@@ -169,13 +169,13 @@ internal static partial class FixedText
             "Uid" => Ids(own.Users),
             "Gid" => Ids(own.Groups),
             "Groups" => string.Concat(own.Others.Select(static group => Invariant($"{group} "))),
-            "Seccomp_filters" => "1",
-
-            // With namespaces, each user's programs have the same capabilities, apart from that for chroot.
-            _ => process.Host.Sandbox is KernelSandbox
-                && Convert.ToUInt64(line.Groups["value"].Value, 16) is > 0 and var set
-                ? Invariant($"{set | (1UL << CAP_SYS_CHROOT):x16}")
-                : new string('0', 16),
+            "Seccomp_filters" => Invariant($"{1 + process.Leader!.Filters.Length}"),
+            "NoNewPrivs" => own.Capabilities.NoNewPrivileges ? "1" : "0",
+            "CapInh" => Invariant($"{own.Capabilities.Inheritable:x16}"),
+            "CapPrm" => Invariant($"{own.Capabilities.Permitted:x16}"),
+            "CapEff" => Invariant($"{own.Capabilities.Effective:x16}"),
+            "CapBnd" => Invariant($"{own.Capabilities.Bounding:x16}"),
+            _ => Invariant($"{own.Capabilities.Ambient:x16}"),
         };
     }
 
@@ -268,7 +268,7 @@ internal static partial class FixedText
     private static partial Regex State();
 
     /// <summary>Who a process is, and what it may do.</summary>
-    [GeneratedRegex(@"(?m)^(?<name>[UG]id|Groups|Cap\w+|Seccomp_filters):\t(?<value>.*)")]
+    [GeneratedRegex(@"(?m)^(?<name>[UG]id|Groups|Cap\w+|NoNewPrivs|Seccomp_filters):\t(?<value>.*)")]
     private static partial Regex Rights();
 
     /// <summary>Spaces that put numbers of different lengths below each other.</summary>

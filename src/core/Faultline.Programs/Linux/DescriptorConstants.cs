@@ -34,7 +34,7 @@ internal static class DescriptorConstants
     public const uint IN_ALL_EVENTS = 0xfff, IN_UNMOUNT = 0x2000, IN_Q_OVERFLOW = 0x4000, IN_IGNORED = 0x8000;
     public const uint IN_ONLYDIR = 0x1000000, IN_DONT_FOLLOW = 0x2000000, IN_EXCL_UNLINK = 0x4000000;
     public const uint IN_MASK_CREATE = 0x10000000, IN_MASK_ADD = 0x20000000, IN_ONESHOT = 0x80000000;
-    public const int R_OK = 4, W_OK = 2;
+    public const int R_OK = 4, W_OK = 2, X_OK = 1, AT_EACCESS = 0x200;
 
     // sysvipc(7), mq_overview(7)
     public const int IPC_SET = 1, IPC_NOWAIT = 0x800, SEM_UNDO = 0x1000, GETPID = 11, GETVAL = 12, GETALL = 13;

@@ -13,11 +13,12 @@ internal static class FileConstants
 
     // inode(7)
     public const int S_IFMT = 0xf000, S_IFIFO = 0x1000, S_IFCHR = 0x2000, S_IFDIR = 0x4000, S_IFBLK = 0x6000;
-    public const int S_IFREG = 0x8000, S_IFLNK = 0xa000, S_IFSOCK = 0xc000;
+    public const int S_IFREG = 0x8000, S_IFLNK = 0xa000, S_IFSOCK = 0xc000, S_ISUID = 0x800, S_ISGID = 0x400;
+    public const int S_IRUSR = 0x100, S_IWUSR = 0x80, S_IXUSR = 0x40, S_IWGRP = 0x10, S_IWOTH = 2;
 
     // fcntl(2)
     public const int F_DUPFD = 0, F_GETFD = 1, F_SETFL = 4, F_SETOWN = 8, F_DUPFD_CLOEXEC = 1030, F_ADD_SEALS = 1033;
-    public const int FD_CLOEXEC = 1, F_SEAL_SEAL = 1, F_SEAL_SHRINK = 2, F_SEAL_GROW = 4;
+    public const int FD_CLOEXEC = 1, F_SEAL_SEAL = 1, F_SEAL_SHRINK = 2, F_SEAL_GROW = 4, F_GET_SEALS = 1034;
 
     // ioctl(2)
     public const int FIONREAD = 0x541b, FIONBIO = 0x5421, FIONCLEX = 0x5450, FIOCLEX = 0x5451, FIOASYNC = 0x5452;

@@ -22,7 +22,7 @@ internal static class ProcessConstants
     public const int ADDR_NO_RANDOMIZE = 0x40000, RLIMIT_CPU = 0, RLIMIT_DATA = 2, RLIMIT_STACK = 3;
     public const int RLIMIT_CORE = 4, RLIMIT_NPROC = 6, RLIMIT_SIGPENDING = 11;
     public const int PR_SET_PDEATHSIG = 1, PR_GET_PDEATHSIG = 2, PR_SET_MM = 35, PR_SET_MM_MAP = 14;
-    public const int PR_SET_THP_DISABLE = 41;
+    public const int PR_SET_THP_DISABLE = 41, PR_SET_SECCOMP = 22, PR_GET_NO_NEW_PRIVS = 39;
 
     // sched(7), getpriority(2), ioprio_set(2)
     public const int SCHED_OTHER = 0, SCHED_FIFO = 1, SCHED_RR = 2, SCHED_BATCH = 3, SCHED_IDLE = 5, SCHED_DEADLINE = 6;
@@ -37,7 +37,10 @@ internal static class ProcessConstants
     // capabilities(7)
     public const int CAP_CHOWN = 0, CAP_DAC_OVERRIDE = 1, CAP_FOWNER = 3, CAP_FSETID = 4, CAP_KILL = 5, CAP_SETGID = 6;
     public const int CAP_SETUID = 7, CAP_SETPCAP = 8, CAP_NET_BIND_SERVICE = 10, CAP_NET_RAW = 13, CAP_IPC_LOCK = 14;
-    public const int CAP_SYS_CHROOT = 18, CAP_AUDIT_WRITE = 29, CAP_SETFCAP = 31;
+    public const int CAP_SYS_CHROOT = 18, CAP_AUDIT_WRITE = 29, CAP_SETFCAP = 31, CAP_LAST_CAP = 40;
+    public const int PR_GET_KEEPCAPS = 7, PR_SET_KEEPCAPS = 8, PR_CAPBSET_READ = 23, PR_GET_SECUREBITS = 27;
+    public const int PR_CAP_AMBIENT = 47, PR_CAP_AMBIENT_IS_SET = 1, PR_CAP_AMBIENT_RAISE = 2, PR_CAP_AMBIENT_LOWER = 3;
+    public const int PR_CAP_AMBIENT_CLEAR_ALL = 4, SECBIT_NOROOT = 1, SECBIT_NO_SETUID_FIXUP = 4, SECBIT_KEEP_CAPS = 16;
 
     // getauxval(3), elf(5)
     public const int AT_PHDR = 3, AT_BASE = 7, AT_ENTRY = 9, AT_PLATFORM = 15, AT_RANDOM = 25, AT_EXECFN = 31;

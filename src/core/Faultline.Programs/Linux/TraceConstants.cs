@@ -15,7 +15,8 @@ internal static class TraceConstants
     public const int PTRACE_O_TRACECLONE = 8, PTRACE_O_TRACEEXEC = 0x10, PTRACE_O_TRACESECCOMP = 0x80;
     public const int PTRACE_O_EXITKILL = 0x100000;
 
-    public const int SECCOMP_SET_MODE_FILTER = 1;
+    public const int SECCOMP_SET_MODE_FILTER = 1, SECCOMP_MODE_FILTER = 2, BPF_MAXINSNS = 4096;
+    public const int SECCOMP_FILTER_FLAG_TSYNC = 1, SECCOMP_FILTER_FLAG_NEW_LISTENER = 8;
     public const uint SECCOMP_RET_ERRNO = 0x50000, SECCOMP_RET_TRACE = 0x7ff00000, SECCOMP_RET_ALLOW = 0x7fff0000;
     public const uint AUDIT_ARCH_X86_64 = 0xc000003e, AUDIT_ARCH_AARCH64 = 0xc00000b7;
     public const ushort BPF_LD = 0, BPF_ABS = 0x20, BPF_JMP = 5, BPF_JEQ = 0x10, BPF_JGT = 0x20, BPF_JSET = 0x40;

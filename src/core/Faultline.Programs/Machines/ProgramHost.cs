@@ -142,7 +142,7 @@ internal sealed class ProgramHost : IDisposable
 
     public RealFiles RealFiles { get; } = new();
 
-    public HostIpc Ipc { get; } = new();
+    public HostIpc Ipc { get; private set; } = new();
 
     /// <summary>Gets its built-in programs that have not ended.</summary>
     public List<BuiltIn.BuiltInProcess> BuiltIn { get; } = [];
@@ -236,7 +236,17 @@ internal sealed class ProgramHost : IDisposable
     public void BeginContainer(ProgramOptions version, bool isNew)
     {
         Sandbox.Table.Restart(hasDiskFaults: Disk is not null);
-        if (!isNew || Container is null) return;
+        if (Container is null) return;
+
+        // An engine gives each start a new /dev, a new IPC namespace and a new /etc/hosts.
+        Ipc = new HostIpc();
+        if (!isNew)
+        {
+            Sandbox.ClearMemory();
+            WriteNames();
+            return;
+        }
+
         Disk?.Dispose();
         Container.Renew(version);
         Live?.RenewContainer();

@@ -49,6 +49,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets the processors on which it believes that it may run, one bit for each.</summary>
     public ulong Affinity { get; set; } = process.Host.AllProcessors;
 
+    /// <summary>Gets or sets the seccomp filters that programs have given it, the oldest first.</summary>
+    public byte[][] Filters { get; set; } = [];
+
     /// <summary>Gets or sets the priorities that the program has asked for.</summary>
     public Priority Priority { get; set; }
 

@@ -85,6 +85,7 @@ internal static class ThreadStarts
         creator.Sandbox.OnCreated(creator, thread, flags);
         (thread.OwnId, thread.Affinity) = (ReadNumber(thread), creator.Affinity);
         thread.Priority = creator.Priority.Inherited;
+        thread.Filters = creator.Filters;
         if (isProcess) (process.Leader, process.OwnId) = (thread, thread.OwnId);
         if ((flags & CLONE_PIDFD) != 0)
             creator.Process.Files[creator.Tracee.Read<int>(creator.Arguments[2])] = new ProcessFile(machine, process);
@@ -109,6 +110,7 @@ internal static class ThreadStarts
         process.Host.Work += ProgramWork.OfNewProgram;
         TimerCalls.DeleteAll(process);
         thread.Sandbox.OnProgram(thread);
+        process.Identity = process.Identity.AfterExec(ProgramPrivileges.Of(thread));
         machine.Readings.Begin(thread);
         var start = process.Start = StartVector.Read(thread.Tracee);
         process.Program = UsedFiles.Describe(thread, start);

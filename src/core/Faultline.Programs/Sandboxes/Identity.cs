@@ -32,7 +32,21 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
     public (int User, int Group) Owner => (Users.Effective, Groups.Effective);
 
     /// <summary>Gets whether it may do what only root may, such as changing its user.</summary>
-    public bool IsPrivileged => Users.Effective == 0 || MaySwitch;
+    public bool IsPrivileged => Users.Effective == 0 || MaySwitch || Capabilities.Has(CAP_SETUID);
+
+    /// <summary>Gets its capabilities. It has none before its first program starts.</summary>
+    public Capabilities Capabilities { get; init; } = new();
+
+    /// <summary>Gets the users that decide about its capabilities.</summary>
+    private Ids CapableUsers => MaySwitch ? new(0, 0, 0) : Users;
+
+    /// <summary>Gets it with what the file of a new program grants.</summary>
+    public Identity AfterExec(ProgramPrivileges file)
+    {
+        var (user, group) = (file.User ?? Users.Effective, file.Group ?? Groups.Effective);
+        var next = this with { Users = new(Users.Real, user, user), Groups = new(Groups.Real, group, group) };
+        return next with { Capabilities = Capabilities.AfterExec(next.CapableUsers, file) };
+    }
 
     /// <summary>Gets it after the start of a program. Those that change the user ask for no password.</summary>
     public Identity In(string program) => MaySwitch && program is "su" or "runuser" or "sudo" ? new(0, 0, [0]) : this;
@@ -61,7 +75,8 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
                 // Programs that have given up root check that they cannot get it back.
                 var users = own.Users.After(call, own.IsPrivileged);
                 if (!own.IsPrivileged && users.All.Except(own.Users.All).Any()) return -EPERM;
-                process.Identity = own with { Users = users, MaySwitch = false };
+                var capabilities = own.Capabilities.AfterSwitch(own.CapableUsers, users);
+                process.Identity = own with { Users = users, MaySwitch = false, Capabilities = capabilities };
                 return 0;
 
             // The right to change groups can outlast root, as in setpriv.

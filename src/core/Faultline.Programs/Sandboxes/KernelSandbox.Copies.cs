@@ -25,6 +25,7 @@ internal sealed partial class KernelSandbox
             if (Directory.Exists(Outside(Temporary)))
                 yield return (FileView.TemporaryFolder, Tree(Temporary, FileView.TemporaryFolder));
             if (Container is null) yield return (FixedPaths.Top, Tree(Root + FixedPaths.Top, FixedPaths.Top));
+            yield return (DeviceFolder.Top, Tree(Root + DeviceFolder.Top, DeviceFolder.Top));
             yield return ("/dev/shm", new(Outside(Root + "/dev/shm"), Outside(Root + "/dev/shm")));
         }
     }

@@ -33,26 +33,10 @@ internal sealed partial class KernelSandbox : Sandbox
     private static readonly string[] DiskTypes =
         ["ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "overlay", "tmpfs", "9p", "virtiofs", "nfs", "nfs4"];
 
-    private static readonly (string Name, string Target)[] DeviceLinks =
-    [
-        ("fd", "/proc/self/fd"), ("stdin", "/proc/self/fd/0"), ("stdout", "/proc/self/fd/1"), ("stderr", "/proc/self/fd/2"),
-        ("ptmx", "pts/ptmx"),
-    ];
-
     /// <summary>Files with which root controls the real kernel.</summary>
     private static readonly string[] KernelSettings = ["/proc/sys", "/proc/sysrq-trigger", "/proc/irq", "/proc/bus", "/proc/fs"];
 
-    /// <summary>
-    /// The rights of root (<c>capabilities(7)</c>) that programs keep: for files, users, processes and ports.
-    /// None of them reaches further than the sandbox.
-    /// </summary>
-    private static readonly int[] KeptRights =
-    [
-        CAP_CHOWN, CAP_DAC_OVERRIDE, CAP_FOWNER, CAP_FSETID, CAP_KILL, CAP_SETGID, CAP_SETUID, CAP_SETPCAP,
-        CAP_NET_BIND_SERVICE, CAP_NET_RAW, CAP_IPC_LOCK, CAP_SYS_CHROOT, CAP_AUDIT_WRITE, CAP_SETFCAP,
-    ];
-
-    private static readonly byte[] OwnFilter = CallFilter.Create(TableCalls.Stops);
+    private static readonly byte[] OwnFilter = CallFilter.With(WriteAccess.Stops, CallFilter.Create(TableCalls.Stops));
 
     /// <summary>Only a container that has the features of an engine pays for these stops.</summary>
     private static readonly byte[] EngineFilter =
@@ -177,6 +161,19 @@ internal sealed partial class KernelSandbox : Sandbox
                 .Where(path => one.Layer != Temporary
                     || SandboxFiles.StateOf(Outside(Temporary + path))?.Device == disk)
                 .Select(path => _paths.Seen(one.Place + path)));
+    }
+
+    public override void ClearMemory()
+    {
+        foreach (var segment in SegmentNumbers.ToList()) _first.Call(SystemCall.shmctl, segment, IPC_RMID, 0);
+        DeviceFolder.Clear(Outside(Root + DeviceFolder.Top));
+        foreach (var (name, target) in DeviceFolder.Links)
+        {
+            var path = $"{DeviceFolder.Top}/{name}";
+            if (SandboxFiles.LinkTarget(Outside(Root + path)) == target) continue;
+            _first.Call(SystemCall.unlinkat, AT_FDCWD, _first.Text(path), 0);
+            _first.MakeLink(path, target);
+        }
     }
 
     public override void Dispose()
@@ -368,13 +365,13 @@ internal sealed partial class KernelSandbox : Sandbox
     {
         const string devices = Root + "/dev";
         _first.Mount(devices, "tmpfs", "tmpfs", 0, "mode=755");
-        foreach (var name in Devices)
+        foreach (var name in DeviceFolder.Devices)
         {
             _first.WriteFile($"{devices}/{name}", "");
             _first.Mount($"{devices}/{name}", $"/dev/{name}", null, MS_BIND, null);
         }
 
-        foreach (var (name, target) in DeviceLinks) _first.MakeLink($"{devices}/{name}", target);
+        foreach (var (name, target) in DeviceFolder.Links) _first.MakeLink($"{devices}/{name}", target);
         foreach (var folder in (string[])["shm", "pts"]) _first.MakeFolder($"{devices}/{folder}");
         if (_live?.KeepsRights == true) AddLoopDevices(devices);
         _first.TryMount(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
@@ -397,8 +394,8 @@ internal sealed partial class KernelSandbox : Sandbox
         const int count = 64;
         for (var right = 0; right < count; right++)
         {
-            if (!KeptRights.Contains(right) || (right == CAP_SYS_CHROOT && !mayChangeRoot))
-                _first.Call(SystemCall.prctl, PR_CAPBSET_DROP, right);
+            if ((Capabilities.OfRoot & (1UL << right)) == 0 || (right == CAP_SYS_CHROOT && !mayChangeRoot))
+                _first.QueueOptional(SystemCall.prctl, PR_CAPBSET_DROP, right);
         }
     }
 

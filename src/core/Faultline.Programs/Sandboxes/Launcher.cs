@@ -15,7 +15,15 @@ internal sealed class Launcher
     /// <summary>Where a process that becomes another program has that memory, behind a page for its calls.</summary>
     private const ulong FixedArea = 0xfff_0000_0000, CodeSize = 0x10000;
 
+    /// <summary>So many calls fit into that memory, each with the longest path.</summary>
+    private const int MaxQueued = 256;
+
     private readonly ulong _area;
+
+    /// <summary>Where it has the code of a <see cref="CallBatch"/>.</summary>
+    private readonly ulong _batchCode;
+
+    private readonly List<QueuedCall> _queued = [];
 
     /// <summary>Where the next thing for the next call goes.</summary>
     private ulong _free;
@@ -27,6 +35,9 @@ internal sealed class Launcher
         Process = StartTraced();
         _free = _area = (ulong)Process.Inject(
             SystemCall.mmap, 0, AreaSize, Mapping.ReadWrite, Mapping.PrivateAnonymous, -1, 0);
+        _batchCode = (ulong)Must(
+            SystemCall.mmap, 0, (long)CodeSize, Mapping.ReadExecute, Mapping.PrivateAnonymous, -1, 0);
+        Process.WriteCode(_batchCode, CallBatch.Code);
 
         // Whoever started this process may have left files open, and signals ignored: .NET does so with SIGPIPE.
         Call(SystemCall.close_range, 3, uint.MaxValue, 0);
@@ -41,7 +52,8 @@ internal sealed class Launcher
         ProcessLimits.SetUsual(Process);
     }
 
-    private Launcher(Tracee process, ulong area) => (Process, _area, _free) = (process, area, area);
+    private Launcher(Tracee process, ulong area, ulong batchCode) =>
+        (Process, _area, _free, _batchCode) = (process, area, area, batchCode);
 
     public Tracee Process { get; }
 
@@ -55,8 +67,32 @@ internal sealed class Launcher
     /// <returns>The result; a negative error number for a failure.</returns>
     public long Call(SystemCall call, params ReadOnlySpan<long> arguments)
     {
-        _free = _area;
+        Flush();
         return Process.Inject(call, arguments);
+    }
+
+    /// <summary>Notes a call that has to succeed. It is made before the next one that is not queued.</summary>
+    public void Queue(SystemCall call, params long[] arguments) => Add(new(call, arguments, MayFail: false));
+
+    /// <summary>The same for a call that may fail.</summary>
+    public void QueueOptional(SystemCall call, params long[] arguments) => Add(new(call, arguments, MayFail: true));
+
+    /// <summary>Makes the queued calls.</summary>
+    /// <exception cref="ProgramException">One of them has failed.</exception>
+    public void Flush()
+    {
+        var calls = _queued.ToList();
+        _queued.Clear();
+        var results = CallBatch.IsSupported && calls.Count > 0
+            ? CallAtOnce(calls)
+            : calls.ConvertAll(call => Process.Inject(call.Name, call.Arguments));
+        _free = _area;
+        foreach (var (call, result) in calls.Zip(results))
+        {
+            if (result >= 0 || call.MayFail) continue;
+            var file = call.Name == SystemCall.openat ? $" for {Process.ReadText((ulong)call.Arguments[1])}" : "";
+            Check(result, $"{call.Name} fails{file}");
+        }
     }
 
     /// <summary>Writes what the next call refers to.</summary>
@@ -95,7 +131,7 @@ internal sealed class Launcher
         Check(result, "no further process can be created");
         var child = new Tracee(Process.Created);
         child.WaitOut();
-        return new Launcher(child, _area);
+        return new Launcher(child, _area, _batchCode);
     }
 
     /// <summary>Lets the process become a program that does not run either, and has no memory but its calls'.</summary>
@@ -109,13 +145,14 @@ internal sealed class Launcher
         const int flags = Mapping.PrivateFixedAnonymous;
         Must(SystemCall.mmap, (long)(FixedArea - CodeSize), (long)CodeSize, Mapping.ReadExecute, flags, -1, 0);
         var instruction = Processors.Processor.Own.CallInstruction;
-        Process.WriteCode(FixedArea - CodeSize, instruction);
+        Process.WriteCode(FixedArea - CodeSize, [.. instruction, .. CallBatch.Code]);
         Process.Registers.Next = FixedArea - CodeSize + (ulong)instruction.Length;
         Process.WriteRegisters();
         Must(SystemCall.mmap, (long)FixedArea, AreaSize, Mapping.ReadWrite, flags, -1, 0);
+        var emptied = new Launcher(Process, FixedArea, FixedArea - CodeSize + (ulong)instruction.Length);
         foreach (var (address, length) in regions.Select(static region => region.Memory))
-            Must(SystemCall.munmap, (long)address, (long)length);
-        return new Launcher(Process, FixedArea);
+            emptied.Queue(SystemCall.munmap, (long)address, (long)length);
+        return emptied;
     }
 
     /// <summary>Takes the memory for calls out of a process that <see cref="Empty"/> has made.</summary>
@@ -131,11 +168,13 @@ internal sealed class Launcher
     }
 
     /// <summary>Lets the process, and all that it starts, stop at the system calls that a filter selects.</summary>
-    public void AddFilter(byte[] filter)
+    public void AddFilter(byte[] filter, bool isForAllThreads = false)
     {
         Call(SystemCall.prctl, PR_SET_NO_NEW_PRIVS, 1);
-        var code = Put(filter.Length / 8, Put<byte>(filter));
-        Check(Call(SystemCall.seccomp, SECCOMP_SET_MODE_FILTER, 0, code), "system calls cannot be filtered (seccomp)");
+        var code = Put(filter.Length / CallFilter.InstructionSize, Put<byte>(filter));
+        var flags = isForAllThreads ? SECCOMP_FILTER_FLAG_TSYNC : 0;
+        var result = Call(SystemCall.seccomp, SECCOMP_SET_MODE_FILTER, flags, code);
+        Check(result, "system calls cannot be filtered (seccomp)");
     }
 
     /// <summary>Gets a descriptor of this process for a file that the launcher has open.</summary>
@@ -214,6 +253,21 @@ internal sealed class Launcher
 
         shell.FinishCall();
         return shell;
+    }
+
+    private void Add(QueuedCall call)
+    {
+        _queued.Add(call);
+        if (_queued.Count == MaxQueued) Flush();
+    }
+
+    private List<long> CallAtOnce(List<QueuedCall> calls)
+    {
+        var table = CallBatch.TableOf(calls);
+        var place = (ulong)Put<long>(table);
+        CallBatch.Run(Process, _batchCode, place);
+        Process.Read(place, MemoryMarshal.AsBytes(table.AsSpan()));
+        return [.. calls.Select((_, i) => table[i * CallBatch.Words])];
     }
 
     private void Become(string path, ProgramOptions program, byte[] filter)

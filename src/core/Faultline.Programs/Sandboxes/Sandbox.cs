@@ -25,9 +25,6 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
     /// <summary>Folders that the kernel fills.</summary>
     public static readonly string[] KernelFolders = ["/dev", "/proc", "/sys"];
 
-    /// <summary>The devices that mean nothing but themselves.</summary>
-    public static readonly string[] Devices = ["null", "zero", "full", "random", "urandom", "tty"];
-
     /// <summary>Gets the container that it shows; null for the files of this machine.</summary>
     public Container? Container => table as Container;
 
@@ -56,7 +53,10 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
 
     /// <summary>Gets the files that each container has in place of its image's.</summary>
     public static (string Path, string Text)[] FilesOfHost(string hostName, string names) =>
-        [(NamesFile, OwnNames + names), (ResolverFile, NameServer.Settings), ("/etc/hostname", hostName + "\n")];
+    [
+        (NamesFile, OwnNames + names), (ResolverFile, NameServer.Settings), ("/etc/hostname", hostName + "\n"),
+        ("/.dockerenv", ""),
+    ];
 
     /// <summary>Gets the lists of users and groups of this machine, each with a line for the host's user.</summary>
     protected static (string Path, string Text)[] AccountFiles()
@@ -95,6 +95,9 @@ internal abstract partial class Sandbox(FileTable table) : IDisposable
 
     /// <summary>Gets the paths of the files and folders that its programs may have created or changed.</summary>
     public abstract IEnumerable<string> ChangedPaths();
+
+    /// <summary>Removes its shared memory, and what programs have added to <c>/dev</c>. None of them runs.</summary>
+    public abstract void ClearMemory();
 
     /// <summary>Ends every program in the sandbox.</summary>
     public abstract void Dispose();

@@ -19,6 +19,7 @@ internal sealed class NamelessFile
     private readonly SavedEntry? _removed;
 
     private readonly FileNumber? _number;
+    private readonly long _seals;
 
     /// <summary>Describes a file of which only maps are left. Its content has to be added.</summary>
     public NamelessFile(MemoryRegion region, SandboxFiles files)
@@ -42,10 +43,15 @@ internal sealed class NamelessFile
         if (path.StartsWith(InMemory, StringComparison.Ordinal))
             (_name, Content, Length) = (path[InMemory.Length..], SparseBytes.Of(link, state.Size), state.Size);
         else (_name, _removed) = (files.PathOf(path), new SavedEntry(new FileTree(link, link), follows: true));
+        using var inMemory = _removed is null ? SandboxFiles.OpenLink(link, O_RDONLY) : null;
+        if (inMemory is not null) _seals = Libc.Call(SystemCall.fcntl, inMemory.Number, F_GET_SEALS);
     }
 
     /// <summary>Gets whether it has been read through a descriptor.</summary>
     public bool HasContent { get; }
+
+    /// <summary>Gets the kernel's name for it in its sandbox, if it was removed from a folder.</summary>
+    public string? RemovedPath => _removed is null ? null : _name + Inodes.Deleted;
 
     public SparseBytes Content { get; } = new();
 
@@ -65,6 +71,12 @@ internal sealed class NamelessFile
         var link = sandbox.Keeper.Process.DescriptorLink(held);
         if (_number is { } former) numbers[former] = SandboxFiles.StateOf(link, follows: true)!.Value.Id;
         return held;
+    }
+
+    /// <summary>Queues the call that gives it its seals. They can forbid maps, so those come first.</summary>
+    public void Seal(Launcher keeper, long held)
+    {
+        if (_seals > 0) keeper.QueueOptional(SystemCall.fcntl, held, F_ADD_SEALS, _seals);
     }
 
     private long CreateInMemory(Launcher keeper)

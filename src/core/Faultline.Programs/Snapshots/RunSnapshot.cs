@@ -52,11 +52,12 @@ public sealed class RunSnapshot
                     isPassing: host.Clock.SinceBoot - child.Started < 2 * Machine.Second);
         var threads = machine.Threads.ToDictionary(static thread => thread, static thread => new SavedThread(thread));
         (_copy, Time, IsRoot) = (copy, run.PlanTime, run.IsAtRoot);
+        foreach (var host in machine.Hosts) host.RealFiles.Watcher.Fetch();
         (_state, var parts) = Copy(new State(run, own));
-        _volumes = [.. VolumesOf(machine.Hosts).Select(static one => new SavedEntry(new FileTree(one.Real, one.Real)))];
         var returns = machine.Threads.ConvertAll(thread => threads[thread].StepAside(thread.Tracee));
         try
         {
+            _volumes = [.. VolumesOf(machine.Hosts).Select(static one => new SavedEntry(new(one.Real, one.Real)))];
             foreach (var thread in machine.Threads) threads[thread].ReadRest(thread.Tracee);
             var held = parts.OfType<RealFile>().ToList();
             _hosts.AddRange(machine.Hosts.Select(host => new SavedHost(host, threads, held)));
@@ -64,6 +65,7 @@ public sealed class RunSnapshot
         finally
         {
             returns.ForEach(static stand => stand());
+            foreach (var host in machine.Hosts) host.RealFiles.Watcher.Discard();
         }
 
         Size = _hosts.Sum(static host => host.Size) + _volumes.Sum(static volume => volume.Size)
@@ -111,6 +113,7 @@ public sealed class RunSnapshot
                 RestoreVolumes(hosts, moves);
                 foreach (var (saved, host) in _hosts.Zip(hosts)) saved.Restore(host, held, moves);
                 foreach (var part in parts.OfType<IRenumbered>()) part.Renumber(moves);
+                foreach (var host in hosts) host.RealFiles.Watcher.Discard();
             });
         }
         catch (Exception error)

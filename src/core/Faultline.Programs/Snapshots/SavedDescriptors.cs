@@ -57,9 +57,9 @@ internal sealed class SavedDescriptors
     /// <param name="files">The files of its sandbox.</param>
     public void Restore(int number, Launcher process, long[] opened, RestoredFiles files)
     {
-        process.Must(SystemCall.close_range, 0, FirstFree - 1, 0);
+        process.Queue(SystemCall.close_range, 0, FirstFree - 1, 0);
         foreach (var (state, file) in _tables[number])
-            process.Must(SystemCall.dup3, opened[file], state.Number, state.Flags & O_CLOEXEC);
+            process.Queue(SystemCall.dup3, opened[file], state.Number, state.Flags & O_CLOEXEC);
         files.Close(process);
 
         // Only now, because a process loses its locks of a file when it closes any descriptor for it.
@@ -73,8 +73,8 @@ internal sealed class SavedDescriptors
         var (kind, writes, start) = (held[0], held[2] == "WRITE", long.Parse(held[5], CultureInfo.InvariantCulture));
         var length = held[6] == "EOF" ? 0 : long.Parse(held[6], CultureInfo.InvariantCulture) - start + 1;
         var range = process.Put(writes ? F_WRLCK : F_RDLCK, start, length, 0L);
-        if (kind == "FLOCK") process.Must(SystemCall.flock, descriptor, (writes ? LOCK_EX : LOCK_SH) | LOCK_NB);
-        else process.Must(SystemCall.fcntl, descriptor, kind == "POSIX" ? F_SETLK : F_OFD_SETLK, range);
+        if (kind == "FLOCK") process.Queue(SystemCall.flock, descriptor, (writes ? LOCK_EX : LOCK_SH) | LOCK_NB);
+        else process.Queue(SystemCall.fcntl, descriptor, kind == "POSIX" ? F_SETLK : F_OFD_SETLK, range);
     }
 
     /// <summary>Changes a flag for a moment, and sees who shows it. Containers forbid <c>kcmp</c>.</summary>

@@ -41,6 +41,8 @@ internal sealed unsafe class SavedEntry
         var (path, view) = (tree.Changes + below, tree.View + below);
         (_state, _isCovered) = (state, below != "" && tree.Mounts?.Contains(view) == true);
         Number = path == view ? state.Id : SandboxFiles.StateOf(view)?.Id ?? default;
+        using var rights = new OwnerRights();
+        if (!Environment.IsPrivilegedProcess) rights.Add(path, state, state.IsFolder ? S_IRUSR | S_IXUSR : S_IRUSR);
         if (state.IsFile) _content = SparseBytes.Of(path, state.Size);
         if (state.IsLink) _target = SandboxFiles.LinkTarget(path) ?? "";
         if (!state.IsFolder || isOpen) return;
@@ -67,6 +69,9 @@ internal sealed unsafe class SavedEntry
     /// <summary>Programs can make no device, so this is how an overlay marks what has been removed.</summary>
     private bool IsRemoved => _state.IsDevice;
 
+    /// <summary>Gets whether it is a folder with an entry.</summary>
+    public bool Has(string name) => _entries.Exists(one => one.Name == name);
+
     /// <summary>Makes it again, without its rights and times.</summary>
     /// <param name="path">Where. What is there stays if it is a folder, or the top of a tree.</param>
     /// <param name="made">The path of each file that has been made again, by its former number.</param>
@@ -76,10 +81,12 @@ internal sealed unsafe class SavedEntry
     {
         var present = SandboxFiles.StateOf(path);
         var stays = isTop || _isCovered || (_state.IsFolder && !_isOpaque && present is { IsFolder: true });
+        stays |= present is { IsLink: true } && _target == SandboxFiles.LinkTarget(path);
         if (present is { IsFolder: true } && !stays) Directory.Delete(path, recursive: true);
         else if (present is not null && !stays) File.Delete(path);
         if (IsRemoved) return;
-        if (!_isCovered && !made.TryAdd(Number, path) && !_state.IsFolder) Call(SystemCall.link, made[Number], path);
+        if (!_isCovered && !made.TryAdd(Number, path) && !_state.IsFolder && !stays)
+            Call(SystemCall.link, made[Number], path);
         else if (!_isCovered && (present is null || !stays)) CreateNew(path);
         foreach (var (name, entry) in _entries) entry.Create($"{path}/{name}", made);
     }

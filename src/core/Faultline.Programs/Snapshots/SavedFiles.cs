@@ -1,6 +1,8 @@
+using Faultline.Programs.Files;
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
+using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Snapshots;
 
@@ -65,6 +67,7 @@ internal sealed class SavedFiles
         var (restored, keeper) = (new RestoredFiles(sandbox, moves, firstFree), sandbox.Keeper);
         var (made, numbers) = (new Dictionary<FileNumber, string>(), new Dictionary<FileNumber, FileNumber>());
         var trees = TreesIn(sandbox).ToList();
+        RemoveDeviceLinks(keeper);
         foreach (var (tree, view) in trees) tree.Create(view, made, isTop: true);
         foreach (var (number, path) in made) numbers[number] = SandboxFiles.StateOf(path)!.Value.Id;
         foreach (var file in _nameless.Values)
@@ -89,6 +92,14 @@ internal sealed class SavedFiles
             if (views[name].FirstOrDefault() is { } view) yield return (top, view);
             else if (top.HasEntries) throw new IOException("the mounts of this machine have changed");
         }
+    }
+
+    /// <summary>Removes those that programs had removed. <c>/dev</c> has no overlay that would mark them.</summary>
+    private void RemoveDeviceLinks(Launcher keeper)
+    {
+        if (_trees.Find(static tree => tree.Name == DeviceFolder.Top).Top is not { } saved) return;
+        foreach (var (name, _) in DeviceFolder.Links.Where(link => !saved.Has(link.Name)))
+            keeper.Call(SystemCall.unlinkat, AT_FDCWD, keeper.Text($"{DeviceFolder.Top}/{name}"), 0);
     }
 
     private static void Attach(Launcher keeper, long segment, Action<ulong> use)
@@ -123,12 +134,12 @@ internal sealed class RestoredFiles(Sandbox sandbox, Relocation moves, int first
     {
         if (descriptor >= firstFree) return descriptor;
         var kept = sandbox.Keeper.Must(SystemCall.fcntl, descriptor, F_DUPFD, firstFree);
-        sandbox.Keeper.Call(SystemCall.close, descriptor);
+        sandbox.Keeper.Queue(SystemCall.close, descriptor);
         return kept;
     }
 
     /// <summary>Lets a process close what it has inherited of these.</summary>
-    public void Close(Launcher process) => process.Must(SystemCall.close_range, firstFree, uint.MaxValue, 0);
+    public void Close(Launcher process) => process.Queue(SystemCall.close_range, firstFree, uint.MaxValue, 0);
 
     /// <summary>Gets the path by which the keeper and its descendants open a file.</summary>
     public string Inside(FileReference file) => file.Nameless is { } nameless
@@ -139,6 +150,20 @@ internal sealed class RestoredFiles(Sandbox sandbox, Relocation moves, int first
     public string Outside(FileReference file) => file.Nameless is { } nameless
         ? sandbox.Keeper.Process.DescriptorLink(Nameless[nameless])
         : sandbox.Keeper.Process.ProcessFile("root") + moves.Apply(file.Path);
+
+    /// <summary>Opens the place of a watched file, whatever its name is now; null if it is gone.</summary>
+    public SafeFileHandle? Open(WatchedFile file)
+    {
+        foreach (var path in sandbox.Table.PathsOf(file.Inode, file.Path))
+        {
+            var place = Nameless.Keys.FirstOrDefault(one => one.RemovedPath == path) is { } removed
+                ? SandboxFiles.OpenLink(Outside(new FileReference("", removed)), O_PATH)
+                : sandbox.Files.OpenOwn(path is "" ? "/" : path);
+            if (place is not null) return place;
+        }
+
+        return null;
+    }
 
     /// <summary>Lets a process open a file.</summary>
     /// <exception cref="ProgramException">It cannot.</exception>

@@ -27,7 +27,6 @@ internal sealed class SavedHost
     public SavedHost(ProgramHost host, Dictionary<ProgramThread, SavedThread> threads, IEnumerable<RealFile> held)
     {
         var (sandbox, processes) = (host.Sandbox, ProcessFamily.Of(host));
-        if (host.RealFiles.Watcher.IsWatching) throw new SnapshotException($"a program on {host.Name} uses inotify");
         if (Directory.GetFileSystemEntries(sandbox.Keeper.Process.ProcessFile("fdinfo")).Length > 3)
             throw new SnapshotException($"a program on {host.Name} passes a descriptor on") { IsPassing = true };
         if (processes.Find(one => processes.Exists(
@@ -78,6 +77,9 @@ internal sealed class SavedHost
         }
 
         sandbox.LastNumber = _lastNumber;
+        host.RealFiles.Watcher.WatchAgain(files.Open);
+        foreach (var (file, descriptor) in files.Nameless) file.Seal(sandbox.Keeper, descriptor);
         files.Close(sandbox.Keeper);
+        sandbox.Keeper.Flush();
     }
 }

@@ -92,40 +92,46 @@ internal sealed class SavedMemory
             var (address, length) = _regions.Find(region => region.Place.Path == own.Path)!.Place.Memory;
             const int flags = MREMAP_MAYMOVE | MREMAP_FIXED;
             if (address == own.Memory.Address) continue;
-            process.Must(SystemCall.mremap, (long)own.Memory.Address, (long)length, (long)length, flags, (long)address);
+            process.Queue(
+                SystemCall.mremap, (long)own.Memory.Address, (long)length, (long)length, flags, (long)address);
         }
 
-        var open = new Dictionary<(FileReference, bool), long>();
-        foreach (var region in _regions)
-        {
-            if (!region.Place.IsKernels) Map(process, region, files, open);
-            Write(process.Process, region);
-        }
+        (FileReference, bool)? open = null;
+        foreach (var region in _regions.Where(static region => !region.Place.IsKernels))
+            Map(process, region, files, ref open);
+        process.Flush();
+        using var memory = Open(process.Process, "mem", O_WRONLY);
+        foreach (var region in _regions) Write(process.Process, memory, region);
 
         var vector = process.Put<byte>(_startVector);
         var layout = process.Put<long>([.. _layout, vector, (uint)_startVector.Length | (-1L << 32)]);
-        process.Must(SystemCall.prctl, PR_SET_MM, PR_SET_MM_MAP, layout, (_layout.Length + 2) * sizeof(long));
+        process.Queue(SystemCall.prctl, PR_SET_MM, PR_SET_MM_MAP, layout, (_layout.Length + 2) * sizeof(long));
         foreach (var own in MemoryRegion.Of(process.Process).Where(static region => region.IsShared))
             if (_regions.Find(region => region.Place.Contains(own.Memory.Address)) is { } former)
                 files.Moves.Maps[former.Place.File] = own.File;
     }
 
-    private static void Map(
-        Launcher process, Region region, RestoredFiles files, Dictionary<(FileReference, bool), long> open)
+    /// <summary>Queues the calls for a region. Its file takes the place of the last one, at descriptor 0.</summary>
+    private static void Map(Launcher process, Region region, RestoredFiles files, ref (FileReference, bool)? open)
     {
-        var (place, descriptor) = (region.Place, -1L);
+        var (place, descriptor) = (region.Place, region.File is null ? -1 : 0);
         var (address, length) = ((long)place.Memory.Address, (long)place.Memory.Length);
         if (place.Path.StartsWith(Segment, StringComparison.Ordinal))
         {
             var segment = files.Segments.GetValueOrDefault((long)place.Number, -1);
-            process.Must(SystemCall.shmat, segment, address, region.Has("wr") ? 0 : SHM_RDONLY);
+            process.Queue(SystemCall.shmat, segment, address, region.Has("wr") ? 0 : SHM_RDONLY);
             return;
         }
 
         var writes = place.IsShared && region.Has("mw");
-        if (region.File is { } file && !open.TryGetValue((file, writes), out descriptor))
-            descriptor = open[(file, writes)] = files.Open(process, file, writes ? O_RDWR : O_RDONLY);
-        if (region.Lock != 0) process.Must(SystemCall.flock, descriptor, region.Lock | LOCK_NB);
+        if (region.File is { } file && open != (file, writes))
+        {
+            open = (file, writes);
+            process.QueueOptional(SystemCall.close, descriptor);
+            process.Queue(SystemCall.openat, AT_FDCWD, process.Text(files.Inside(file)), writes ? O_RDWR : O_RDONLY);
+        }
+
+        if (region.Lock != 0) process.Queue(SystemCall.flock, descriptor, region.Lock | LOCK_NB);
         var rights = (region.Has("rd") ? PROT_READ : 0) | (region.Has("wr") ? PROT_WRITE : 0)
             | (region.Has("ex") ? PROT_EXEC : 0);
         var flags = MAP_FIXED_NOREPLACE | (place.IsShared ? MAP_SHARED : MAP_PRIVATE)
@@ -135,21 +141,20 @@ internal sealed class SavedMemory
 
         // The kernel remembers that a part of a file was writable once, and does not join it with a part that was not.
         var wasWritable = descriptor >= 0 && region.Has("ac") && !region.Has("wr");
-        process.Must(
+        process.Queue(
             SystemCall.mmap, address, length, wasWritable ? Mapping.ReadWrite : rights, flags, descriptor, offset);
-        if (wasWritable) process.Must(SystemCall.mprotect, address, length, rights);
+        if (wasWritable) process.Queue(SystemCall.mprotect, address, length, rights);
         foreach (var (flag, advice) in Advices)
             if (region.Has(flag))
-                process.Call(SystemCall.madvise, address, length, advice);
+                process.QueueOptional(SystemCall.madvise, address, length, advice);
     }
 
-    private static void Write(Tracee process, Region region)
+    private static void Write(Tracee process, SafeFileHandle memory, Region region)
     {
-        if (region.Content.Parts.Count == 0) return;
-        using var memory = region.Has("wr") ? null : Open(process, "mem", O_WRONLY);
+        var isWritable = region.Has("wr");
         foreach (var (address, bytes) in region.Content.Parts)
         {
-            if (memory is not null) RandomAccess.Write(memory, bytes.Span, (long)address);
+            if (!isWritable) RandomAccess.Write(memory, bytes.Span, (long)address);
             else if (!process.Write(address, bytes.Span)) throw new IOException("no memory is left");
         }
     }

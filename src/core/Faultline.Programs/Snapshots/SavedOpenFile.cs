@@ -62,8 +62,8 @@ internal sealed class SavedOpenFile
         if ((flags & O_PATH) != 0) return descriptor;
 
         // Programs read these flags back, also those that have no effect. The keeper's file has no owner to signal.
-        keeper.Must(SystemCall.fcntl, descriptor, F_SETFL, _state.Flags);
-        if (_state.Position != 0) keeper.Must(SystemCall.lseek, descriptor, _state.Position, SEEK_SET);
+        keeper.Queue(SystemCall.fcntl, descriptor, F_SETFL, _state.Flags);
+        if (_state.Position != 0) keeper.Queue(SystemCall.lseek, descriptor, _state.Position, SEEK_SET);
         return descriptor;
     }
 }

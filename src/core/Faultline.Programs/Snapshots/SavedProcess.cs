@@ -12,12 +12,9 @@ internal sealed class SavedProcess
 {
     private const int ThreadFlags = CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
 
-    /// <summary>The lines of <c>status</c> that say what a process may do.</summary>
-    private static readonly string[] Rights = ["Uid", "Gid", "Groups", "CapInh", "CapPrm", "CapEff", "Seccomp_filters"];
-
     private readonly SavedThread[] _threads;
     private readonly SavedMemory _memory;
-    private readonly Dictionary<string, string> _status;
+    private readonly int _umask;
     private readonly FileReference _program;
     private readonly FileReference _folder;
     private readonly List<(int Signal, TrapHandler Action)> _actions = [];
@@ -35,14 +32,19 @@ internal sealed class SavedProcess
     public SavedProcess(ProgramProcess process, SavedThread[] threads, SavedMemory memory, SavedFiles files)
     {
         var (tracee, sandbox) = (process.Leader!.Tracee, process.Host.Sandbox);
-        (_threads, _memory, _status) = (threads, memory, KernelText.StatusOf(tracee));
+        var status = KernelText.StatusOf(tracee);
+        (_threads, _memory, _umask) = (threads, memory, Convert.ToInt32(status["Umask"], 8));
+
+        // All other changes of users and capabilities are only in its Identity.
+        if (status["Uid"].Split('\t').Distinct().Count() > 1 || status["Gid"].Split('\t').Distinct().Count() > 1)
+            throw SnapshotException.Of(process, "uses setfsuid or setfsgid", isPassing: true);
         if (SandboxFiles.LinkTarget(tracee.ProcessFile("root"))
             != SandboxFiles.LinkTarget(sandbox.Keeper.Process.ProcessFile("root")))
             throw SnapshotException.Of(process, "has another root directory");
         (_program, _folder) =
             (files.Hold(sandbox, tracee.ProcessFile("exe")), files.Hold(sandbox, tracee.ProcessFile("cwd")));
         _pending = SavedThread.PendingOf(process.Leader, isOfProcess: true);
-        var set = Convert.ToUInt64(_status["SigCgt"], 16) | Convert.ToUInt64(_status["SigIgn"], 16);
+        var set = Convert.ToUInt64(status["SigCgt"], 16) | Convert.ToUInt64(status["SigIgn"], 16);
         for (var signal = 1; signal <= SIGRTMAX; signal++)
         {
             if (signal != SIGCHLD && (set & Signals.Bit(signal)) == 0) continue;
@@ -71,28 +73,31 @@ internal sealed class SavedProcess
         // The kernel places all maps by this limit when a program starts.
         SetLimit(created, RLIMIT_STACK);
         var first = created.Empty(files.Inside(_program));
-        first.Must(SystemCall.chdir, first.Text(files.Inside(_folder)));
-        first.Call(SystemCall.umask, Convert.ToInt32(_status["Umask"], 8));
+        first.Queue(SystemCall.chdir, first.Text(files.Inside(_folder)));
+        first.Queue(SystemCall.umask, _umask);
         _memory.Restore(first, files);
         openDescriptors(first);
 
         // This drops the news of children that have ended once more.
-        first.SetAction(SIGCHLD, SIG_DFL);
+        first.Queue(SystemCall.rt_sigaction, SIGCHLD, first.Put(default(TrapHandler)), 0, sizeof(ulong));
         foreach (var (signal, action) in _actions)
-            first.Must(SystemCall.rt_sigaction, signal, first.Put(action), 0, sizeof(ulong));
-        first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED);
-        first.Call(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE);
-        if (process.AdoptsOrphans) first.Must(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
-        foreach (var (kind, _) in LimitsOf(first.Process).Index().Where(one => one.Item != _limits[one.Index]))
-            SetLimit(first, kind);
-        first.AddFilter(process.Host.Sandbox.Filter);
-        SetRights(process, first);
+            first.Queue(SystemCall.rt_sigaction, signal, first.Put(action), 0, sizeof(ulong));
+        first.QueueOptional(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED);
+        first.QueueOptional(SystemCall.membarrier, MEMBARRIER_CMD_REGISTER_PRIVATE_EXPEDITED_SYNC_CORE);
+        if (process.AdoptsOrphans) first.Queue(SystemCall.prctl, PR_SET_CHILD_SUBREAPER, 1);
+        for (var kind = 0; kind < _limits.Length; kind++) SetLimit(first, kind);
+
         Launcher[] real =
             [first, .. _threads.Skip(1).Select(one => process.Host.Sandbox.Recreate(one.Number, first, ThreadFlags))];
         var threads = Array.ConvertAll(_threads, saved => process.Threads.Find(one => one.OwnId == saved.Number)!);
-        var own = first.Call(SystemCall.getpid);
-        for (var i = 0; i < real.Length; i++) _threads[i].Restore(threads[i], real[i], own);
-        foreach (var signal in _pending) first.Must(SystemCall.rt_sigqueueinfo, own, signal.Signal, first.Put(signal));
+        for (var i = 0; i < real.Length; i++) _threads[i].Restore(threads[i], real[i]);
+
+        // No call is queued from here on: each batch can change the action for SIGTRAP.
+        foreach (var (signal, action) in _actions.Where(static one => one.Signal == SIGTRAP))
+            first.Must(SystemCall.rt_sigaction, signal, first.Put(action), 0, sizeof(ulong));
+        foreach (var signal in _pending)
+            first.Must(SystemCall.rt_sigqueueinfo, first.Call(SystemCall.getpid), signal.Signal, first.Put(signal));
+        AddFilters(threads, real);
         first.Leave();
         for (var i = 0; i < real.Length; i++) _threads[i].Finish(threads[i].Tracee, real[i].Process.Id);
         process.Id = first.Process.Id;
@@ -110,20 +115,17 @@ internal sealed class SavedProcess
     }
 
     private void SetLimit(Launcher process, int kind) =>
-        process.Must(SystemCall.prlimit64, 0, kind, process.Put(_limits[kind]), 0);
+        process.Queue(SystemCall.prlimit64, 0, kind, process.Put(_limits[kind]), 0);
 
-    /// <summary>Only root can have changed who it is.</summary>
-    private void SetRights(ProgramProcess process, Launcher real)
+    /// <summary>Threads share the filters that they had in common, so that one can add more to all of them.</summary>
+    private static void AddFilters(ProgramThread[] threads, Launcher[] real)
     {
-        string? Different() => KernelText.StatusOf(real.Process) is var status
-            ? Array.Find(Rights, name => status.GetValueOrDefault(name) != _status.GetValueOrDefault(name))
-            : null;
-        if (Different() is null) return;
-        var (users, groups) = (KernelText.Numbers(_status["Uid"]), KernelText.Numbers(_status["Gid"]));
-        var others = KernelText.Numbers(_status["Groups"]);
-        real.Call(SystemCall.setgroups, others.Length, real.Put<int>(others));
-        real.Call(SystemCall.setresgid, groups[0], groups[1], groups[2]);
-        real.Call(SystemCall.setresuid, users[0], users[1], users[2]);
-        if (Different() is { } line) throw SnapshotException.Of(process, $"has changed its {line}");
+        var common = threads[0].Filters
+            .TakeWhile((filter, i) => threads.All(other => other.Filters.ElementAtOrDefault(i) == filter)).ToList();
+        foreach (var filter in common.Prepend(threads[0].Sandbox.Filter))
+            real[0].AddFilter(filter, isForAllThreads: true);
+        for (var i = 0; i < real.Length; i++)
+            foreach (var filter in threads[i].Filters.Skip(common.Count))
+                real[i].AddFilter(filter);
     }
 }

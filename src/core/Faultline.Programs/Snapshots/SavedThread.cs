@@ -99,17 +99,20 @@ internal sealed unsafe class SavedThread
     /// <summary>Gives a new thread all that takes calls.</summary>
     /// <param name="thread">The simulator's side.</param>
     /// <param name="real">The new thread.</param>
-    /// <param name="process">The number by which the kernel names its process to it.</param>
-    public void Restore(ProgramThread thread, Launcher real, long process)
+    public void Restore(ProgramThread thread, Launcher real)
     {
-        var own = real.Must(SystemCall.set_tid_address, (long)thread.ClearedAddress);
-        real.Must(SystemCall.prctl, PR_SET_NAME, real.Text(_name));
-        if (_robustList.Head != 0) real.Must(SystemCall.set_robust_list, _robustList.Head, _robustList.Size);
-        if (_signalStack.Item1 != 0) real.Must(SystemCall.sigaltstack, real.Put(_signalStack), 0);
-        if (_deathSignal != 0) real.Must(SystemCall.prctl, PR_SET_PDEATHSIG, _deathSignal);
-        if (thread.Tracee.HasTrap) real.Call(SystemCall.prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
+        real.Queue(SystemCall.set_tid_address, (long)thread.ClearedAddress);
+        real.Queue(SystemCall.prctl, PR_SET_NAME, real.Text(_name));
+        if (_robustList.Head != 0) real.Queue(SystemCall.set_robust_list, _robustList.Head, _robustList.Size);
+        if (_signalStack.Item1 != 0) real.Queue(SystemCall.sigaltstack, real.Put(_signalStack), 0);
+        if (_deathSignal != 0) real.Queue(SystemCall.prctl, PR_SET_PDEATHSIG, _deathSignal);
+        if (thread.Tracee.HasTrap) real.QueueOptional(SystemCall.prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
+        real.Flush();
         foreach (var signal in _pending)
+        {
+            var (process, own) = (real.Call(SystemCall.getpid), real.Call(SystemCall.gettid));
             real.Must(SystemCall.rt_tgsigqueueinfo, process, own, signal.Signal, real.Put(signal));
+        }
     }
 
     /// <summary>Lets the simulator's thread be a new one, which stands where the saved one stood.</summary>

@@ -8,12 +8,16 @@ namespace Faultline.Programs.Tracing;
 [InlineArray(6)]
 internal struct CallArguments
 {
+    /// <summary>Marks the simulator's calls in their unused last argument, for the filters of programs.</summary>
+    public const ulong SimulatorsMark = 0x7a17_11fe_5ca1_ab1e;
+
     private ulong _first;
 
-    /// <summary>Gets arguments of which the rest is zero.</summary>
+    /// <summary>Gets arguments for a call of the simulator. The rest is zero, apart from its mark.</summary>
     public static CallArguments Of(ReadOnlySpan<long> values)
     {
         var arguments = default(CallArguments);
+        arguments[5] = SimulatorsMark;
         MemoryMarshal.Cast<long, ulong>(values).CopyTo(arguments);
         return arguments;
     }

@@ -7,6 +7,8 @@ namespace Faultline.Programs.Tracing;
 /// <summary>Lets the kernel stop a program at the system calls that the simulation answers. All others run at full speed.</summary>
 internal static class CallFilter
 {
+    public const int InstructionSize = 8;
+
     private const ushort Load = BPF_LD | BPF_ABS;
     private const ushort JumpIfEqual = BPF_JMP | BPF_JEQ;
     private const ushort JumpIfAbove = BPF_JMP | BPF_JGT;
@@ -91,6 +93,20 @@ internal static class CallFilter
             new(BPF_JMP, 0, 0, (uint)code.Count),
         ]);
         return [.. MemoryMarshal.AsBytes(CollectionsMarshal.AsSpan(code)), .. filter];
+    }
+
+    /// <summary>Gets a program's filter, changed so that it allows the calls that the simulator makes.</summary>
+    public static byte[] SparingSimulator(ReadOnlySpan<byte> filter)
+    {
+        const uint lastArgument = FirstArgument + (5 * sizeof(ulong));
+        ReadOnlySpan<Instruction> code =
+        [
+            new(Load, 0, 0, lastArgument), new(JumpIfEqual, 0, 3, unchecked((uint)CallArguments.SimulatorsMark)),
+            new(Load, 0, 0, lastArgument + 4), new(JumpIfEqual, 0, 1, (uint)(CallArguments.SimulatorsMark >> 32)),
+            new(BPF_RET, 0, 0, SECCOMP_RET_ALLOW), new(BPF_LD, 0, 0, 0),
+        ];
+        var hasRoom = code.Length + (filter.Length / InstructionSize) <= BPF_MAXINSNS;
+        return hasRoom ? [.. MemoryMarshal.AsBytes(code), .. filter] : [.. filter];
     }
 
     private static bool AlwaysStops(SystemCallRow row) =>

@@ -1,3 +1,4 @@
+using System.Formats.Tar;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
@@ -29,7 +30,8 @@ internal sealed partial class ImageCache(string folder)
     {
         if (!PackedImage.IsDigest(digest) || PlaceOf(digest!) is var place && !Directory.Exists(place)) return null;
         var bytes = File.ReadAllBytes(place + ConfigurationFile);
-        var settings = ImageJson.Parse(bytes, "configuration").At("config");
+        var configuration = ImageJson.Parse(bytes, "configuration");
+        var settings = configuration.At("config");
         var variables = new Dictionary<string, string>();
         foreach (var pair in settings.At("Env").Texts().Select(static text => text.Split('=', 2)))
             variables[pair[0]] = pair.ElementAtOrDefault(1) ?? "";
@@ -42,6 +44,7 @@ internal sealed partial class ImageCache(string folder)
             WorkingDir = "/" + settings.At("WorkingDir").Text()?.TrimStart('/'),
             Volumes = settings.At("Volumes").Keys(),
             Configuration = Encoding.UTF8.GetString(bytes),
+            SetIdBits = SetIdBitsIn(configuration.At("rootfs").At("diff_ids").Texts()),
             Owners = File.ReadAllText(place + OwnersFile).Split('\0', StringSplitOptions.RemoveEmptyEntries)
                 .Select(static line => line.Split(' ', 3))
                 .ToDictionary(static words => words[2], static words => (Number(words[0]), Number(words[1]))),
@@ -101,6 +104,22 @@ internal sealed partial class ImageCache(string folder)
             file.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Reads the setuid and setgid bits of files from the layers, which earlier releases kept too.</summary>
+    private Dictionary<string, UnixFileMode> SetIdBitsIn(string[] layers)
+    {
+        var found = new Dictionary<string, UnixFileMode>();
+        var stored = layers.Select(digest => PlaceOf(digest) + ".layer").Where(Directory.Exists);
+        foreach (var (entry, _) in stored.SelectMany(static place => new StoredLayer(place).Entries()))
+        {
+            var path = Path.GetFullPath(entry.Name, "/");
+            var bits = entry.Mode & (UnixFileMode.SetUser | UnixFileMode.SetGroup);
+            if (bits != 0 && (entry.IsFile || entry.Type == TarEntryType.HardLink)) found[path] = bits;
+            else found.Remove(path);
+        }
+
+        return found;
     }
 
     /// <summary>Lets a function fill a new folder, unless the cache has that folder.</summary>

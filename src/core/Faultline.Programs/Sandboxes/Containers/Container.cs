@@ -83,8 +83,11 @@ internal sealed class Container : FileTable, IDisposable
         foreach (var mount in Mounts) mount.Volume.Leave(this);
     }
 
-    private static Inodes OfImage(ContainerImage image, string folder) =>
-        new(path => new(image.Owners.GetValueOrDefault(folder + path is [_, ..] whole ? whole : "/")));
+    private static Inodes OfImage(ContainerImage image, string folder) => new(path =>
+    {
+        var whole = folder + path is [_, ..] named ? named : "/";
+        return new(image.Owners.GetValueOrDefault(whole), SetIdBits: (int)image.SetIdBits.GetValueOrDefault(whole));
+    });
 
     private static void Reset(Volume volume) => volume.Reset(
     [
@@ -103,7 +106,7 @@ internal sealed class Container : FileTable, IDisposable
         foreach (var mount in Program.Mounts.Concat(ofImage))
         {
             var target = paths.WithoutLinks(mount.Target);
-            if (target == MemoryFiles || Mounts.Exists(other => other.Target == target)) continue;
+            if (target == DeviceFolder.Memory || Mounts.Exists(other => other.Target == target)) continue;
             if (target is null or "" or Sandbox.NamesFile || SandboxFiles.IsKernels(target))
                 throw new ProgramException(
                     $"nothing can be mounted at {mount.Target} of {Image.Name}: remove that mount");

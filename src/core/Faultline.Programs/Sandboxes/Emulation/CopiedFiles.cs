@@ -15,7 +15,6 @@ namespace Faultline.Programs.Sandboxes.Emulation;
 internal sealed class CopiedFiles : SandboxFiles
 {
     private const int MaxLinks = 40;
-    private const string MemoryFiles = "/dev/shm";
 
     private readonly KernelFiles _kernel;
     private readonly string[] _hidden;
@@ -42,9 +41,10 @@ internal sealed class CopiedFiles : SandboxFiles
         (_container, _lower) = (container, container?.Image.Root ?? "");
         (_kernel, _hidden, _paths) = (new KernelFiles(processes), view.Hidden, view.Paths);
         foreach (var folder in view.Temporary is null || container is not null
-            ? [MemoryFiles]
-            : (string[])[MemoryFiles, FileView.TemporaryFolder])
+            ? [DeviceFolder.Memory]
+            : (string[])[DeviceFolder.Memory, FileView.TemporaryFolder])
             AddEmpty(folder);
+        Disks.SavedFile.SetMode(_root + DeviceFolder.Memory, 0b1_111_111_111);
         foreach (var folder in view.Private.Hidden) AddEmpty(folder);
         foreach (var entry in view.Private.Shown.Concat(view.Temporary ?? [])) AddStandIn(entry);
         if (container is not null) return;
@@ -207,7 +207,8 @@ internal sealed class CopiedFiles : SandboxFiles
     {
         if (found.State is not { IsFolder: true } || _kernel.Entries(found.Path) is not { } entries) return found;
         var folder = Directory.CreateDirectory(_root + _kernel.OwnPath(found.Path));
-        foreach (var former in folder.GetDirectories().Where(former => !entries.Contains(former.Name))) former.Delete(recursive: true);
+        var stale = folder.GetDirectories().Where(former => !entries.Contains(former.Name));
+        foreach (var former in found.Path == DeviceFolder.Top ? [] : stale) former.Delete(recursive: true);
         foreach (var entry in entries) folder.CreateSubdirectory(entry);
         return found with { Real = folder.FullName };
     }
@@ -242,7 +243,7 @@ internal sealed class CopiedFiles : SandboxFiles
     /// <summary>Makes a name the sandbox's own, with its folder and what it means, so that it can be created or removed.</summary>
     public FoundFile CopyWithFolder(FoundFile found)
     {
-        if (found.Error != 0 || found.Path.Length == 0) return Copy(found);
+        if (found.Error != 0 || found.Path.Length == 0 || DeviceFolder.IsAdded(found.Path)) return Copy(found);
         var folder = Copy(Find(null, found.Path[..found.Path.LastIndexOf('/')], followsLink: false));
         return folder.Error != 0 ? folder : found.State is null ? At(found.Path, isOwn: true) : Copy(found);
     }
@@ -272,6 +273,7 @@ internal sealed class CopiedFiles : SandboxFiles
     {
         if (_kernel.RealName(thread, folder.Path, name, followsLink) is not { } real) return new FoundFile(ENOENT);
         var path = $"{folder.Path}/{real}";
+        if (DeviceFolder.IsAdded(path)) return At(path, isOwn: true);
         if (_paths.Seen(path) is var seen && seen != path) return At(seen, _copied.Contains(seen));
         return At(path, _copied.Contains(path) || (folder.IsOwn && !_standIns.Contains(path)));
     }

@@ -81,6 +81,12 @@ internal sealed partial class EmulatedSandbox : Sandbox
     public override IEnumerable<string> ChangedPaths() => _files.OwnPaths()
         .Except([NamesFile, ResolverFile, .. Container is null ? AccountFiles().Select(static one => one.Path) : []]);
 
+    public override void ClearMemory()
+    {
+        _segments.Dispose();
+        DeviceFolder.Clear(_files.Root + DeviceFolder.Top);
+    }
+
     public override void Dispose()
     {
         _numbers.KillAll();
@@ -111,7 +117,7 @@ internal sealed partial class EmulatedSandbox : Sandbox
 
     protected override bool? TryFinish(KernelCall call)
     {
-        if ((TableCalls.Answer(call, Table) ?? DropRights(call)) is { } answer) return call.Return(answer);
+        if (TableCalls.Answer(call, Table) is { } answer) return call.Return(answer);
         var (addresses, identity) = (_addresses[call.Thread.Process], call.Thread.Process.Identity);
         var result = SystemCallTable.Of(call.Name).Emulated switch
         {
@@ -133,10 +139,6 @@ internal sealed partial class EmulatedSandbox : Sandbox
         launcher.IgnoreChildren();
         return launcher;
     }
-
-    /// <summary>Programs give up rights of root that an ordinary user does not have, and may not give up.</summary>
-    private static long? DropRights(KernelCall call) => call.Name == SystemCall.capset
-        || (call.Name == SystemCall.prctl && call.Int(0) is PR_CAPBSET_DROP or PR_SET_SECUREBITS) ? 0 : null;
 
     private long Uname(KernelCall call)
     {

@@ -8,9 +8,6 @@ namespace Faultline.Programs.Sandboxes.Emulation;
 internal sealed class KernelFiles(ProcessNumbers processes)
 {
     private const string Processes = "/proc";
-    private const string Devices = "/dev";
-
-    private static readonly string[] DeviceNames = [.. Sandbox.Devices, "fd", "stdin", "stdout", "stderr", "ptmx", "pts", "shm"];
 
     /// <summary>Gets or sets whether the sandbox has its own folder for a cgroup, in place of an empty one.</summary>
     public bool HasGroup { get; set; }
@@ -33,7 +30,6 @@ internal sealed class KernelFiles(ProcessNumbers processes)
     /// <param name="followsLink">Whether a link is followed.</param>
     public string? RealName(ProgramThread? thread, string folder, string name, bool followsLink) => folder switch
     {
-        Devices => DeviceNames.Contains(name) ? name : null,
         Sandbox.GroupFolder when !HasGroup => null,
         Processes when thread is null => null,
         Processes when followsLink && name is "self" or "thread-self" => Text(name == "self" ? thread.Process.Id : thread.Tracee.Id),
@@ -52,7 +48,7 @@ internal sealed class KernelFiles(ProcessNumbers processes)
     }
 
     /// <summary>Gets the entries that programs see in a real folder; null if they see those that it has.</summary>
-    public string[]? Entries(string folder) => folder == Devices ? DeviceNames
+    public string[]? Entries(string folder) => folder == DeviceFolder.Top ? DeviceFolder.Names
         : folder == Sandbox.GroupFolder && !HasGroup ? []
         : HasNumbers(folder) ? [.. Directory.GetDirectories(folder).Select(OwnNumber).OfType<int>().Order().Select(Text)]
         : null;

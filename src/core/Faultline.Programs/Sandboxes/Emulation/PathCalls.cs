@@ -1,3 +1,4 @@
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Emulation;
@@ -83,6 +84,7 @@ internal sealed class PathCalls(CopiedFiles files)
         SystemCall.readlink => ReadLink(call, new(Use.Read, 0, Follows: false)),
         SystemCall.readlinkat => ReadLink(call, new(Use.Read, 1, Folder: 0, Follows: false)),
         SystemCall.getcwd => Getcwd(call),
+        SystemCall.chroot => Chroot(call),
         SystemCall.execve => Execve(call),
 
         // No file has to reach the real disk.
@@ -102,12 +104,14 @@ internal sealed class PathCalls(CopiedFiles files)
             : (flags & Writes) != 0 ? Use.Write
             : Use.Read;
         if (use == Use.Read) found = files.ForListing(found);
-        return Prepare(call, path.Path, use, text, found) is var error and not 0 ? -error : call.Run();
+        using var rights = new OwnerRights();
+        return Prepare(call, path.Path, use, text, found, rights) is var error and not 0 ? -error : call.Run();
     }
 
     private long Run(KernelCall call, params ReadOnlySpan<PathArgument> paths)
     {
         string? first = null;
+        using var rights = new OwnerRights();
         foreach (var path in paths)
         {
             // Without a path, a call means the open file itself.
@@ -118,7 +122,9 @@ internal sealed class PathCalls(CopiedFiles files)
             var found = Find(call, path, text);
             if (first is { } from && found.Error == 0 && !files.AreOnOneDisk(from, found.Path)) return -EXDEV;
             first = found.Path;
-            if (Prepare(call, path.Path, path.Use, text, found) is var error and not 0) return -error;
+            if (Prepare(call, path.Path, path.Use, text, found, rights) is var error and not 0) return -error;
+            if (call.AsksToWrite && IgnoresModes(call) && FileTable.Has(found.Path + "/") && found.State is { } state)
+                return (call.Int(path.Path + 1) & X_OK) == 0 || (state.Mode & S_IXUSR) != 0 ? 0 : -EACCES;
         }
 
         return call.Run();
@@ -141,7 +147,7 @@ internal sealed class PathCalls(CopiedFiles files)
 
     /// <summary>Copies what a call will change, and gives it the real path.</summary>
     /// <returns>The number of an error; 0 for none.</returns>
-    private int Prepare(KernelCall call, int argument, Use use, string text, FoundFile found)
+    private int Prepare(KernelCall call, int argument, Use use, string text, FoundFile found, OwnerRights rights)
     {
         if (found.Error != 0) return found.Error;
         if (call.AsksToWrite && files.IsReadOnly(found) && found.State is not null) return EROFS;
@@ -159,9 +165,37 @@ internal sealed class PathCalls(CopiedFiles files)
             Use.Write or Use.Change => files.Copy(found),
             _ => found,
         };
+        if (found.IsOwn && IgnoresModes(call)) Allow(call.Name, use, found, rights);
         return found.Error != 0 ? found.Error
             : call.TrySetPath(argument, text.EndsWith('/') ? found.Real + "/" : found.Real) ? 0
             : ENAMETOOLONG;
+    }
+
+    private static bool IgnoresModes(KernelCall call) => call.Thread.Process.Identity.Users.Effective == 0;
+
+    private static void Allow(SystemCall call, Use use, FoundFile found, OwnerRights rights)
+    {
+        if (use is Use.Create or Use.Remove or Use.Move)
+        {
+            var folder = Path.GetDirectoryName(found.Real)!;
+            rights.Add(folder, SandboxFiles.StateOf(folder), S_IWUSR | S_IXUSR);
+        }
+        else if (call is SystemCall.open or SystemCall.openat or SystemCall.creat or SystemCall.truncate)
+        {
+            rights.Add(found.Real, found.State, use == Use.Read ? S_IRUSR : S_IRUSR | S_IWUSR);
+        }
+    }
+
+    /// <summary>Entrypoints use <c>chroot --userspec=USER /</c> only to change their user.</summary>
+    private long Chroot(KernelCall call)
+    {
+        var text = call.Tracee.ReadText(call.Arguments[0]);
+        var found = Find(call, new(Use.Read, 0), text);
+        if (found.Error != 0) return -found.Error;
+        if (text.Length == 0 || found.State is null) return -ENOENT;
+        if (found.Path.Length == 0) return 0;
+        call.Thread.Differs("chroot", "fails with ENOSYS");
+        return -ENOSYS;
     }
 
     private bool IsOwn(KernelCall call, int descriptor) =>

@@ -50,8 +50,6 @@ internal static class NumberCalls
                 // The clock of a thread has the thread's number in its own.
                 call.Arguments[0] = CLOCK_THREAD_CPUTIME_ID;
                 return call.Run();
-            case SystemCall.capget or SystemCall.capset:
-                return RunWithNumberAt(call, numbers, call.Arguments[0] + sizeof(int));
             case SystemCall.read or SystemCall.readv
                 when call.Thread.Process.Files[call.Int(0)] is SignalFile { Readiness: not Readiness.Nothing }:
                 return ReadSignals(call, numbers);

@@ -22,7 +22,12 @@ internal static class AttributeCalls
         if (!SetsAttribute(call) && !SetsTimes(call)) return null;
         var path = FileOf(thread);
         if (!FileTable.Has(path)) return null;
-        return _ => thread.Sandbox.Table.InodeAt(path!).TouchedAt = thread.Clock.Date;
+        return _ =>
+        {
+            var file = thread.Sandbox.Table.InodeAt(path!);
+            file.TouchedAt = thread.Clock.Date;
+            if (SetsMode(call)) file.SetIdBits = 0;
+        };
     }
 
     /// <summary>Finds the file of such a call, or of <c>access</c> or <c>getxattr</c> in any form.</summary>

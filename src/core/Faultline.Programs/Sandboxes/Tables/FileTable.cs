@@ -9,8 +9,6 @@ namespace Faultline.Programs.Sandboxes.Tables;
 /// <param name="inodes">The files outside its mounts.</param>
 internal class FileTable(Inodes inodes)
 {
-    protected const string MemoryFiles = "/dev/shm";
-
     /// <summary>The number of the first disk. Those of the kernel's folders are lower.</summary>
     private const uint FirstDisk = 100;
 
@@ -59,8 +57,9 @@ internal class FileTable(Inodes inodes)
     }
 
     /// <summary>Gets whether programs see a number and an owner of ours for a path: it is not the kernel's.</summary>
-    public static bool Has(string? path) =>
-        path is ['/', ..] && (!SandboxFiles.IsKernels(path) || SandboxFiles.IsIn(path, MemoryFiles));
+    public static bool Has(string? path) => path is ['/', ..]
+        && (!SandboxFiles.IsKernels(path) || SandboxFiles.IsIn(path, DeviceFolder.Memory)
+            || DeviceFolder.IsAdded(path));
 
     /// <summary>Gets the mount that has a path without links; null for none.</summary>
     public MountedVolume? MountAt(string path) => Mounts.FindLast(mount => SandboxFiles.IsIn(path, mount.Target));
@@ -69,7 +68,7 @@ internal class FileTable(Inodes inodes)
     public (Inodes Inodes, string Path, DeviceNumber Device) Locate(string path)
     {
         var name = path.EndsWith(Inodes.Deleted, StringComparison.Ordinal) ? path[..^Inodes.Deleted.Length] : path;
-        var outside = SandboxFiles.IsIn(name, MemoryFiles) ? MemoryDisk : FirstDisk;
+        var outside = SandboxFiles.IsIn(name, DeviceFolder.Top) ? MemoryDisk : FirstDisk;
         if (MountAt(name) is not { } mount) return (Inodes, path.TrimEnd('/'), new DeviceNumber(0, outside));
         var disk = new DeviceNumber(0, FirstDisk + 1 + (uint)Mounts.IndexOf(mount));
         return (mount.Volume.Inodes, path[mount.Target.Length..], disk);
@@ -84,6 +83,14 @@ internal class FileTable(Inodes inodes)
     {
         var (inodes, inner, _) = Locate(path);
         return inodes[inner];
+    }
+
+    /// <summary>Gets the paths that a file has or had, beginning with a known one. Those that exist are its.</summary>
+    public IEnumerable<string> PathsOf(Inode file, string former)
+    {
+        var (inodes, inner, _) = Locate(former);
+        if (inodes[inner] == file) yield return former;
+        foreach (var path in inodes.PathsOf(file)) yield return MountAt(former)?.Target + path;
     }
 
     /// <summary>Begins again with the same files, apart from those in memory. No program runs.</summary>

@@ -24,7 +24,7 @@ internal static class FolderListing
         var (thread, descriptor, room) = (call.Thread, call.Int(0), (uint)call.Int(2));
         var link = call.Tracee.DescriptorLink(descriptor);
         if (SandboxFiles.LinkTarget(link) is not { } real
-            || thread.Sandbox.Files.PathOf(real) is var path && !FileTable.Has(path)
+            || thread.Sandbox.Files.PathOf(real) is var path && !FileTable.Has(path) && path != DeviceFolder.Top
             || FileInformation.Of(thread, descriptor) is not { CanRead: true, Position: var position })
             return null;
         if (position == End) return 0;

@@ -30,19 +30,22 @@ internal sealed class Inodes(Func<string, Original> original)
             var file = original(path);
             if (path.EndsWith(Deleted, StringComparison.Ordinal)) return Create(path, file);
             var number = FirstOriginal + (StableHash.Of(PathText.BytesOf(path)) % FirstOriginal);
-            return _known[path] = new Inode(number, file.HiddenTime) { Owner = file.Owner, IsLent = file.IsLent };
+            return _known[path] = new Inode(number, file);
         }
     }
 
     /// <summary>A new file has got a path.</summary>
-    public Inode Create(string path, Original file) =>
-        _known[path] = new Inode(++_count, file.HiddenTime) { Owner = file.Owner, IsLent = file.IsLent };
+    public Inode Create(string path, Original file) => _known[path] = new Inode(++_count, file);
 
     /// <summary>A file has got another name.</summary>
     public void Link(string path, Inode file) => _known[path] = file;
 
     /// <summary>A file has lost a name, and may still be open.</summary>
     public void Remove(string path) => Link(path + Deleted, this[path]);
+
+    /// <summary>Gets the paths that a file has or had, in no order.</summary>
+    public IEnumerable<string> PathsOf(Inode file) =>
+        _known.Where(one => one.Value == file).Select(static one => one.Key);
 
     /// <summary>Gets what a folder has, with the paths below it.</summary>
     public List<(string Path, Inode File)> Below(string folder) =>
@@ -60,7 +63,7 @@ internal sealed class Inodes(Func<string, Original> original)
         foreach (var (path, file) in _known.OrderBy(static one => one.Key, StringComparer.Ordinal).ToList())
         {
             if (path.EndsWith(Deleted, StringComparison.Ordinal)) _known.Remove(path);
-            else if (!seen.Add(file)) Create(path, new(file.Owner, file.HiddenTime, file.IsLent));
+            else if (!seen.Add(file)) Create(path, new(file.Owner, file.HiddenTime, file.IsLent, file.SetIdBits));
         }
     }
 }
@@ -69,24 +72,32 @@ internal sealed class Inodes(Func<string, Original> original)
 /// <param name="Owner">The user and the group that programs see.</param>
 /// <param name="HiddenTime">The real second of its last change, if programs see a fixed time instead.</param>
 /// <param name="IsLent">See <see cref="Inode.IsLent"/>.</param>
-internal readonly record struct Original((int User, int Group) Owner, long? HiddenTime = null, bool IsLent = false);
+/// <param name="SetIdBits">See <see cref="Inode.SetIdBits"/>.</param>
+internal readonly record struct Original(
+    (int User, int Group) Owner, long? HiddenTime = null, bool IsLent = false, int SetIdBits = 0);
 
 /// <summary>A file as programs see it.</summary>
 /// <param name="number">Its number.</param>
-/// <param name="hiddenTime">See <see cref="Original"/>.</param>
-internal sealed class Inode(ulong number, long? hiddenTime)
+/// <param name="original">How it begins.</param>
+internal sealed class Inode(ulong number, Original original)
 {
     public ulong Number => number;
 
-    public long? HiddenTime => hiddenTime;
+    public long? HiddenTime { get; } = original.HiddenTime;
 
-    public (int User, int Group) Owner { get; set; }
+    public (int User, int Group) Owner { get; set; } = original.Owner;
+
+    /// <summary>Gets or sets the setuid and setgid bits from its image. No unpacked file has them.</summary>
+    public int SetIdBits { get; set; } = original.SetIdBits;
+
+    /// <summary>Gets or sets its extended attribute <c>security.capability</c>; null for none.</summary>
+    public byte[]? Capabilities { get; set; }
 
     /// <summary>
     /// Gets or sets whether it is in the project and belongs to a server's account. The usual user sees it as its own:
     /// a script that changes to that account only as root takes itself for an ordinary user.
     /// </summary>
-    public bool IsLent { get; set; }
+    public bool IsLent { get; set; } = original.IsLent;
 
     /// <summary>Gets or sets whether a program has given it another name.</summary>
     public bool WasLinked { get; set; }

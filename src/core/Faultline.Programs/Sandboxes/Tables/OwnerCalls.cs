@@ -8,8 +8,6 @@ namespace Faultline.Programs.Sandboxes.Tables;
 /// <summary>The calls that create, rename, give away or describe files, for the <see cref="FileTable"/>.</summary>
 internal static class OwnerCalls
 {
-    private const int SetsGroup = 0b10_000_000_000;
-
     /// <summary>Answers <c>chown</c> in all its forms. Nobody's rights are checked.</summary>
     public static long Chown(KernelCall call)
     {
@@ -33,6 +31,7 @@ internal static class OwnerCalls
         var (file, user, group) = (table.InodeAt(found), call.Int(first), call.Int(first + 1));
         file.Owner = (user == -1 ? file.Owner.User : user, group == -1 ? file.Owner.Group : group);
         file.IsLent &= user == -1;
+        (file.SetIdBits, file.Capabilities) = (0, null);
         file.TouchedAt = call.Thread.Clock.Date;
         return 0;
     }
@@ -110,7 +109,7 @@ internal static class OwnerCalls
     {
         if (!FileTable.Has(path)) return;
         var (owner, folder) = (thread.Process.Identity.Owner, Path.GetDirectoryName(path) ?? "/");
-        if ((thread.Sandbox.Files.StateAt(folder)?.Mode & SetsGroup) > 0)
+        if ((thread.Sandbox.Files.StateAt(folder)?.Mode & S_ISGID) > 0)
             owner.Group = table.InodeAt(folder).Owner.Group;
         var (inodes, inner, _) = table.Locate(path!);
         inodes.Create(inner, new(owner)).CreatedAt = thread.Clock.Date;

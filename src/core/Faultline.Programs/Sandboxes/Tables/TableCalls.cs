@@ -9,6 +9,7 @@ internal static class TableCalls
 {
     /// <summary>Gets whether a program has to stop at a call for this, or for <see cref="DescriptorLinks"/>.</summary>
     public static bool Stops(SystemCallRow row) => IsAboutUsers(row) || AttributeCalls.SetsAttribute(row.Call)
+        || FileCapabilities.Reads(row.Call)
         || row.Call is SystemCall.getdents64 or SystemCall.readlink or SystemCall.readlinkat;
 
     /// <summary>Gets whether a call reads or changes the user of a process, or changes the owner of a file.</summary>
@@ -22,7 +23,8 @@ internal static class TableCalls
         SystemCall.fsync or SystemCall.fdatasync or SystemCall.syncfs => SkipSync(call),
         SystemCall.madvise when call.Int(2) == MADV_FREE => FreeAtOnce(call),
         var name when IsChown(name) => OwnerCalls.Chown(call),
-        _ => ReadOnlyRoot.Answer(call) ?? Identity.Answer(call),
+        _ => ReadOnlyRoot.Answer(call) ?? WriteAccess.Answer(call) ?? FileCapabilities.Answer(call, table)
+            ?? Identity.Answer(call),
     };
 
     private static bool IsChown(SystemCall call) =>
