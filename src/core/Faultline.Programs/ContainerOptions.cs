@@ -37,6 +37,9 @@ public sealed record ContainerOptions(string Name)
     /// <summary>Gets the TCP ports that its file publishes or exposes.</summary>
     internal IReadOnlyList<int> DeclaredPorts { get; init; } = [];
 
+    /// <summary>Gets how the container engine lists it; null if it is no container of a compose project.</summary>
+    internal Engine.Listing? Listing { get; init; }
+
     /// <summary>Gets its health check; null for none.</summary>
     public HealthCheck? HealthCheck { get; init; }
 

@@ -14,6 +14,17 @@ public sealed record Mount(MountKind Kind, string? Source, string Target)
 
     /// <summary>Gets the file of a mount of the kind <see cref="MountKind.Text"/>; null for the others.</summary>
     public MountedText? Text { get; init; }
+
+    /// <summary>Gets whether that file is the socket of an imitated container engine.</summary>
+    internal bool IsEngineSocket { get; private init; }
+
+    /// <summary>Gets such a socket. It has no source, so nothing leads from it to a real engine.</summary>
+    internal static Mount EngineSocket(string target) => new(MountKind.Text, Source: null, target)
+    {
+        Text = new MountedText("", (UnixFileMode)0b110_110_110, Owner: (0, 0)),
+        IsReadOnly = true,
+        IsEngineSocket = true,
+    };
 }
 
 /// <summary>A file that exists only in a container, such as a secret from a variable.</summary>

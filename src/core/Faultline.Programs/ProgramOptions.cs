@@ -177,6 +177,16 @@ public sealed record ProgramOptions(string Name)
     /// <summary>Gets its code if that is the simulator's own; null for a file.</summary>
     internal BuiltIn.BuiltInProgram? BuiltIn { get; init; }
 
+    /// <summary>Gets whether it stands in for a host outside the project.</summary>
+    internal bool IsStub => BuiltIn is Outside.Stub;
+
+    /// <summary>Gets the files by which its host trusts stubs, as <see cref="Tracing.PathText"/> has bytes.</summary>
+    internal IReadOnlyList<(string Name, string Text)> TrustStores { get; init; } = [];
+
+    /// <summary>Gets the paths at which it has the socket of the container engine.</summary>
+    internal IEnumerable<string> EngineSockets =>
+        Mounts.Where(static mount => mount.IsEngineSocket).Select(static mount => mount.Target);
+
     /// <summary>Gets whether it is a client that waits for <c>SIGWINCH</c> before each round of operations.</summary>
     internal bool IsPaced => Environment.ContainsKey(PacedVariable);
 

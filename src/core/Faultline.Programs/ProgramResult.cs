@@ -78,6 +78,9 @@ public sealed record ProgramResult(ProgramEnd End, ulong TraceHash, TimeSpan Vir
     /// <summary>Gets what programs have used that the simulator lacks or only pretends.</summary>
     public IReadOnlyList<ProgramDifference> Differences { get; init; } = [];
 
+    /// <summary>Gets what its programs have missed outside the project.</summary>
+    internal Outside.OutsideUse Outside { get; init; } = Programs.Outside.OutsideUse.None;
+
     /// <summary>Gets the files that the clients of containers would have left on the user's machine.</summary>
     public IReadOnlyList<WrittenFile> Written { get; init; } = [];
 

@@ -36,7 +36,7 @@ public sealed class ComposeFileTests
         AssertRefused($"services: {{{services}}}", expected);
 
     [Theory]
-    [InlineData("a: {image: x, volumes: ['/var/run/docker.sock:/s']}", "{without: [a]}")]
+    [InlineData("a: {image: x, volumes: [{type: npipe, source: a, target: /s}]}", "{without: [a]}")]
     [InlineData("a: {image: x, network_mode: host}", "`network_mode: host` is not supported")]
     [InlineData("a: {provider: {type: model}}", "its provider is a program outside")]
     [InlineData("a: {image: x, volumes: [{type: image, source: y, target: /y}]}", "no volumes of the type image")]

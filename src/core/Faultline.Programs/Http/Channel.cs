@@ -1,14 +1,23 @@
 using System.Runtime.InteropServices;
+using Faultline.Programs.Machines;
 using Faultline.Programs.Tls;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Http;
 
-/// <summary>A connection of Faultline's own code, in plain text or with TLS. It keeps what it cannot send yet.</summary>
-internal sealed class Channel(IOwnSocket socket)
+/// <summary>A connection of Faultline's own code, perhaps with TLS. It keeps what it cannot send yet.</summary>
+internal sealed class Channel(Machine machine, IOwnSocket socket)
 {
-    private readonly List<byte> _unsent = [];
+    private const int SeedSize = 32;
+
+    private readonly List<byte> _unsent = [], _hello = [];
     private TlsSession? _tls;
+    private TlsWitness? _witness;
+
+    /// <summary>Gets the name of a server that speaks TLS if its client begins with that; null for others.</summary>
+    public string? OffersTlsAs { get; init; }
+
+    public bool HasTls => _tls is not null;
 
     /// <summary>Gets the number of bytes that the socket has taken.</summary>
     public long Sent { get; private set; }
@@ -25,16 +34,29 @@ internal sealed class Channel(IOwnSocket socket)
     /// <inheritdoc cref="TlsSession.Error"/>
     public string? TlsError => _tls?.Error;
 
-    /// <summary>Encrypts all further data.</summary>
-    public void StartTls(TlsSession session)
+    /// <summary>Begins a handshake with a server.</summary>
+    public void ConnectTls(string server)
     {
-        _tls = session;
-        _unsent.AddRange(session.TakeOutput());
+        var seed = machine.RandomBytes(SeedSize);
+        _tls = TlsSession.Connect(server, seed);
+        _witness = new TlsWitness(TlsSession.Connect(server, seed), isCaller: true);
+        var hello = _tls.TakeOutput();
+        OfferWitness(hello);
+        _unsent.AddRange(hello);
+    }
+
+    /// <summary>Expects a handshake from the client.</summary>
+    public void AcceptTls(string ownName)
+    {
+        var seed = machine.RandomBytes(SeedSize);
+        _tls = TlsSession.Accept(ownName, seed);
+        _witness = new TlsWitness(TlsSession.Accept(ownName, seed), isCaller: false);
     }
 
     public void Write(byte[] data)
     {
         if (!CanWrite) return;
+        _witness?.Expect(Written, data);
         _tls?.Encrypt(data);
         _unsent.AddRange(_tls?.TakeOutput() ?? data);
     }
@@ -58,7 +80,9 @@ internal sealed class Channel(IOwnSocket socket)
             if (_tls is { IsClosed: true }) return TlsError is null ? TcpError.None : TcpError.ECONNABORTED;
             var error = socket.Receive(bytes, out var count);
             if (count == 0) return error;
+            if (FirstByte is null && bytes[0] == TlsSession.Handshake && OffersTlsAs is { } name) AcceptTls(name);
             FirstByte ??= bytes[0];
+            OfferWitness(bytes[..count]);
             data = _tls?.Decrypt(bytes[..count]) ?? bytes[..count].ToArray();
             _unsent.AddRange(_tls?.TakeOutput() ?? []);
         }
@@ -73,8 +97,17 @@ internal sealed class Channel(IOwnSocket socket)
             if (_tls.IsOpen) _tls.Close();
             _unsent.AddRange(_tls.TakeOutput());
             Flush();
+            machine.Conversations.Witnesses.Remove(TlsWitness.KeyOf(_hello));
         }
 
         socket.Close();
+    }
+
+    /// <summary>Lets the calls in the connection be followed, as soon as its ClientHello identifies it.</summary>
+    private void OfferWitness(ReadOnlySpan<byte> hello)
+    {
+        if (_witness is null || _hello.Count >= TlsWitness.HelloStart) return;
+        _hello.AddRange(hello);
+        if (_hello.Count >= TlsWitness.HelloStart) machine.Conversations.Witnesses[TlsWitness.KeyOf(_hello)] = _witness;
     }
 }

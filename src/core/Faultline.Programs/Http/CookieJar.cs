@@ -32,8 +32,8 @@ internal sealed class CookieJar
 
     private void Set(Uri url, string text, DateTimeOffset now)
     {
-        var parts = Array.ConvertAll(text.Split(';'), static part => part.Split('=', 2, StringSplitOptions.TrimEntries));
-        if (parts[0] is not [{ Length: > 0 } name, var value]) return;
+        var parts = text.Split(';').Select(static part => part.Split('=', 2, StringSplitOptions.TrimEntries)).ToList();
+        if (parts[0] is not [{ Length: > 0 } name, var value] || text.Any(char.IsControl)) return;
         var attributes = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (var part in parts.Skip(1)) attributes[part[0]] = part.ElementAtOrDefault(1) ?? "";
 

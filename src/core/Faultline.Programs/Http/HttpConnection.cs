@@ -26,9 +26,8 @@ internal sealed class HttpConnection
     {
         (_host, _request, Url) = (host, request.ToBytes(), request.Url);
         _socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
-        _channel = new Channel(_socket);
-        if (Url.Scheme == Uri.UriSchemeHttps)
-            _channel.StartTls(TlsSession.Connect(Url.IdnHost, host.Machine.RandomBytes(TlsSession.SeedSize)));
+        _channel = new Channel(host.Machine, _socket);
+        if (Url.Scheme == Uri.UriSchemeHttps) _channel.ConnectTls(Url.IdnHost);
         Exchange = new(HttpMessage.Request(HttpExchange.UsualBody), HttpMessage.ResponseTo(request.Method, maxBody));
         Exchange.Request.Add(_request);
     }

@@ -18,7 +18,7 @@ internal sealed partial class HttpMessage
     private readonly bool _isResponse;
     private readonly int _maxBody;
     private Part _part;
-    private bool _isChunked, _isCut;
+    private bool _isChunked, _isCut, _isOfOldVersion;
 
     /// <summary>The bytes that the body or its chunk still has; null if the end of the connection ends it.</summary>
     private long? _left;
@@ -39,6 +39,9 @@ internal sealed partial class HttpMessage
 
     /// <summary>Gets the status of a response; null until the first line of the final one has come.</summary>
     public int? Status { get; private set; }
+
+    /// <summary>Gets whether it is the last request on its connection.</summary>
+    public bool IsLast => _isOfOldVersion || AreSame(this["Connection"] ?? "", "close");
 
     /// <summary>Gets whether the next bytes belong to a first line.</summary>
     public bool IsAtStart => _part == Part.StartLine;
@@ -170,6 +173,7 @@ internal sealed partial class HttpMessage
         if (!match.Success) return line is "";
         Method = match.Groups["method"].Value;
         Target = match.Groups["target"].Value;
+        _isOfOldVersion = line.EndsWith('0');
         _left = 0;
         _part = Part.Fields;
         return true;

@@ -27,10 +27,13 @@ internal sealed class LiveHost : IRealFiles, IDisposable
     public LiveHost(LiveRunner runner, ProgramHost host)
     {
         (_runner, _host, Ports) = (runner, host, new ListeningPorts(host));
+        Listeners = new LiveListeners(host, runner.Bell);
         host.Host.Disk.RealFiles = this;
     }
 
     public ListeningPorts Ports { get; }
+
+    public LiveListeners Listeners { get; }
 
     /// <summary>Gets the standard files of its programs.</summary>
     public List<LiveOutput> Outputs { get; } = [];
@@ -48,7 +51,11 @@ internal sealed class LiveHost : IRealFiles, IDisposable
     /// <summary>The run begins. Only now is it known which volumes other hosts share.</summary>
     public void Begin()
     {
+        var engineSockets = _host.Container?.Mounts.FindAll(static mount => mount.Volume.Mount.IsEngineSocket) ?? [];
+        foreach (var mount in engineSockets)
+            Listeners.Listen(mount.Volume.Real, socket => _host.Machine.Outside.ServeEngine(_host, socket));
         if (WillLosePower) Use(RecordedDisk.Format(_host.Host.Disk.Model), _host.RenewSandbox);
+        else if (engineSockets.Count > 0) _host.RenewSandbox();
         else Connect();
         Look();
     }
@@ -114,6 +121,7 @@ internal sealed class LiveHost : IRealFiles, IDisposable
     public void Dispose()
     {
         Disconnect();
+        Listeners.Dispose();
         Outputs.ForEach(static output => output.Dispose());
         _disk?.Dispose();
     }

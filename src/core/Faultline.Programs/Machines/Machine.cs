@@ -104,6 +104,8 @@ internal sealed class Machine(World world, CallLog log)
 
     public Conversations Conversations { get; } = new();
 
+    public Outside.OutsideWorld Outside { get; } = new();
+
     /// <summary>Gets what the built-in clients know together about their set.</summary>
     public BuiltIn.KnownElements Elements { get; } = new();
 

@@ -333,7 +333,7 @@ internal sealed class ProgramHost : IDisposable
 
     private void WriteOwnFiles()
     {
-        foreach (var (name, text) in Program.Files)
+        foreach (var (name, text) in Program.Files.Concat((Container?.Program ?? Program).TrustStores))
         {
             var path = Path.Combine(Folder, name);
             Sandbox.MakeFolders(Path.GetDirectoryName(path)!);

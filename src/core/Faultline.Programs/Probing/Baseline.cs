@@ -27,7 +27,7 @@ internal sealed class Baseline
         _begun = machine.World.Now;
         _ports = new PortFinder(cluster, nodes, Probes);
         Survey = new CallSurvey(machine);
-        foreach (var node in nodes)
+        foreach (var node in nodes.Where(static node => !node.Version.IsStub))
         {
             Probes.Add(new ProcessProbe(node, nodes));
             if (node.Policy.HealthCheck is { } check) Probes.Add(new HealthProbe(node, check));

@@ -82,6 +82,8 @@ internal sealed class ProbeDriver : IRunDriver
         Healed = FaultsEnd,
         Ended = Now,
         Deadline = _recovery?.Deadline ?? FaultsEnd + Recovery.UsualPatience,
+        Outside = _machine.Outside.Use,
+        Encrypted = [.. _machine.Conversations.Encrypted],
         Dropped = _baseline?.Dropped ?? [],
     };
 

@@ -46,6 +46,11 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
     /// <summary>Gets whether a command has failed at all since the faults began.</summary>
     public bool HasCommandFailed { get; init; }
 
+    public Outside.OutsideUse Outside { get; init; } = Programs.Outside.OutsideUse.None;
+
+    /// <inheritdoc cref="Protocols.Conversations.Encrypted"/>
+    public IReadOnlyList<KeyValuePair<(NodeId Caller, NodeId Callee), string>> Encrypted { get; init; } = [];
+
     /// <summary>Gets the probes that never passed without faults, and that the run did without.</summary>
     public IReadOnlyList<ProbeState> Dropped { get; init; } = [];
 }

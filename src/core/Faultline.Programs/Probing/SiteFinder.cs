@@ -5,18 +5,18 @@ namespace Faultline.Programs.Probing;
 
 /// <summary>Looks for better URLs at a port than <c>http://localhost/</c>: with TLS, or with other names.</summary>
 /// <param name="root">The probe of the port.</param>
-/// <param name="sites">The host names and paths to try, each once.</param>
+/// <param name="sites">The host names and paths to try.</param>
 internal sealed class SiteFinder(HttpProbe root, IEnumerable<(string Host, string Path)> sites)
 {
     /// <summary>A proxy needs some polls to learn its routes.</summary>
     private const int PollsForRoutes = 5;
 
-    private const int PollsForHandshake = 3, PollsForResponse = 10;
+    private const int PollsForHandshake = 3, PollsForResponse = 10, MaxRetries = 5;
 
     private readonly Queue<(string Host, string Path)> _sites = new(sites);
     private HttpConnection? _request;
     private bool _hasAskedForTls, _usesTls;
-    private int _polls, _sentAt;
+    private int _polls, _sentAt, _retries;
 
     /// <summary>Gets or sets the probe of <c>localhost</c>, with which other URLs are compared.</summary>
     public HttpProbe Root { get; set; } = root;
@@ -40,6 +40,9 @@ internal sealed class SiteFinder(HttpProbe root, IEnumerable<(string Host, strin
         _request = null;
         _usesTls |= request.HasMetTls;
         if (request.Response.Status is not { } status) return null;
+
+        // A server that warms up fails at first.
+        if (status >= 500 && _retries++ < MaxRetries) _sites.Enqueue((request.Url.Host, request.Url.PathAndQuery));
         var isBetter = status < 400 || (IsRootRefused && status < 500 && status != Root.Last?.Status);
         return isBetter || request.Url.Scheme != Root.Url.Scheme ? request.Url : null;
     }

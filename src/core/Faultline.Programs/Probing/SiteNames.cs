@@ -11,8 +11,21 @@ internal static partial class SiteNames
     /// <summary>Gets candidates for a node. A proxy passes the name on, so the settings of all nodes count.</summary>
     public static IEnumerable<(string Host, string Path)> For(Supervisor node, Supervisor[] all)
     {
-        var sites = all.Prepend(node).SelectMany(InEnvironment);
+        var routes = node.Version.EngineSockets.Any() ? all.SelectMany(InLabels) : [];
+        var sites = routes.Concat(all.Prepend(node).SelectMany(InEnvironment));
         return sites.Distinct().Take(MaxSites);
+    }
+
+    /// <summary>Reads the rules of Traefik's routers.</summary>
+    private static IEnumerable<(string, string)> InLabels(Supervisor node)
+    {
+        foreach (var (name, rule) in node.Policy.Listing?.Labels ?? [])
+        {
+            if (name.Split('.') is not ["traefik", "http", "routers", _, "rule"]) continue;
+            var host = HostRule.Match(rule);
+            var path = PathRule.Match(rule);
+            yield return (host.Success ? host.Value : "localhost", path.Success ? path.Value : "/");
+        }
     }
 
     private static IEnumerable<(string, string)> InEnvironment(Supervisor node)
@@ -24,6 +37,12 @@ internal static partial class SiteNames
             .Select(static variable => Domain.Match(variable.Value.Split('@')[^1]))
             .Where(static domain => domain.Success).Select(static domain => (domain.Value, "/"));
     }
+
+    [GeneratedRegex(@"(?<=(?<!!)\bHost\(.)[A-Za-z0-9.-]+")]
+    private static partial Regex HostRule { get; }
+
+    [GeneratedRegex(@"(?<=(?<!!)\bPath(Prefix)?\(.)/[A-Za-z0-9/._~-]*")]
+    private static partial Regex PathRule { get; }
 
     [GeneratedRegex("(ALLOWED_?HOSTS|VIRTUAL_HOST|SERVER_NAME|DOMAINS?|(APP|SITE|PUBLIC|ROOT|EXTERNAL)_(URL|HOST))$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

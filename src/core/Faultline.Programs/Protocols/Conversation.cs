@@ -1,4 +1,5 @@
 using Faultline.Programs.Http;
+using Faultline.Programs.Tls;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Protocols;
@@ -9,19 +10,24 @@ internal sealed class Conversation
     /// <summary>The limit of <see cref="ProtocolReader.Remembered"/>.</summary>
     public const int MaxRemembered = 16_384;
 
-    private const byte TlsHandshake = 22;
-
     private readonly Conversations _all;
     private readonly NodeId _caller;
     private readonly NodeId _callee;
     private readonly int _port;
     private readonly ulong _connection;
     private string? _protocol;
+    private string _firstProtocol = ProtocolNames.Unknown;
     private ProtocolReader? _reader;
     private RemoteCall? _latest;
     private long _exchange;
     private bool _isCallersTurn;
     private bool _needsName;
+
+    /// <summary>What the caller has written of a TLS handshake; null once the callee has responded.</summary>
+    private byte[]? _hello = [];
+
+    /// <summary>The conversation inside TLS; null if there is none that can be read.</summary>
+    private Conversation? _inner;
 
     public Conversation(Conversations all, NodeId caller, NodeId callee, int port, ulong connection)
     {
@@ -35,12 +41,22 @@ internal sealed class Conversation
     /// <summary>Gets what the callee writes.</summary>
     public Direction Responses { get; }
 
+    /// <summary>Gets what decrypts its bytes, if it is inside TLS.</summary>
+    private TlsWitness? Witness { get; init; }
+
     private string Protocol => _protocol ?? ProtocolNames.Unknown;
 
     /// <summary>Takes what one end has written.</summary>
     public void Take(Direction from, ReadOnlySpan<byte> bytes)
     {
         var isCaller = from == Requests;
+        if (_inner is { Witness: { } witness })
+        {
+            var data = witness.Read(isCaller, bytes, from.Written);
+            if (data.Length > 0) (isCaller ? _inner.Requests : _inner.Responses).Take(data, acknowledged: 0);
+            return;
+        }
+
         if (isCaller && !_isCallersTurn) (_exchange, _needsName) = (_exchange + 1, true);
         _isCallersTurn = isCaller;
         if (_protocol is null && !TryDetect(from, bytes)) return;
@@ -48,7 +64,8 @@ internal sealed class Conversation
         _reader = null;
         Requests.GiveUp();
         Responses.GiveUp();
-        var isHandshake = _protocol == ProtocolNames.Tls && bytes[0] == TlsHandshake;
+        var isHandshake = _protocol == ProtocolNames.Tls && bytes[0] == TlsSession.Handshake;
+        if (isHandshake || _hello is { Length: > 0 }) FollowHello(isCaller, bytes);
         if (_needsName) Request(Names.Caption($"exchange {_exchange}", isSetup: isHandshake));
         if (!isCaller) Respond(_latest, position: Responses.Written - bytes.Length);
     }
@@ -74,6 +91,7 @@ internal sealed class Conversation
             IsSetup = caption.IsSetup,
             ExpectsResponse = expectsResponse,
             Http = http,
+            Witness = Witness,
         };
         (_latest, _needsName) = (call, false);
         if (_caller != _callee) _all.Learn(_callee, _port, Protocol);
@@ -89,23 +107,46 @@ internal sealed class Conversation
     public void Respond(RemoteCall? call, int? status = null, long? position = null)
     {
         if (call is not { ExpectsResponse: true, ResponseSequence: < 0 }) return;
-        (call.Status, call.ResponseSequence) = (status, position ?? Responses.Position);
+        (call.Status, call.ResponseSequence) = (status, position ?? Responses.WirePosition);
         if (Protocol != ProtocolNames.Unknown) _all.Learn(_callee, _port, Protocol);
         var words = $"{status} response to {call.Name}".TrimStart();
         Responses.Mark(new Caption(words, words, call.IsSetup));
         _all.Responded?.Invoke(call);
     }
 
+    private void FollowHello(bool isCaller, ReadOnlySpan<byte> bytes)
+    {
+        if (_hello is not { Length: < Direction.Window } hello) return;
+        _hello = isCaller ? [.. hello, .. bytes] : null;
+        if (isCaller) return;
+        if (!_all.Witnesses.Remove(TlsWitness.KeyOf(hello), out var witness))
+        {
+            _all.Encrypted.TryAdd((_caller, _callee), _firstProtocol);
+            return;
+        }
+
+        witness.Read(isOfCaller: true, hello, Requests.Written);
+        witness.Read(isOfCaller: false, bytes, Responses.Written);
+        _inner = new Conversation(_all, _caller, _callee, _port, _connection) { Witness = witness };
+        _inner.Requests.Carrier = Requests;
+        _inner.Responses.Carrier = Responses;
+    }
+
+    private string? Detect(ReadOnlySpan<byte> request) =>
+        _all.MailSinks.Contains(_callee) && request[0] != TlsSession.Handshake
+            ? ProtocolNames.Smtp
+            : Signatures.Detect(request, Responses.HeldAnd([]));
+
     /// <summary>Waits for the caller's first bytes: some servers of HTTP/2 write before they read.</summary>
     /// <returns>Whether the protocol is decided. Otherwise the bytes are held.</returns>
     private bool TryDetect(Direction from, ReadOnlySpan<byte> bytes)
     {
         bytes = from.HeldAnd(bytes);
-        _protocol = from == Requests ? Signatures.Detect(bytes, Responses.HeldAnd([]))
+        _protocol = from == Requests ? Detect(bytes)
             : _exchange > 0 ? ProtocolNames.Unknown
             : null;
         if (_protocol is null && from.TryHold(bytes)) return false;
-        _protocol = Protocol;
+        _protocol = _firstProtocol = Protocol;
         _reader = Signatures.ReaderOf(_protocol, this);
         if (_reader is not null && !TryRead(Responses, [], _reader)) _reader = null;
         return true;

@@ -1,3 +1,4 @@
+using Faultline.Programs.Tls;
 using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Protocols;
@@ -15,6 +16,15 @@ internal sealed class Conversations
 
     /// <summary>Gets or sets what is called in the write that shows the beginning of a call's final response.</summary>
     public Action<RemoteCall>? Responded { get; set; }
+
+    /// <summary>Gets the witnesses of TLS connections whose handshakes have just begun, by their keys.</summary>
+    public Dictionary<string, TlsWitness> Witnesses { get; } = [];
+
+    /// <summary>Gets the stubs whose connections are read as SMTP.</summary>
+    public HashSet<NodeId> MailSinks { get; } = [];
+
+    /// <summary>Gets the links whose calls TLS hides, each with the protocol in which its connections begin.</summary>
+    public SortedDictionary<(NodeId Caller, NodeId Callee), string> Encrypted { get; } = [];
 
     /// <summary>Gets the number of connections that their callers still have.</summary>
     public int Count => _opened.Count;

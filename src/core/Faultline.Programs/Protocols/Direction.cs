@@ -21,6 +21,12 @@ internal sealed class Direction(Conversation conversation) : IStreamTap
     /// <summary>Gets the position of the next byte to read. It is ahead while a body is skipped.</summary>
     public long Position { get; private set; }
 
+    /// <summary>Gets or sets the encrypted stream that carries this one; null for none.</summary>
+    public Direction? Carrier { get; set; }
+
+    /// <summary>Gets where the bytes that are being read begin on the wire.</summary>
+    public long WirePosition => Carrier?._writeStart ?? Position;
+
     public void Take(ReadOnlySpan<byte> bytes, long acknowledged)
     {
         while (_captions.TryPeek(out var oldest) && oldest.Position < acknowledged) _captions.Dequeue();
@@ -45,7 +51,8 @@ internal sealed class Direction(Conversation conversation) : IStreamTap
     /// <summary>Names the message that is being read, at its first byte that has not been sent yet.</summary>
     public void Mark(Caption caption)
     {
-        if (_captions.Count < MaxCaptions) _captions.Enqueue((Math.Max(Position, _writeStart), caption));
+        if (Carrier is not null) Carrier.Mark(caption);
+        else if (_captions.Count < MaxCaptions) _captions.Enqueue((Math.Max(Position, _writeStart), caption));
     }
 
     /// <summary>Names a message that is neither a request nor a response.</summary>

@@ -5,4 +5,5 @@ internal static class ProtocolNames
 {
     public const string Http = "HTTP", Http2 = "HTTP/2", Resp = "RESP", Postgres = "PostgreSQL", MySql = "MySQL";
     public const string Mongo = "MongoDB", Amqp = "AMQP", Nats = "NATS", Tls = "TLS", Unknown = "unknown";
+    public const string Smtp = "SMTP";
 }

@@ -33,6 +33,9 @@ internal sealed class RemoteCall
     /// <summary>Gets its request and response; null in other protocols than HTTP/1.</summary>
     public HttpExchange? Http { get; init; }
 
+    /// <summary>Gets what has read it inside TLS; null if it is not encrypted, or has no name.</summary>
+    public Tls.TlsWitness? Witness { get; init; }
+
     /// <summary>Gets or sets the status of HTTP; null before the response, and in other protocols.</summary>
     public int? Status { get; set; }
 

@@ -52,6 +52,7 @@ internal static class Signatures
         Mongo => new MongoReader(conversation),
         Amqp => new AmqpReader(conversation),
         Nats => new NatsReader(conversation),
+        Smtp => new SmtpReader(conversation),
         _ => null,
     };
 

@@ -8,7 +8,7 @@ internal static class LauncherFiles
     public static void WriteFile(this Launcher launcher, string path, string content)
     {
         const int create = O_WRONLY | O_CREAT | O_TRUNC;
-        var bytes = Encoding.UTF8.GetBytes(content);
+        var bytes = Tracing.PathText.BytesOf(content);
         var file = launcher.Call(SystemCall.openat, AT_FDCWD, launcher.Text(path), create, 0b110_100_100);
         var result = launcher.Call(SystemCall.write, file, launcher.Put<byte>(bytes), bytes.Length);
         Launcher.Check(result, $"{path} cannot be written");

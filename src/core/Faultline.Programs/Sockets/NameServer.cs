@@ -71,6 +71,7 @@ internal static class NameServer
         }
 
         host.Stack.Attempts++;
+        host.Machine.Outside.AddUnknownName(host.Host.Id, name);
         if (host.FailedLookups.Count < MaxFailedLookups) host.FailedLookups.Add(name);
     }
 
@@ -84,9 +85,14 @@ internal static class NameServer
     }
 
     private static IEnumerable<Endpoint> AddressesOf(
-        string name, IEnumerable<(uint Address, IEnumerable<string> Names)> known) =>
-        known.Where(one => one.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
-            .Select(static one => Endpoint.OfV4(one.Address, 0)).Distinct().Take(MaxRecords);
+        string name, IEnumerable<(uint Address, IEnumerable<string> Names)> known)
+    {
+        var all = known.SelectMany(static host => host.Names, static (host, own) => (host.Address, Name: own)).ToList();
+        var found = all.FindAll(entry => entry.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+        var wildcards = all.Where(entry => Outside.Stub.Covers(entry.Name, name));
+        if (found.Count == 0) found.AddRange(wildcards.OrderBy(static entry => entry.Name.Length).TakeLast(1));
+        return found.Select(static entry => Endpoint.OfV4(entry.Address, 0)).Distinct().Take(MaxRecords);
+    }
 
     private static (byte Code, byte[][] Records) Find(ProgramHost host, string name, int type)
     {

@@ -7,7 +7,8 @@ namespace Faultline.Programs.Sockets;
 /// <param name="machine">The simulation in which it was opened.</param>
 /// <param name="host">Its host.</param>
 /// <param name="kind"><c>SOCK_STREAM</c> or <c>SOCK_SEQPACKET</c>.</param>
-internal sealed class UnixConnection(Machine machine, ProgramHost host, int kind) : UnixSocket(machine, host, kind)
+internal sealed partial class UnixConnection(Machine machine, ProgramHost host, int kind)
+    : UnixSocket(machine, host, kind)
 {
     /// <summary><c>somaxconn</c>.</summary>
     private const int MaxBacklog = 4096;
@@ -60,6 +61,8 @@ internal sealed class UnixConnection(Machine machine, ProgramHost host, int kind
     public override long Connect(ProgramThread thread, SocketAddress address)
     {
         BindIfAsking(thread);
+        if (IsStream && _peer is null && !IsListening && IsOfEngine(thread, address))
+            return ConnectToEngine(thread.Process.Host, address);
         if (Find(thread, address, out var found) is < 0 and var error) return error;
         if (found is not UnixConnection { _waiting: { } waiting, IsReadShut: false } listener) return -ECONNREFUSED;
         if (waiting.Count > listener._backlog) return listener.TurnAway(this);
@@ -81,6 +84,7 @@ internal sealed class UnixConnection(Machine machine, ProgramHost host, int kind
     {
         Stop(reading, writing);
         _peer?.Stop(reading: writing, writing: reading);
+        _peer?._changed?.Invoke();
         CallBack();
         return 0;
     }

@@ -85,6 +85,11 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
         return found is null ? -ECONNREFUSED : found.Kind != Kind ? -EPROTOTYPE : 0;
     }
 
+    /// <summary>Gets whether an address is the socket of the container engine.</summary>
+    protected static bool IsOfEngine(ProgramThread thread, SocketAddress address) =>
+        address is { Family: AF_UNIX, Path: [not '\0', ..] name } && thread.Process.Host.Program.EngineSockets
+            .Any(path => thread.Sandbox.Files.StateAt(path) is { } own && own.Id == StateOf(thread, name)?.Id);
+
     /// <summary>A socket that asks for credentials gets a name before it talks.</summary>
     protected void BindIfAsking(ProgramThread thread)
     {
@@ -128,9 +133,11 @@ internal abstract class UnixSocket(Machine machine, ProgramHost host, int kind)
         }
         while (sent < bytes.Length && _charged < buffer);
         Machine.Log.Add(bytes.AsSpan(0, sent));
-        receiver.Notify(POLLIN);
+        receiver.OnReceived();
         return sent;
     }
+
+    protected virtual void OnReceived() => Notify(POLLIN);
 
     /// <summary>Reads the next message, or the next bytes of a stream. There must be some.</summary>
     protected long GiveNext(ProgramThread thread, ReadOnlySpan<Block> memory, MessageFlags flags, Envelope? envelope)

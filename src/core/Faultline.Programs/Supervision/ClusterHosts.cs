@@ -39,6 +39,7 @@ internal static class ClusterHosts
             networks?.Add(supervisor.Host, host.Policy.Network, () => supervisor.HasName);
             return supervisor;
         });
+        hosts.Machine.Outside.ServeEngine = new Engine.EngineApi(hosts.Machine, added).Serve;
         return (added[..cluster.Nodes.Count], added[cluster.Nodes.Count..]);
     }
 

@@ -243,6 +243,7 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
             Differences = _hosts.Machine.Differences.All,
             Written = _hosts.Machine.Network.Containers is null ? [] :
                 [.. _clients.All.SelectMany(static client => WrittenFiles.Of(client.Host, client.Commands.Say))],
+            Outside = _hosts.Machine.Outside.Use,
             Inputs = _hosts.Machine.Used.Inputs,
             Assertions = _hosts.Machine.Assertions.All,
             Guidance = _hosts.Machine.Assertions.Guidance,

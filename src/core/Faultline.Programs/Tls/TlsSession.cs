@@ -7,8 +7,6 @@ namespace Faultline.Programs.Tls;
 /// <summary>One end of a TLS connection. It performs no I/O, and no input makes it throw.</summary>
 internal sealed class TlsSession(TlsProtocol protocol)
 {
-    public const int SeedSize = 32;
-
     /// <summary>The first bytes of two kinds of records.</summary>
     public const byte Alert = 21, Handshake = 22;
 
@@ -24,6 +22,13 @@ internal sealed class TlsSession(TlsProtocol protocol)
     {
         var protocol = new TlsClientProtocol();
         protocol.Connect(new TrustingClient(server, seed));
+        return new TlsSession(protocol);
+    }
+
+    public static TlsSession Accept(string usualName, byte[] seed)
+    {
+        var protocol = new TlsServerProtocol();
+        protocol.Accept(new AnyNameServer(usualName, seed));
         return new TlsSession(protocol);
     }
 

@@ -53,6 +53,12 @@ internal static unsafe class OwnCalls
         }
     }
 
+    /// <summary>Creates the file of a Unix socket at which nothing listens, unless the path exists.</summary>
+    public static void MakeSocketFile(string path)
+    {
+        fixed (byte* name = PathText.BytesOf(path + '\0')) Try(SystemCall.mknodat, AT_FDCWD, (long)name, S_IFSOCK);
+    }
+
     /// <summary>Makes a call that returns a new descriptor.</summary>
     /// <exception cref="ProgramException">It has failed.</exception>
     public static SafeFileHandle Open(SystemCall call, long a = 0, long b = 0, long c = 0)

@@ -34,14 +34,14 @@ internal sealed record BoundCluster(
     /// <remarks>Unless the file marks its dependencies, those are the nodes that wait for another program.</remarks>
     public IReadOnlyList<NodeId> Application => field ??=
     [
-        .. NodeSpecs.DistinctBy(static node => node.IsDependency).Count() > 1
+        .. NodeSpecs.Where(static node => node.Stub is null).DistinctBy(static node => node.IsDependency).Count() > 1
             ? Programs.Hosts.Nodes.Where(node => !SpecOf(node).IsDependency)
             : Programs.Hosts.Nodes.Where(node =>
                 SpecOf(node).Policy.DependsOn.Any(one => Programs.ProgramOf(one.Host) != Programs.ProgramOf(node))),
     ];
 
     /// <summary>Gets the number of nodes that a search may take away for good.</summary>
-    public int MayLose => Spec.MayLoseMinority ? (Programs.Nodes.Count - 1) / 2 : 0;
+    public int MayLose => Spec.MayLoseMinority ? (NodeSpecs.Count(static node => node.Stub is null) - 1) / 2 : 0;
 
     /// <summary>Gets the description of a node.</summary>
     public HostSpec SpecOf(NodeId node) => NodeSpecs[node.Number - 1];

@@ -4,6 +4,7 @@ using Faultline.Workbench.Images;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
+using Faultline.Workbench.Stubs;
 
 namespace Faultline.Workbench.Binding;
 
@@ -33,8 +34,10 @@ internal sealed class ClusterBinder
     {
         ScriptFolder = isInstalled ? Path.GetDirectoryName(spec.Folder) : null;
         (Spec, Images, Origin) = (spec, new ImageBuilder(images, spec, mayBuild: origin is null), origin);
+        Trust = spec.Nodes.Any(static node => node.Stub is not null) ? new StubTrust() : null;
         var usual = spec.Options.ToDictionary(static one => one.Option.Name, static one => one.Option.Default);
         var nodes = HostSpec.Expand(spec.RunsTemplates ? spec.Nodes : [], NodeId.Node);
+        nodes.RemoveAll(static node => node.Spec.Stub is not null);
         var (values, _) = ValuesOf(usual, until: "0", nodes.Count);
         var commands = nodes.ConvertAll(node => (node.Name!, Binder(node, values).Command));
         _templates = new TestTemplates(commands);
@@ -44,7 +47,7 @@ internal sealed class ClusterBinder
         Usual = Bind(usual, until: "0", nodes: null, clients: null, testScript: null);
         Mask.Values.AddPublic(
             Usual.Hosts.Select(static host => $"{host.HostName} {host.Image?.Name}").Append(spec.Folder));
-        Date = spec.ChoosesDate ? StartDate.Of([.. Usual.Hosts]) : null;
+        Date = isInstalled ? null : StartDate.Of([.. Usual.Hosts], spec.ChoosesDate);
     }
 
     public ClusterSpec Spec { get; }
@@ -53,6 +56,9 @@ internal sealed class ClusterBinder
     public DateTimeOffset? Date { get; }
 
     public ImageBuilder Images { get; }
+
+    /// <summary>Gets what makes its programs trust its stubs; null if it has none.</summary>
+    public StubTrust? Trust { get; }
 
     public RunOrigin? Origin { get; }
 
@@ -99,17 +105,18 @@ internal sealed class ClusterBinder
         var named = servers.Concat(users).Where(static host => host.Name is not null).ToList();
         if (named.GroupBy(static host => host.Name).FirstOrDefault(static same => same.Count() > 1) is { } twice)
             throw twice.Last().Spec.Position.Error($"two hosts have the name {twice.Key}: give each its own");
-        var (values, upgrades) = ValuesOf(options, until, servers.Count);
+        var ownNodes = servers.Count(static node => node.Spec.Stub is null);
+        var (values, upgrades) = ValuesOf(options, until, ownNodes);
         HashSet<string> ofNodes = [ClusterSpec.ProgramOption];
         var bound = servers.ConvertAll(node => BindNode(node, values.Noting(ofNodes), upgrades));
-        var binders = users.Select((client, place) => (Client: client, Node: servers[place % servers.Count]))
+        var binders = users.Select((client, place) => (Client: client, Node: servers[place % ownNodes]))
             .Select(one => Binder(one.Client, values.With(("node", one.Node.Name ?? $"{one.Node.Id}")))).ToList();
         var excluded = servers.SelectMany(static one => one.Spec.Exclude.Select(group => (one.Id, group)));
         var readers = users.Index().Where(static client => client.Item.Spec.Programs[0].Client is not null).ToList();
         var targets = ReadTarget.AllOf(
             readers.ConvertAll(
-                one => (one.Item.Spec.Programs[0].Client!, binders[one.Index].Values, one.Index % servers.Count)),
-            [.. servers.Zip(bound, static (node, own) => (node.Name ?? $"{node.Id}", own.Programs))]);
+                one => (one.Item.Spec.Programs[0].Client!, binders[one.Index].Values, one.Index % ownNodes)),
+            [.. servers.Take(ownNodes).Zip(bound, static (node, own) => (node.Name ?? $"{node.Id}", own.Programs))]);
         var programs = new ProgramCluster
         {
             Nodes = [.. bound.Select(static node => node.Programs)],

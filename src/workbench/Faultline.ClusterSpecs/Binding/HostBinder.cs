@@ -27,6 +27,7 @@ internal sealed class HostBinder
                 ScriptFolder = cluster.ScriptFolder,
                 Environment = With(cluster.Variables, spec.Environment),
             };
+            if (spec.Stub is null && cluster.Trust is not null) Command = cluster.Trust.AddTo(Command);
             return;
         }
 
@@ -45,6 +46,7 @@ internal sealed class HostBinder
             Folder = own.Folder ?? image.WorkingDir,
             Environment = (image with { Env = With(image.Env, spec.Environment) }).Variables,
         };
+        Command = cluster.Trust?.AddTo(Command, own.Features.HasFlag(ContainerFeatures.ReadOnly)) ?? Command;
     }
 
     /// <summary>Gets its placeholders.</summary>
@@ -114,6 +116,7 @@ internal sealed class HostBinder
     private ProgramOptions Bind(ProgramSpec program)
     {
         var start = Start(program.Environment);
+        if (_spec.Stub is { } stub) return start with { Name = stub.Host, BuiltIn = stub };
 
         // Its host shows the files that the words of its programs name.
         var main = program.Client is { } client && ClientBinder.Bind(client, Values) is var own

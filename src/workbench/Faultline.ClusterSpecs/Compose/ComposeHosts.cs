@@ -155,6 +155,7 @@ internal static class ComposeHosts
                 Needed = isJob ? ContainerState.Completed
                     : service.HasTcpPorts && network.SharedWith is null ? ContainerState.Ready
                     : ContainerState.Started,
+                Listing = ComposeNetworks.ListingOf(file, container),
                 DeclaredPorts = [.. service.TcpPorts],
                 MaxRestarts = service.MaxRestarts,
                 StopGrace = NodeReader.ReadGrace(map),

@@ -60,8 +60,8 @@ internal static class ComposeMounts
     {
         var map = service.Map;
         var (type, source, target, isReadOnly) = PartsOf(map, item);
-        if (Path.GetFileName(source) is "docker.sock" or "podman.sock")
-            file.Obstruct(service.Impossible(item, "the simulator has no container engine behind its socket"));
+        if (Path.GetFileName(source) is "docker.sock" or "podman.sock" || Path.GetFileName(target) is "docker.sock")
+            return Mount.EngineSocket(Target(map, item, target));
         if (type is "image" or "npipe" or "cluster")
         {
             file.Obstruct(service.Impossible(item, $"the simulator has no volumes of the type {type}"));

@@ -1,5 +1,6 @@
 using System.Net;
 using Faultline.Programs;
+using Faultline.Programs.Engine;
 using Faultline.Workbench.Readers;
 
 namespace Faultline.Workbench.Compose;
@@ -27,7 +28,7 @@ internal static class ComposeNetworks
         var links = file.Services.SelectMany(static other => other.Links).Where(link => link[0] == service.Name);
         string[] common =
         [
-            service.Map.Word("container_name") ?? $"{file.Name}-{service.Name}-{container.Number}", service.Name,
+            container.NameIn(file), service.Name,
             container.HostName, .. links.Select(link => service.CheckName(link[^1])),
         ];
         var networks = service.Map.Word("network_mode") == "none" ? []
@@ -59,6 +60,16 @@ internal static class ComposeNetworks
             : throw service.Map.ErrorAt("extra_hosts", $"\"{text}\" is no address: write one, or host-gateway");
     }
 
+    /// <summary>Gets the name and the labels by which a proxy finds a container.</summary>
+    public static Listing ListingOf(ComposeFile file, ComposeContainer container) => new(container.NameIn(file),
+    [
+        .. container.Service.Map.Pairs("labels").Select(static label => (label.Name, label.Value ?? "")),
+        ("com.docker.compose.project", file.Name),
+        ("com.docker.compose.service", container.Service.Name),
+        ("com.docker.compose.container-number", $"{container.Number}"),
+        ("com.docker.compose.oneoff", "False"),
+    ]);
+
     /// <summary>Gets the service whose network a service uses, which is mostly itself.</summary>
     public static ComposeService OwnerOf(ComposeFile file, ComposeService service) =>
         service.NetworkOwner is not { } name ? service
@@ -76,4 +87,8 @@ internal sealed record ComposeContainer(ComposeService Service, int Number)
 
     /// <summary>Gets the name that its programs see.</summary>
     public string HostName => Service.Map.Word("hostname") is { } own ? Service.CheckName(own) : Name;
+
+    /// <summary>Gets the name that the engine has for it.</summary>
+    public string NameIn(ComposeFile file) =>
+        Service.Map.Word("container_name") ?? $"{file.Name}-{Service.Name}-{Number}";
 }

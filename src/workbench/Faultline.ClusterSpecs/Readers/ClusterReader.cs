@@ -4,6 +4,7 @@ using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
+using Faultline.Workbench.Stubs;
 using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Readers;
@@ -18,7 +19,7 @@ internal static class ClusterReader
     /// <summary>The keys of a cluster file.</summary>
     public static readonly string[] Keys =
     [
-        "summary", "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install",
+        "summary", "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install", "stubs",
         "variables", "calm", "quiet", "recovery", "mayLose", "allow", "undecided", "accept", "search", .. OfScenario,
     ];
 
@@ -84,7 +85,7 @@ internal static class ClusterReader
         if (documents.Any(ComposeFile.IsOne))
         {
             var compose = new ComposeFile(documents, shell, place, profiles, probes?.Service);
-            return (Complete(ComposeHosts.Read(compose, probes?.Command), compose.Settings), compose.Settings);
+            return (Complete(ComposeHosts.Read(compose, probes?.Command), compose.Settings, place), compose.Settings);
         }
 
         ClusterSecrets.AddVariables(file, shell);
@@ -102,12 +103,13 @@ internal static class ClusterReader
             HasAnySize = file.Find("search") is null && file.Part("options").Find("nodes") is null
                 && Mention(file, "{nodes}") is not null,
             StartLimit = isSlow ? SlowStart : TimeSpan.Zero,
-        }, file), file);
+        }, file, place), file);
     }
 
     /// <summary>Adds the keys that both formats have to the hosts of a file.</summary>
-    private static ClusterSpec Complete(ClusterSpec spec, YamlMap file)
+    private static ClusterSpec Complete(ClusterSpec spec, YamlMap file, RecordedPlace? place)
     {
+        spec = StubReader.AddTo(spec, file, place);
         var objects = spec.Clients.Select(static client => client.Programs[0].Client?.Object);
         var builtIn = ClientReader.OnlyOne(file, objects.OfType<ClientObject>());
         var (options, nodes) = (OptionReader.ReadOptions(file, builtIn), spec.Nodes.Sum(static node => node.Count));

@@ -80,7 +80,7 @@ internal sealed record ClusterSpec(
     /// <summary>Whether the test templates in the images of its nodes run.</summary>
     public bool RunsTemplates { get; init; }
 
-    /// <summary>Whether its images and certificates decide the date on which it begins.</summary>
+    /// <summary>Whether it begins after the dates of its images.</summary>
     public bool ChoosesDate { get; init; }
 
     /// <summary>Whether a program says when the set-up is complete; null if the images tell.</summary>

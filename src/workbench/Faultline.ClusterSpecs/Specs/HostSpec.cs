@@ -1,5 +1,6 @@
 using Faultline.Programs;
 using Faultline.Programs.BuiltIn;
+using Faultline.Programs.Outside;
 
 namespace Faultline.Workbench.Specs;
 
@@ -50,6 +51,9 @@ internal sealed record HostSpec(
 
     /// <summary>The service of a compose file of which it is a container; null for other hosts.</summary>
     public ServiceOrigin? Service { get; init; }
+
+    /// <summary>What it serves in place of a host outside the project; null for other hosts.</summary>
+    public Stub? Stub { get; init; }
 
     public ProbeSpec? Leader { get; init; }
 

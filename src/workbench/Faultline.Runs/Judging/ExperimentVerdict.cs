@@ -147,6 +147,7 @@ internal sealed class ExperimentVerdict
     private IEnumerable<RunNote> Notes() =>
     [
         .. _run.Record.FinalReads.Notes, .. Observations.OfCrashes(_run), .. Observations.OfVolumes(_run),
+        .. OutsideNotes.Of(_run.Cluster, _run.Result.Outside),
         .. RunNote.OfIgnored(_run.Spec.IgnoredKeys),
     ];
 

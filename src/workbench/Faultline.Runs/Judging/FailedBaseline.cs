@@ -22,11 +22,13 @@ internal static class FailedBaseline
         // A client only shows what is wrong with a service. Most lines of a server's start say nothing about that.
         var complaining = run.Setup.Hosts.Nodes.Where(node => host.IsClient && HasComplainedLately(run, node));
         var logs = complaining.Take(2).Prepend(host).Select(node => LogOf(run, node));
+        var outside = OutsideNotes.Of(run.Cluster, run.Result.Outside).Select(static note => note.Text);
         var differences = ProgramDifferences.Describe(
             [.. run.Result.Differences.Where(static difference => !difference.IsProbe)]);
         return $"{run.Setup.System.Name} does not work without any fault: {what}{string.Concat(logs)}"
             + Section("These processes crashed:", Crashes(run))
-            + Section("These names did not resolve (a simulation has no internet):", FailedLookups(run))
+            + Section("These names did not resolve:", FailedLookups(run))
+            + Section("Outside the project:", outside)
             + Section("The simulator differs from Linux here:", differences.Take(ProgramDifferences.OnScreen));
     }
 

@@ -11,7 +11,7 @@ internal static class Observations
     public static IEnumerable<RunNote> Of(EndedRun run) =>
     [
         .. OfNodes(run), .. run.Record.Liveness.Notes, .. run.Record.FinalReads.Notes, .. OfData(run),
-        .. OfCrashes(run),
+        .. OfCrashes(run), .. OutsideNotes.Of(run.Cluster, run.Result.Outside),
         .. OfVolumes(run), .. RunNote.OfIgnored(run.Spec.IgnoredKeys),
     ];
 
@@ -26,6 +26,7 @@ internal static class Observations
             yield return new(
                 NoteKind.Happened, $"TCP's backoff let a connection send again only at {TimeWords.Of(end)}");
         var up = run.Result.Nodes.Where(static node => node is { ExitCode: null, Trouble: null }).ToList();
+        up.RemoveAll(node => run.Cluster.SpecOf(node.Host).Stub is not null);
         var watched = up.FindAll(node => MissingEvidence.IsWatched(run, node));
         var (ports, checks) = (watched.Sum(static node => node.Ports.Count),
             watched.Count(node => run.PolicyOf(node.Host).HealthCheck is not null));

@@ -23,12 +23,12 @@ internal sealed class EngineCommands(BoundCluster cluster, RunSettings settings)
     public (string[] Begin, string[] End) Of(Fault fault)
     {
         string[] Each(IEnumerable<NodeId> hosts, Func<NodeId, string> line) =>
-            [.. hosts.Where(static host => !host.IsClient).Select(line)];
+            [.. hosts.Where(IsContainer).Select(line)];
         (string[], string[]) Down(HostFault some, string stop, string start) =>
             (Each(some.Nodes, node => Do(stop, node)), Each(some.Nodes, node => Do(start, node)));
         string[] Cut(PartitionFault cut, string verb) =>
         [
-            .. cut.Side.Where(static one => !one.IsClient).SelectMany(node =>
+            .. cut.Side.Where(IsContainer).SelectMany(node =>
                 Each(cut.Other, other => $"{NetOf(node)} iptables {verb} OUTPUT -d {AddressOf(other)} -j DROP")),
         ];
         string[] Names(HostFault some, string verb) =>
@@ -42,7 +42,7 @@ internal sealed class EngineCommands(BoundCluster cluster, RunSettings settings)
             PartitionFault cut => (Cut(cut, "-I"), Cut(cut, "-D")),
             DnsOutageFault names => (Names(names, "-I"), Names(names, "-D")),
             ConnectionResetFault { Silent: false } reset => (Each(reset.Nodes, node =>
-                $"{NetOf(node)} ss -Kt" + (reset.Peer is { IsClient: false } peer ? $" dst {AddressOf(peer)}" : "")),
+                $"{NetOf(node)} ss -Kt" + (reset.Peer is { } peer && IsContainer(peer) ? $" dst {AddressOf(peer)}" : "")),
                 []),
             _ => ([], []),
         };
@@ -59,7 +59,7 @@ internal sealed class EngineCommands(BoundCluster cluster, RunSettings settings)
     ]);
 
     /// <summary>Compose would start the other service too.</summary>
-    public string[] RestartAlone(NodeId node, NodeId needed, int seconds) => Lines(() =>
+    public string[] RestartAlone(NodeId node, NodeId needed, int seconds) => !IsContainer(needed) ? [] : Lines(() =>
     [
         $"id={IdOf(node)}; docker stop $id; {Do("stop", needed)}",
         $"docker start $id; sleep {seconds}; {Do("start", needed)}",
@@ -86,6 +86,8 @@ internal sealed class EngineCommands(BoundCluster cluster, RunSettings settings)
     private static string ResetLine(ServiceLink link) => $"$net ss -K dport = :{link.Port}";
 
     private static string Undo(int seconds) => $"sleep {seconds}; $net iptables -D OUTPUT 1";
+
+    private bool IsContainer(NodeId host) => !host.IsClient && cluster.SpecOf(host).Stub is null;
 
     private string[] Inside(ServiceLink link, params string[] lines) => Lines(() =>
         [$"net=\"{NetOf(link.Caller)}\"", .. lines]);

@@ -7,9 +7,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Faultline.Programs.Live.Networks;
 
 /// <summary>A socket of the real kernel, in the network namespace of a host.</summary>
-internal sealed class LiveSocket(ProgramHost host, Doorbell bell) : IRequestSocket
+internal sealed class LiveSocket(ProgramHost host, Doorbell bell, SafeFileHandle? accepted = null) : IRequestSocket
 {
-    private SafeFileHandle? _socket;
+    private SafeFileHandle? _socket = accepted;
 
     /// <summary>The kernel tells an error only once.</summary>
     private TcpError _error;
@@ -19,10 +19,12 @@ internal sealed class LiveSocket(ProgramHost host, Doorbell bell) : IRequestSock
         var address = server.ToIPEndPoint().Serialize();
         _socket = host.Sandbox.Keeper.CreateSocket(server.IsV4 ? AF_INET : AF_INET6, SOCK_STREAM);
         var result = _socket.Transfer(SystemCall.connect, address.Buffer.Span[..address.Size]);
-        bell.Watch(_socket, changed, isEdge: true);
+        Watch(changed);
         if (result == -ECONNREFUSED) _error = TcpError.ECONNREFUSED;
         return result is 0 or -EINPROGRESS or -ECONNREFUSED;
     }
+
+    public void Watch(Action changed) => bell.Watch(_socket!, changed, isEdge: true);
 
     public int Send(ReadOnlySpan<byte> bytes) => _error != TcpError.None
         ? 0

@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 using Faultline.Programs.Sandboxes.Tables;
+using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Sandboxes.Containers;
 
@@ -118,7 +119,8 @@ internal sealed class Volume
     private void Write(MountedText text)
     {
         if (File.Exists(Real)) File.SetUnixFileMode(Real, Usual);
-        File.WriteAllText(Real, text.Content);
+        if (Mount.IsEngineSocket) OwnCalls.MakeSocketFile(Real);
+        else File.WriteAllBytes(Real, PathText.BytesOf(text.Content));
         File.SetUnixFileMode(Real, text.Mode);
         File.SetLastWriteTimeUtc(Real, DateTime.UnixEpoch.AddSeconds(TimeOfCopies));
     }

@@ -157,7 +157,7 @@ internal sealed class CopiedFiles : SandboxFiles
             var own = CopyWithFolder(Find(null, path, followsLink: false));
             if (!own.IsOwn || own.State is { IsFolder: true }) return;
             File.Delete(own.Real);
-            File.WriteAllText(own.Real, content);
+            File.WriteAllBytes(own.Real, Tracing.PathText.BytesOf(content));
             return;
         }
 

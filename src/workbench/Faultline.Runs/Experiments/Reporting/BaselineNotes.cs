@@ -32,6 +32,7 @@ internal static class BaselineNotes
         yield return new(NoteKind.Checked, "after each fault, "
             + string.Join(", ", evidence.Where(static one => one.Count > 0).Select(static one => one.Words)));
         foreach (var note in Gaps(project, settings)) yield return new(NoteKind.NotChecked, note);
+        foreach (var note in Judging.OutsideNotes.Of(cluster, project.Control.Probed.Outside)) yield return note;
         foreach (var note in RunNote.OfIgnored(cluster.Spec.IgnoredKeys)) yield return note;
         foreach (var name in settings.Probes!.OnlyAfter ?? [])
             yield return new(NoteKind.Happened, $"{name} passes only once, so it ran only after each fault");
@@ -47,6 +48,7 @@ internal static class BaselineNotes
         var idle = project.Usage.Needs.Where(pair => !project.Usage.IsUsedInControl(pair.Callee, pair.Caller));
         foreach (var callees in idle.GroupBy(static pair => pair.Caller, pair => cluster.NameOf(pair.Callee)))
             yield return $"how {cluster.NameOf(callees.Key)} uses {List(callees)}: no request or job makes a call";
+        foreach (var link in Judging.OutsideNotes.UnnamedCalls(cluster, baseline)) yield return link;
         var hasClients = baseline.Probes.Any(static probe => probe.Host.IsClient);
         var unwatched = baseline.Probes.GroupBy(static probe => probe.Host)
             .Where(static own => own.All(static probe => probe is { Kind: ProbeKind.Process, Ports: [] }))
@@ -77,7 +79,7 @@ internal static class BaselineNotes
             if (probe.Responses is [.., var last])
                 yield return $"HTTP at {name}, which responds to {probe.Name} with {last.Kind.Status} without a fault";
             else if (project.Cluster.Programs.Containers[probe.Host].DeclaredPorts.Contains(probe.Port))
-                yield return $"port {probe.Port} of {name}, which speaks TLS or another protocol than HTTP";
+                yield return $"port {probe.Port} of {name}, which speaks another protocol than HTTP";
         }
     }
 
