@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Faultline.Cli.Tests.Experiments;
 using Faultline.Cli.Tests.Images;
+using Faultline.Workbench.Confirming;
 
 namespace Faultline.Cli.Tests.Compose;
 
@@ -39,14 +40,13 @@ public sealed class EngineSocketTests : IDisposable
     }
 
     [Theory]
-    [InlineData("./run/docker.sock:/run/docker.sock", "200", "403")]
-    [InlineData("./run:/run", "000", "000")]
-    public void No_request_reaches_the_socket_that_the_file_mounts(string mount, string listed, string created)
+    [InlineData("./run/docker.sock:/run/docker.sock", "200", "403", Setting.Usual)]
+    [InlineData("./run/docker.sock:/run/docker.sock", "200", "403", Setting.InDocker)]
+    [InlineData("./run:/run", "000", "000", Setting.Usual)]
+    public void No_request_reaches_the_mounted_socket(string mount, string listed, string created, Setting setting)
     {
-        Directory.CreateDirectory(_project.Faultline.PathOf("run"));
-        using var mock = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        mock.Bind(new UnixDomainSocketEndPoint(_project.Faultline.PathOf("run", "docker.sock")));
-        mock.Listen();
+        _project.Runs.Setting = setting;
+        using var mock = ListenAsEngine();
         Use("curl", $$"""
             services:
               agent:
@@ -70,7 +70,43 @@ public sealed class EngineSocketTests : IDisposable
         Assert.False(mock.Poll(0, SelectMode.SelectRead));
     }
 
+    [Fact]
+    public void The_real_kernel_gets_the_imitation_too()
+    {
+        Assert.SkipWhen(Confirmer.Obstacle(withPowerLoss: false) is not null, "no namespaces");
+        using var mock = ListenAsEngine();
+        Use("curl", """
+            services:
+              web: { image: localhost:1/box, command: busybox httpd -f }
+              agent:
+                image: localhost:1/box
+                command:
+                  - sh
+                  - -c
+                  - |
+                    curl -sN --unix-socket /run/docker.sock http://docker/events -o /tmp/events &
+                    until busybox grep -qs '"die"' /tmp/events; do busybox sleep 1; done; exit 7
+                volumes: ['./run/docker.sock:/run/docker.sock']
+            x-faultline: { for: 12s, faults: [{ kind: crash, nodes: [web], start: 5s, end: 7s }] }
+            """);
+        _project.Run(1);
+
+        var confirmed = _project.Command("confirm", "out");
+
+        Assert.True(confirmed.ExitCode == 1, confirmed.Output + confirmed.Errors);
+        Assert.False(mock.Poll(0, SelectMode.SelectRead));
+    }
+
     public void Dispose() => _project.Dispose();
+
+    private Socket ListenAsEngine()
+    {
+        Directory.CreateDirectory(_project.Faultline.PathOf("run"));
+        var mock = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        mock.Bind(new UnixDomainSocketEndPoint(_project.Faultline.PathOf("run", "docker.sock")));
+        mock.Listen();
+        return mock;
+    }
 
     private void Use(string program, string compose)
     {

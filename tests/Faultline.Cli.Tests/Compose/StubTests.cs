@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Faultline.Cli.Tests.Experiments;
 using Faultline.Cli.Tests.Images;
+using Faultline.Workbench.Confirming;
 
 namespace Faultline.Cli.Tests.Compose;
 
@@ -14,10 +15,12 @@ public sealed class StubTests : IDisposable
     private readonly ComposeProject _project = new();
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void The_libraries_of_Stripe_and_Amazon_trust_stubs_and_a_retried_charge_is_a_repeat(bool isReadOnly)
+    [InlineData(false, Setting.Usual)]
+    [InlineData(true, Setting.WithoutRoot)]
+    [InlineData(false, Setting.InDocker)]
+    public void The_libraries_of_Stripe_and_Amazon_work_and_a_retry_is_a_repeat(bool isReadOnly, Setting setting)
     {
+        _project.Runs.Setting = setting;
         Assert.SkipUnless(Path.Exists($"{Packages}/stripe") && Path.Exists($"{Packages}/boto3"), "not installed");
         Use(WithLibraries(Python()), $$"""
             services:
@@ -63,7 +66,21 @@ public sealed class StubTests : IDisposable
 
         Assert.Contains(error, Assert.Single(test.Findings).ToJsonString());
         Assert.DoesNotContain("from nothing", test.Json.ToJsonString());
-        Assert.DoesNotContain("NOT THE SAME", _project.Command("replay", $"out/{kind}.{Call}").Output);
+        var replayed = _project.Command("replay", $"out/{kind}.{Call}");
+        Assert.Equal(1, replayed.ExitCode);
+        Assert.DoesNotContain("NOT THE SAME", replayed.Output + replayed.Errors);
+    }
+
+    [Fact]
+    public void A_stub_serves_on_the_real_kernel_too()
+    {
+        Assert.SkipWhen(Confirmer.Obstacle(withPowerLoss: false) is not null, "no namespaces");
+        UseRates("stubs: { api.bank.test: {} }");
+        Assert.Equal(1, Test("--only", $"lost-response.{Call}").ExitCode);
+
+        var confirmed = _project.Command("confirm", $"out/lost-response.{Call}");
+
+        Assert.True(confirmed.ExitCode == 1, confirmed.Output + confirmed.Errors);
     }
 
     [Fact]

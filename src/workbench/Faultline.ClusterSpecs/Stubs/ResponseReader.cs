@@ -10,7 +10,7 @@ namespace Faultline.Workbench.Stubs;
 /// <summary>Reads the fixed responses of a stub.</summary>
 internal static partial class ResponseReader
 {
-    public static readonly string[] Keys = ["status", "headers", "body", "json"];
+    private static readonly string[] Keys = ["status", "headers", "body", "json"];
 
     public static List<StubRoute> Read(YamlMap responses) =>
         [.. responses.Node.Children.Select(entry => RouteOf(responses, entry.Key, entry.Value))];

@@ -19,7 +19,8 @@ internal sealed class SchemaExample
     /// <exception cref="FormatException">The part is a reference that leads nowhere.</exception>
     public static void RequireResolved(object? part)
     {
-        if (part is IOpenApiReferenceHolder { UnresolvedReference: true })
+        if (part is IOpenApiReferenceHolder { UnresolvedReference: true }
+            or OpenApiSchemaReference { Reference.IsExternal: true })
             throw new FormatException("a $ref of this operation leads to nothing in this file");
     }
 

@@ -12,7 +12,7 @@ namespace Faultline.Workbench.Stubs;
 /// <summary>Reads the key <c>stubs</c>. Each stub becomes a node, after those of the project.</summary>
 internal static partial class StubReader
 {
-    public static readonly string[] Keys = ["responses", "openapi", "mail", "ports"];
+    private static readonly string[] Keys = ["responses", "openapi", "mail", "ports"];
 
     /// <summary>The longest name that Linux has for its own host.</summary>
     private const int MaxHostName = 64;

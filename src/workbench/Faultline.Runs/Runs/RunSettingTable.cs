@@ -117,7 +117,7 @@ public static class RunSettingTable
             static run => run.Schedule is null ? null : OnlyForPrograms(run, "schedule")),
         Value<DateTimeOffset>(
             "date", "DATE", "Date in UTC at which programs begin, such as 2027-03-01 or 2027-03-01T12:00:00",
-            "2026-01-01, or after the images and certificates of a compose project", ProgramDate.Form,
+            "2026-01-01, or after the images and certificates of a project", ProgramDate.Form,
             ProgramDate.TryParse, static run => run.Date is { } date ? ProgramDate.Format(date) : null,
             static (run, date) => run with { Date = date },
             static run => run.Date is { } date && !ProgramDate.IsPossible(date)
