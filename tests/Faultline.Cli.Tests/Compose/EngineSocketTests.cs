@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using Faultline.Cli.Tests.Experiments;
 using Faultline.Cli.Tests.Images;
 using Faultline.Workbench.Confirming;
@@ -68,6 +69,29 @@ public sealed class EngineSocketTests : IDisposable
         Assert.Equal([listed, created], _project.Log("agent"));
         Assert.Equal(created == "403", output.Contains("refused `POST /containers/create`", StringComparison.Ordinal));
         Assert.False(mock.Poll(0, SelectMode.SelectRead));
+    }
+
+    [Fact]
+    public void Events_follow_restarts_and_health()
+    {
+        Use("curl", """
+            services:
+              web:
+                image: localhost:1/box
+                command: busybox httpd -f
+                labels: [routed=yes]
+                healthcheck: { test: 'echo >>/tmp/n; [ $$(busybox wc -l </tmp/n) != 4 ]', interval: 1s, retries: 1 }
+              agent:
+                image: localhost:1/box
+                command: curl -sNg --unix-socket /run/docker.sock 'http://docker/events?filters={"label":["routed"]}'
+                volumes: ['./docker.sock:/run/docker.sock']
+            x-faultline: { for: 15s, faults: [{ kind: crash, nodes: [web], start: 7s, end: 9s }] }
+            """);
+
+        _project.Run(0);
+
+        var actions = _project.Log("agent").Select(static line => $"{JsonNode.Parse(line)!["Action"]}".Split(' ')[^1]);
+        Assert.Equal(["healthy", "unhealthy", "healthy", "die", "start", "healthy"], actions);
     }
 
     [Fact]

@@ -56,8 +56,7 @@ public sealed class StubTests : IDisposable
     }
 
     [Theory]
-    [InlineData("unavailable", "HTTP Error 503")]
-    [InlineData("rate-limited", "HTTP Error 429")]
+    [InlineData("lost-request", "Connection reset")]
     public void A_call_inside_TLS_has_a_name_and_gets_faults(string kind, string error)
     {
         UseRates("stubs: { api.bank.test: {} }");

@@ -60,13 +60,15 @@ public sealed class BrowserRuleTests
 
         Assert.Equal("orders", Wire.Response(200, header, Compress(coding, "orders"u8)).Body);
         Assert.True(Wire.Response(200, header, large).IsTooLong);
-        Assert.All(Wire.Mutations(large, 500), body => Assert.True(Wire.Response(200, header, body).Body.Length < 1002));
+        Assert.All(
+            Wire.Mutations(large, 500), body => Assert.True(Wire.Response(200, header, body).Body.Length < 1002));
     }
 
     [Fact]
     public void No_response_adds_a_line_to_the_next_request()
     {
-        const string headers = "Location: http://a:80/b?c#d\nSet-Cookie: a=\r1; Path=/; Expires=Thu, 01 Jan 2070 0:00:01";
+        const string headers =
+            "Location: http://a:80/b?c#d\nSet-Cookie: a=\r1; Path=/; Expires=Thu, 01 Jan 2070 0:00:01";
         var request = new HttpRequest("GET", HttpRequest.UrlOf("http://a")!);
         foreach (var response in Wire.Mutations(headers, 3000).Select(static text => Wire.Response(302, text)))
         {

@@ -19,7 +19,7 @@ public sealed class StubFileTests : IDisposable
                   description: made
                   content: { application/json: { schema: { $ref: '#/components/schemas/Payment' } } }
           /pay/all:
-            post: { responses: { default: { description: all, content: { application/json: { example: [7, null] } } } } }
+            post: { responses: { default: { description: a, content: { application/json: { example: [7, null] } } } } }
         components:
           schemas:
             Payment:

@@ -63,11 +63,12 @@ public sealed class TlsTests
         byte[][] forms =
         [
             .. texts.Select(Encoding.UTF8.GetBytes), certificate.RawData, JavaTrustStore.Add([], certificate.RawData),
-            certificate.Export(X509ContentType.Pkcs12, "right"),
+            certificate.Export(X509ContentType.Pkcs12, "pw"),
         ];
 
-        Assert.All(forms, form => Assert.Equal([(from, from.AddYears(30))], CertificatePeriods.In(form, ["", "right"])));
-        Assert.All(Wire.Mutations(forms[0], 2000), static form => Assert.True(CertificatePeriods.In(form, []).Count < 2));
+        Assert.All(forms, form => Assert.Equal([(from, from.AddYears(30))], CertificatePeriods.In(form, ["", "pw"])));
+        Assert.All(
+            Wire.Mutations(forms[0], 2000), static form => Assert.True(CertificatePeriods.In(form, []).Count < 2));
     }
 
     private static List<byte> Talk(Func<TlsSession[], TlsSession[]> copy)

@@ -15,6 +15,9 @@ internal sealed class ListedContainer(Supervisor node, Listing listing)
     /// <summary>Tells one start from the next; null while it is down.</summary>
     private Timers? _turn;
 
+    private HealthMonitor? _monitor;
+    private int _starts;
+
     public Supervisor Node => node;
 
     public string Name => listing.Name;
@@ -43,6 +46,7 @@ internal sealed class ListedContainer(Supervisor node, Listing listing)
             if (IsUp) actions.Add("die");
             _turn = turn;
             if (IsUp) actions.Add("start");
+            if (IsUp) WatchHealth();
             Status = IsUp ? Running : "exited";
             if (node.Policy.HealthCheck is not null) Health = IsUp ? "starting" : "unhealthy";
         }
@@ -51,14 +55,27 @@ internal sealed class ListedContainer(Supervisor node, Listing listing)
         var status = node.Host.IsPaused ? Paused : Running;
         if (status != Status) actions.Add(status == Paused ? "pause" : "unpause");
         Status = status;
-        var health = node.Health switch
-        {
-            { IsUnhealthy: true } => "unhealthy",
-            { IsHealthy: true } => "healthy",
-            _ => Health,
-        };
+        var health = ReadHealth();
         if (health != Health) actions.Add($"health_status: {health}");
         Health = health;
         return actions;
+    }
+
+    /// <summary>Each check starts a process, so only containers that a proxy can route to get more of them.</summary>
+    private void WatchHealth()
+    {
+        _starts++;
+        if (Labels.All(static label => label.Name.StartsWith("com.docker.", StringComparison.Ordinal))) return;
+        _monitor = new HealthMonitor(node) { NeverStops = true };
+        _monitor.OnStarted();
+    }
+
+    private string? ReadHealth()
+    {
+        var monitor = _monitor ?? node.Health;
+        if (monitor.IsUnhealthy) return "unhealthy";
+
+        // The first check can have passed before anybody connected to the engine.
+        return monitor.IsHealthy || (_starts == 1 && node.Health.IsHealthy) ? "healthy" : Health;
     }
 }

@@ -11,6 +11,9 @@ internal sealed class HealthMonitor(Supervisor host)
     private int _failures;
     private bool _hurries;
 
+    /// <summary>Gets whether it keeps checking after a success, because a proxy follows the result.</summary>
+    public bool NeverStops { get; init; }
+
     public bool IsHealthy { get; private set; }
 
     /// <summary>Gets when the check first passed; null if it never has.</summary>
@@ -48,7 +51,7 @@ internal sealed class HealthMonitor(Supervisor host)
             IsHealthy = exitCode == 0;
             if (IsHealthy) PassedAt ??= host.Host.Machine.Now;
             _failures = IsHealthy ? 0 : _failures + (counts ? 1 : 0);
-            if (!IsHealthy) Plan(health);
+            if (!IsHealthy || NeverStops) Plan(health);
         }));
     }
 

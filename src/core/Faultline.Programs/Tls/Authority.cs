@@ -33,10 +33,11 @@ internal static class Authority
     {
         var fields = new X509V3CertificateGenerator();
         var names = new GeneralNames(new GeneralName(GeneralName.DnsName, host));
+        var purpose = new ExtendedKeyUsage(KeyPurposeID.id_kp_serverAuth);
         fields.SetSubjectDN(new X509Name("CN=Faultline stub"));
         fields.AddExtension(X509Extensions.SubjectAlternativeName, false, names);
         fields.AddExtension(X509Extensions.KeyUsage, true, new KeyUsage(KeyUsage.DigitalSignature));
-        fields.AddExtension(X509Extensions.ExtendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeID.id_kp_serverAuth));
+        fields.AddExtension(X509Extensions.ExtendedKeyUsage, false, purpose);
         return Sign(fields, ServerKeys.Public, RandomOf($"certificate {host}"));
     });
 

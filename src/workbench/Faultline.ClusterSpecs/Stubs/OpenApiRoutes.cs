@@ -12,7 +12,8 @@ using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Stubs;
 
-/// <summary>Gives each operation of an OpenAPI document its first successful response. It opens no other file.</summary>
+/// <summary>Gives each operation of an OpenAPI document its first successful response.</summary>
+/// <remarks>It follows no reference to another file or a URL.</remarks>
 internal sealed partial class OpenApiRoutes(string path, string text)
 {
     private const string Form = "an OpenAPI document: it must be a mapping with `openapi` and `paths`";
@@ -43,7 +44,8 @@ internal sealed partial class OpenApiRoutes(string path, string text)
         }
     }
 
-    private bool IsJson => text.AsSpan().TrimStart().StartsWith('{') && Path.GetExtension(path) is not (".yaml" or ".yml");
+    private bool IsJson =>
+        text.AsSpan().TrimStart().StartsWith('{') && Path.GetExtension(path) is not (".yaml" or ".yml");
 
     private OpenApiDocument Parse()
     {

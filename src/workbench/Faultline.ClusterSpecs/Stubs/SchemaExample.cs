@@ -36,7 +36,8 @@ internal sealed class SchemaExample
         if (name == "id" && type is JsonSchemaType.String && typed.Format is null) return YamlJson.Quote(StubRoute.Id);
         if (parts.Select(GivenValue).FirstOrDefault(static value => value is not null) is { } given)
             return TextOf(given);
-        if (typed.Const is { } constant) return type is null or JsonSchemaType.String ? YamlJson.Quote(constant) : constant;
+        if (typed.Const is { } constant)
+            return type is null or JsonSchemaType.String ? YamlJson.Quote(constant) : constant;
         return type switch
         {
             JsonSchemaType.Integer or JsonSchemaType.Number => typed.Minimum ?? "1",

@@ -59,7 +59,8 @@ internal sealed class StubTrust
     {
         var paths = new ImagePaths(image, command.Mounts);
         var variables = command.Environment.ToDictionary();
-        var named = Variables.Where(variables.ContainsKey).Select(name => Path.Combine(command.Folder, variables[name]));
+        var named = Variables.Where(variables.ContainsKey)
+            .Select(name => Path.Combine(command.Folder, variables[name]));
         var mounted = command.Mounts.Where(static mount => mount.Kind == MountKind.Bind)
             .SelectMany(mount => BundlesIn(mount.Source!).Select(path => mount.Target + path));
         var stores = BundlesIn(image.Root).Concat(mounted).Concat(named).Concat(SystemBundles)

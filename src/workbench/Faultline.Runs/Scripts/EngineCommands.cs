@@ -42,7 +42,8 @@ internal sealed class EngineCommands(BoundCluster cluster, RunSettings settings)
             PartitionFault cut => (Cut(cut, "-I"), Cut(cut, "-D")),
             DnsOutageFault names => (Names(names, "-I"), Names(names, "-D")),
             ConnectionResetFault { Silent: false } reset => (Each(reset.Nodes, node =>
-                $"{NetOf(node)} ss -Kt" + (reset.Peer is { } peer && IsContainer(peer) ? $" dst {AddressOf(peer)}" : "")),
+                $"{NetOf(node)} ss -Kt"
+                + (reset.Peer is { } peer && IsContainer(peer) ? $" dst {AddressOf(peer)}" : "")),
                 []),
             _ => ([], []),
         };
