@@ -20,9 +20,10 @@ internal sealed class Compiler : IDisposable
 
     /// <summary>Runs a program on the real kernel. It must succeed.</summary>
     /// <returns>What it has written.</returns>
-    public static string RunNatively(string program)
+    public static string RunNatively(string program, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(program) { RedirectStandardOutput = true })!;
+        var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true };
+        using var process = Process.Start(start)!;
         var output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();
         Assert.Equal(0, process.ExitCode);

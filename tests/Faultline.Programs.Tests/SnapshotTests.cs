@@ -1,7 +1,11 @@
 using System.Text;
 using Faultline.Exploring.Copies;
 using Faultline.Model.Nodes;
+using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Sandboxes.Containers;
+using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Snapshots;
+using Faultline.Programs.Tracing;
 using Faultline.Simulation.Faults;
 
 namespace Faultline.Programs.Tests;
@@ -70,6 +74,31 @@ public sealed class SnapshotTests
             plans.Select(plan => ProgramRunner.Run(Connections with { Plan = plan }, Cancellation).TraceHash), hashes);
         Assert.NotEqual(hashes[0], hashes[1]);
         Assert.NotEqual(hashes[0], Finish(snapshot, new Future(plans[0]) { Reseed = 1 }));
+    }
+
+    [Fact]
+    public void A_volume_has_nothing_of_an_earlier_run_from_the_same_snapshot()
+    {
+        SkipUnless(Python);
+        var folder = ScratchFolders.Create();
+        var volume = new Volume(new(MountKind.Volume, "data", "/data"), folder, [], new Inodes(static _ => default));
+        string Run(string script) => Compiler.RunNatively("/bin/sh", "-ec", $"cd {volume.Real}; {script}");
+        const string list = "find . -printf '%p %y %m %n %T@ %l\\n' | sort; grep -r . | sort";
+        Run("mkdir d e; for f in same written gone mode mapped linked d/f; do echo old >$f; done; ln linked d/twin");
+        var (saved, expected) = (new SavedVolume(volume), Run(list));
+
+        for (var run = 0; run < 3; run++)
+        {
+            saved.Move(volume, new Relocation())();
+            RealPeriod.AwaitFileClock();
+            Assert.Equal(expected, Run(list));
+            Run($"""
+                touch -r written time; echo new >written; touch -r time written; rm gone; mkdir gone; chmod 600 mode
+                {Python} -Sc 'import mmap, os; m = mmap.mmap(os.open("mapped", 2), 3); m[0] = m[1]'
+                mv d moved; ln -s moved d; chmod 500 e
+                """);
+            SpareFolders.Release(Path.GetDirectoryName(volume.Real)!);
+        }
     }
 
     [Fact]

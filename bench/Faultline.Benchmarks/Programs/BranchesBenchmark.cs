@@ -27,6 +27,7 @@ internal sealed class BranchesBenchmark(int seconds)
 
     /// <summary>
     /// Measures everything, or some of <c>copy</c>, <c>root</c>, <c>shrink</c> and the names of systems.
+    /// A compose file or a cluster file is measured as in <c>copy</c>.
     /// </summary>
     public bool Run(IReadOnlyList<string> only)
     {
@@ -41,7 +42,8 @@ internal sealed class BranchesBenchmark(int seconds)
         IReadOnlyList<string> parts = only.Count > 0 ? only : ["copy", "root", .. Systems, "shrink"];
         foreach (var part in parts)
         {
-            if (part == "copy") Copy();
+            if (part == "copy") Copy("etcd", second: 4);
+            else if (File.Exists(part)) Copy(part, second: 15);
             else if (part == "root") Array.ForEach(["redis", "etcd", "zookeeper", "postgres"], Root);
             else if (part == "shrink") Shrink();
             else Search(part);
@@ -61,15 +63,15 @@ internal sealed class BranchesBenchmark(int seconds)
         return _clock.Seconds - start;
     }
 
-    private void Copy()
+    private void Copy(string system, int second)
     {
-        var setup = RunSetup.Create(RunSetup.DefaultsOf("etcd"), FaultPlan.Empty);
+        var setup = RunSetup.Create(RunSetup.DefaultsOf(system), FaultPlan.Empty);
         var (options, size) = (new RunOptions { Snapshots = new SnapshotStore() }, 0L);
         var (saves, restores, ends) = (new List<double>(), new List<double>(), new List<double>());
         var run = new ProgramRun(setup, options);
         for (var i = 0; i < Copies; i++)
         {
-            var time = TimeSpan.FromSeconds(4 + (i / 4.0));
+            var time = TimeSpan.FromSeconds(second + (i / 4.0));
             run.RunUntil(time);
             saves.Add(TimeOf(() => size = run.SaveAt(time)?.Size ?? throw new InvalidOperationException(
                 options.Snapshots.Obstacle ?? "there is no snapshot")));
@@ -77,7 +79,13 @@ internal sealed class BranchesBenchmark(int seconds)
             restores.Add(TimeOf(() => run = new ProgramRun(setup, options)));
         }
 
+        var repeats = Enumerable.Range(0, Copies).Select(_ => TimeOf(() =>
+        {
+            run.Dispose();
+            run = new ProgramRun(setup, options);
+        })).ToList();
         run.Dispose();
+        Say($"to end a run and restore the same snapshot again takes {Medians.Of(repeats) * 1000:0} ms");
         Say($"a snapshot has {size >> 20} MiB; to end a run takes {Medians.Of(ends) * 1000:0} ms");
         _requirements.AsShort("snapshot", Medians.Of(saves) * 1000, "ms");
         _requirements.AsShort("restore", Medians.Of(restores) * 1000, "ms");

@@ -367,12 +367,14 @@ internal sealed partial class KernelSandbox : Sandbox
         _first.Mount(devices, "tmpfs", "tmpfs", 0, "mode=755");
         foreach (var name in DeviceFolder.Devices)
         {
-            _first.WriteFile($"{devices}/{name}", "");
-            _first.Mount($"{devices}/{name}", $"/dev/{name}", null, MS_BIND, null);
+            _first.Queue(SystemCall.mknodat, AT_FDCWD, _first.Text($"{devices}/{name}"), S_IFREG);
+            _first.Queue(SystemCall.mount, _first.Text($"/dev/{name}"), _first.Text($"{devices}/{name}"), 0, MS_BIND);
         }
 
-        foreach (var (name, target) in DeviceFolder.Links) _first.MakeLink($"{devices}/{name}", target);
-        foreach (var folder in (string[])["shm", "pts"]) _first.MakeFolder($"{devices}/{folder}");
+        foreach (var (name, target) in DeviceFolder.Links)
+            _first.Queue(SystemCall.symlinkat, _first.Text(target), AT_FDCWD, _first.Text($"{devices}/{name}"));
+        foreach (var folder in (string[])["shm", "pts"])
+            _first.Queue(SystemCall.mkdirat, AT_FDCWD, _first.Text($"{devices}/{folder}"), 0b111_101_101);
         if (_live?.KeepsRights == true) AddLoopDevices(devices);
         _first.TryMount(devices + "/shm", "tmpfs", "tmpfs", NoAccessTimes, "mode=1777");
         _first.TryMount(devices + "/pts", "devpts", "devpts", 0, "newinstance,ptmxmode=0666,mode=0620");

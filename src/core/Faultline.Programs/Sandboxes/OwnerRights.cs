@@ -32,5 +32,5 @@ internal sealed class OwnerRights : IDisposable
     }
 
     private static void SetMode(SafeFileHandle file, int mode) =>
-        SavedFile.SetMode(FormattableString.Invariant($"/proc/self/fd/{file.Number}"), mode & ~S_IFMT);
+        _ = SavedFile.SetMode(FormattableString.Invariant($"/proc/self/fd/{file.Number}"), mode & ~S_IFMT);
 }

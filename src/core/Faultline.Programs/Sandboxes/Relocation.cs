@@ -11,11 +11,12 @@ internal sealed class Relocation
     /// <summary>Gets the same for shared memory, as <see cref="Tracing.MemoryRegion.File"/> names it.</summary>
     public Dictionary<string, string> Maps { get; } = [];
 
-    /// <summary>Creates an empty folder in place of one of the <see cref="ScratchFolders"/>.</summary>
-    public string Renew(string folder)
+    /// <summary>Notes which folder takes the place of one of the <see cref="ScratchFolders"/>.</summary>
+    /// <returns>The new one.</returns>
+    public string Replace(string former, string own)
     {
-        _folders.Add((folder, ScratchFolders.Create()));
-        return _folders[^1].Own;
+        _folders.Add((former, own));
+        return own;
     }
 
     /// <summary>Gets where a path of this machine is now.</summary>

@@ -31,7 +31,7 @@ public sealed class RunSnapshot
 
     private readonly StateCopier _copy;
     private readonly State _state;
-    private readonly List<SavedEntry> _volumes;
+    private readonly List<SavedVolume> _volumes;
     private readonly List<SavedHost> _hosts = [];
 
     /// <summary>Saves a run, on the tracer's thread and between two turns.</summary>
@@ -57,7 +57,7 @@ public sealed class RunSnapshot
         var returns = machine.Threads.ConvertAll(thread => threads[thread].StepAside(thread.Tracee));
         try
         {
-            _volumes = [.. VolumesOf(machine.Hosts).Select(static one => new SavedEntry(new(one.Real, one.Real)))];
+            _volumes = [.. VolumesOf(machine.Hosts).Select(static one => new SavedVolume(one))];
             foreach (var thread in machine.Threads) threads[thread].ReadRest(thread.Tracee);
             var held = parts.OfType<RealFile>().ToList();
             _hosts.AddRange(machine.Hosts.Select(host => new SavedHost(host, threads, held)));
@@ -153,15 +153,12 @@ public sealed class RunSnapshot
 
     private void RestoreVolumes(List<ProgramHost> hosts, Relocation moves)
     {
-        var (volumes, made) = (VolumesOf(hosts).ToList(), new Dictionary<FileNumber, string>());
-        volumes.ForEach(volume => volume.Renew(moves));
-        foreach (var (saved, volume) in _volumes.Zip(volumes))
-        {
-            saved.Create(volume.Real, made);
-            saved.Finish(volume.Real);
-        }
+        // All move first: after an error, the copy removes the folders that it has.
+        var writes = _volumes.Zip(VolumesOf(hosts), (saved, volume) => saved.Move(volume, moves)).ToList();
+        writes.ForEach(static write => write());
 
-        foreach (var (number, path) in made) moves.Files[number] = SandboxFiles.StateOf(path)!.Value.Id;
+        // Each later change of these files must give them another ctime.
+        if (writes.Count > 0) RealPeriod.AwaitFileClock();
     }
 
     private sealed record State(ClusterRun Run, object? Own);

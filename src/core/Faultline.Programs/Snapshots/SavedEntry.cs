@@ -76,9 +76,18 @@ internal sealed unsafe class SavedEntry
     /// <param name="path">Where. What is there stays if it is a folder, or the top of a tree.</param>
     /// <param name="made">The path of each file that has been made again, by its former number.</param>
     /// <param name="isTop">Whether it is the top of a tree, which may be mounted.</param>
+    /// <param name="intact">The files that are there already, exactly as they were saved.</param>
     /// <exception cref="IOException">It cannot be written.</exception>
-    public void Create(string path, Dictionary<FileNumber, string> made, bool isTop = false)
+    public void Create(
+        string path, Dictionary<FileNumber, string> made, bool isTop = false,
+        Dictionary<string, FileState>? intact = null)
     {
+        if (intact?.ContainsKey(path) == true)
+        {
+            made[Number] = path;
+            return;
+        }
+
         var present = SandboxFiles.StateOf(path);
         var stays = isTop || _isCovered || (_state.IsFolder && !_isOpaque && present is { IsFolder: true });
         stays |= present is { IsLink: true } && _target == SandboxFiles.LinkTarget(path);
@@ -88,15 +97,15 @@ internal sealed unsafe class SavedEntry
         if (!_isCovered && !made.TryAdd(Number, path) && !_state.IsFolder && !stays)
             Call(SystemCall.link, made[Number], path);
         else if (!_isCovered && (present is null || !stays)) CreateNew(path);
-        foreach (var (name, entry) in _entries) entry.Create($"{path}/{name}", made);
+        foreach (var (name, entry) in _entries) entry.Create($"{path}/{name}", made, intact: intact);
     }
 
     /// <summary>Gives what has been made again its owner, rights and times.</summary>
     /// <exception cref="IOException">It cannot be changed.</exception>
-    public void Finish(string path)
+    public void Finish(string path, Dictionary<string, FileState>? intact = null)
     {
-        if (IsRemoved) return;
-        foreach (var (name, entry) in _entries) entry.Finish($"{path}/{name}");
+        if (IsRemoved || intact?.ContainsKey(path) == true) return;
+        foreach (var (name, entry) in _entries) entry.Finish($"{path}/{name}", intact);
         if (_isCovered) return;
         var (present, times) = (StateOf(path), _state.Times);
         if (present.Owner != _state.Owner) Call(SystemCall.lchown, path, _state.Owner.User, _state.Owner.Group);

@@ -8,17 +8,18 @@ namespace Faultline.Programs.Tracing;
 /// </summary>
 internal sealed class RealPeriod
 {
-    private readonly TimeValue _start = RealClock.Read(CLOCK_REALTIME);
+    private readonly TimeValue _start = AwaitFileClock();
 
-    /// <summary>
-    /// Begins it. The kernel's clock for files is a little late, so this waits until that has come as far.
-    /// </summary>
-    public unsafe RealPeriod()
+    /// <summary>Waits until the kernel's clock for files, which is a little late, has passed this moment.</summary>
+    /// <returns>The moment.</returns>
+    public static unsafe TimeValue AwaitFileClock()
     {
         const int maxPauses = 50;
+        var now = RealClock.Read(CLOCK_REALTIME);
         var pause = TimeValue.Nanoseconds(500 * Machine.Microsecond);
-        for (var i = 0; i < maxPauses && !IsBefore(_start, RealClock.Read(CLOCK_REALTIME_COARSE)); i++)
+        for (var i = 0; i < maxPauses && !IsBefore(now, RealClock.Read(CLOCK_REALTIME_COARSE)); i++)
             _ = Libc.Call(SystemCall.nanosleep, (long)&pause, 0);
+        return now;
     }
 
     /// <summary>Gets whether a date is after its start, and not in the future.</summary>

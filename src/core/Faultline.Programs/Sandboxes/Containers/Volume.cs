@@ -92,14 +92,14 @@ internal sealed class Volume
         }
     }
 
-    /// <summary>Takes a folder without files, because its own belongs to the run of which this is a copy.</summary>
-    public void Renew(Relocation moves) => _folder = moves.Renew(_folder);
+    /// <summary>Takes another folder, because its own belongs to the run of which this is a copy.</summary>
+    public void MoveTo(string folder, Relocation moves) => _folder = moves.Replace(_folder, folder);
 
     /// <summary>A container has ended for good. The files go with the last one.</summary>
     public void Leave(Container container)
     {
         if (Users.RemoveAll(user => user.Container == container) > 0 && Users.Count == 0)
-            ScratchFolders.Remove(_folder);
+            SpareFolders.Release(_folder);
     }
 
     /// <summary>Removes the entries of a folder, whatever rights programs have left.</summary>

@@ -44,7 +44,7 @@ internal sealed class CopiedFiles : SandboxFiles
             ? [DeviceFolder.Memory]
             : (string[])[DeviceFolder.Memory, FileView.TemporaryFolder])
             AddEmpty(folder);
-        Disks.SavedFile.SetMode(_root + DeviceFolder.Memory, 0b1_111_111_111);
+        _ = Disks.SavedFile.SetMode(_root + DeviceFolder.Memory, 0b1_111_111_111);
         foreach (var folder in view.Private.Hidden) AddEmpty(folder);
         foreach (var entry in view.Private.Shown.Concat(view.Temporary ?? [])) AddStandIn(entry);
         if (container is not null) return;
@@ -140,7 +140,7 @@ internal sealed class CopiedFiles : SandboxFiles
     public override void Dispose() => ScratchFolders.Remove(_root);
 
     /// <summary>Takes an empty folder, because its own belongs to the run of which this is a copy.</summary>
-    public void Renew(Relocation moves) => _root = moves.Renew(_root);
+    public void Renew(Relocation moves) => _root = moves.Replace(_root, ScratchFolders.Create());
 
     /// <summary>Gets the paths of all that belongs to the sandbox.</summary>
     public IEnumerable<string> OwnPaths() =>
