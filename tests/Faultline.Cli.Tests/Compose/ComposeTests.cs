@@ -191,7 +191,7 @@ public sealed class ComposeTests : IDisposable
             """);
         _project.Run(0, "--seeds", "1..2", "--for", "3s", "--faults", "none");
         var folder = _project.Faultline.Folder;
-        Assert.Equal([$"build --tag shop-web --file {folder}/Dockerfile --build-arg A=b {folder}"],
+        Assert.Equal([$"build --load --tag shop-web --file {folder}/Dockerfile --build-arg A=b {folder}"],
             File.ReadLines($"{folder}/builds"));
 
         _project.Write("broken", "");

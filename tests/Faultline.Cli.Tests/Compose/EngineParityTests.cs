@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
@@ -6,7 +5,7 @@ using Faultline.Cli.Tests.Images;
 
 namespace Faultline.Cli.Tests.Compose;
 
-/// <summary>Small projects whose service <c>probe</c> prints the same on Podman and in the simulator.</summary>
+/// <summary>Small projects whose service <c>probe</c> prints the same on Docker and in the simulator.</summary>
 [Slow]
 public sealed class EngineParityTests : IDisposable
 {
@@ -68,9 +67,7 @@ public sealed class EngineParityTests : IDisposable
                 networks: [default, back]
               probe: *probe
             networks:
-              # Docker always isolates networks, and Podman 4 only with this option.
-              default: { driver_opts: { isolate: "true" } }
-              back: { driver_opts: { isolate: "true" }, ipam: { config: [{ subnet: 10.77.0.0/24 }] } }
+              back: { ipam: { config: [{ subnet: 10.77.0.0/24 }] } }
             """, """
             until wget -qO- http://api/got 2>/dev/null | grep root; do sleep 0.2; done
             timeout 2 wget -qO- http://10.77.0.9/group 2>/dev/null || echo unreachable
@@ -109,6 +106,16 @@ public sealed class EngineParityTests : IDisposable
             until cat /pids/* 2>/dev/null | grep -c . | grep -q 4; do sleep 0.2; done
             echo again $(cat /pids/again), wrapped $(cat /pids/wrapped)
             """, "1 0 1 1 0 1 1|/proc/1 /proc/self/task/1 sh|1|own|linked|PPid: 1|again 1 1 1, wrapped 1 1"),
+        ["restart"] = ("""
+            services: { probe: { <<: *probe, restart: on-failure, tmpfs: [/scratch] } }
+            """, """
+            if [ ! -e /tmp/own ]; then
+                touch /tmp/own /dev/own /dev/shm/own /scratch/own && echo 10.9.8.7 own >>/etc/hosts && echo written
+                exit 1
+            fi
+            ls /tmp/own /dev/own /dev/shm/own /scratch/own 2>/dev/null
+            grep -c own /etc/hosts
+            """, "written|/tmp/own|0"),
         ["terminal"] = ("""
             services: { probe: { <<: *probe, stdin_open: true, tty: true } }
             """, """
@@ -154,7 +161,7 @@ public sealed class EngineParityTests : IDisposable
     }
 
     [Theory, MemberData(nameof(Names))]
-    public void Podman_prints_it(string name)
+    public void Docker_prints_it(string name)
     {
         Prepare(Projects[name].Compose, Projects[name].Script);
 
@@ -179,7 +186,7 @@ public sealed class EngineParityTests : IDisposable
         Assert.Equal("root:x:0:|1", Joined(_project.Log("c1")));
         Assert.False(File.Exists(_project.Faultline.PathOf("report")));
         Assert.Equal("root:x:0:", File.ReadLines(_project.Faultline.PathOf("out/written/c1/report")).First());
-        Assert.Equal("root:x:0:|1", OnEngine("sh", "probe.sh"));
+        Assert.Equal("root:x:0:|1", OnEngine("probe.sh"));
     }
 
     [Fact]
@@ -195,7 +202,7 @@ public sealed class EngineParityTests : IDisposable
             while :; do sleep 99 & wait; done
             """);
         _project.Write("restart.sh", """
-            log() { podman logs $(docker-compose ps --all --quiet probe); }
+            log() { docker logs $(docker-compose ps --all --quiet probe); }
             until log | grep -q started; do sleep 0.2; done
             docker-compose stop >&2 && docker-compose start >&2
             until [ $(log | grep -c started) = 2 ]; do sleep 0.2; done
@@ -204,9 +211,64 @@ public sealed class EngineParityTests : IDisposable
 
         _project.Run(3);
 
-        var own = _project.Log("probe").Where(static line => !line.Contains("faultline:", StringComparison.Ordinal));
-        Assert.Equal("started|asked|started", Joined(own));
-        Assert.Equal("started|asked|started", OnEngine("sh", "restart.sh"));
+        Assert.Equal("started|asked|started", Joined(_project.Log("probe")));
+        Assert.Equal("started|asked|started", OnEngine("restart.sh"));
+    }
+
+    [Fact]
+    public void An_address_may_be_cached_for_ten_minutes_on_both()
+    {
+        Prepare("services: { probe: *probe }", "set -- $(dig +noall +answer probe); echo $2", "dig");
+
+        _project.Run(0, "--faults", "none", "--for", "10s");
+
+        Assert.Equal("600", Joined(_project.Log("probe")));
+        Assert.Equal("600", OnEngine());
+    }
+
+    [Fact]
+    public void The_pause_before_a_restart_grows_as_measured_on_Docker_until_the_service_stays_up()
+    {
+        Prepare("services: { probe: { <<: *probe, restart: on-failure } }", """
+            echo start >>/tmp/starts
+            case $(grep -c . /tmp/starts) in 12) sleep 11 ;; 14) exit 0 ;; esac
+            exit 1
+            """);
+
+        _project.Run(0, "--faults", "none", "--for", "4m");
+
+        Assert.Equal(
+            "0.4 0.5 0.7 1.1 1.9 3.5 6.7 13.1 25.9 51.5 60.3 0.4 0.5".Split(),
+            _project.Log("probe").Select(static line => line.Split()[^2]));
+    }
+
+    /// <summary>After a restart, only every third check passes.</summary>
+    [Theory]
+    [InlineData(3, 0)]
+    [InlineData(2, 1)]
+    public void Only_failed_checks_in_a_row_make_a_service_unhealthy_on_both(int retries, int exitCode)
+    {
+        Prepare($$"""
+            services:
+              probe:
+                <<: *probe
+                command: sh -c 'echo start >>/tmp/starts; exec httpd -f'
+                healthcheck: { test: sh /probe.sh, interval: 1s, retries: {{retries}} }
+            """, """
+            [ $(grep -c . /tmp/starts) = 1 ] && exit
+            echo check >>/tmp/checks
+            [ $(($(grep -c . /tmp/checks) % 3)) = 1 ] || exit
+            """);
+        _project.Write("restart.sh", """
+            docker compose up --wait >&2 && docker compose restart --timeout 0 >&2
+            docker compose exec -T probe sh -c 'until [ "$(grep -sc . /tmp/checks)" -gt 4 ]; do sleep 1; done'
+            docker events --since 1h --until 0s | grep -m 1 -c unhealthy || true
+            """);
+
+        var outcome = _project.Command("test", "--threads", "1", "--only", "crash.probe.3s");
+
+        Assert.True(outcome.ExitCode == exitCode, outcome.Output + outcome.Errors);
+        Assert.Equal($"{exitCode}", OnEngine("restart.sh"));
     }
 
     [Fact]
@@ -230,14 +292,15 @@ public sealed class EngineParityTests : IDisposable
     public void Dispose() => _project.Dispose();
 
     private static string Joined(IEnumerable<string> lines) =>
-        string.Join('|', lines.Select(static line => line.Trim()).Where(static one => one is not ("" or "Terminated")));
+        string.Join('|', lines.Select(static line => line.Trim()).Where(static line =>
+            line is not ("" or "Terminated") && !line.Contains("faultline:", StringComparison.Ordinal)));
 
     private static TestImage Box(string name, params string[] programs)
     {
         var image = new TestImage(name).WithShell(["busybox", "getent", .. programs]).Link("/log", "/dev/stdout")
             .File("/etc/nsswitch.conf", "hosts: files dns\n").Set("Env", "PATH=/bin:/usr/bin");
         const string tools = "sleep true cat cut grep hostname httpd wget sort stat tr timeout touch mkdir rm tee "
-            + "readlink setsid chmod chown";
+            + "readlink setsid chmod chown ln ls";
         foreach (var tool in tools.Split()) image.Link($"/bin/{tool}", TestImage.Installed("busybox")!);
         return image;
     }
@@ -252,22 +315,8 @@ public sealed class EngineParityTests : IDisposable
         _project.Write(".env", "TOKEN=secret");
     }
 
-    private string OnEngine(params string[] command)
-    {
-        string[] needed =
-            ["podman", "docker-compose", "runc", "iptables", "tini-static", "/usr/lib/podman/aardvark-dns"];
-        Assert.SkipUnless(
-            Environment.IsPrivilegedProcess && !needed.Select(TestImage.Installed).Contains(null),
-            $"this needs root and {string.Join(", ", needed)}");
-        var script = Path.Combine(Checkout.Root, "tests", "Faultline.Cli.Tests", "Compose", "on-engine");
-        var start = new ProcessStartInfo("timeout", ["-sKILL", "600", script, .. command])
-        {
-            WorkingDirectory = _project.Faultline.Folder,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        var outcome = ImageRuns.Finish(Process.Start(start)!);
-        Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Errors);
-        return Joined(outcome.Output.Split('\n'));
-    }
+    private string OnEngine() => Joined(DockerEngine.Run(_project, DockerEngine.ShowProbe));
+
+    private string OnEngine(string script) =>
+        Joined(DockerEngine.Run(_project, $"docker compose up --detach --pull never >&2; sh {script}"));
 }

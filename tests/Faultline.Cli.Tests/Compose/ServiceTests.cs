@@ -34,7 +34,7 @@ public sealed class ServiceTests : IDisposable
         Assert.Equal(["2", "1", "0", "2"], _project.Log("probe"));
     }
 
-    /// <summary>On Podman, a client that reconnects at once after a crash still gets the address.</summary>
+    /// <summary>On Docker, a client that reconnects at once after a crash still gets the address.</summary>
     [Fact]
     public void A_name_outlives_its_crashed_service_for_a_moment()
     {
@@ -43,7 +43,7 @@ public sealed class ServiceTests : IDisposable
               web: { image: BOX, command: sleep 999 }
               probe:
                 image: BOX
-                command: sh -c 'sleep 2; for i in 1 2; do sleep 0.3; getent hosts web >/dev/null; echo $$?; done'
+                command: sh -c 'sleep 2; for i in 1 2; do sleep 0.1; getent hosts web >/dev/null; echo $$?; done'
             x-faultline: { for: 6s, faults: [{ kind: crash, start: 2s, end: 4s, nodes: [web] }] }
             """).Run(Undecided);
 

@@ -31,6 +31,25 @@ public sealed class ImageSourceTests : IDisposable
     }
 
     [Fact]
+    public void What_an_engine_saves_incompletely_is_pulled_by_its_digest()
+    {
+        using var registry = new TestRegistry();
+        var local = Saying("local");
+        var (blobs, manifest) = local.Pack();
+        var layer = blobs.Keys.Except([manifest, local.Digest]).First();
+        File.Delete($"{local.SaveFolder(_runs.Tool.PathOf("saved"))}/blobs/sha256/{layer[7..]}");
+        _runs.Script("docker", $"case $1 in image) echo {manifest};; save) tar -cC saved .;; esac");
+        _runs.Describe(registry.Image);
+        registry.Push(Saying("other"));
+        IsRefused(_runs.Try(), "is missing");
+
+        registry.Push(local);
+        registry.Push(Saying("newer"));
+
+        Assert.Equal("local", _runs.Holds().Log);
+    }
+
+    [Fact]
     public void A_run_is_replayed_with_its_own_image_when_the_tag_has_moved()
     {
         using var registry = new TestRegistry { Login = Convert.ToBase64String("me:secret"u8) };

@@ -42,6 +42,7 @@ internal sealed class TestImage(string name = "test:latest")
         ["architecture"] = Architecture,
         ["os"] = "linux",
         ["config"] = Config.DeepClone(),
+        ["history"] = new JsonArray([.. _layers.Select(static _ => new JsonObject())]),
         ["rootfs"] = new JsonObject { ["type"] = "layers", ["diff_ids"] = List(Layers.Select(DigestOf)) },
     });
 

@@ -19,6 +19,9 @@ internal static class NameServer
     /// <summary>So many addresses fit into the 512 bytes of a datagram, with the longest name.</summary>
     private const int MaxRecords = 15;
 
+    /// <summary>The seconds for which Docker lets a resolver cache its answers.</summary>
+    private const int DockersTimeToLive = 600;
+
     private const byte IsResponse = 0x80, WantsRecursion = 1, HasRecursion = 0x80, Compressed = 0xc0;
     private const byte NoError = 0, ServerFailure = 2, NoSuchName = 3;
     private const byte AddressType = 1, PointerType = 12, InternetClass = 1;
@@ -42,9 +45,11 @@ internal static class NameServer
         var (code, all) = Find(host, name, type);
         if (type == AddressType) CountLookup(host, name, isFound: code == NoError);
 
-        // A time to live of 0 keeps caches from hiding an outage.
+        // Without an engine, a time to live of 0 keeps caches from hiding an outage.
+        var life = new byte[sizeof(int)];
+        if (host.Machine.Network.Containers is not null) BinaryPrimitives.WriteInt32BigEndian(life, DockersTimeToLive);
         var records = all.SelectMany(IEnumerable<byte> (data) =>
-            [Compressed, HeaderSize, 0, (byte)type, 0, InternetClass, 0, 0, 0, 0, 0, (byte)data.Length, .. data]);
+            [Compressed, HeaderSize, 0, (byte)type, 0, InternetClass, .. life, 0, (byte)data.Length, .. data]);
         return
         [
             .. query[..2], (byte)(IsResponse | (query[2] & WantsRecursion)), (byte)(HasRecursion | code),

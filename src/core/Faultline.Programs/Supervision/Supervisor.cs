@@ -17,8 +17,9 @@ internal sealed class Supervisor
     /// <summary>The time between two looks at whether a program is ready.</summary>
     private const long Glance = Machine.Second / 4;
 
-    /// <summary>The time that an engine needs to clean up after a container has stopped.</summary>
-    private const long CleanUp = 4 * Machine.Second / 10;
+    /// <summary>The times that Docker needs to clean up after a container, and to start one.</summary>
+    /// <remarks><c>bench/docker-timing.py</c> measures them.</remarks>
+    private const long CleanUp = 15 * Machine.Second / 100, StartUp = 3 * Machine.Second / 10;
 
     private readonly Machine _machine;
     private readonly IRunner _runner;
@@ -92,7 +93,7 @@ internal sealed class Supervisor
     /// <summary>Gets or sets whether it never got ready for a node that has then started without it.</summary>
     public bool IsGivenUp { get; set; }
 
-    /// <summary>Gets or sets whether the pause before a restart doubles while it keeps failing, as in Docker.</summary>
+    /// <summary>Gets or sets whether the pause before a restart doubles, also outside an engine's policy.</summary>
     public bool BacksOff { get; set; }
 
     /// <summary>Gets or sets whether a program without a restart policy restarts anyway, unless it is done.</summary>
@@ -496,19 +497,30 @@ internal sealed class Supervisor
     {
         Enter(HostState.Restarting);
         var first = service.Process!;
-        _shortLives = BacksOff && Uptime < TimeSpan.FromSeconds(10) ? _shortLives + 1 : 0;
-        var pause = Math.Min(60, 1 << Math.Clamp(_shortLives - 1, 0, 6));
-        Commands.Say($"{first.Name} ended with exit code {first.ExitCode}, and starts again in {pause} s");
+        var pause = NextPause(isByEngine: Policy.EndsWithProgram && service.Options.Restart != RestartRule.Never);
+        Commands.Say(FormattableString.Invariant(
+            $"{first.Name} ended with exit code {first.ExitCode}, and starts again in {pause / 1e9} s"));
         var now = TimeSpan.FromTicks(_machine.Now / Machine.Tick);
         (service.Process, LastFailure) = (null, first.ExitCode == 0 ? null : (now - Uptime, now));
         _restarts++;
-        _life.After(pause * Machine.Second, () =>
+        _life.After(pause, () =>
         {
             if (IsToEnd || _services.IndexOf(service) is not (>= 0 and var place)) return;
             Commands.Kill(first);
             if (Version.Beside.Count == 0) Host.BeginContainer(Version, isNew: false);
             _services[place] = StartService(service.Options, isLate: true);
         });
+    }
+
+    /// <summary>Docker doubles the pause from 0.1 s to a minute, and begins again after a life of 10 s.</summary>
+    private long NextPause(bool isByEngine)
+    {
+        var isShort = Uptime < TimeSpan.FromSeconds(10);
+        if (isByEngine) _shortLives = isShort ? _shortLives + 1 : 1;
+        else _shortLives = BacksOff && isShort ? _shortLives + 1 : 0;
+        var shortest = isByEngine ? Machine.Second / 10 : Machine.Second;
+        var backOff = Math.Min(60 * Machine.Second, shortest << Math.Clamp(_shortLives - 1, 0, 10));
+        return isByEngine ? backOff + StartUp : backOff;
     }
 
     private void RestartAll(FaultEffect diskError)

@@ -55,12 +55,22 @@ internal sealed class ImageBuilder
         ["docker", "podman"], static program =>
             ContainerEngine.Run(program, ["version"], ContainerEngine.ReadId).Error is null);
 
+    [SupportedOSPlatform("linux")]
+    private static bool UsesBuildx(string engine) => engine == "docker"
+        && Environment.GetEnvironmentVariable("DOCKER_BUILDKIT")?.ToUpperInvariant() is not ("0" or "F" or "FALSE")
+        && ContainerEngine.Run(engine, ["buildx", "version"], ContainerEngine.ReadId).Error is null;
+
     /// <summary>Podman's own format has no health checks. It can also be installed as <c>docker</c>.</summary>
     private static string? Build(string engine, BuildSpec build)
     {
         ImageStore.Progress?.Invoke($"building {build.Names[0]} with {engine}");
-        return !OperatingSystem.IsLinux() ? null : ContainerEngine.Run(
-            engine, [.. build.Words], static process => process.StandardOutput.ReadToEnd(), build.Input,
+        if (!OperatingSystem.IsLinux()) return null;
+
+        // A builder other than the default keeps the image to itself, and an older one of that name would be tested.
+        var words = build.Words.ToList();
+        if (UsesBuildx(engine)) words.Insert(1, "--load");
+        return ContainerEngine.Run(
+            engine, [.. words], static process => process.StandardOutput.ReadToEnd(), build.Input,
             [("BUILDAH_FORMAT", "docker"), .. build.Variables]).Error;
     }
 }

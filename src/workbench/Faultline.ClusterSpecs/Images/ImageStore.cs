@@ -119,6 +119,33 @@ public sealed class ImageStore
         return image;
     }
 
+    /// <summary>
+    /// With the containerd store, <c>docker save</c> can omit layers. The ID of an image there is its digest in the
+    /// registry, so the same image can be pulled even if its tag has moved.
+    /// </summary>
+    [SupportedOSPlatform("linux")]
+    private static ContainerImage? FromAnyEngine(ImageCache cache, string name, ImageName? origin)
+    {
+        if (ContainerEngine.With(name).FirstOrDefault() is not { } engine) return null;
+        try
+        {
+            return FromEngine(cache, name, engine);
+        }
+        catch (InvalidDataException damage) when (origin is not null && PackedImage.IsDigest(engine.Id))
+        {
+            try
+            {
+                var image = FromRegistry(cache, name, origin with { Version = engine.Id });
+                cache.Note($"{engine}", image.Digest);
+                return image;
+            }
+            catch (RegistryException error)
+            {
+                throw new InvalidDataException(damage.Message, error);
+            }
+        }
+    }
+
     [SupportedOSPlatform("linux")]
     private static ContainerImage FromRegistry(ImageCache cache, string name, ImageName wanted)
     {
@@ -214,7 +241,7 @@ public sealed class ImageStore
 
         return archives.Select(archive => FromFile(cache, name, Path.GetFullPath(archive, folder), name))
             .FirstOrDefault(static image => image is not null)
-            ?? FromEngine(cache, name, ContainerEngine.With(name).FirstOrDefault())
+            ?? FromAnyEngine(cache, name, mayPull ? wanted : null)
             ?? (mayPull ? FromRegistry(cache, name, wanted) : null);
     }
 
