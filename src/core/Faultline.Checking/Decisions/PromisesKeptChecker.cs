@@ -2,7 +2,7 @@ using Faultline.Checking.Verdicts;
 
 namespace Faultline.Checking.Decisions;
 
-/// <summary>Checks that no acceptor accepts a ballot below one that it has promised, even after a restart.</summary>
+/// <summary>Checks that no acceptor breaks a promise, even after a restart.</summary>
 /// <remarks>
 /// An acceptor that lost its promises in a power loss cannot detect this itself. Quorums often hide the violation from clients, but it is
 /// a violation all the same. A node that reports the loss and rejoins (<see cref="NodeEventKind.Rejoined"/>) is bound only by its new

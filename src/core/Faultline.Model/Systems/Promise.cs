@@ -100,7 +100,7 @@ public record Promise
 
     /// <summary>No acceptor accepts a ballot below one that it has promised.</summary>
     public static Promise PromisesKept { get; } = new(
-        "promises-kept", "no acceptor accepts a ballot below one that it has promised, even after a restart");
+        "promises-kept", "no acceptor breaks a promise, even after a restart");
 
     /// <summary>Every transfer arrives intact, in order and at most once, and acknowledged transfers have arrived.</summary>
     public static Promise StreamIntegrity { get; } = new(

@@ -3,11 +3,12 @@ using Faultline.Internet.Arena.Checks;
 using Faultline.Internet.Arena.Players;
 using Faultline.Internet.Arena.Servers;
 using Faultline.Internet.Arena.Wire;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Arena;
 
 /// <summary>A shooter over a bad network: one server, and players who see themselves at once and others a little late.</summary>
-public sealed class ArenaSystem : SystemDefinition
+public sealed class ArenaSystem : SystemDefinition, IHasStatistics
 {
     private readonly IServerWitness? _witness;
 
@@ -65,6 +66,9 @@ public sealed class ArenaSystem : SystemDefinition
         var settings = new ArenaSettings(cluster.Options);
         return new PlayerNode(settings, cluster.Nodes[0], self == cluster.Clients[^1] ? settings.Cheat : "none");
     }
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new ArenaStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new ArenaWorkload();
 }

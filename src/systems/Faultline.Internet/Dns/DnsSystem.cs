@@ -5,11 +5,12 @@ using Faultline.Internet.Dns.Resolving;
 using Faultline.Internet.Dns.Users;
 using Faultline.Internet.Dns.Wire;
 using Faultline.Internet.Dns.Zones;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Dns;
 
 /// <summary>The Domain Name System: from the root to the servers of each zone, and the resolvers that users ask.</summary>
-public sealed class DnsSystem : SystemDefinition
+public sealed class DnsSystem : SystemDefinition, IHasStatistics
 {
     private readonly IReadOnlyList<Zone>? _zones;
 
@@ -75,6 +76,9 @@ public sealed class DnsSystem : SystemDefinition
     }
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new StubNode(new DnsWorld(cluster, _zones), self);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new DnsStatistics(new DnsWorld(cluster));
 
     public override Workload CreateWorkload(Cluster cluster) => new NameWorkload(new DnsWorld(cluster, _zones));
 

@@ -4,11 +4,12 @@ using Faultline.Internet.Gossip.Kademlia;
 using Faultline.Internet.Gossip.Members;
 using Faultline.Internet.Gossip.Overlay;
 using Faultline.Internet.Gossip.Wire;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Gossip;
 
 /// <summary>A network without a centre, whose members find out by gossip who is there.</summary>
-public sealed class GossipSystem : SystemDefinition
+public sealed class GossipSystem : SystemDefinition, IHasStatistics
 {
     public override string Name => "gossip";
 
@@ -106,6 +107,9 @@ public sealed class GossipSystem : SystemDefinition
     }
 
     public override Node? CreateClient(Cluster cluster, NodeId self) => null;
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new GossipStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) =>
         new GossipSettings(cluster.Options).Protocol == GossipSettings.Kademlia ? new ValueWorkload() : new AnnounceWorkload();

@@ -5,11 +5,12 @@ using Faultline.Internet.Mail.Servers;
 using Faultline.Internet.Mail.Store;
 using Faultline.Internet.Mail.Users;
 using Faultline.Internet.Mail.Wire;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Mail;
 
 /// <summary>Mail: servers with mailboxes and durable queues, relays, and the users who write to each other.</summary>
-public sealed class MailSystem : SystemDefinition
+public sealed class MailSystem : SystemDefinition, IHasStatistics
 {
     private readonly IReadOnlyDictionary<string, NodeId>? _transports;
 
@@ -80,6 +81,9 @@ public sealed class MailSystem : SystemDefinition
     }
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new SenderNode(new MailWorld(cluster, _transports), self);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new MailStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new MailWorkload(new MailWorld(cluster, _transports));
 }

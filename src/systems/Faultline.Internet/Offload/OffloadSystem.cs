@@ -2,11 +2,12 @@ using Faultline.Checking.Verdicts;
 using Faultline.Internet.Offload.Checks;
 using Faultline.Internet.Offload.Devices;
 using Faultline.Internet.Offload.Servers;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Offload;
 
 /// <summary>Speech recognition for thin devices: on a server while the network is good, and on the device itself otherwise.</summary>
-public sealed class OffloadSystem : SystemDefinition
+public sealed class OffloadSystem : SystemDefinition, IHasStatistics
 {
     private readonly int _devices;
 
@@ -56,6 +57,9 @@ public sealed class OffloadSystem : SystemDefinition
     }
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new DeviceNode(new OffloadSettings(cluster.Options), cluster.Nodes);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new OffloadStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new SpeechWorkload();
 }

@@ -4,11 +4,12 @@ using Faultline.Internet.Phone.Checks;
 using Faultline.Internet.Phone.Switches;
 using Faultline.Internet.Phone.Users;
 using Faultline.Internet.Phone.Wire;
+using Faultline.Systems;
 
 namespace Faultline.Internet.Phone;
 
 /// <summary>The telephone network: phones that speak SIP, and switches with circuits between them.</summary>
-public sealed class PhoneSystem : SystemDefinition
+public sealed class PhoneSystem : SystemDefinition, IHasStatistics
 {
     private readonly IPhoneAddresses? _addresses;
 
@@ -82,6 +83,9 @@ public sealed class PhoneSystem : SystemDefinition
     public override Node CreateNode(Cluster cluster, NodeId self) => new SwitchNode(new PhoneWorld(cluster, _addresses), self);
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new PhoneNode(new PhoneWorld(cluster, _addresses), self);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new PhoneStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new CallWorkload(new PhoneWorld(cluster, _addresses));
 }

@@ -71,7 +71,11 @@ internal sealed class BitcoinNode : Node, IHasFacts
     }
 
     public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => _parts is not { } parts ? [] :
-        [("Chain", Figures.Count(parts.Chain.Tip.Height, "block")), ("Peers", Figures.Count(parts.Connections.All.Count))];
+    [
+        ("Chain", Figures.Count(parts.Chain.Tip.Height, "block")),
+        ("Peers", Figures.Count(parts.Connections.All.Count)),
+        .. AttackPlan.FactsOf(_network, parts.Chain),
+    ];
 
     public override void OnStart(NodeContext context)
     {

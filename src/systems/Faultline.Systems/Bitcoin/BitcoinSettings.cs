@@ -77,13 +77,16 @@ internal sealed class BitcoinSettings(Cluster cluster)
             "attack", AttackPlan.None,
             "attack by n1: spend a coin twice at once (race), after a secret block (finney), "
             + "or with a secret branch once n2 has its confirmations (double-spend); "
+            + "pay n2 at attack-at, and spend the same coin at the last node, beyond a partition (both-sides), "
+            + "or only pay, for comparison (one-side); "
             + "withhold blocks until others catch up (selfish); "
             + "surround n2 with accomplices, and show it a chain of their own from attack-at on (eclipse); "
             + "use false block times, so that blocks become easier and easier (timewarp); "
             + "flood peers with valid headers of little work, to fill their memory (header-spam)",
             AttackPlan.None, AttackPlan.RaceName, AttackPlan.FinneyName, AttackPlan.DoubleSpendName, AttackPlan.SelfishName,
-            AttackPlan.EclipseName, AttackPlan.TimewarpName, AttackPlan.HeaderSpamName),
-        new("attack-at", "0", "start of an eclipse attack in seconds"),
+            AttackPlan.EclipseName, AttackPlan.TimewarpName, AttackPlan.HeaderSpamName, AttackPlan.BothSidesName,
+            AttackPlan.OneSideName),
+        new("attack-at", "0", "start of the attacks eclipse, both-sides and one-side, in seconds"),
         new("accomplices", "0", "number of further nodes that the attacker controls, the last ones, in one address group"),
         new("address-places", "32", "addresses per bucket of the address manager"),
         new("eclipse-defences", On, "defences against eclipse attacks by Heilman et al. (2015)", On, Off),
@@ -169,7 +172,7 @@ internal sealed class BitcoinSettings(Cluster cluster)
         ? attack
         : throw new ArgumentException($"attack={attack} needs a victim, but the run has only 1 node: use 2 or more");
 
-    /// <summary>For an eclipse attack: when the attacker's nodes leave the public network.</summary>
+    /// <summary>When the attacker pays, or when its nodes leave the public network in an eclipse attack.</summary>
     public DateTimeOffset AttackAt { get; } =
         DateTimeOffset.FromUnixTimeSeconds(BitcoinNetwork.Start + cluster.Options.Number("attack-at"));
 

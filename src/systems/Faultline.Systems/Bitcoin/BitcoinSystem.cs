@@ -6,7 +6,7 @@ using Faultline.Systems.KeyValue;
 namespace Faultline.Systems.Bitcoin;
 
 /// <summary>A block chain with proof of work, which carries a key-value store in its transactions.</summary>
-public sealed class BitcoinSystem : SystemDefinition, IProofOfWorkSystem
+public sealed class BitcoinSystem : SystemDefinition, IProofOfWorkSystem, IHasStatistics
 {
     public override string Name => "bitcoin";
 
@@ -69,6 +69,9 @@ public sealed class BitcoinSystem : SystemDefinition, IProofOfWorkSystem
     public override Node CreateNode(Cluster cluster, NodeId self) => new BitcoinNode(cluster, self);
 
     public override Node? CreateClient(Cluster cluster, NodeId self) => null;
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new BitcoinStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => KvWorkload.From(cluster);
 }

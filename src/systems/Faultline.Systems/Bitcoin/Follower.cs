@@ -437,6 +437,8 @@ internal sealed class Follower(BitcoinNode.Parts parts, BitcoinSettings settings
     {
         foreach (var handout in strategy.Handouts)
         {
+            if (context.Clock.GetUtcNow() < handout.NotBefore) continue;
+
             // The node to be deceived must be connected; otherwise it would receive the transaction from others first.
             if (!handout.Except.IsNone && parts.Connections.Find(handout.Except) is null) continue;
             foreach (var peer in parts.Connections.Open)

@@ -23,6 +23,9 @@ internal abstract class Admission
         new("per-client", "1", "with admission=per-client: maximum queue length per client; clients are served in turn"),
     ];
 
+    /// <summary>The number of requests that wait.</summary>
+    public abstract int Count { get; }
+
     /// <summary>Creates the policy from the options.</summary>
     /// <exception cref="ArgumentException">The options do not fit together; the message is for the user.</exception>
     public static Admission From(SystemOptions options)
@@ -52,6 +55,8 @@ internal abstract class Admission
     {
         private readonly Queue<WaitingRequest> _waiting = new();
 
+        public override int Count => _waiting.Count;
+
         public override bool TryAdmit(WaitingRequest request)
         {
             if (_waiting.Count >= bound) return false;
@@ -75,6 +80,8 @@ internal abstract class Admission
     {
         private readonly Dictionary<NodeId, Queue<WaitingRequest>> _lines = [];
         private readonly Queue<NodeId> _turns = new();
+
+        public override int Count => _turns.Sum(client => _lines[client].Count);
 
         public override bool TryAdmit(WaitingRequest request)
         {

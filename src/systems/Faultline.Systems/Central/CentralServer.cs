@@ -19,7 +19,9 @@ internal sealed class CentralServer(Cluster cluster, DurableStore store) : Node,
 
     public override void CheckInvariants() => store.CheckInvariants();
 
-    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => KvMachine.FactsOf(store.Machine);
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) => _work == TimeSpan.Zero
+        ? KvMachine.FactsOf(store.Machine)
+        : KvMachine.FactsOf(store.Machine).Prepend(("Queue", Figures.Count(_admission.Count, "request")));
 
     public override void OnStart(NodeContext context) => store.Load(context);
 

@@ -4,7 +4,7 @@ using Faultline.Systems.Sessions;
 namespace Faultline.Systems.Central;
 
 /// <summary>A key-value store on a single server: the baseline for the other systems.</summary>
-public sealed class KvCentral : SystemDefinition
+public sealed class KvCentral : SystemDefinition, IHasStatistics
 {
     private const string Unsynced = "unsynced";
 
@@ -43,6 +43,9 @@ public sealed class KvCentral : SystemDefinition
     public override Node CreateClient(Cluster cluster, NodeId self) => new SessionClient(cluster.Nodes);
 
     public override Message? Flood(long number) => Floods.Put(number);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new CentralStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => KvWorkload.From(cluster);
 }

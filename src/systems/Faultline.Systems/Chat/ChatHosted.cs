@@ -4,7 +4,7 @@ using Faultline.Systems.Sessions;
 namespace Faultline.Systems.Chat;
 
 /// <summary>A chat on a single server with one durable store, like a hosted service.</summary>
-public sealed class ChatHosted : SystemDefinition
+public sealed class ChatHosted : SystemDefinition, IHasStatistics
 {
     private const string Unsynced = "unsynced";
     private const string RepeatedRetry = "repeated-retry";
@@ -53,6 +53,9 @@ public sealed class ChatHosted : SystemDefinition
     }
 
     public override Message? Flood(long number) => Floods.Post(number);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new ChatStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => ChatWorkload.From(cluster);
 }

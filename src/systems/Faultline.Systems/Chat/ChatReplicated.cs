@@ -6,7 +6,7 @@ using Faultline.Systems.Sessions;
 namespace Faultline.Systems.Chat;
 
 /// <summary>A chat on a log that Multi-Paxos replicates: no centre, any node can serve any client.</summary>
-public sealed class ChatReplicated : SystemDefinition
+public sealed class ChatReplicated : SystemDefinition, IHasStatistics
 {
     private readonly KvPaxos _log = new();
 
@@ -66,6 +66,9 @@ public sealed class ChatReplicated : SystemDefinition
     public override Node CreateClient(Cluster cluster, NodeId self) => _log.CreateClient(cluster, self);
 
     public override Message? Flood(long number) => Floods.Post(number);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new ChatStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => ChatWorkload.From(cluster);
 }

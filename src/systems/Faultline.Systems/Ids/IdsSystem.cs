@@ -3,7 +3,7 @@ using Faultline.Model.Operations;
 namespace Faultline.Systems.Ids;
 
 /// <summary>Nodes that generate unique ids while clocks jump, nodes restart and worker numbers change hands.</summary>
-public sealed class IdsSystem : SystemDefinition
+public sealed class IdsSystem : SystemDefinition, IHasStatistics
 {
     public override string Name => "ids";
 
@@ -61,6 +61,9 @@ public sealed class IdsSystem : SystemDefinition
         ArgumentNullException.ThrowIfNull(cluster);
         return new IdClient(new IdSettings(cluster.Options).Kind == "sequence" ? [cluster.Nodes[0]] : cluster.Nodes);
     }
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new IdStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new Requests();
 

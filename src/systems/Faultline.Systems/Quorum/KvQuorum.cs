@@ -5,7 +5,7 @@ using Faultline.Systems.MultiPaxos;
 namespace Faultline.Systems.Quorum;
 
 /// <summary>A key-value store without a leader, after Dynamo: every read and write asks as many replicas as the user wants.</summary>
-public sealed class KvQuorum : SystemDefinition
+public sealed class KvQuorum : SystemDefinition, IHasStatistics
 {
     /// <summary>The time after the last fault by which all replicas have all writes.</summary>
     private static readonly TimeSpan Repaired = TimeSpan.FromSeconds(10);
@@ -91,6 +91,9 @@ public sealed class KvQuorum : SystemDefinition
     public override Node CreateClient(Cluster cluster, NodeId self) => new QuorumClient(cluster);
 
     public override Message? Flood(long number) => new ReadKey(-number, "flood", 1, WritesBack: false);
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new QuorumStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => MemberWorkload.Of(KvWorkload.From(cluster, compares: false), cluster);
 

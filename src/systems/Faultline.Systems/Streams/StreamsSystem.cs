@@ -3,7 +3,7 @@ using Faultline.Model.Operations;
 namespace Faultline.Systems.Streams;
 
 /// <summary>Transfers over reliable streams, like TCP on a network that loses, duplicates and reorders packets.</summary>
-public sealed class StreamsSystem : SystemDefinition
+public sealed class StreamsSystem : SystemDefinition, IHasStatistics
 {
     public override string Name => "streams";
 
@@ -32,6 +32,9 @@ public sealed class StreamsSystem : SystemDefinition
     public override Node CreateNode(Cluster cluster, NodeId self) => new TransferServer(new StreamSettings(cluster.Options));
 
     public override Node CreateClient(Cluster cluster, NodeId self) => new TransferClient(new StreamSettings(cluster.Options));
+
+    /// <inheritdoc />
+    SystemStatistics IHasStatistics.CreateStatistics(Cluster cluster) => new StreamStatistics();
 
     public override Workload CreateWorkload(Cluster cluster) => new Transfers(cluster);
 

@@ -126,6 +126,8 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
             facts.Add("latency", $"p50 {p50}, p99 {p99}, max {ComparisonWords.Milliseconds(latency.Max)}{during}");
         }
 
+        foreach (var (name, value) in Report.Statistics) facts.Add(name, value);
+        if (Report.IsReal) facts.Add("transport", "TCP, encrypted and authenticated by mutual TLS");
         if (Report.Clocks.MaxBy(static clock => clock.Largest.Error.Duration()) is { } worst)
             facts.Add("clocks", $"largest error {ErrorOf(worst)}, on {worst.Node}");
         RunFacts.AddFaults(facts, Report.FaultKinds, isVerbose);

@@ -56,6 +56,7 @@ internal sealed record FinishedRun
             Verdict = GuaranteeChecks.Overall(guarantees),
             NotCovered = excess?.Sentence,
             Attack = Watch.AttackIn(Setup),
+            Statistics = [.. Watch.Statistics.Describe(History)],
             Swarm = settings.Swarm ? [.. Setup.Kinds.Select(static kind => kind.Name)] : null,
             Promises = guarantees,
             Notes = End.Notes,

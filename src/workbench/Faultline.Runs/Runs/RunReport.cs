@@ -42,6 +42,9 @@ public sealed record RunReport
     /// <summary>The result of a configured attack, with its expected result; null if there was none.</summary>
     public string? Attack { get; init; }
 
+    /// <summary>The system's own figures, such as its blocks and forks.</summary>
+    internal IReadOnlyList<(string Name, string Value)> Statistics { get; init; } = [];
+
     /// <summary>For a swarm: the enabled fault kinds. Otherwise null.</summary>
     public IReadOnlyList<string>? Swarm { get; init; }
 

@@ -1,5 +1,7 @@
 using Faultline.Checking.Decisions;
+using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
+using Faultline.Systems;
 using Faultline.Workbench.Traces;
 
 namespace Faultline.Workbench.Runs;
@@ -30,7 +32,12 @@ internal sealed class RunWatch : WorldObserver
         _unbound = setup.Unbound.Count > 0 ? setup.Unbound : null;
         Checkers = [.. setup.Promises.Select(guarantee => (guarantee, Guarantees.Watch(guarantee, setup)))];
         _watching = [.. Checkers.Select(static watch => watch.Checker).OfType<INodeEventChecker>()];
+        Statistics = (setup.System as IHasStatistics)?.CreateStatistics(setup.Cluster) ?? new ReplicaStatistics();
     }
+
+    public SystemStatistics Statistics { get; }
+
+    public override bool WantsTrace => Statistics.CountsMessages;
 
     /// <summary>The guarantees of the run, each with the checker that observes the nodes for it, if there is one.</summary>
     public IReadOnlyList<(Promise Promise, INodeEventChecker? Checker)> Checkers { get; }
@@ -55,8 +62,16 @@ internal sealed class RunWatch : WorldObserver
         return ProofOfWork.ExpectedOfAttack(setup.System, setup.Cluster) is { } expected ? $"{_attack}; {expected}" : _attack;
     }
 
+    internal override bool Wants(TraceKind kind) => kind == TraceKind.Sent;
+
+    public override void OnTrace(in TraceEntry entry)
+    {
+        if (entry.What is Message message) Statistics.OnSent(entry.Host, entry.Peer, message);
+    }
+
     public override void OnNodeEvent(TimeSpan time, NodeId node, in NodeEvent nodeEvent)
     {
+        Statistics.OnEvent(time, node, nodeEvent);
         if (_unbound?.Contains(node) != true)
             foreach (var checker in _watching)
                 checker.Observe(node, time, nodeEvent);

@@ -9,7 +9,11 @@ namespace Faultline.Workbench.Mining;
 /// <param name="Entry">The block's header and its place in the tree.</param>
 /// <param name="Miner">The miner of the block.</param>
 /// <param name="Found">The time in the run at which it was mined.</param>
-public sealed record MinedBlock(HeaderEntry Entry, NodeId Miner, TimeSpan Found);
+public sealed record MinedBlock(HeaderEntry Entry, NodeId Miner, TimeSpan Found)
+{
+    /// <summary>The transaction of an attack that it holds: <c>Payment</c>, <c>Double spend</c> or null.</summary>
+    internal string? Holds { get; init; }
+}
 
 /// <summary>All blocks that the nodes of a run mine, those of abandoned branches included.</summary>
 /// <param name="Blocks">The blocks in the order in which they were found, which is after their parents.</param>
@@ -42,7 +46,10 @@ public sealed record BlockHistory(IReadOnlyList<MinedBlock> Blocks)
                 throw new InvalidOperationException($"the blocks of {node} are elsewhere: {missing}");
 
             // A node knows its own block as the last one.
-            Blocks.Add(new MinedBlock(((List<HeaderEntry>)known!)[^1], node, time));
+            var entry = ((List<HeaderEntry>)known!)[^1];
+            var facts = ((IHasFacts)world.NodeOn(node)!).Facts(default);
+            var held = facts.FirstOrDefault(fact => fact.Value == $"in block {Figures.Count(entry.Height)}");
+            Blocks.Add(new MinedBlock(entry, node, time) { Holds = held.Name });
         }
     }
 }

@@ -6,7 +6,7 @@ using Faultline.Internet.Mail.Wire;
 namespace Faultline.Internet.Mail.Servers;
 
 /// <summary>A mail server: it accepts mail, keeps it in mailboxes, and forwards mail for others.</summary>
-internal sealed class MailServerNode : Node
+internal sealed class MailServerNode : Node, IHasFacts
 {
     private readonly MailStore _store;
     private readonly Reception _reception;
@@ -29,6 +29,9 @@ internal sealed class MailServerNode : Node
         _store.CheckInvariants();
         _delivery.CheckInvariants();
     }
+
+    public IEnumerable<(string Name, string Value)> Facts(LocalClock clock) =>
+        [("Queue", Figures.Count(_store.Waiting, "mail"))];
 
     public override void OnStart(NodeContext context) => _store.OnStart(context);
 

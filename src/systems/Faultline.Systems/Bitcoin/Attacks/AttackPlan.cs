@@ -1,5 +1,6 @@
 using System.Globalization;
 using Faultline.Systems.Bitcoin.Analysis;
+using Faultline.Systems.Bitcoin.Chain;
 using Faultline.Systems.Bitcoin.Mining;
 using Faultline.Systems.Bitcoin.Transactions;
 using Faultline.Systems.BlockChain;
@@ -11,7 +12,8 @@ internal static class AttackPlan
 {
     /// <summary>The option's values.</summary>
     public const string None = "none", RaceName = "race", FinneyName = "finney", DoubleSpendName = "double-spend", SelfishName = "selfish",
-        EclipseName = "eclipse", TimewarpName = "timewarp", HeaderSpamName = "header-spam";
+        EclipseName = "eclipse", TimewarpName = "timewarp", HeaderSpamName = "header-spam",
+        BothSidesName = "both-sides", OneSideName = "one-side";
 
     /// <summary>The outcome that a successful payment attack reports.</summary>
     public const string TakenBack = "has taken its payment back";
@@ -106,6 +108,8 @@ internal static class AttackPlan
         if (network.Settings.Attack == EclipseName) return Owner(network.Settings) is var own && own.Contains(self)
             ? new Eclipse(Payee, own, network.Settings.AttackAt)
             : new HonestMining();
+        if (network.Settings.Attack == BothSidesName && self.Number == network.Settings.Nodes)
+            return new TimedPayment(Transactions(network).Conflict, network.Settings.AttackAt);
         if (self != Attacker || network.Settings.Attack == None) return new HonestMining();
         if (network.Settings.Attack == TimewarpName) return new Timewarp(network.Parameters);
         if (network.Settings.Attack == SelfishName) return new Selfish();
@@ -114,9 +118,19 @@ internal static class AttackPlan
         return network.Settings.Attack switch
         {
             RaceName => new Race(payment, conflict, Payee),
+            BothSidesName or OneSideName => new TimedPayment(payment, network.Settings.AttackAt, conflict),
             FinneyName => new DoubleSpend(payment, conflict, confirmations: 0),
             _ => new DoubleSpend(payment, conflict, network.Settings.Confirmations),
         };
+    }
+
+    /// <summary>Names the block of a chain in which the attacker's coin is spent, if there is one.</summary>
+    public static IEnumerable<(string Name, string Value)> FactsOf(BitcoinNetwork network, ChainState chain)
+    {
+        if (network.Settings.Attack == None) yield break;
+        var (payment, conflict) = Transactions(network);
+        if (chain.HeightOf(payment) is { } paid) yield return ("Payment", $"in block {Figures.Count(paid)}");
+        if (chain.HeightOf(conflict) is { } spent) yield return ("Double spend", $"in block {Figures.Count(spent)}");
     }
 
     /// <summary>

@@ -1,6 +1,7 @@
 using Faultline.Systems.Bitcoin.Blocks;
 using Faultline.Systems.Bitcoin.Coins;
 using Faultline.Systems.Bitcoin.Headers;
+using Faultline.Systems.Bitcoin.Transactions;
 using Faultline.Systems.BlockChain;
 
 namespace Faultline.Systems.Bitcoin.Chain;
@@ -38,6 +39,20 @@ internal sealed class ChainState(BlockTree tree, CoinPool pool)
 
     /// <summary>The block with a header; null if the node does not have it, and for the first block, which has no body.</summary>
     public Block? Find(HeaderEntry entry) => _blocks.GetValueOrDefault(entry);
+
+    /// <summary>Searches the whole chain for a transaction, and returns the height of its block, or null.</summary>
+    public int? HeightOf(Transaction wanted)
+    {
+        for (var entry = Tip; entry is not null; entry = entry.Parent)
+        {
+            if (Find(entry) is not { } block) continue;
+            foreach (var transaction in block.Transactions)
+                if (transaction.Id == wanted.Id)
+                    return entry.Height;
+        }
+
+        return null;
+    }
 
     /// <summary>The undo data of a block in the chain; null for the first block and for blocks outside the chain.</summary>
     public Coin[]? UndoOf(HeaderEntry entry) => _undo.GetValueOrDefault(entry);

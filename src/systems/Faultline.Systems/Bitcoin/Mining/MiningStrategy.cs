@@ -16,7 +16,9 @@ internal sealed record MiningView(HeaderEntry Own, HeaderEntry Public, IReadOnly
 /// <param name="Transaction">The transaction.</param>
 /// <param name="To">The only peer that receives it; none for all peers.</param>
 /// <param name="Except">A peer that does not receive it; none for no exception.</param>
-internal sealed record Handout(Transaction Transaction, NodeId To = default, NodeId Except = default);
+/// <param name="NotBefore">The earliest time at which it is sent.</param>
+internal sealed record Handout(
+    Transaction Transaction, NodeId To = default, NodeId Except = default, DateTimeOffset NotBefore = default);
 
 /// <summary>
 /// Decides how a miner uses its hash rate and the blocks that it finds. An attacker is an ordinary node with a different strategy.
