@@ -1,5 +1,6 @@
 // Plays the failing run of a lab. Its events can be milliseconds or minutes apart, so each gets the same time to play.
 import { faultsAt } from "./faults.js";
+import { views } from "./lab-views.js";
 import { $, clock } from "./page.js";
 import { Player } from "./player.js";
 import { Stage } from "./stage.js";
@@ -10,8 +11,11 @@ const millisecondsPerEvent = 2000;
 /** The seconds after an event in which the messages that it causes are on their way. */
 const reaction = 0.03;
 
-/** @type {{ seconds: number, planned: any[], faults: [number, number, number | null][], frames: any }} */
-const { seconds, planned, faults, frames } = JSON.parse($("#stage").dataset.run);
+/**
+ * @type {{ lab: string, answers: import("./lab-views.js").LabAnswer[], seconds: number, planned: any[],
+ *   faults: [number, number, number | null][], frames: any }}
+ */
+const { lab, answers, seconds, planned, faults, frames } = JSON.parse($("#stage").dataset.run);
 
 /** @type {string[]} */
 const hosts = frames.hosts.map((/** @type {string[]} */ [host]) => host);
@@ -36,6 +40,7 @@ const events = [...$("#events").children].map(row => ({
 }));
 
 const stage = new Stage($("#stage"), run);
+const drawView = views[lab]({ element: $("#view"), run, answers, stage });
 const story = new Story($("#story"), events, 2);
 const player = Object.assign(new Player(run), { parts: [frames] });
 const last = events.length - 1;
@@ -69,7 +74,8 @@ function bubbles() {
 function show() {
   const time = timeNow();
   player.time = time;
-  stage.draw({ ...player.scene(), ...faultsAt(run, time), says: bubbles() });
+  const scene = player.scene();
+  stage.draw({ ...scene, ...drawView(scene), ...faultsAt(run, time), says: bubbles() });
   story.draw(time);
   events.forEach(({ row }, place) => { row.ariaCurrent = place === Math.floor(position) ? "step" : null; });
   $("#seek").value = position;
@@ -93,6 +99,7 @@ function go(place, plays) {
   if ($("#play").textContent !== label) $("#play").textContent = label;
 }
 
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => stage.readColours());
 $("#seek").max = last;
 $("#seek").addEventListener("input", () => go($("#seek").valueAsNumber, false));
 $("#play").addEventListener("click", () => go(position < last ? position : 0, !isPlaying));

@@ -13,7 +13,7 @@ using Faultline.Workbench.Stepping;
 
 namespace Faultline.Web.Labs;
 
-/// <summary>One HTML file that plays the failing run of a student's nodes on the stage of the lessons.</summary>
+/// <summary>One HTML file that plays the failing run of a student's nodes on the stage of its lesson.</summary>
 internal sealed record LabReplay(Lab Lab, LabStage Stage, BrokenRule Broken)
 {
     private const int MaxMessages = 20_000;
@@ -28,6 +28,9 @@ internal sealed record LabReplay(Lab Lab, LabStage Stage, BrokenRule Broken)
         using var output = new Utf8JsonWriter(buffer);
         output.WriteStartObject();
         output.WriteNumber("seconds", Broken.Time.TotalSeconds);
+        output.WriteString("lab", Lab.Name);
+        output.WritePropertyName("answers");
+        LabAnswers.ToJson(Broken).WriteTo(output);
         output.WritePropertyName("planned");
         ScenarioWriter.ToJson(setup)["faults"]!.WriteTo(output);
         output.WritePropertyName("faults");
