@@ -13,6 +13,8 @@ public sealed class WalkthroughTests
         "dotnet test",
         "dotnet pack src/Faultline.Cli -c Release -o packages", // ToolTests
         "dotnet tool install --global Faultline.Cli --source packages", // ToolTests
+        "dotnet pack apps/Chat/Faultline.Chat.Cli -c Release -o packages", // ToolTests
+        "dotnet tool install --global Faultline.Chat.Cli --source packages", // ToolTests
         "faultline web", // WebWorkbenchTests
     ];
 

@@ -41,7 +41,7 @@ public sealed partial class Packages : IDisposable
         return _folder;
     }
 
-    /// <summary>Packs the tool as well.</summary>
+    /// <summary>Packs the tool and the chat as well.</summary>
     /// <returns>The folder that contains <c>packages</c>.</returns>
     public async Task<string> PackToolAsync()
     {
@@ -49,6 +49,7 @@ public sealed partial class Packages : IDisposable
         if (Directory.GetFiles(Path.Combine(_folder, "packages"), "Faultline.Cli.*").Length > 0) return _folder;
         if (!Directory.Exists(Path.Combine(_folder, "faultline"))) CheckOut(Path.Combine(_folder, "faultline"));
         await SucceedAsync(_folder, "dotnet pack faultline/src/Faultline.Cli -c Release -o packages");
+        await SucceedAsync(_folder, "dotnet pack faultline/apps/Chat/Faultline.Chat.Cli -c Release -o packages");
         return _folder;
     }
 
@@ -75,6 +76,16 @@ public sealed partial class Packages : IDisposable
     /// <summary>Runs a command as a user would, without the environment variables of this test run.</summary>
     public async Task<(int Exit, string Output)> RunAsync(string folder, string command, params (string Name, string Value)[] variables)
     {
+        using var process = Start(folder, command, variables);
+        var errors = process.StandardError.ReadToEndAsync();
+        var output = await process.StandardOutput.ReadToEndAsync();
+        await process.WaitForExitAsync();
+        return (process.ExitCode, output + await errors);
+    }
+
+    /// <summary>Starts a command in the same way, and does not wait for it.</summary>
+    public Process Start(string folder, string command, params (string Name, string Value)[] variables)
+    {
         string[] words = [.. Word().Matches(command).Select(static word => word.Value.Trim('"'))];
         var start = new ProcessStartInfo(words[0], words[1..])
         {
@@ -93,11 +104,7 @@ public sealed partial class Packages : IDisposable
         // An installed tool locates .NET itself.
         start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")));
         foreach (var (name, value) in variables) start.Environment[name] = value;
-        using var process = Process.Start(start)!;
-        var errors = process.StandardError.ReadToEndAsync();
-        var output = await process.StandardOutput.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, output + await errors);
+        return Process.Start(start)!;
     }
 
     /// <summary>
@@ -124,7 +131,7 @@ public sealed partial class Packages : IDisposable
     private static void CheckOut(string folder)
     {
         var root = Checkout.Root;
-        string[] folders = ["apps", "eng", "examples", "samples", "scenarios", "src", "systems", "templates"];
+        string[] folders = ["apps", "eng", "examples", "labs", "samples", "scenarios", "src", "systems", "templates"];
         var files = Directory.GetFiles(root).Concat(folders.SelectMany(static name => Checkout.Files(name, "")));
         foreach (var file in files)
         {

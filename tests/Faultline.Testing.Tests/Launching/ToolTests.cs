@@ -19,6 +19,7 @@ public sealed class ToolTests(Packages packages)
         Assert.Contains("HELD", await packages.SucceedAsync(work, $"{tool} run kv-paxos --for 10s"), StringComparison.OrdinalIgnoreCase);
         await packages.SucceedAsync(work, $"{tool} check faultline-out/kv-paxos-1/history.jsonl");
         await packages.SucceedAsync(work, $"{tool} run scenarios/kv-async-partition.yaml --require-expected");
+        await packages.SucceedAsync(work, $"{tool} init lab --lab chat");
         if (!OperatingSystem.IsLinux()) return;
 
         Assert.True(File.GetUnixFileMode(tool.Trim('"')).HasFlag(UnixFileMode.OtherExecute), "others cannot start it");
@@ -31,6 +32,39 @@ public sealed class ToolTests(Packages packages)
         finally
         {
             await packages.RunAsync(work, $"{tool} cluster down");
+        }
+    }
+
+    [Theory]
+    [InlineData("hosted", 18_080)]
+    [InlineData("replicated", 18_090)]
+    public async Task The_chat_starts_after_the_installation_of_the_README(string architecture, int port)
+    {
+        var folder = await packages.PackToolAsync();
+        var tools = Path.Combine(folder, architecture);
+        var installations = File.ReadLines(Path.Combine(Checkout.Root, "README.md"))
+            .Where(static line => line.StartsWith("dotnet tool install", StringComparison.Ordinal))
+            .Select(line => line.Replace("--global", $"--tool-path {architecture}", StringComparison.Ordinal));
+        foreach (var command in installations) await packages.SucceedAsync(folder, command);
+
+        using var demo = packages.Start(folder,
+            $"\"{Path.Combine(tools, "faultline")}\" chat-demo {architecture} --port {port} --data chat-{port}");
+        try
+        {
+            var cancellation = TestContext.Current.CancellationToken;
+            var firstLine = await demo.StandardOutput.ReadLineAsync(cancellation)
+                ?? await demo.StandardError.ReadToEndAsync(cancellation);
+            Assert.StartsWith("server 1 listens", firstLine, StringComparison.Ordinal);
+            using var http = new HttpClient();
+            var page = await http.GetStringAsync(new Uri($"http://127.0.0.1:{port}"), cancellation);
+            Assert.Contains("blazor.webassembly.js", page, StringComparison.Ordinal);
+        }
+        finally
+        {
+            // SIGTERM lets the demo stop its servers.
+            if (OperatingSystem.IsWindows()) demo.Kill(entireProcessTree: true);
+            else if (!demo.HasExited) await packages.RunAsync(folder, $"sh -c \"kill {demo.Id}\"");
+            await demo.WaitForExitAsync(CancellationToken.None);
         }
     }
 }
