@@ -21,7 +21,7 @@ internal static class AnswerFigures
 
     /// <summary>These repeat what the student has entered, or are no measurement. The statements check them.</summary>
     private static readonly string[] WithoutRun =
-        ["target", "downtime", "restarts", "rival", "wish", "chosen", "sent", "received"];
+        ["apart.target", "apart.downtime", "apart.restarts", "power", "rival", "wish", "chosen", "sent", "received"];
 
     public static async Task AssertTrueAsync(IPage page, IReadOnlyDictionary<string, WebRun> runs)
     {
@@ -39,8 +39,8 @@ internal static class AnswerFigures
             if (run.Setup.System.Name == "bitcoin" && run.Setup.Cluster.Options["work"] == "real")
                 return BlockFigures.Of(name, run.Setup, await run.Blocks);
             var figures = new RunFigures(await run.Outcome);
-            if (name != "second.ratio") return figures.Of(name.Split('.')[^1]);
-            var first = runs[shown.Single(static one => one[0] == "first.median")[2]];
+            if (name != "usual.second.ratio") return figures.Of(name.Split('.')[^1]);
+            var first = runs[shown.Single(static one => one[0] == "usual.first.median")[2]];
             return Figure.Rounded(figures.Median / new RunFigures(await first.Outcome).Median);
         }
     }

@@ -31,13 +31,24 @@ internal static class BlockFigures
             "left" => Figure.Exactly(Forge(mined: 1).Refused),
             "inside" => Figure.Exactly(apart.Count(block => cut!.Side.Contains(block.Miner))),
             "outside" => Figure.Exactly(apart.Count(block => cut!.Other.Contains(block.Miner))),
-            "abandoned" or "deep.abandoned" => Figure.Exactly(apart.Except(chain).Count()),
-            "deep.apart" => Figure.Exactly((cut!.End - cut.Start).TotalSeconds),
+            "abandoned" => Figure.Exactly(apart.Except(chain).Count()),
+            "once.again" => Figure.Exactly(chain.Single(static block => block.Holds == "Payment").Entry.Height),
+            "long-twice.depth" or "majority.depth" => Figure.Exactly(DepthOfLostPayment()),
+
+            // The student has three times the power of the others, and keeps three blocks.
+            "needed" => Figure.Exactly(Enumerable.Range(1, 999).First(own => 3 + own > chain.Count + (own / 3.0))),
+            "long-twice.apart" => Figure.Exactly((cut!.End - cut.Start).TotalSeconds),
             "rush" => Figure.Rounded(periods.Min(IntervalIn)),
             "after" => Figure.Rounded(IntervalIn(periods[^1])),
             "difficulty" => Figure.Rounded(WorkOf(periods[^1].First()) / WorkOf(chain[0])),
             _ => throw new InvalidOperationException($"nothing computes {{{name}}}"),
         };
+
+        int DepthOfLostPayment()
+        {
+            var paid = blocks.Except(chain).Single(static block => block.Holds == "Payment");
+            return blocks.Count(block => paid.Entry.IsAncestorOf(block.Entry));
+        }
 
         Figure FoundBy(Func<int, bool> isMeant) =>
             Figure.Exactly(blocks.Count(block => isMeant(block.Miner.Number)), blocks.Count);

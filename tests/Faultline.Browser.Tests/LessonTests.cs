@@ -134,7 +134,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             if (isSaved && step.Shows is not null)
             {
                 await item.GetByRole(AriaRole.Link).ClickAsync();
-                await Expect(page.Locator("#headline .verdict, #tree svg")).ToBeVisibleAsync();
+                await Expect(page.Locator(Ready).First).ToBeAttachedAsync();
                 if (step.Done.EndsWith(" wrong", StringComparison.Ordinal)) await GoToWrongAnswerAsync(page);
             }
             else
@@ -172,6 +172,8 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             ["written"] => WriteAsync(page),
             ["tampers" or "encrypts"] => page.Locator($"[name={step.Done}]").CheckAsync(),
             ["end"] => PlayToTheEndAsync(page),
+            ["arena", "asked"] => page.Locator("#guess button").First.ClickAsync(),
+            ["overtakes"] => page.Locator("#power").PressAsync("End"),
             ["arena", var technique] => TurnOffAsync(page, technique),
             ["slider"] => page.Locator("#cut").PressAsync("ArrowRight"),
             ["overspent"] => page.Locator("#restarts").FillAsync("6"),
@@ -181,7 +183,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             [.., "joined"] => page.Locator("#when").PressAsync("End"),
             ["etcd" or "redis", "wrong"] => CutOffAsync(page, done[0] == "etcd" ? "n3" : "n1"),
             [.., "wrong"] => GoToWrongAnswerAsync(page),
-            [.., "read" or "elected"] => GoToTheEndAsync(page),
+            [.., "read" or "elected" or "resolved"] => GoToTheEndAsync(page),
             ["rivals", _] or ["broken"] => PlayRoundAsync(page, ignoresAccepted: done is ["broken"]),
             ["settled", _] => SettleAsync(page),
             ["edited"] => EditBlockAsync(page),
@@ -201,11 +203,24 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         foreach (var turn in settings["turn=".Length..].Split(',').Select(static turn => turn.Split(':')))
         {
             var inputs = page.Locator($".dials [name={turn[0]}]");
-            if (await inputs.First.GetAttributeAsync("type") == "range") await inputs.FillAsync(turn[1]);
+            var type = await inputs.First.GetAttributeAsync("type");
+            if (type == "range") await inputs.FillAsync(turn[1]);
+            else if (type is null) await EditLineAsync(page, inputs);
             else await inputs.Nth(int.Parse(turn[1], CultureInfo.InvariantCulture)).CheckAsync();
         }
 
         await Expect(page.Locator(".dials")).ToHaveAttributeAsync("aria-busy", "false");
+    }
+
+    /// <summary>Tries an edit that the page cannot run, and then the one that the step asks for.</summary>
+    private static async Task EditLineAsync(IPage page, ILocator line)
+    {
+        var original = await line.InputValueAsync();
+        await line.FillAsync("return;");
+        await line.PressAsync("Enter");
+        await Expect(page.Locator(".dials")).ToContainTextAsync("This page has no compiler");
+        await line.FillAsync(original.Replace(" position", "0", StringComparison.Ordinal));
+        await line.PressAsync("Enter");
     }
 
     private static async Task WriteAsync(IPage page)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using Faultline.Checking.Verdicts;
 using Faultline.Model.Messages;
 using Faultline.Model.Nodes;
@@ -7,6 +8,8 @@ using Faultline.Model.Operations;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Tracing;
 using Faultline.Simulation.Worlds;
+using Faultline.Systems.Streams;
+using Faultline.Web.Runs;
 using Faultline.Workbench.Cap;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Stepping;
@@ -20,6 +23,9 @@ internal sealed class RunFigures(CompletedRun run)
     private const double Restarts = 120, Objective = 99.99;
 
     private static readonly string[] Words = ["old", "new", "newer", "newest"];
+
+    /// <summary>Several figures need the same seeds.</summary>
+    private static readonly ConditionalWeakTable<CompletedRun, StrongBox<double>> Means = [];
 
     private readonly IReadOnlyList<ClientAnswer> _all = ClientAnswer.From(run);
     private readonly IReadOnlyList<Fault> _faults = run.Setup.Plan.Faults;
@@ -45,7 +51,11 @@ internal sealed class RunFigures(CompletedRun run)
     private int Failed => Judged - _all.Count(IsInTime);
 
     /// <summary>The share of a month's operations that fail, in percent.</summary>
-    private double MonthlyLoss => 100 * Restarts * Failed / Judged * (_end / TimeSpan.FromDays(30));
+    private double MonthlyLoss => 100 * Restarts * MeanFailures / ((double)run.Setup.Settings.Rate * 30 * 24 * 3600);
+
+    private double MeanFailures => Means.GetValue(run, static shown => new(Enumerable.Range(1, AvailabilityJson.Seeds)
+        .Select(seed => RunSetup.Create(shown.Setup.Settings with { Seed = (ulong)seed }, shown.Setup.Plan))
+        .Average(static setup => new RunFigures(Runner.Run(setup, new RunOptions())).Failed))).Value;
 
     /// <summary>The first read of an old value, or else the last read.</summary>
     private ClientAnswer Read => Reads.FirstOrDefault(IsOld, Reads.Last());
@@ -65,7 +75,13 @@ internal sealed class RunFigures(CompletedRun run)
         "old" => Figure.Exactly(Counted.Count(IsOld)),
         "median" => Figure.Rounded(Median),
         "pause" or "longest" => Figure.Rounded(LongestSilence()),
-        "sli" => new Figure([100 - MonthlyLoss], Tolerance: 1e-4),
+        "sli" => new Figure([100 - MonthlyLoss], Tolerance: 1e-3),
+        "seeds" => Figure.Exactly(AvailabilityJson.Seeds),
+        "failures" => Figure.Rounded(MeanFailures),
+        "during" => ShareBetween(_faults[0].Start, _faults[0].End),
+        "afterwards" => ShareBetween(_faults[0].End, _end - ClientAnswer.Patience),
+        "queued" => Figure.Rounded(LongestQueue(), slack: 1),
+        "retransmitted" => Figure.Exactly(RetransmissionsOfFirstTransfer()),
         "spent" => Figure.Rounded(100 * MonthlyLoss / (100 - Objective)),
         "cost" => new Figure([(double)run.Report.Network.Sent / Judged], Tolerance: 0.5),
         "check" => Figure.Words(run.Report.Promises.Any(static one =>
@@ -112,6 +128,32 @@ internal sealed class RunFigures(CompletedRun run)
 
     private Figure Quoted(string value) =>
         Figure.Words($"\"{(run.Setup.HasPrograms ? Words[Written.IndexOf(value)] : value)}\"");
+
+    private Figure ShareBetween(TimeSpan from, TimeSpan until)
+    {
+        var served = _all.Count(one => one.Entry.Scheduled >= from && one.Entry.Scheduled < until && IsInTime(one));
+        return new Figure([100.0 * served / run.Report.Wanted.Count(time => time >= from && time < until)], 0.5);
+    }
+
+    private int LongestQueue()
+    {
+        var stepper = new Stepper(run.Setup);
+        var lengths = new List<string>();
+        for (var time = TimeSpan.Zero; time < _end; time += TimeSpan.FromMilliseconds(50))
+        {
+            stepper.GoTo(time, Cancellation);
+            var queues = run.Setup.Hosts.Nodes.SelectMany(stepper.FactsOf).Where(static fact => fact.Name == "Queue");
+            lengths.AddRange(queues.Select(static fact => fact.Value.Split(' ')[0]));
+        }
+
+        return lengths.Max(static length => int.Parse(length, NumberStyles.Number, CultureInfo.InvariantCulture));
+    }
+
+    private int RetransmissionsOfFirstTransfer()
+    {
+        var first = Watch().DataSegments.GroupBy(static segment => segment.SourcePort).First();
+        return first.Count() - first.DistinctBy(static segment => segment.SequenceNumber).Count();
+    }
 
     private Figure Lost()
     {
@@ -175,12 +217,15 @@ internal sealed class RunFigures(CompletedRun run)
         /// <summary>The keys that clients have written at the node with the highest number.</summary>
         public HashSet<string> KeysOfNewest { get; } = [];
 
+        public List<Segment> DataSegments { get; } = [];
+
         public int MinedInFault { get; private set; }
 
         public override bool WantsTrace => true;
 
         public override void OnTrace(in TraceEntry entry)
         {
+            if (entry is { Kind: TraceKind.Sent, What: Segment { Payload.Length: > 0 } data }) DataSegments.Add(data);
             if (entry is not { Kind: TraceKind.Arrived, What: Message message }) return;
             if ((entry.Peer, entry.Host) == (NodeId.Node(1), NodeId.Node(2)) && entry.Time < _fault?.End)
                 LastHeard = entry.Time;

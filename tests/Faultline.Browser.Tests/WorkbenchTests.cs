@@ -173,7 +173,7 @@ public sealed class WorkbenchTests(Chromium chromium) : IClassFixture<Chromium>,
         var page = await OpenAsync(web, "/lessons");
         await page.Locator("#lesson-16 .main").ClickAsync();
         var table = page.Locator(".pair table");
-        await Expect(page.Locator(".pair h2")).ToContainTextAsync(["kv-async", "kv-paxos"]);
+        await Expect(page.Locator(".pair h2")).ToContainTextAsync(["kv-quorum", "kv-paxos"]);
         await Expect(table.First).ToBeHiddenAsync();
 
         await page.GetByRole(AriaRole.Button, new() { Name = "An old value" }).ClickAsync();

@@ -93,7 +93,8 @@ public sealed partial class LessonTests
     [InlineData(11, "proof of work")]
     [InlineData(13, "mine")]
     [InlineData(14, "difficulty")]
-    [InlineData(16, "kv-async")]
+    [InlineData(16, "kv-quorum")]
+    [InlineData(16, "linearizable")]
     public void It_explains_the_words_of_its_texts_and_of_its_stage(int number, string word) =>
         Assert.Contains(word, Numbered(number).Words.Select(static known => known.Key));
 

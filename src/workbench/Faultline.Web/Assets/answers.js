@@ -57,6 +57,7 @@ export const verdict = (kind, words) => make("strong", { className: `verdict ${k
 export const verdictOf = (run, outcome) => isHeldSoFar(run, outcome) ? verdict("held", "HELD SO FAR")
   : verdict(outcome.verdict, outcome.verdict.toUpperCase());
 
-// The same for somebody who has not met guarantees yet.
-export const plainVerdictOf = outcome => failureOf(outcome) ? verdict("broken", "Wrong answers")
+// The same for somebody who has not met guarantees yet. A store may keep its own guarantees and still give old values.
+export const plainVerdictOf = (outcome, answers = []) => failureOf(outcome) ? verdict("broken", "Wrong answers")
+  : answers.some(({ kind }) => kind === "old") ? verdict("broken", "Old values")
   : isSafe(outcome) ? verdict("held", "No wrong answer") : verdict("undecided", "Answers not checked");

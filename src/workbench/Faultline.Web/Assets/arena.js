@@ -1,7 +1,7 @@
 // The arena beside a lesson. It has a server of its own, and reports the player's position, and each technique that the
 // player turns on or off.
-import { did } from "./lesson.js";
-import { $ } from "./page.js";
+import { did, lesson } from "./lesson.js";
+import { $, button, make } from "./page.js";
 import { Positions } from "./positions.js";
 
 const game = $("#game");
@@ -11,3 +11,18 @@ addEventListener("message", ({ source, data }) => {
   if (typeof data === "string") did("arena", data);
   else positions.draw(data);
 });
+
+const replies = {
+  "At once": "Right: you see your step at once, because the game predicts what the server will say.",
+  "When the server has confirmed it": "That would feel slow, so the game predicts your step. Try it both ways.",
+};
+
+/** @param {keyof replies} choice */
+function guess(choice) {
+  $("#guess").replaceChildren(make("p", { role: "status" }, replies[choice]));
+  did("arena", "asked");
+}
+
+$("#guess").hidden = !lesson;
+$("#guess").append("Only the server decides where you are. When do you see your own step? ",
+  ...Object.keys(replies).map(choice => button(choice, () => guess(choice))));

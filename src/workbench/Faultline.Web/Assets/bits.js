@@ -1,6 +1,6 @@
 // The parts of a Snowflake id as bits: equal ids have the same time, machine and counter.
 import { found } from "./lesson.js";
-import { clock, make, show } from "./page.js";
+import { clock, listOf, make, show } from "./page.js";
 
 const parts = [["time", 41, 22n], ["machine", 10, 12n], ["counter", 12, 0n]];
 const epoch = 1288834974657;
@@ -14,8 +14,8 @@ export const bitsOf = id => make("span", { className: "bits" }, ...parts.map(par
     make("small", {}, `${name} ${name === "time" ? timeOf(id) : value}`), value.toString(2).padStart(length, "0"));
 }));
 
-// The latest id of the machine that repeats ids, or whose clock was moved; n1 is machine 0. If the id is not new, the
-// earlier one stands below it.
+// The latest id of the machine that repeats ids, or whose clock was moved. If the id is not new, the earlier one
+// stands below it.
 export class Ids {
   constructor(element, { run, answers }) {
     const given = answers.filter(({ what }) => what === "id").sort((one, other) => one.ended - other.ended);
@@ -24,6 +24,10 @@ export class Ids {
     const machineOf = ({ value }) => partOf(value, parts[1]);
     const moved = run.faults.at(-1)?.clocks?.[0] ?? "n1";
     const machine = repeated.length > 0 ? machineOf(repeated[0]) : BigInt(moved.slice(1)) - 1n;
+
+    // Machine numbers begin at 0, and the names of nodes at 1.
+    const numberAt = place => run.scenario.options?.mistake === "shared-worker" ? Math.floor(place / 2) : place;
+    this.owners = listOf(run.nodes.filter((_, place) => numberAt(place) === Number(machine)));
     Object.assign(this, { element, machine, first, ids: given.filter(one => machineOf(one) === machine) });
     this.events = repeated.slice(0, 1).map(({ ended, client, value }) =>
       ({ time: ended,
@@ -41,7 +45,7 @@ export class Ids {
       [make("p", {}, `${words}, for ${client} at ${clock(ended, 2)}: ${value}`), bitsOf(value)];
     show(this.element, `${latest.value} ${latest.ended}`,
       () => [make("div", { className: earlier === latest ? "ids" : "ids wrong" },
-      ...row(`The latest id of machine ${this.machine}`, latest),
+      ...row(`The latest id of ${this.owners} (machine number ${this.machine})`, latest),
       ...earlier === latest ? [] : row("The same id before", earlier))]);
     if (earlier === latest) return;
     return { pulses: new Map([...pulses, [latest.client, "old"]]),

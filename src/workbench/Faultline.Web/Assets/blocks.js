@@ -6,11 +6,12 @@ import { did, found, lesson } from "./lesson.js";
 import { $, attempt, button, clock, countOf, make, svg } from "./page.js";
 import { copyOf, pictureButtons } from "./picture.js";
 import { ask } from "./player.js";
+import { raceOf } from "./race.js";
 import { record, saved } from "./recording.js";
 import { ownerOf, showShares } from "./shares.js";
 
 const form = $("#settings");
-const [step, width, height, rowHeight, left] = [54, 40, 28, 44, lesson ? 4 : 78];
+const [step, width, height, rowHeight, left] = [54, 40, 28, lesson?.view ? 54 : 44, lesson ? 4 : 78];
 const [cutAt, confirmations, miners] = [2 * 3600, 6, 10];
 
 const forgedText = "n1 pays n2 1,000 coins";
@@ -38,6 +39,9 @@ async function start() {
   const scenario = { system: "bitcoin", nodes: String(nodes.length), seed, for: `${hours}h`, faults, options: {
     work: "real", retarget: String(retarget), shock, "shock-at": String(3600 * shockAt),
     miners: String(votes ? nodes.length : wanted.miners), "first-share": String(votes ? 0 : 10 * power) } };
+
+  // A payment in a partition is made just after the cut.
+  if (wanted.options) Object.assign(scenario.options, { "attack-at": String(cutAt + 1) }, wanted.options);
 
   // Many nodes with ten connections each would be slow.
   if (nodes.length > 30) Object.assign(scenario.options, { outbound: "3", "blocks-only": "0" });
@@ -145,7 +149,7 @@ function draw() {
   blocks.forEach((block, place) => {
     if (!block) return;
     const kind = block.problem ? "refused"
-      : lesson?.view === "shares" ? ["first", "second", "stranger"][ownerOf(block.miner)]
+      : lesson?.view === "shares" && block.isInChain ? ["first", "second", "stranger"][ownerOf(block.miner)]
       : block.isInChain || block.isOpen ? sideOf(block) : "left";
     const box = svg("g", {
       class: `block kind-${kind} of-${sideOf(block)}`, role: "img",
@@ -154,9 +158,10 @@ function draw() {
     }, svg("rect", { x: x(block), y: y(place), width, height, rx: 5 }),
       svg("text", { x: x(block) + width / 2, y: y(place) + 18, "text-anchor": "middle" }, block.problem ? `${block.height} ×` : String(block.height)));
     drawing.append(box);
-    if (block.hash === growth?.paid?.hash)
+    if (block.holds)
       box.append(svg("text",
-        { x: x(block) + width / 2, y: y(place) + height + 13, "text-anchor": "middle", class: "small" }, "payment"));
+        { x: x(block), y: y(place) + height + 14, class: "small" },
+        block.holds.toLowerCase()));
 
     // Blocks can be edited unless a lesson is about something else.
     if (lesson?.view) return;
@@ -240,6 +245,7 @@ function select(place) {
       : "")
       + "Mining tries one nonce after another, until the hash begins with enough zeros."));
   }
+  if (lesson && forgery?.mined > 0) panel.append(raceOf(run, tree.blocks, forgery));
   panel.hidden = false;
   draw();
   panel.scrollIntoView({ block: "nearest" });

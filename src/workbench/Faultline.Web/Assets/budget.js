@@ -1,24 +1,29 @@
-// The reader sets a target for a month, and watches restarts spend its error budget. The two runs measure what one
-// restart of each machine costs. The month has as many of them as the slider says, and no other trouble.
+// The reader sets a target for a month, and watches restarts spend its error budget. Many seeds of the two runs
+// measure what one restart of each machine costs. The month has as many as the slider says, and no other trouble.
 import { did, found, lesson } from "./lesson.js";
 import { countOf, make, show, span } from "./page.js";
+import { ask } from "./player.js";
 
 const targets = [99.9, 99.99, 99.999];
 const frequencies = [1, 2, 4, 10, 30, 60, 120, 360, 720, 1440];
 const month = 30 * 24 * 3600;
 
-const failuresIn = answers => answers.filter(({ kind }) => kind === "none").length;
+// The mean number of operations that have failed by a time.
+const failuresOf = ({ loaded: { failures, seeds } }, time = Infinity) =>
+  failures.filter(wanted => wanted <= time).length / seeds;
+const meanText = failures => failures.toLocaleString("en", { maximumSignificantDigits: 3 });
 
 // A contract asks for one nine less.
 const agreedFor = target => Number((100 - 10 * (100 - target)).toFixed(3));
 
 // The share of the month's operations that fail, in percent, if each round of restarts fails so many.
-const lossOf = ({ run, answers }, failures, restarts) =>
-  100 * restarts * failures / (answers.length * month / run.seconds);
+const lossOf = ({ loaded: { rate } }, failures, restarts) => 100 * restarts * failures / (rate * month);
 const shareOf = loss => `${Math.floor(1e4 * (100 - loss)) / 1e4}%`;
 const spentOf = (loss, target) => `${Number((100 * loss / (100 - target)).toPrecision(3)).toLocaleString("en")}%`;
 
 export class Budget {
+  static load = run => ask(`/runs/${run.run}/availability`);
+
   constructor(element) {
     this.choice = make("select", { id: "target" }, new Option("choose", ""),
       ...targets.map(target => new Option(`${target}%`, target)));
@@ -38,9 +43,11 @@ export class Budget {
     const downtime = span(month * (100 - target) / 100);
     this.downtime.textContent = target ? `That allows ${downtime} of downtime.` : "";
     this.slider.ariaValueText = this.count.textContent = `${restarts.toLocaleString("en")} in a month`;
+    sides.forEach((side, place) => found(["first", "second"][place],
+      { failures: meanText(failuresOf(side)), seeds: side.loaded.seeds }, side.run));
     if (target) {
-      found("", { target: `${target}%`, downtime, restarts: countOf(restarts, "restart") });
-      const losses = sides.map(side => lossOf(side, failuresIn(side.answers), restarts));
+      found("", { target: `${target}%`, downtime, restarts: countOf(restarts, "restart") }, sides[0].run);
+      const losses = sides.map(side => lossOf(side, failuresOf(side), restarts));
       sides.forEach(({ run }, place) => found(["first", "second"][place],
         { sli: shareOf(losses[place]), spent: spentOf(losses[place], target) }, run));
       did("target");
@@ -53,7 +60,7 @@ export class Budget {
     const { sides, target, restarts } = this;
     this.time = time;
     const rows = sides.map(side => {
-      const failures = failuresIn(side.answers.filter(({ asked }) => asked <= time));
+      const failures = failuresOf(side, time);
       return { failures, loss: lossOf(side, failures, restarts), soFar: time < side.run.seconds ? " so far" : "" };
     });
     const judged = (loss, share, bad, good) => !target ? make("dd", {}, "none yet")
@@ -63,13 +70,14 @@ export class Budget {
       () => rows.map(({ failures, loss, soFar }, place) => make("div", {},
         make("h2", {}, `A month of ${lesson.titles[place].toLowerCase()}`),
         make("dl", { className: "known" },
-          make("dt", {}, "SLI, measured"), make("dd", { className: "sli" }, `${shareOf(loss)} in time`),
+          make("dt", {}, `SLI, from ${sides[place].loaded.seeds} runs`),
+          make("dd", { className: "sli" }, `${shareOf(loss)} in time`),
           make("dt", {}, "SLO, your target"), judged(loss, target, "missed", `met${soFar}`),
           make("dt", {}, "SLA, the contract"), judged(loss, agreedFor(target), "broken, you pay", `kept${soFar}`)),
         ...target ? [
           make("div", { className: `meter ${loss > 100 - target ? "wrong" : "right"}` },
             make("i", { style: `width: ${Math.min(100, 100 * loss / (100 - target))}%` })),
           make("p", { className: "spent" }, make("b", {}, `${spentOf(loss, target)} of the error budget`),
-            `: ${restarts.toLocaleString("en")} × ${countOf(failures, "failed operation")}`)] : [])));
+            `: ${restarts.toLocaleString("en")} × ${meanText(failures)} failed operations`)] : [])));
   }
 }

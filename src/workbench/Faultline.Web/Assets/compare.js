@@ -12,8 +12,10 @@ import { $, attempt, clock, fromLink, keepLink, make, speedText, span } from "./
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
 import { Price } from "./price.js";
+import { FloodQueues } from "./queues.js";
 import { isRecorded, record } from "./recording.js";
 import { saveButton } from "./save.js";
+import { Segments } from "./segments.js";
 import { Speech } from "./speech.js";
 import { Stage } from "./stage.js";
 import {
@@ -26,7 +28,10 @@ const cut = $("#cut");
 const sides = [...document.querySelectorAll(".pair > section")].map(element => ({ element, run: null }));
 
 // The picture of a lesson. It is opened with both runs, each with its answers and with what the view has loaded for it.
-const View = { budget: Budget, hearing: Hearing, latencies: Latencies, price: Price, speech: Speech }[lesson?.view];
+const View = {
+  budget: Budget, flood: FloodQueues, hearing: Hearing, latencies: Latencies, price: Price, segments: Segments,
+  speech: Speech,
+}[lesson?.view];
 const view = View && new View($("#view"));
 
 let state = null;
@@ -84,7 +89,7 @@ const nameOf = (scenario, { name, value }) => {
 // ---- the faults whose length the slider sets: those of the first kind that is listed, or a partition
 
 const seconds = time => `${Math.round(time * 1e3)}ms`;
-const faultNames = { crash: "Crash", flood: "Flood", "power-loss": "Power cut", pause: "Pause" };
+const faultNames = { crash: "Crash", flood: "Flood", loss: "Outage", "power-loss": "Power cut", pause: "Pause" };
 
 // A new partition begins at a sixth of the run: the smaller half of the nodes and every second client on one side.
 function newPartition() {
@@ -119,7 +124,9 @@ async function open(next, { isMoved = false } = {}) {
   const [turn, tags] = [++opened, tagsNow()];
   const at = sides[0].player?.time ?? next.at ?? 0;
   const start = (scenario, side, query = "") => ask(`/runs?${query}${side.run ? `&replaces=${side.run.run}` : ""}`, JSON.stringify(scenario));
-  const first = await start(next.scenario, sides[0]);
+
+  // A dial may set an option that only the second system has.
+  const first = await start(next.scenario, sides[0], hasDials ? "fit" : "");
 
   // Unset values depend on the system, and must not differ for that reason. A single server says nothing about the size of others.
   const { usual, system } = first;
@@ -181,7 +188,7 @@ async function follow(side, run) {
       const share = `${shareOf(answers)} answered within 1\u00a0s.`;
       if (lesson) teach(side, outcome);
       result.replaceChildren(...lesson
-        ? [make("p", {}, "In the whole run: ", plainVerdictOf(outcome), `, ${share}`)]
+        ? [make("p", {}, "In the whole run: ", plainVerdictOf(outcome, answers), `, ${share}`)]
         : [
         make("p", {}, verdictOf(run, outcome), ` ${share} Median latency ${outcome.median}.`),
         ...outcome.cause ? [make("p", { className: "cause" }, outcome.cause)] : []]);

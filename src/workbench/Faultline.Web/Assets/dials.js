@@ -16,11 +16,13 @@ import { saved } from "./recording.js";
  * @property {string} label
  * @property {Position[]} positions
  * @property {number} [at] The present position.
- * @property {"slider" | "code"} [form] Without one, it is a row of buttons.
+ * @property {"slider" | "code"} [form] Without one, it is a row of buttons. Code is a line to edit.
  */
 
 /** A slider that is being dragged starts no run for the positions that it only passes. In milliseconds. */
 const rest = 120;
+
+const forms = { slider: sliderOf, code: editorOf, menu: menuOf };
 
 /** @type {Dial[]} */
 const dials = lesson?.dials ?? [];
@@ -81,8 +83,7 @@ export function showDials(rerun) {
     panel.ariaBusy = "false";
     did(dial.name, ...tagsNow());
   };
-  panel.append(...dials.map(dial => (dial.form === "slider" ? sliderOf : menuOf)(dial, place => turn(dial, place))),
-    progress);
+  panel.append(...dials.map(dial => forms[dial.form ?? "menu"](dial, place => turn(dial, place))), progress);
   document.querySelector(".taught")?.prepend(panel);
 }
 
@@ -101,10 +102,29 @@ function sliderOf(dial, turn) {
 }
 
 /** @type {(dial: Dial, turn: (place: number) => void) => HTMLElement} */
-function menuOf({ name, label, positions, form, at = 0 }, turn) {
-  return make("div", { className: `dial ${form ?? "menu"}`, role: "radiogroup", ariaLabel: label },
+function menuOf({ name, label, positions, at = 0 }, turn) {
+  return make("div", { className: "dial menu", role: "radiogroup", ariaLabel: label },
     make("span", {}, label), ...positions.map(({ text }, place) => make("label", {},
       make("input", { type: "radio", name, checked: place === at, disabled: Boolean(saved),
         onchange: () => turn(place) }),
-      form === "code" ? make("code", {}, text) : text)));
+      text)));
+}
+
+/**
+ * The positions are the versions of the line that the tool contains.
+ * @type {(dial: Dial, turn: (place: number) => void) => HTMLElement}
+ */
+function editorOf({ name, label, positions, at = 0 }, turn) {
+  const input = make("input", { name, value: positions[at].text, ariaLabel: label, spellcheck: false });
+  const problem = make("span", { role: "status" });
+  const form = make("form", { className: "dial code" }, make("span", {}, label), input, make("button", {}, "Run"),
+    problem);
+  form.addEventListener("submit", event => {
+    event.preventDefault();
+    const place = positions.findIndex(({ text }) => text.replace(/\s/g, "") === input.value.replace(/\s/g, ""));
+    problem.textContent = place >= 0 ? "" : "This page has no compiler, so make other changes in a checkout. "
+      + `It can run only these lines: ${positions.map(({ text }) => text).join(" and ")}`;
+    if (place >= 0) turn(place);
+  });
+  return form;
 }

@@ -1,14 +1,12 @@
-// Plays the blocks of a partition in time, and follows one payment of the side that loses.
+// Plays the blocks of a partition in time, and follows a payment on the side that is cut off.
 import { did, found, prediction } from "./lesson.js";
 import { showMiners } from "./miners.js";
 import { button, clock, countOf, make, show, span } from "./page.js";
+import { confirmationsOf, spendingsIn } from "./payment.js";
 import { Story, doing } from "./story.js";
 
 // Seconds of the run in one of playback.
 const speed = 480;
-
-// The depth at which a payment usually counts as final.
-const finalDepth = 6;
 
 export class Growth {
   // redraw is called when the blocks that exist have changed.
@@ -32,8 +30,7 @@ export class Growth {
     // A branch is abandoned once its nodes can learn of a longer one.
     const height = Math.max(...lost.map(block => block.height));
     this.settled = Math.max(end, blocks.find(block => block.isInChain && block.height > height)?.found ?? end);
-    this.paid = lost[0] ?? first[0];
-    this.branch = [...first, ...second].filter(block => this.paid && this.sideOf(block) === this.sideOf(this.paid));
+    const { first: paid, final, rival } = this.spendings = spendingsIn(blocks);
     this.story = new Story(this.list, [
       { time: 0, text: "All ten miners extend one chain." },
       ...fault ? [
@@ -46,8 +43,11 @@ export class Growth {
     ], 3);
     found("", { inside: countOf(first.length, "block"), outside: second.length,
       abandoned: countOf(lost.length, "block") }, run);
-    if (lost.length >= finalDepth) found("deep", { apart: span(end - start), abandoned: lost.length }, run);
-    Object.assign(this.bar, { min: start - 1200, max: Math.min(seconds, this.settled + 1800) });
+    if (final && final !== paid) found("", { again: final.height }, run);
+    if (paid && rival?.isInChain)
+      found("", { apart: span(end - start), depth: countOf(confirmationsOf(paid, blocks), "confirmation") }, run);
+    const lastEvent = Math.max(this.settled, final?.found ?? 0);
+    Object.assign(this.bar, { min: start - 1200, max: Math.min(seconds, lastEvent + 900) });
     const heightAt = time => Math.max(1, ...blocks.filter(block => block.found <= time).map(block => block.height));
     this.heights = [this.bar.min, this.bar.max].map(time => heightAt(Number(time)));
     [this.bar.value, this.blocks, this.drawn] = [this.bar.min, blocks, null];
@@ -80,18 +80,29 @@ export class Growth {
     });
   }
 
+  // What has become of the payment by now: a style and a sentence.
+  fate() {
+    const { time, blocks, spendings: { first, final, rival } } = this;
+    const isSettled = time >= this.settled;
+    if (time < this.run.faults[0].start) return ["", ""];
+    if (isSettled && rival?.isInChain && rival.found <= time)
+      return ["wrong", `Block ${rival.height} has spent the same coin, so the payment to n2 is gone for good.`];
+    if (!first || time < first.found) return ["", "You pay n2 a coin. The payment waits for a block."];
+    if (first.isInChain || !isSettled) {
+      const depth = countOf(confirmationsOf(first, blocks, time), "confirmation");
+      return ["right", `Your payment to n2 is in block ${first.height}, with ${depth}.`];
+    }
+    return final?.found <= time ? ["right", `Your payment was mined again, in block ${final.height}. n2 has its coin.`]
+      : ["", "The block with your payment is dropped. The payment waits for a new one."];
+  }
+
   draw() {
-    const { time, paid } = this;
+    const { time } = this;
     this.clock.value = clock(time);
     for (const { tag } of this.story.draw(time)) if (tag) did(tag, ...this.run.tags);
     showMiners(this.miners, this.run, this.blocks, time);
-    const confirmations = this.branch.filter(block => block.height >= paid.height && block.found <= time).length;
-    const isGone = paid && !paid.isInChain && time >= this.settled;
-    const words = confirmations === 0 ? "" : `Block ${paid.height} pays ${paid.miner} for finding it. `
-      + (isGone ? "That block is dropped: the payment is gone."
-        : `The payment stands, ${countOf(confirmations, "block")} `
-        + `deep${paid.isInChain && time >= this.settled ? " or more" : ""}.`);
-    show(this.payment, words, () => [make("span", { className: isGone ? "wrong" : "right" }, words)]);
+    const [className, words] = this.fate();
+    show(this.payment, words, () => [make("span", { className }, words)]);
     const drawn = `${this.blocks.filter(block => block.found <= time).length} ${time >= this.settled}`;
     if (drawn !== this.drawn) this.redraw();
     this.drawn = drawn;

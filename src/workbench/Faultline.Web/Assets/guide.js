@@ -7,10 +7,12 @@ import { contentsOf, keptWhileDown, sampleAt, samplesOf } from "./facts.js";
 import { Heights } from "./heights.js";
 import { Leases } from "./leases.js";
 import { did, found, lesson } from "./lesson.js";
+import { Lookups } from "./lookups.js";
 import { Loss } from "./loss.js";
 import { Majority } from "./majority.js";
 import { Nines } from "./nines.js";
 import { $, span } from "./page.js";
+import { MailQueues } from "./queues.js";
 import { Ring } from "./ring.js";
 import {
   Story, crowdEventsOf, failureEventsOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf,
@@ -20,8 +22,8 @@ import { Votes } from "./votes.js";
 // A view is made with its element and the run. Its draw(scene) may give more for the stage,
 // and its events replace those of clients.
 const View = {
-  copies: Copies, heights: Heights, ids: Ids, leases: Leases, loss: Loss, majority: Majority, nines: Nines, ring: Ring,
-  votes: Votes,
+  copies: Copies, heights: Heights, ids: Ids, leases: Leases, lookups: Lookups, loss: Loss, mail: MailQueues,
+  majority: Majority, nines: Nines, ring: Ring, votes: Votes,
 }[lesson?.view];
 
 // A view may add to the scenario of its lesson.

@@ -76,3 +76,19 @@ export function arrange({ nodes, clients, topology = "mesh" }, width, height, ma
   const ring = shape === "ring" ? [...pairs(nodes.length, place => place - 1), [nodes.length - 1, 0]] : null;
   return { places, sites: [], links: ring, room: inner };
 }
+
+/**
+ * Gives the same for a layout that a lesson has drawn by hand.
+ * @param {{ places: Record<string, number[]>, links: string[][] }} layout Places are shares of the width and height.
+ * @param {{ nodes: string[] }} cast
+ * @param {number} width
+ * @param {number} height
+ */
+export function arrangeAs({ places, links }, { nodes }, width, height) {
+  return {
+    places: new Map(Object.entries(places).map(([host, [left, top]]) => [host, [left * width, top * height]])),
+    links: links.map(ends => ends.map(node => nodes.indexOf(node))),
+    sites: [],
+    room: Math.min(width, height) / 2,
+  };
+}

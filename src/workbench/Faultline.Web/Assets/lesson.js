@@ -10,7 +10,7 @@ const key = `lesson ${panel?.dataset.lesson}`;
 // What the lesson asks of its page; null on a page without one.
 export const lesson = panel && { view: panel.dataset.view, controls: panel.dataset.controls.split("|"),
   titles: panel.dataset.titles.split("|"), dials: JSON.parse(panel.dataset.dials ?? "[]"),
-  labels: JSON.parse(panel.dataset.labels ?? "{}") };
+  labels: JSON.parse(panel.dataset.labels ?? "{}"), layout: JSON.parse(panel.dataset.layout ?? "null") };
 
 // A lesson can lead over several pages, so what was done is kept while the window is open. A hidden copy keeps nothing.
 const keptOf = name => recorder ? {} : JSON.parse(sessionStorage.getItem(name) ?? "{}");

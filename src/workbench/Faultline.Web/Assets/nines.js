@@ -13,6 +13,20 @@ const month = 30 * 24 * 3600;
 /** The rows of the runs so far, by their numbers of machines. @type {Map<number, HTMLElement>} */
 const rows = new Map();
 
+/**
+ * The chance that a majority is down, by the binomial distribution. A run of minutes is too short to measure it.
+ * @param {number} machines
+ */
+function chanceOfOutage(machines) {
+  const down = outage / period;
+  let [chance, ways] = [0, 1];
+  for (let running = 0; running <= machines / 2; running++) {
+    chance += ways * (1 - down) ** running * down ** (machines - running);
+    ways *= (machines - running) / (running + 1);
+  }
+  return chance;
+}
+
 export class Nines {
   hidesLeaders = true;
 
@@ -39,17 +53,18 @@ export class Nines {
    * @param {Shown} shown
    */
   constructor(element, { run, outcome, answers }) {
-    const failed = answers.filter(({ kind }) => kind === "none").length / answers.length;
+    const failed = chanceOfOutage(run.nodes.length);
     const cost = Math.round(outcome.messages / answers.length);
     found("", { cost }, run);
 
     /** @type {(name: string, cells: (string | number)[]) => HTMLElement} */
     const rowOf = (name, cells) => make("tr", {}, ...cells.map(cell => make(name, { className: "number" }, `${cell}`)));
-    const downtime = failed > 0 ? span(failed * month) : "none measured";
-    rows.set(run.nodes.length, rowOf("td", [run.nodes.length, shareOf(answers), downtime, cost]));
+    const expected = `${(100 - 100 * failed).toFixed(1)}%`;
+    rows.set(run.nodes.length, rowOf("td", [run.nodes.length, shareOf(answers), expected, span(failed * month), cost]));
     for (const [machines, row] of rows) row.className = machines === run.nodes.length ? "chosen" : "";
     element.replaceChildren(make("table", { className: "nines" },
-      make("thead", {}, rowOf("th", ["Machines", "In time", "Down in a month", "Messages per operation"])),
+      make("thead", {}, rowOf("th",
+        ["Machines", "In time, in this run", "Expected uptime", "Down in a month", "Messages per operation"])),
       make("tbody", {}, ...[...rows].sort(([one], [other]) => one - other).map(([, row]) => row))));
   }
 

@@ -97,7 +97,8 @@ async function show(started, { at, playing }) {
   setSpeed();
   if (!isSameCast) {
     // The console and tests find places on the stage with it.
-    window.stage = stage = new Stage(canvas, run, { isPlain: Boolean(lesson), labels: lesson?.labels });
+    window.stage = stage = new Stage(canvas, run,
+      { isPlain: Boolean(lesson), labels: lesson?.labels, layout: lesson?.layout });
     select(null);
   }
   toForm(run.scenario);

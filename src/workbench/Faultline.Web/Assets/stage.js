@@ -1,6 +1,6 @@
 // Draws the hosts of a run and the messages between them.
 import { islandsOf } from "./islands.js";
-import { arrange } from "./layout.js";
+import { arrange, arrangeAs } from "./layout.js";
 import { SvgPen } from "./picture.js";
 
 const palette = ["--ok", "--p99", "--event", "--unknown", "--exceeded", "--fault"];
@@ -11,12 +11,12 @@ const moveTime = matchMedia("(prefers-reduced-motion: reduce)").matches ? 1 : 35
 
 export class Stage {
   // A plain stage leaves out what a beginner need not read: kinds of messages, ballots and log indexes.
-  // Labels say what some hosts are.
-  constructor(canvas, cast, { isPlain = false, labels = {} } = {}) {
+  // Labels say what some hosts are. A layout replaces the places that follow from the network.
+  constructor(canvas, cast, { isPlain = false, labels = {}, layout = null } = {}) {
     this.canvas = canvas;
     this.context = canvas.getContext("2d");
     this.cast = cast;
-    Object.assign(this, { isPlain, labels, apart: 0, isMoving: false });
+    Object.assign(this, { isPlain, labels, layout, apart: 0, isMoving: false });
     this.readColours();
     this.fit();
   }
@@ -38,7 +38,8 @@ export class Stage {
     canvas.width = Math.round(this.width * scale);
     canvas.height = Math.round(this.height * scale);
     this.context.setTransform(scale, 0, 0, scale, 0, 0);
-    Object.assign(this, arrange(cast, this.width, this.height, this.isPlain ? 1.7 : undefined));
+    Object.assign(this, this.layout ? arrangeAs(this.layout, cast, this.width, this.height)
+      : arrange(cast, this.width, this.height, this.isPlain ? 1.7 : undefined));
     this.homes = this.places;
     this.radius = Math.max(7,
       Math.min(24, this.isPlain ? this.height / 11 : 24, this.room * 2.2 / Math.max(cast.nodes.length, 4)));
@@ -83,7 +84,7 @@ export class Stage {
   }
 
   // scene: { time, hosts: Map(name -> {up, leads, index}), messages, names, pulses, cuts, clocks, liars, leases, says,
-  // sides, flooded, values, timers, selected, link }
+  // sides, flooded, values, timers, labels, selected, link }
   draw(scene) {
     this.scene = scene;
     const { context: pen, colours, cast } = this;
@@ -98,7 +99,8 @@ export class Stage {
     if (scene.clocks && this.radius >= 12) for (const host of cast.nodes) this.clock(host, scene.time, scene.clocks(host));
     for (const [host, left] of scene.leases ?? []) if (left > 0) this.rest(host, left, 5, "--p99");
     for (const [host, left] of scene.timers ?? []) if (left > 0) this.rest(host, left, 3, "--muted");
-    for (const [host, words] of Object.entries(this.labels)) if (this.places.has(host)) this.label(host, words);
+    for (const [host, words] of Object.entries(scene.labels ?? this.labels))
+      if (this.places.has(host)) this.label(host, words);
     for (const [host, words] of scene.says ?? []) this.bubble(host, words);
     if (scene.link) {
       pen.strokeStyle = colours["--broken"];

@@ -17,6 +17,7 @@ const faultWords = {
   flood: ({ node }) => [`A crowd floods ${node} with requests.`, "The flood ends."],
   loss: ({ node, chance }) =>
     [`The network loses ${chance} of the packets${node ? ` of ${node}` : ""}.`, "No more packets are lost."],
+  reordering: () => ["Some packets are delayed, and others overtake them.", "No more packets are delayed."],
   corruption: () => ["The network begins to flip bits.", "No more bits are flipped."],
   "stale-routes": () => ["Routers stop updating their routes.", "Routes are updated again."],
   "silent-towards": ({ nodes, towards }) =>

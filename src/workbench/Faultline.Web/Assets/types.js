@@ -25,7 +25,16 @@
 
 /** @typedef {{ run: Run, outcome: { messages: number }, answers: Answer[] }} Shown A run that has ended. */
 
-/** @typedef {{ height: number, miner: string, found: number, isInChain: boolean, work: number }} Block */
+/**
+ * @typedef {object} Block
+ * @property {number} height
+ * @property {number} parent The place of the block before it; -1 for the first.
+ * @property {string} miner
+ * @property {number} found
+ * @property {boolean} isInChain
+ * @property {number} work The mean number of attempts that it takes.
+ * @property {"Payment" | "Double spend" | null} holds
+ */
 
 /** @typedef {{ time: number, text: string, tag?: string, isWrong?: boolean }} StoryEvent */
 

@@ -24,6 +24,10 @@ internal sealed class ResultEndpoints(RunShelf runs)
         app.GetJson("/runs/{run}/objectives", ObjectivesAsync);
         app.GetJson("/runs/{run}/replies", context => WatchAsync(context, static () => new ReplyWatch()));
         app.GetJson("/runs/{run}/heard", context => WatchAsync(context, () => new HearingWatch(context.Text("by"))));
+        app.GetJson("/runs/{run}/segments", context => WatchAsync(context, static () => new SegmentWatch()));
+        app.GetJson("/runs/{run}/lookups", context => WatchAsync(context, static () => new LookupWatch()));
+        app.GetJson("/runs/{run}/availability",
+            context => Task.Run(() => AvailabilityJson.Measure(runs.Of(context).Setup, context.RequestAborted)));
         GetResult("answers", static (context, run) => context.WriteJsonAsync(json => AnswersJson.Write(json, run)));
         GetResult("report.html", ReportAsync);
         GetResult("run.json", static (context, run) => context.FileAsync("run.json", RunFile.From(run).ToJson()));

@@ -28,12 +28,13 @@ namespace Faultline.Web.Lessons;
 /// <param name="View">The name of the picture that shows its point; null if the stage is enough.</param>
 /// <param name="Titles">The titles of two runs side by side; null for none.</param>
 /// <param name="Terms">The words that its pictures use beside those of its texts.</param>
+/// <param name="Layout">The places of the hosts and their links, as in <c>layout.js</c>; null for the usual.</param>
 internal sealed partial record Lesson(
     int Number, string Title, string Question, IReadOnlyList<LessonStep> Steps, IReadOnlyList<PreparedRun> Runs,
     string Answer, IReadOnlyList<string> Commands, string? Subject = null, IReadOnlyList<LessonChoice>? Choices = null,
     JsonArray? Dials = null, JsonObject? Labels = null, LessonPage? Page = null, LessonPage? LastPage = null,
     IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null,
-    string Terms = "")
+    string Terms = "", JsonObject? Layout = null)
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
     public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);

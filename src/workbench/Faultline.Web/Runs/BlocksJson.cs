@@ -21,6 +21,7 @@ internal static class BlocksJson
                 ["miner"] = block.Miner.ToString(),
                 ["found"] = block.Found.TotalSeconds,
                 ["isInChain"] = block.Entry.IsAncestorOf(history.Tip!),
+                ["holds"] = block.Holds,
                 ["work"] = Target.Work(block.Entry.Header.Bits).ToDouble(),
                 ["hash"] = (after?[place].Hash ?? block.Entry.Hash).ToString(),
                 ["previous"] = (after?[place].Header.Previous ?? block.Entry.Header.Previous).ToString(),
