@@ -56,7 +56,8 @@ public sealed class StubTests : IDisposable
     }
 
     [Theory]
-    [InlineData("lost-request", "Connection reset")]
+    [InlineData("unavailable", "HTTP Error 503")]
+    [InlineData("rate-limited", "HTTP Error 429")]
     public void A_call_inside_TLS_has_a_name_and_gets_faults(string kind, string error)
     {
         UseRates("stubs: { api.bank.test: {} }");
@@ -74,10 +75,23 @@ public sealed class StubTests : IDisposable
     public void A_stub_serves_on_the_real_kernel_too()
     {
         Assert.SkipWhen(Confirmer.Obstacle(withPowerLoss: false) is not null, "no namespaces");
-        UseRates("stubs: { api.bank.test: {} }");
-        Assert.Equal(1, Test("--only", $"lost-response.{Call}").ExitCode);
+        Use(TestImage.With("curl", "sleep"), """
+            services:
+              shop:
+                image: test
+                pull_policy: never
+                command: >
+                  sh -c 'for status in 200 429; do
+                  until [ $$(curl -so /dev/null -w %{http_code} https://api.test) = $$status ]; do sleep 1; done;
+                  done; exit 7'
+            x-faultline:
+              for: 15s
+              stubs: { api.test: {} }
+              faults: [{ kind: call, start: 5s, end: 12s, node: shop, peer: api.test, failure: rate-limited }]
+            """);
+        Assert.Contains("code 7", _project.Run(1));
 
-        var confirmed = _project.Command("confirm", $"out/lost-response.{Call}");
+        var confirmed = _project.Command("confirm", "out");
 
         Assert.True(confirmed.ExitCode == 1, confirmed.Output + confirmed.Errors);
     }

@@ -17,14 +17,14 @@ internal sealed class ContainerJson(ListedContainer container, ListedContainer? 
 
     private Machine Machine => container.Node.Host.Machine;
 
-    private string? Image => container.Node.Version.Image?.Name;
+    private string? ImageName => container.Node.Version.Image?.Name;
 
     /// <summary>Gets its entry in the list of containers.</summary>
     public JsonObject Summary() => new()
     {
         ["Id"] = container.Id,
         ["Names"] = new JsonArray($"/{container.Name}"),
-        ["Image"] = Image,
+        ["Image"] = ImageName,
         ["Created"] = Machine.Epoch / Machine.Second,
         ["State"] = container.Status,
         ["Status"] = container.IsUp ? "Up" : "Exited",
@@ -50,7 +50,7 @@ internal sealed class ContainerJson(ListedContainer container, ListedContainer? 
         ["Config"] = new JsonObject
         {
             ["Hostname"] = container.Node.Host.Name,
-            ["Image"] = Image,
+            ["Image"] = ImageName,
             ["Labels"] = Labels(),
             ["ExposedPorts"] = ByPort(static _ => new JsonObject()),
         },
@@ -62,7 +62,7 @@ internal sealed class ContainerJson(ListedContainer container, ListedContainer? 
     {
         var attributes = Labels();
         attributes["name"] = container.Name;
-        attributes["image"] = Image;
+        attributes["image"] = ImageName;
         var date = Machine.Epoch + Machine.Now;
         return new JsonObject
         {

@@ -14,6 +14,10 @@ internal sealed class CallBreaker
     private static readonly byte[] ServiceUnavailable =
         "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8.ToArray();
 
+    private static readonly byte[] TooManyRequests =
+        "HTTP/1.1 429 Too Many Requests\r\nRetry-After: 1\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8
+            .ToArray();
+
     private readonly Machine _machine;
     private readonly CallFault _fault;
     private readonly FaultEffect _effect;
@@ -38,6 +42,18 @@ internal sealed class CallBreaker
         World.Messages.Install(Drops);
     }
 
+    /// <summary>Gets or sets the number of fitting calls that still pass before one is broken.</summary>
+    public int Skips { get; set; }
+
+    /// <summary>Gets whether a response is lost by an orderly close, as at a proxy, instead of a reset.</summary>
+    public bool ClosesInOrder { get; init; }
+
+    /// <summary>Gets whether the caller also crashes when its request is lost.</summary>
+    public bool CrashesCaller { get; init; }
+
+    /// <summary>Gets the last call that it has broken; null for none.</summary>
+    public RemoteCall? Broken => _struck?.Call;
+
     private World World => _machine.World;
 
     /// <summary>Breaks no more calls, and delivers what is late.</summary>
@@ -58,8 +74,10 @@ internal sealed class CallBreaker
         if (_fault.Call is null ? call.IsSetup : site.Name != _fault.Call) return;
         if (cause is not null && cause == _struck?.Cause && call.Text == _struck.Call.Text) _effect.IsRepeated = true;
         if (_left == 0 || (_fault.During ?? site.During) != site.During || !Fits(call)) return;
+        if (Skips-- > 0) return;
         _left--;
-        if (call.ExpectsResponse && _fault.Failure is not (CallFailure.LostRequest or CallFailure.Unavailable))
+        if (call.ExpectsResponse
+            && _fault.Failure is not (CallFailure.LostRequest or CallFailure.Unavailable or CallFailure.RateLimited))
             _awaited.Add(tracked);
         else
             Strike(tracked);
@@ -67,7 +85,8 @@ internal sealed class CallBreaker
 
     private bool Fits(RemoteCall call) => _fault.Failure switch
     {
-        CallFailure.Unavailable => call.Protocol == ProtocolNames.Http,
+        CallFailure.Unavailable or CallFailure.RateLimited =>
+            call is { Protocol: ProtocolNames.Http, Witness: null or { IsCallee: true } },
         CallFailure.LostResponse or CallFailure.LateResponse => call.ExpectsResponse,
         _ => true,
     };
@@ -87,15 +106,21 @@ internal sealed class CallBreaker
         _effect.Add(EffectUnit.CallsBroken, 1);
         switch (_fault.Failure)
         {
+            case CallFailure.LostResponse when ClosesInOrder:
+                _cut.TryAdd(call.Connection, false);
+                _machine.After(Machine.Second / 1000, () => Close(call, lastBytes: []));
+                break;
             case CallFailure.LostRequest or CallFailure.LostResponse:
                 _cut.TryAdd(call.Connection, true);
+                if (CrashesCaller) _machine.After(0, Crash);
                 break;
             case CallFailure.LateResponse:
                 _held.Add((tracked, []));
                 break;
-            case CallFailure.Unavailable:
+            case CallFailure.Unavailable or CallFailure.RateLimited:
+                var refusal = _fault.Failure == CallFailure.Unavailable ? ServiceUnavailable : TooManyRequests;
                 _cut.TryAdd(call.Connection, false);
-                _machine.After(Machine.Second / 1000, () => Refuse(call));
+                _machine.After(Machine.Second / 1000, () => Close(call, call.Witness?.Forge(refusal) ?? refusal));
                 break;
             case CallFailure.CallerCrash:
                 // The request of a call without a response must have left.
@@ -111,7 +136,7 @@ internal sealed class CallBreaker
     }
 
     /// <summary>Responds as a proxy in front of the callee would, and ends the connection.</summary>
-    private void Refuse(RemoteCall call)
+    private void Close(RemoteCall call, byte[] lastBytes)
     {
         if (_machine.Calls.EndOf(call.Caller, call) is not { } end) return;
         var reset = PathReset.SegmentOf(end).Refusal();
@@ -121,7 +146,7 @@ internal sealed class CallBreaker
             Sequence = end.Received,
             Acknowledged = end.Sent,
             Window = ushort.MaxValue,
-            Bytes = ServiceUnavailable,
+            Bytes = lastBytes,
         });
         Deliver(call.Callee, call.Caller, reset.Refusal());
     }

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Faultline.Programs.Sandboxes;
 
 /// <summary>The calls with which a <see cref="Launcher"/> puts the files of a sandbox together.</summary>

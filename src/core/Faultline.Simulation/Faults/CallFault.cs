@@ -96,8 +96,12 @@ public enum CallFailure
 
     /// <summary>Nothing happens to the call. A run with it is the twin of one whose clients pause.</summary>
     None,
+
+    /// <summary>The request does not arrive, and the caller gets the status 429. Only for HTTP/1.</summary>
+    RateLimited,
 }
 
 /// <summary>Converts a <see cref="CallFailure"/> to and from its word.</summary>
 public sealed class CallFailureConverter() : WordConverter<CallFailure>(
-    "a failure of a call", "lost-request", "lost-response", "late-response", "unavailable", "caller-crash", "none");
+    "a failure of a call", "lost-request", "lost-response", "late-response", "unavailable", "caller-crash", "none",
+    "rate-limited");

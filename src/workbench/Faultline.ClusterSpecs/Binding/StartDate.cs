@@ -2,6 +2,7 @@ using System.IO.Enumeration;
 using System.Text;
 using System.Text.Json.Nodes;
 using Faultline.Programs;
+using Faultline.Programs.Sandboxes;
 
 namespace Faultline.Workbench.Binding;
 
@@ -76,9 +77,9 @@ internal static class StartDate
 
     private static bool HasEnding(string path) => Endings.Contains(Path.GetExtension(path));
 
-    private static IEnumerable<string> FilesIn(string path, int depth)
+    private static string[] FilesIn(string path, int depth)
     {
-        if (Faultline.Programs.Sandboxes.SandboxFiles.IsKernels(path) || path == "/") return [];
+        if (SandboxFiles.IsKernels(path) || path == "/") return [];
         if (!Directory.Exists(path)) return [path];
         var options = new EnumerationOptions
         {
@@ -86,11 +87,12 @@ internal static class StartDate
             MaxRecursionDepth = depth,
             AttributesToSkip = FileAttributes.ReparsePoint,
         };
-        return new FileSystemEnumerable<string>(path, static (ref entry) => entry.ToFullPath(), options)
+        var files = new FileSystemEnumerable<string>(path, static (ref entry) => entry.ToFullPath(), options)
         {
             ShouldIncludePredicate = static (ref entry) => !entry.IsDirectory,
             ShouldRecursePredicate = static (ref entry) => !Foreign.Contains(entry.FileName.ToString()),
         };
+        return [.. files];
     }
 
     /// <summary>A file that cannot be read is reported when it is mounted. A named pipe has no length.</summary>

@@ -13,7 +13,7 @@ internal static class Catalog
         new Crash(Short), new Crash(Long), new RestartWithout(), new NewAddress(), new Reset(), new PowerLoss(Short),
         new LostResponse(), new Stop(Short), new Reboot(), new Partition(), new DnsFailure(), new Pause(Long),
         new ClockBack(), new DeadConnection(), new CallerCrash(), new LateResponse(), new Unavailable(),
-        new RepeatedLoss(new LostResponse()), new RepeatedLoss(new LostRequest()), new LostRequest(),
+        new RateLimited(), new RepeatedLoss(new LostResponse()), new RepeatedLoss(new LostRequest()), new LostRequest(),
         new Stop(Long), new PowerLoss(Long), new Pause(Short),
     ];
 
