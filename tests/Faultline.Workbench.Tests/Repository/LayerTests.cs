@@ -82,7 +82,7 @@ public sealed class LayerTests
         Assert.Equal(
             [
                 "Faultline.ClusterSpecs to Faultline.Runs",
-                "Faultline.Internet to Faultline.Serving",
+                "Faultline.Internet to Faultline.Serving", "Faultline.Internet to Faultline.Web",
                 "Faultline.Maelstrom to Faultline.App", "Faultline.Maelstrom to Faultline.Runs",
                 "Faultline.Maelstrom to Faultline.Web",
                 "Faultline.Programs to Faultline.ClusterSpecs",

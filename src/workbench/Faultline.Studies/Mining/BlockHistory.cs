@@ -12,7 +12,7 @@ namespace Faultline.Workbench.Mining;
 public sealed record MinedBlock(HeaderEntry Entry, NodeId Miner, TimeSpan Found)
 {
     /// <summary>The transaction of an attack that it holds: <c>Payment</c>, <c>Double spend</c> or null.</summary>
-    internal string? Holds { get; init; }
+    public string? Holds { get; init; }
 }
 
 /// <summary>All blocks that the nodes of a run mine, those of abandoned branches included.</summary>
