@@ -24,6 +24,7 @@ public sealed class ScreenTests : IDisposable
         Assert.Matches(
             "^HELD: .* 7 nodes \\(5 members, 2 spares\\).* linearizable held every operation .* progress held "
             + ".* failed, .* Failures and timeouts break no guarantee here.* max .* \\(faults included\\) "
+            + "replicas \\d+ elections, decided up to index [\\d,]+, \\d+ snapshots "
             + "faults \\d+ of \\d+ kinds.* report faultline-out/kv-paxos-1/report.html Next, .* --seeds 1..20 $",
             Regex.Replace(outcome.Output, @"\s+", " "));
         var report = File.ReadAllText(_faultline.PathOf("faultline-out", "kv-paxos-1", "report.html"));
