@@ -1,7 +1,11 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 using Faultline.Checking.Verdicts;
+using Faultline.Programs.Tls;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Stubs;
 using Faultline.Workbench.Tests.Programs;
+using Org.BouncyCastle.Security;
 
 namespace Faultline.Workbench.Tests.Outside;
 
@@ -53,6 +57,23 @@ public sealed class StubRunTests : IDisposable
         Fetch("java Main");
     }
 
+    /// <summary>Since version 18, Java has its authorities in PKCS #12 without a password.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData("-J-Dkeystore.pkcs12.certProtectionAlgorithm=NONE -J-Dkeystore.pkcs12.macAlgorithm=NONE")]
+    public void A_store_that_keytool_has_written_is_extended(string options)
+    {
+        const string import = "-importcert -noprompt -file own.pem -alias own -keystore cacerts -storepass changeit";
+        var pem = PemEncoding.WriteString("CERTIFICATE", Authority.Issue("own.test"));
+        var folder = Compile("/usr/bin/keytool", $"{options} {import}", "own.pem", pem);
+        var store = new JksStore();
+
+        var extended = JavaTrustStore.Add(File.ReadAllBytes($"{folder}/cacerts"), Authority.Certificate);
+
+        store.Load(new MemoryStream(extended), "changeit");
+        Assert.Equal(["faultline", "own"], store.Aliases.Order());
+    }
+
     [Fact]
     public void Dotnet_trusts_it()
     {
@@ -76,13 +97,14 @@ public sealed class StubRunTests : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    private void Compile(string compiler, string arguments, string name, string source)
+    private string Compile(string compiler, string arguments, string name, string source)
     {
         Assert.SkipUnless(File.Exists(compiler), $"{compiler} is not installed");
-        var folder = Path.GetDirectoryName(_file.Write(name, source));
+        var folder = Path.GetDirectoryName(_file.Write(name, source))!;
         using var process = Process.Start(new ProcessStartInfo(compiler, arguments) { WorkingDirectory = folder })!;
         process.WaitForExit();
         Assert.Equal(0, process.ExitCode);
+        return folder;
     }
 
     private CompletedRun Fetch(string command)
