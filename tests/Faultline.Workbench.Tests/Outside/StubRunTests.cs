@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Tls;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Runs;
-using Faultline.Workbench.Stubs;
 using Faultline.Workbench.Tests.Programs;
 using Org.BouncyCastle.Security;
 

@@ -4,7 +4,6 @@ using System.Text;
 using Faultline.Exploring.Copies;
 using Faultline.Programs.Tls;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Stubs;
 using Org.BouncyCastle.Security;
 
 namespace Faultline.Workbench.Tests.Outside;

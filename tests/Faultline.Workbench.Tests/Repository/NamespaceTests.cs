@@ -26,6 +26,7 @@ public sealed class NamespaceTests
     public void The_simulated_kernel_never_refers_to_the_supervisor() => Assert.Equal(
         [
             "Faultline.Programs", "Faultline.Programs.BuiltIn", "Faultline.Programs.Drivers",
+            "Faultline.Programs.Engine",
             "Faultline.Programs.Guests", "Faultline.Programs.Lines", "Faultline.Programs.Probing",
             "Faultline.Programs.Snapshots",
         ],

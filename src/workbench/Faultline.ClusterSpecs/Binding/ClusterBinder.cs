@@ -4,7 +4,6 @@ using Faultline.Workbench.Images;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
-using Faultline.Workbench.Stubs;
 
 namespace Faultline.Workbench.Binding;
 

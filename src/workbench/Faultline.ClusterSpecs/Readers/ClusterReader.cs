@@ -4,7 +4,6 @@ using Faultline.Workbench.Files;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
-using Faultline.Workbench.Stubs;
 using YamlDotNet.RepresentationModel;
 
 namespace Faultline.Workbench.Readers;

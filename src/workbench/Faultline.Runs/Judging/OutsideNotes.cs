@@ -2,9 +2,9 @@ using Faultline.Programs.Outside;
 using Faultline.Programs.Probing;
 using Faultline.Programs.Protocols;
 using Faultline.Workbench.Binding;
+using Faultline.Workbench.Readers;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Specs;
-using Faultline.Workbench.Stubs;
 
 namespace Faultline.Workbench.Judging;
 

@@ -3,7 +3,7 @@ using System.Text;
 using Org.BouncyCastle.Pkcs;
 using Org.BouncyCastle.Security;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Binding;
 
 /// <summary>Adds a certificate to Java's file <c>cacerts</c>.</summary>
 /// <remarks>It writes the format JKS itself, because the library stores the real time in each entry.</remarks>

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Faultline.Programs.Outside;
 using Microsoft.OpenApi;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Writes a JSON value that has the shape of a schema.</summary>
 internal sealed class SchemaExample

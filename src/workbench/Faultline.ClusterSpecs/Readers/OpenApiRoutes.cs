@@ -10,7 +10,7 @@ using Microsoft.OpenApi;
 using Microsoft.OpenApi.Reader;
 using YamlDotNet.RepresentationModel;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Gives each operation of an OpenAPI document its first successful response.</summary>
 /// <remarks>It follows no reference to another file or a URL.</remarks>

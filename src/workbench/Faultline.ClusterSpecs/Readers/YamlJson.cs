@@ -1,12 +1,11 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Faultline.Programs.Outside;
-using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Writes a value of YAML as JSON. <see cref="StubRoute.Id"/> without quotes stays without them.</summary>
 internal static partial class YamlJson

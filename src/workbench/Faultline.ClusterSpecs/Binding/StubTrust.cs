@@ -7,7 +7,7 @@ using Faultline.Programs.Sandboxes.Containers;
 using Faultline.Programs.Tls;
 using Faultline.Programs.Tracing;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Binding;
 
 /// <summary>Makes the programs of a host trust the certificates of stubs. It changes no file of this machine.</summary>
 /// <remarks>Many libraries ignore environment variables and bring their own CA bundle, so it extends those.</remarks>

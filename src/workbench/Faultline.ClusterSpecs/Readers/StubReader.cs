@@ -2,12 +2,11 @@ using System.Text.RegularExpressions;
 using Faultline.Programs;
 using Faultline.Programs.Http;
 using Faultline.Programs.Outside;
-using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using Faultline.Workbench.Specs;
 using YamlDotNet.RepresentationModel;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Reads the key <c>stubs</c>. Each stub becomes a node, after those of the project.</summary>
 internal static partial class StubReader

@@ -1,11 +1,10 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs.Http;
 using Faultline.Programs.Outside;
-using Faultline.Workbench.Readers;
 using Faultline.Workbench.Scenarios;
 using YamlDotNet.RepresentationModel;
 
-namespace Faultline.Workbench.Stubs;
+namespace Faultline.Workbench.Readers;
 
 /// <summary>Reads the fixed responses of a stub.</summary>
 internal static partial class ResponseReader
