@@ -13,6 +13,9 @@ internal static class CheckpointLab
     /// <summary>So many values fill the disk more than twice.</summary>
     private const int ManyWrites = 150;
 
+    /// <summary>So many values fill the disk once, and so force another checkpoint.</summary>
+    private const int WritesAfterInterruption = ManyWrites / 2;
+
     private static readonly NodeId Store = NodeId.Node(1);
     private static readonly string[] Keys = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
@@ -47,7 +50,13 @@ internal static class CheckpointLab
         Fill(run);
         for (var write = 0; write < writes; write++)
         {
-            if (run.Aim is { } aim && aim.From == run.Now) Interrupt(run, aim);
+            if (run.Aim is { } aim && aim.From == run.Now)
+            {
+                Interrupt(run, aim);
+                Write(run, WritesAfterInterruption);
+                break;
+            }
+
             Write(run, 1);
         }
 
