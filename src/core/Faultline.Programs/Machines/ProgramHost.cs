@@ -243,7 +243,7 @@ internal sealed class ProgramHost : IDisposable
         if (!isNew)
         {
             Sandbox.ClearMemory();
-            WriteNames();
+            if (Container.MountAt(Sandbox.NamesFile) is null) WriteNames();
             return;
         }
 

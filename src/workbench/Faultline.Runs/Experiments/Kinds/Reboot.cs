@@ -13,5 +13,8 @@ internal sealed class Reboot() : ExperimentKind("reboot")
         return [experiment with { Commands = project.Engine.Reboot() }];
     }
 
-    public override string? Advise(Diagnosis diagnosis) => new RestartWithout().Advise(diagnosis);
+    /// <summary>A reboot alone does not tell a missing dependency from a leftover, such as a lock file.</summary>
+    public override string? Advise(Diagnosis diagnosis) => new RestartWithout().Advise(diagnosis) is { } retry
+        ? $"{retry}, and start with what its last run has left"
+        : null;
 }
