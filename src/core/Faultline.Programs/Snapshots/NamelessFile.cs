@@ -1,6 +1,7 @@
 using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Sandboxes.Tables;
 using Faultline.Programs.Tracing;
+using Microsoft.Win32.SafeHandles;
 
 namespace Faultline.Programs.Snapshots;
 
@@ -92,9 +93,26 @@ internal sealed class NamelessFile
     /// <summary>It gets its name for a moment, in the nearest folder that is left.</summary>
     private long CreateRemoved(Sandbox sandbox, SavedEntry removed, Dictionary<FileNumber, string> made)
     {
-        var (parent, name, held) = (Path.GetDirectoryName(_name) ?? "/", Path.GetFileName(_name), -1L);
+        var parent = Path.GetDirectoryName(_name) ?? "/";
         while (sandbox.Files.StateAt(parent) is not { IsFolder: true }) parent = Path.GetDirectoryName(parent) ?? "/";
         using var place = sandbox.Files.Open(parent, SandboxFiles.Folder) ?? throw SandboxFiles.NotOpened(parent);
+        try
+        {
+            return CreateIn(place, Path.GetFileName(_name), sandbox, removed, made);
+        }
+        catch (IOException) when (made.TryGetValue(removed.Number, out var otherName))
+        {
+            // It still has another name, as git's objects do, and no hard link can cross a mount.
+            using var beside = SandboxFiles.OpenLink(Path.GetDirectoryName(otherName)!, SandboxFiles.Folder)
+                ?? throw SandboxFiles.NotOpened(otherName);
+            return CreateIn(beside, ".removed", sandbox, removed, made);
+        }
+    }
+
+    private static long CreateIn(
+        SafeFileHandle place, string name, Sandbox sandbox, SavedEntry removed, Dictionary<FileNumber, string> made)
+    {
+        var held = -1L;
         var folder = FormattableString.Invariant($"/proc/self/fd/{place.DangerousGetHandle()}");
         SavedEntry.WithoutEntry(folder, name, () =>
         {
