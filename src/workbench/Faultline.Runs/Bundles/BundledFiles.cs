@@ -69,9 +69,15 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
 
         foreach (var path in all.Where(static path => Path.GetFileName(path) == ".env"))
             ClusterSecrets.AddEnvFile(Path.GetDirectoryName(path)!, ProgramOptions.ShellVariables);
-        foreach (var path in all) Copy(path, target + path);
+        // A database needs the empty directories beside its files.
+        var parents = all.Select(static path => Path.GetDirectoryName(path)!).Except(folders).Where(IsInFolders);
+        foreach (var path in all.Concat(parents.SelectMany(EmptyFoldersIn))) Copy(path, target + path);
         foreach (var folder in Directory.GetDirectories(target, "*", SearchOption.AllDirectories))
+        {
             Directory.SetLastWriteTimeUtc(folder, DateTime.UnixEpoch);
+            if (IsInFolders(Path.GetDirectoryName(folder[target.Length..])!)) CopyMode(folder[target.Length..], folder);
+        }
+
         return new BundleManifest
         {
             Format = BundleManifest.CurrentFormat,
@@ -96,6 +102,17 @@ internal sealed partial class BundledFiles(ProgramSystem system, CompletedRun ru
 
     private static bool IsIn(string path, string folder) =>
         (path + "/").StartsWith(folder + "/", StringComparison.Ordinal);
+
+    private static IEnumerable<string> EmptyFoldersIn(string parent) => Directory
+        .EnumerateDirectories(parent, "*", new EnumerationOptions())
+        .Where(static folder => !Directory.EnumerateFileSystemEntries(folder, "*", new EnumerationOptions()).Any());
+
+    /// <summary>PostgreSQL, for one, refuses a directory that others may read.</summary>
+    private static void CopyMode(string folder, string copy)
+    {
+        const UnixFileMode own = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(copy, File.GetUnixFileMode(folder) | own);
+    }
 
     /// <summary>A link is copied as what it leads to.</summary>
     private void Copy(string path, string copy)
