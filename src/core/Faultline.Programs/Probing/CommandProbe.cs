@@ -1,3 +1,4 @@
+using Faultline.Programs.Sessions;
 using Faultline.Programs.Supervision;
 
 namespace Faultline.Programs.Probing;
@@ -9,8 +10,9 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
     /// <summary>The time in which it must end if nobody knows how long it takes.</summary>
     private static readonly TimeSpan FirstLimit = TimeSpan.FromMinutes(10);
 
-    private readonly CommandRequests _requests = new(client.Id, client.Host.Machine.Conversations);
+    private readonly CommandRequests _requests = new(client.Id, client.Host.Machine);
     private TimeSpan? _longest;
+    private long _workBefore;
     private Stage _stage;
     private TimeSpan _begun, _restarted;
 
@@ -29,6 +31,12 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
     /// Gets its first failure during the faults in which each request had a usual status; null for none.
     /// </summary>
     public ProbeFailure? SilentFailure { get; private set; }
+
+    /// <inheritdoc cref="ProbeResult.Passes"/>
+    public IReadOnlyList<CommandPass> LastPasses { get; private set; } = [];
+
+    /// <summary>Gets or sets the recorded requests that take the place of the command; null to run it.</summary>
+    public IRequestLoop? Replay { get; set; }
 
     public bool HasFailedUnderFaults { get; private set; }
 
@@ -49,6 +57,13 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
     protected override void Begin(TimeSpan now)
     {
         _begun = now;
+        if (HasFaults && Replay is not null)
+        {
+            Replay.Begin(Host.Host.Machine);
+            return;
+        }
+
+        _workBefore = Host.Host.Work;
         _requests.Clear();
         Host.Kill();
         Host.Start();
@@ -56,6 +71,7 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
 
     protected override bool HasEnded(TimeSpan waited, out ProbeFailure? failure)
     {
+        if (HasFaults && Replay is not null) return HasReplayEnded(Replay, out failure);
         failure = Host.Exit switch
         {
             { ExitCode: 0 } => null,
@@ -80,8 +96,16 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey) : Probe
         return true;
     }
 
+    private bool HasReplayEnded(IRequestLoop replay, out ProbeFailure? failure)
+    {
+        failure = replay.Failure is { } words ? new(Symptom.Command, words) : null;
+        if (replay is { HasEnded: true, HasWrongContent: true }) SilentFailure ??= failure;
+        return replay.HasEnded;
+    }
+
     private void Learn(TimeSpan duration)
     {
+        LastPasses = [.. LastPasses.TakeLast(1), new(Host.Id, [.. _requests.Calls], Host.Host.Work - _workBefore)];
         survey.OnPassed(Host.Id, _begun);
         _requests.Learn();
         IsRepeatable = PassingSince is not null;

@@ -1,4 +1,6 @@
+using Faultline.Programs.Machines;
 using Faultline.Programs.Protocols;
+using Faultline.Programs.Sessions;
 
 namespace Faultline.Programs.Probing;
 
@@ -8,15 +10,22 @@ internal sealed class CommandRequests
     private const int MaxRequests = 20_000;
 
     private readonly List<RemoteCall> _requests = [];
+    private readonly List<TimeSpan> _times = [];
     private readonly Dictionary<(NodeId Server, string Name), List<ResponseKind>> _usual = [];
 
     /// <summary>The requests that have not succeeded even once in some run of the baseline.</summary>
     private readonly HashSet<(NodeId Server, string Name)> _mayFail = [];
 
-    public CommandRequests(NodeId client, Conversations conversations) => conversations.Requested += call =>
+    public CommandRequests(NodeId client, Machine machine) => machine.Conversations.Requested += call =>
     {
-        if (call.Caller == client && call.Callee != client && _requests.Count < MaxRequests) _requests.Add(call);
+        if (call.Caller != client || call.Callee == client || _requests.Count == MaxRequests) return;
+        _requests.Add(call);
+        _times.Add(machine.World.Now);
     };
+
+    /// <summary>Gets the calls of the present run.</summary>
+    public IEnumerable<MadeCall> Calls =>
+        _requests.Zip(_times, static (call, time) => MadeCall.Of(call, new(call.Caller, call.Callee, call.Name), time));
 
     /// <summary>Gets whether it has sent requests, and each got a status that it also gets without faults.</summary>
     public bool HadUsualStatuses => _requests.Exists(static call => call.Http is not null)
@@ -33,7 +42,11 @@ internal sealed class CommandRequests
         .GroupBy(static call => (call.Callee, call.Name), static call => ResponseKind.Of(call.Http!.Response, true));
 
     /// <summary>The command starts.</summary>
-    public void Clear() => _requests.Clear();
+    public void Clear()
+    {
+        _requests.Clear();
+        _times.Clear();
+    }
 
     /// <summary>The command has passed without faults.</summary>
     public void Learn()

@@ -67,7 +67,9 @@ internal sealed class HttpProbe(Supervisor node, int port, Uri url, bool isNamed
     }
 
     public override ProbeState StateOf(Standing standing) =>
-        base.StateOf(standing) with { Port = port, Responses = [.. _changes] };
+        base.StateOf(
+            standing) with
+        { Port = port, Url = url.OriginalString, Responses = [.. _changes], IsForeign = IsForeign };
 
     protected override void Begin(TimeSpan now)
     {

@@ -19,6 +19,7 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     private TimeSpan _since, _due, _passedAt;
     private ProbeFailure? _first, _last;
     private int _inARow;
+    private (int All, int Failed) _tries;
 
     /// <summary>A bit for each of the last eight attempts, which is set if it has failed.</summary>
     private byte _recent;
@@ -45,6 +46,9 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
 
     /// <summary>Gets or sets whether it keeps the pace of a control run, although it has passed for long.</summary>
     public bool KeepsPace { get; set; }
+
+    /// <summary>Gets or sets whether it makes as few attempts as a recovery needs to show.</summary>
+    public bool IsSparse { get; set; }
 
     /// <summary>Gets whether its last poll has asked for an attempt, which has not begun yet.</summary>
     public bool IsDue => _queuedAt is not null;
@@ -109,6 +113,7 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
         PassingSince = PassingSince,
         Ports = [.. host.Ports.Open],
         Passes = Passes,
+        Tries = _tries,
     };
 
     protected bool HasPassedAfter(TimeSpan time) => PassingSince is not null && _passedAt >= time;
@@ -126,6 +131,7 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     private void Count(TimeSpan begun, TimeSpan now, ProbeFailure? failure, TimeSpan? window)
     {
         _begun = null;
+        if (_since > TimeSpan.Zero) _tries = (_tries.All + 1, _tries.Failed + (failure is null ? 0 : 1));
         if (begun < _since) return;
         var isSame = Attempts++ > 0 && (failure is null) == (PassingSince is not null);
         (_inARow, _recent) = (isSame ? _inARow + 1 : 0, (byte)((_recent << 1) | (failure is null ? 0 : 1)));
@@ -151,12 +157,15 @@ internal abstract class Probe(Supervisor host, ProbeKind kind, string name)
     private int PauseInTicks(TimeSpan? window) => (kind, window, PassingSince) switch
     {
         (ProbeKind.Process, _, _) => 1,
+        (_, null, _) when IsSparse && !Hurries => Attempts < 2 ? 1 : 45,
         (_, null, _) => kind == ProbeKind.Health ? 30 : Hurries || Attempts < 5 ? 1 : 10,
         (_, _, null) when IsCostly => 1 << Math.Min(_inARow, 6),
+        (_, _, null) when IsSparse => _inARow < 12 ? 1 : 5,
         (_, _, null) => _inARow < 30 ? 1 : _inARow < 60 ? 5 : 20,
         (ProbeKind.Command, _, _) => 0,
         _ when IsCostly => KeepsPace ? 30 : 60,
         _ when _passedAt - PassingSince >= window => KeepsPace ? 10 : 60,
+        _ when IsSparse => _inARow == 0 ? 1 : 60,
         _ => 1 << Math.Min(_inARow, 4),
     };
 }

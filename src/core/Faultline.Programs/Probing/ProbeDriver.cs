@@ -1,6 +1,7 @@
 using Faultline.Programs.Drivers;
 using Faultline.Programs.Exchanges;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Sessions;
 using Faultline.Programs.Supervision;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Transport;
@@ -18,6 +19,14 @@ internal sealed class ProbeDriver : IRunDriver
     /// <summary>The most runs of a command during the faults: a few more than most pools have connections.</summary>
     private const int MaxCommands = 12;
 
+    private const int MaxStartCalls = 20_000;
+
+    /// <summary>A run may take so much counted work, and so many times that of its start and baseline.</summary>
+    private const long LeastWorkLimit = 6_000_000, WorkFactor = 60;
+
+    /// <summary>A brief run ends if a probe keeps failing for so long after the faults.</summary>
+    private static readonly TimeSpan BriefPatience = TimeSpan.FromSeconds(75);
+
     private readonly IDrivenRun _run;
     private readonly Machine _machine;
     private readonly Supervisor[] _nodes;
@@ -31,7 +40,11 @@ internal sealed class ProbeDriver : IRunDriver
     private Action? _prepared;
     private ServiceLink[] _links = [];
     private TimeSpan? _baselineEnd;
-    private bool _haveFaultsBegun;
+    private bool _haveFaultsBegun, _isBrief, _isOverworked;
+    private long _workLimit = long.MaxValue;
+    private IRequestLoop? _replay;
+    private MadeCall[] _startCalls = [];
+    private long[] _startWork = [];
 
     /// <summary>A storm or a busy loop. It makes virtual time pass very slowly, so it ends the run at once.</summary>
     private ProbeState? _runaway;
@@ -48,6 +61,7 @@ internal sealed class ProbeDriver : IRunDriver
         _traffic = new TrafficLog(nodes);
         _processes = Array.ConvertAll(nodes, static node => new ProcessWatch(node));
         _storms = Array.ConvertAll(nodes, static _ => new StormWatch());
+        Journal = new CallJournal(_machine);
         _loops = new BusyLoopWatch(_machine);
         foreach (var node in nodes) node.BacksOff = true;
         _machine.After(run.Cluster.StartLimit.Ticks * Machine.Tick, () => HasFailed |= _baseline is null);
@@ -56,10 +70,18 @@ internal sealed class ProbeDriver : IRunDriver
     /// <summary>Gets whether the cluster does not start, or does not pass its probes without faults.</summary>
     public bool HasFailed { get; private set; }
 
-    public bool IsOver { get => field || _runaway is not null; private set; }
+    public bool IsOver { get => field || _runaway is not null || _isOverworked; private set; }
 
     /// <remarks>One exit must not hide another.</remarks>
     public bool OutlastsNodes => true;
+
+    /// <summary>Gets the calls of the start, and later those that a <see cref="Session"/> causes.</summary>
+    public CallJournal Journal { get; }
+
+    /// <summary>Gets or sets whether a <see cref="Session"/> takes over after the baseline.</summary>
+    public bool IsScripted { get; set; }
+
+    public bool HasHandedOver { get; private set; }
 
     /// <summary>Gets what the probes have observed so far.</summary>
     public ProbeResult Result => _final ?? new(
@@ -77,6 +99,10 @@ internal sealed class ProbeDriver : IRunDriver
             .. Probes.OfType<CommandProbe>().Where(static probe => probe.SilentFailure is not null)
                 .Select(static probe => probe.StateOf(Standing.Failing) with { Failure = probe.SilentFailure }),
         ],
+        StartCalls = _startCalls,
+        StartWork = _startWork,
+        IsOverworked = _isOverworked,
+        Passes = [.. Probes.OfType<CommandProbe>().SelectMany(static probe => probe.LastPasses)],
         BaselineEnd = _baselineEnd,
         Begun = FaultsBegin,
         Healed = FaultsEnd,
@@ -92,6 +118,8 @@ internal sealed class ProbeDriver : IRunDriver
     private List<Probe> Probes => _baseline?.Probes ?? [];
 
     private TimeSpan Now => _machine.World.Now;
+
+    private long Work => _machine.Hosts.Sum(static host => host.Work);
 
     private TimeSpan FaultsBegin => _run.Cluster.ReadyBy!.Value + _run.Delay;
 
@@ -110,6 +138,17 @@ internal sealed class ProbeDriver : IRunDriver
         && (request.Call.Caller.IsClient || request.Call.Caller == request.Call.Callee)
         && _machine.Calls.EndOf(request.Call.Callee, request.Call) is { State: TcpState.Established, HasOwner: true });
 
+    /// <summary>Makes the run cheap from its first fault on. It can then show a recovery, but no failure.</summary>
+    /// <param name="replay">The requests that take the place of the command; null to run it.</param>
+    public void Shorten(IRequestLoop? replay)
+    {
+        _isBrief = true;
+        _replay = replay;
+    }
+
+    /// <summary>Ends a run that a <see cref="Session"/> has led.</summary>
+    public void EndScript() => IsOver = true;
+
     public void BetweenTurns()
     {
         if (_loops.Poll(isBaseline: _baselineEnd is null) is var (node, words)) OnRunaway(node, words);
@@ -120,6 +159,10 @@ internal sealed class ProbeDriver : IRunDriver
     {
         _baseline = new Baseline(_run.Cluster, _nodes, _run.Clients.All);
         _prepared = prepared;
+        _startCalls = [.. Journal.Since(TimeSpan.Zero).Take(MaxStartCalls)];
+        _startWork = Array.ConvertAll(_nodes, static node => node.Host.Work);
+        Journal.IsOpen = false;
+        Journal.Clear();
         _traffic.KeepsCalls = true;
 
         // Faults begin and end at whole seconds, between two polls.
@@ -136,7 +179,8 @@ internal sealed class ProbeDriver : IRunDriver
     {
         _traffic.OnWatchEnded();
         _final = Result;
-        var hasRecovered = IsOver && _final.Probes.All(static probe => probe.Standing == Standing.Steady);
+        var hasRecovered = IsOver && !IsScripted && !_isOverworked
+            && _final.Probes.All(static probe => probe.Standing == Standing.Steady);
         return hasRecovered ? _run.Conclude(end) : end;
     }
 
@@ -176,7 +220,8 @@ internal sealed class ProbeDriver : IRunDriver
     {
         var now = Now;
         var stage = StageAt(now);
-        foreach (var watch in _processes) watch.Poll(now, FaultsEnd);
+        _isOverworked |= Work > _workLimit;
+        foreach (var watch in _processes) watch.Poll(now, IsScripted ? now : FaultsEnd);
         foreach (var (node, storms) in _nodes.Zip(_storms))
         {
             if (storms.Poll(node.Host.Stack.Attempts, _traffic.CountsOf(node.Id), stage) is { } words)
@@ -184,10 +229,11 @@ internal sealed class ProbeDriver : IRunDriver
         }
 
         if (stage == FaultStage.Before) PollBaseline(now);
+        else if (IsScripted) HandOver(now);
         else if (stage == FaultStage.During) MakeLoad(now);
         else PollRecovery(now);
         if (IsOver || HasFailed) return;
-        _queue.BeginDue(Probes);
+        if (!HasHandedOver) _queue.BeginDue(Probes);
         _machine.At((now + Probe.Tick).Ticks * Machine.Tick, Poll);
     }
 
@@ -198,10 +244,20 @@ internal sealed class ProbeDriver : IRunDriver
         if (hasPassed || HasFailed) _links = [.. _traffic.Links];
         if (!hasPassed) return;
         _baselineEnd = now;
+        _workLimit = LeastWorkLimit + (WorkFactor * Work);
         foreach (var probe in Probes) probe.OnBaselinePassed();
         foreach (var watch in _processes) watch.OnBaselinePassed();
         foreach (var node in _nodes) node.Ports.Required = [.. node.Ports.Open.Where(port => IsRequired(node, port))];
         _prepared!();
+    }
+
+    /// <summary>Clients that went on would change the data at times that depend on the faults.</summary>
+    private void HandOver(TimeSpan now)
+    {
+        if (HasHandedOver || now < FaultsBegin) return;
+        foreach (var client in _run.Clients.All) client.Kill();
+        HasHandedOver = true;
+        Journal.IsOpen = true;
     }
 
     /// <summary>A port must come back if it is declared or used.</summary>
@@ -222,6 +278,9 @@ internal sealed class ProbeDriver : IRunDriver
         foreach (var probe in Probes)
         {
             if (isFirst) probe.Restart(now);
+            probe.IsSparse = _isBrief && _haveFaultsBegun && probe is not WorkloadProbe;
+            (probe as CommandProbe)?.Replay = _replay;
+            if (probe is HealthProbe { IsSparse: true } && !CallFaults.Any()) continue;
             probe.Hurries = needsMore;
             var isWanted = isFirst || (needsMore && probe.Attempts < MaxCommands);
             probe.Poll(now, probe is not CommandProbe || (isWanted && !WaitsForRecovery(probe)), window: null);
@@ -232,7 +291,9 @@ internal sealed class ProbeDriver : IRunDriver
     {
         _recovery ??= BeginRecovery(now);
         var isDecided = _recovery.Poll(now);
-        IsOver = isDecided && (now >= _recovery.Deadline || !Unanswered.Any());
+        var hasGivenUp = _isBrief && now >= _recovery.StalledUntil + BriefPatience
+            && Probes.Exists(static probe => probe is { KeepsFailing: true, Failure: not null });
+        IsOver = hasGivenUp || (isDecided && (now >= _recovery.Deadline || !Unanswered.Any()));
     }
 
     private Recovery BeginRecovery(TimeSpan now)

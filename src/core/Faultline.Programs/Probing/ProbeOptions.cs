@@ -1,3 +1,5 @@
+using Faultline.Programs.Sessions;
+
 namespace Faultline.Programs.Probing;
 
 /// <summary>Turns a run into an experiment: what works before its faults must work again after them.</summary>
@@ -6,6 +8,9 @@ internal sealed record ProbeOptions(IWorkload Workload)
 {
     /// <summary>Gets the URLs that are requested besides <c>GET /</c>.</summary>
     public IReadOnlyList<ProbedUrl> Urls { get; init; } = [];
+
+    /// <summary>Gets the requests of the workload that must work again after each fault; null for none.</summary>
+    public IRequestLoop? Requests { get; init; }
 
     /// <summary>Gets the nodes whose ports get no <c>GET /</c>.</summary>
     public IReadOnlyList<NodeId> WithoutHttp { get; init; } = [];

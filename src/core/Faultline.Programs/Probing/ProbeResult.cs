@@ -1,3 +1,5 @@
+using Faultline.Programs.Sessions;
+
 namespace Faultline.Programs.Probing;
 
 /// <summary>What the probes of a run have shown.</summary>
@@ -43,6 +45,18 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
     /// </summary>
     public IReadOnlyList<ProbeState> FailedSilently { get; init; } = [];
 
+    /// <summary>Gets the calls between services before the baseline began.</summary>
+    public IReadOnlyList<MadeCall> StartCalls { get; init; } = [];
+
+    /// <summary>Gets the counted work of each node until then, in the order of the nodes.</summary>
+    public IReadOnlyList<long> StartWork { get; init; } = [];
+
+    /// <summary>Gets the last two passes of each command in the baseline.</summary>
+    public IReadOnlyList<CommandPass> Passes { get; init; } = [];
+
+    /// <summary>Gets whether the run was stopped because its programs have made far too many system calls.</summary>
+    public bool IsOverworked { get; init; }
+
     /// <summary>Gets whether a command has failed at all since the faults began.</summary>
     public bool HasCommandFailed { get; init; }
 
@@ -80,12 +94,27 @@ internal sealed record ProbeState(NodeId Host, ProbeKind Kind, string Name, Stan
     /// <summary>Gets the port to which it sends requests; 0 if it sends none.</summary>
     public int Port { get; init; }
 
+    /// <summary>Gets the URL of these requests; null if it sends none.</summary>
+    public string? Url { get; init; }
+
+    /// <inheritdoc cref="HttpProbe.IsForeign"/>
+    public bool IsForeign { get; init; }
+
+    /// <summary>Gets how many attempts have ended since the baseline, and how many of them have failed.</summary>
+    public (int All, int Failed) Tries { get; init; }
+
     /// <summary>Gets the responses to these requests in the whole run, without repetitions.</summary>
     public IReadOnlyList<ResponseChange> Responses { get; init; } = [];
 
+    /// <inheritdoc cref="IRequestLoop.WasRefused"/>
+    public bool WasRefused { get; init; }
+
     /// <summary>Gets whether its last response was a success. A constant 4xx reaches no useful code.</summary>
-    public bool IsServed => Responses is [.., { Kind.IsSuccess: true }];
+    public bool IsServed => Kind == ProbeKind.Requests ? !WasRefused : Responses is [.., { Kind.IsSuccess: true }];
 }
+
+/// <summary>One run of a command that has passed: its calls, and its own counted work.</summary>
+internal sealed record CommandPass(NodeId Client, IReadOnlyList<MadeCall> Calls, long Work);
 
 /// <summary>A failed attempt.</summary>
 /// <param name="Symptom">The way in which it has failed.</param>
@@ -124,6 +153,9 @@ internal enum ProbeKind
     Health,
     Http,
 
+    /// <summary>Requests of the workload get no server error.</summary>
+    Requests,
+
     /// <summary>A client exits with 0.</summary>
     Command,
 
@@ -140,7 +172,7 @@ internal enum ProbeKind
 internal enum Symptom
 {
     Exit, Restarts, NotReady, ClosedPort, Unhealthy, BadResponse, NoResponse, Command, Operation, Storm, Unanswered,
-    OutOfMemory, Crash, Stalled, HiddenFailure, WrongData,
+    OutOfMemory, Crash, Stalled, HiddenFailure, WrongData, Interrupted,
 }
 
 internal enum Standing

@@ -31,6 +31,9 @@ internal sealed class Recovery(
     /// <summary>Gets the time until which a correct system may need to recover.</summary>
     public TimeSpan Deadline => _stalled.Until + _patience;
 
+    /// <inheritdoc cref="StalledConnections.CallersUntil"/>
+    public TimeSpan StalledUntil => _stalled.CallersUntil;
+
     private IEnumerable<Probe> OfNodes => probes.Where(static probe => !probe.Host.Id.IsClient);
 
     /// <summary>Tries what is due.</summary>

@@ -44,6 +44,9 @@ internal sealed class Conversation
     /// <summary>Gets what decrypts its bytes, if it is inside TLS.</summary>
     private TlsWitness? Witness { get; init; }
 
+    /// <inheritdoc cref="RemoteCall.Login"/>
+    public DatabaseLogin? Login { get; set; }
+
     private string Protocol => _protocol ?? ProtocolNames.Unknown;
 
     /// <summary>Takes what one end has written.</summary>
@@ -92,6 +95,7 @@ internal sealed class Conversation
             ExpectsResponse = expectsResponse,
             Http = http,
             Witness = Witness,
+            Login = Login,
         };
         (_latest, _needsName) = (call, false);
         if (_caller != _callee) _all.Learn(_callee, _port, Protocol);

@@ -10,7 +10,8 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
     private const int Header = 4, LongestPacket = 0xFF_FFFF;
     private const int UsesTls = 1 << 11, UsesCompression = (1 << 5) | (1 << 26);
     private const int Ok = 0, SendFile = 0xFB, EndOfRows = 0xFE;
-    private const int Quit = 1, Query = 3, Prepare = 22, Execute = 23, LongData = 24, Close = 25, ExecuteMany = 250;
+    private const int Quit = 1, UseDatabase = 2, Query = 3, Prepare = 22, Execute = 23;
+    private const int LongData = 24, Close = 25, ExecuteMany = 250;
 
     /// <summary>Lets a client of MariaDB execute a statement before it has got its id.</summary>
     private const long LatestStatement = uint.MaxValue;
@@ -40,6 +41,7 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
 
         var abilities = _hasLoggedIn ? 0 : packet.LittleEndian(4);
         var usesTls = (abilities & UsesTls) != 0;
+        if (!_hasLoggedIn) conversation.Login = LoginIn(packet, abilities);
         var name = usesTls ? "SSLRequest" : _hasLoggedIn ? "password" : "login";
         _waiting.Enqueue((conversation.Request(Names.Secret(name)), null));
         _hasLoggedIn = true;
@@ -53,6 +55,7 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
         if ((number != _nextNumber || (number == 1 && _mayHaveEnded)) && _waiting.TryDequeue(out var oldest))
         {
             if (kind == Ok && oldest.Prepared is { } statement) _statements[packet.LittleEndian(4)] = statement;
+            else oldest.Call.IsEmpty = kind == Ok && packet.Byte() == 0;
             _sendsFile = kind == SendFile;
             conversation.Respond(oldest.Call);
         }
@@ -71,10 +74,19 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
         return Sql.Caption(packet.Text(HeadBytes));
     }
 
+    private static DatabaseLogin LoginIn(Fields packet, long abilities)
+    {
+        const int beforeUser = 28, namesDatabase = 1 << 3;
+        packet.Take(beforeUser);
+        var user = packet.Terminated();
+        packet.Take(packet.Byte());
+        return new DatabaseLogin(user, (abilities & namesDatabase) != 0 ? packet.Terminated() : "");
+    }
+
     private static Caption Other(int command) => command switch
     {
         Quit => Names.Caption("COM_QUIT", isSetup: true),
-        2 => Names.Caption("COM_INIT_DB", isSetup: true),
+        UseDatabase => Names.Caption("COM_INIT_DB", isSetup: true),
         14 => Names.Caption("COM_PING", isSetup: true),
         17 => Names.Secret("COM_CHANGE_USER"),
         LongData => Names.Caption("COM_STMT_SEND_LONG_DATA", isSetup: true),
@@ -90,6 +102,8 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
     {
         var command = packet.Byte();
         var prepared = command == Prepare ? _statements[LatestStatement] = Sql.Caption(packet.Text(HeadBytes)) : null;
+        if (command == UseDatabase && conversation.Login is { } login)
+            conversation.Login = login with { Database = packet.Text(HeadBytes) };
         if (command == Close) _statements.Remove(packet.LittleEndian(4));
         var caption = prepared is not null ? Sql.Preparing(prepared) : command switch
         {

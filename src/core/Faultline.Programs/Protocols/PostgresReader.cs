@@ -96,6 +96,8 @@ internal sealed class PostgresReader(Conversation conversation) : ProtocolReader
         if (!isPush) conversation.Respond(_step);
         if (!isPush && _waiting.TryPeek(out var oldest)) conversation.Respond(oldest.Call);
         if (bytes.Length < Header) return More;
+        if (type == 'C' && _waiting.TryPeek(out var completed) && TryHead(bytes, LengthOf(bytes), out var tag))
+            completed.Call?.IsEmpty = tag.Rest.EndsWith(" 0\0"u8);
         if (type == 'A') conversation.Responses.Mark("notification");
         if (!isPush) Finish(type);
         return LengthOf(bytes) is >= Header and var length ? length : Unreadable;
@@ -110,6 +112,14 @@ internal sealed class PostgresReader(Conversation conversation) : ProtocolReader
         return name[..Math.Min(name.Length, LongestName)];
     }
 
+    private static DatabaseLogin LoginIn(Fields parameters)
+    {
+        var values = new Dictionary<string, string>();
+        while (parameters.Terminated() is [_, ..] name) values[name] = parameters.Terminated();
+        var user = values.GetValueOrDefault("user", "");
+        return new DatabaseLogin(user, values.GetValueOrDefault("database", user));
+    }
+
     private long ReadStartup(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length < 8) return More;
@@ -121,6 +131,7 @@ internal sealed class PostgresReader(Conversation conversation) : ProtocolReader
         var name = _hasStarted ? "startup"
             : code switch { SslRequest => "SSLRequest", GssRequest => "GSSENCRequest", _ => "CancelRequest" };
         _step = conversation.Request(Names.Caption(name, isSetup: true), expectsResponse: code != CancelRequest);
+        if (_hasStarted) conversation.Login = LoginIn(fields);
         if (_hasStarted) _waiting.Enqueue((null, End.ReadyForQuery));
         return length;
     }

@@ -36,9 +36,18 @@ internal sealed class RemoteCall
     /// <summary>Gets what has read it inside TLS; null if it is not encrypted, or has no name.</summary>
     public Tls.TlsWitness? Witness { get; init; }
 
+    /// <summary>Gets the account of its connection to an SQL database; null in other protocols.</summary>
+    public DatabaseLogin? Login { get; init; }
+
+    /// <summary>Gets or sets whether its response says that it has met no row or item, as in an idle poll.</summary>
+    public bool IsEmpty { get; set; }
+
     /// <summary>Gets or sets the status of HTTP; null before the response, and in other protocols.</summary>
     public int? Status { get; set; }
 
     /// <summary>Gets or sets the position in the callee's stream at which the response begins; -1 before it.</summary>
     public long ResponseSequence { get; set; } = -1;
 }
+
+/// <summary>The user and the database of a connection.</summary>
+internal sealed record DatabaseLogin(string User, string Database);

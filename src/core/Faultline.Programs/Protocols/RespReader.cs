@@ -58,6 +58,7 @@ internal sealed class RespReader(Conversation conversation) : ProtocolReader
             if (PushKindOf(bytes) is not { } kind) return More;
             if (IsResponse(kind, bytes[0] == '>', next.Command))
             {
+                next.Call.IsEmpty = IsNothing(bytes);
                 conversation.Respond(_waiting.Dequeue().Call);
                 _confirmationsLeft = IsSubscription(kind) ? next.Arguments - 1 : 0;
                 if (next.Command is "MONITOR" or "PSYNC" or "SYNC" && bytes[0] != '-') return Rest;
@@ -70,6 +71,9 @@ internal sealed class RespReader(Conversation conversation) : ProtocolReader
         _valuesLeft += token.Kind == RespKind.Aggregate ? token.Count - 1 : -1;
         return token.Kind == RespKind.Invalid ? Unreadable : token.Length;
     }
+
+    private static bool IsNothing(ReadOnlySpan<byte> value) =>
+        value[0] == '_' || value.StartsWith("$-1"u8) || value.StartsWith("*-1"u8) || value.StartsWith("*0"u8);
 
     private static bool IsSubscription(string command) =>
         command is "SUBSCRIBE" or "PSUBSCRIBE" or "SSUBSCRIBE" or "UNSUBSCRIBE" or "PUNSUBSCRIBE" or "SUNSUBSCRIBE";

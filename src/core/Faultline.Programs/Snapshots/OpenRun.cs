@@ -39,7 +39,13 @@ public sealed class OpenRun : IDisposable
     public IReadOnlyList<ProgramAssertion> Assertions => _run.Hosts.Machine.Assertions.All;
 
     /// <summary>Gets what its probes have shown so far; null without any.</summary>
-    internal Probing.ProbeResult? Probed => _run.Probed;
+    internal Probing.ProbeResult? Probed => _run.Probes?.Result;
+
+    /// <summary>Gets the probes of a run that has some.</summary>
+    internal Probing.ProbeDriver Probes => _run.Probes ?? throw new InvalidOperationException("The run has no probes.");
+
+    /// <summary>Gets the means to lead such a run step by step.</summary>
+    internal Sessions.Session Session => new(_run, Probes);
 
     /// <summary>Runs the programs up to a time, as the plan of faults counts it.</summary>
     /// <param name="time">The time.</param>
@@ -97,6 +103,9 @@ public sealed class OpenRun : IDisposable
         _run.Expect(visit);
         _run.Finish();
     }
+
+    /// <inheritdoc cref="ClusterRun.Expect"/>
+    internal void Expect(HostVisit visit) => _run.Expect(visit);
 
     /// <summary>Ends all programs, and removes their files.</summary>
     public void Dispose()

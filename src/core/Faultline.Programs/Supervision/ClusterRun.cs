@@ -106,8 +106,8 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
     /// </summary>
     public bool IsAtRoot { get; private set; }
 
-    /// <inheritdoc cref="ProgramResult.Probed"/>
-    public ProbeResult? Probed => (_driver as ProbeDriver)?.Result;
+    /// <summary>Gets its probes; null without any.</summary>
+    public ProbeDriver? Probes => _driver as ProbeDriver;
 
     /// <summary>Gives each host its sandbox and its program.</summary>
     public void Prepare()
@@ -134,6 +134,9 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
         if (time >= _cluster.Limit || (_cluster.ReadyBy is not null && Start() != ProgramEnd.Exited)) return false;
         return Run(Limit, () => IsOver || HasCome()) == ProgramEnd.Exited && !IsOver;
     }
+
+    /// <summary>Runs the programs while a condition holds between two turns, or until the run is over.</summary>
+    public void RunWhile(Func<bool> condition) => Run(Now + Limit, () => IsOver || !condition());
 
     /// <inheritdoc cref="OpenRun.RunToRoot"/>
     public bool RunToRoot(TimeSpan latest)
@@ -271,7 +274,7 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
         || (!_cluster.OutlastsNodes && Array.Exists(_nodes, static node => node.HasFailed));
 
     /// <summary>Gets whether the present phase has nothing left to wait for.</summary>
-    private bool IsOver => HasFailed || _phase == RunPhase.Finished || (_phase == RunPhase.Serving && _driver.IsOver);
+    public bool IsOver => HasFailed || _phase == RunPhase.Finished || (_phase == RunPhase.Serving && _driver.IsOver);
 
     private ProgramEnd Start() => Run(StartLimit, () => IsOver || _phase >= RunPhase.Serving);
 

@@ -1,0 +1,79 @@
+using Faultline.Programs.Exchanges;
+using Faultline.Programs.Http;
+using Faultline.Programs.Protocols;
+
+namespace Faultline.Programs.Sessions;
+
+/// <summary>One occurrence of a call: the first, second or a later one of its name since some moment.</summary>
+internal sealed record CallPoint(NodeId Caller, NodeId Callee, string Name, int Occurrence = 1)
+{
+    public bool Fits(CallSite site) => (site.Caller, site.Callee, site.Name) == (Caller, Callee, Name);
+}
+
+/// <summary>A call from one host to another. It never changes, so snapshots share it.</summary>
+/// <param name="Point">Its hosts, its name and its number.</param>
+/// <param name="Protocol">One of the <see cref="ProtocolNames"/>.</param>
+/// <param name="Time">When it was made.</param>
+internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
+{
+    public string Name => Point.Name;
+
+    /// <summary>Gets what all its occurrences have in common.</summary>
+    public CallPoint Site => Point with { Occurrence = 1 };
+
+    public bool IsSql => Protocol is ProtocolNames.Postgres or ProtocolNames.MySql;
+
+    /// <summary>Gets whether it has handed a mail over, which the server has accepted.</summary>
+    public bool IsDeliveredMail { get; init; }
+
+    /// <inheritdoc cref="RemoteCall.Text"/>
+    public string Text { get; init; } = "";
+
+    public int Port { get; init; }
+
+    public ulong Connection { get; init; }
+
+    public bool ExpectsResponse { get; init; } = true;
+
+    /// <inheritdoc cref="RemoteCall.IsEmpty"/>
+    public bool IsEmpty { get; init; }
+
+    /// <inheritdoc cref="RemoteCall.Login"/>
+    public DatabaseLogin? Login { get; init; }
+
+    /// <summary>Gets its request and response; null in other protocols than HTTP/1.</summary>
+    public SeenExchange? Http { get; init; }
+
+    public static MadeCall Of(RemoteCall call, CallPoint point, TimeSpan time) => new(point, call.Protocol, time)
+    {
+        Text = call.Text,
+        Port = call.Port,
+        Connection = call.Connection,
+        ExpectsResponse = call.ExpectsResponse,
+        IsEmpty = call.IsEmpty,
+        Login = call.Login,
+        IsDeliveredMail = call is { Protocol: ProtocolNames.Smtp, ResponseSequence: >= 0 },
+        Http = call.Http is { } exchange ? ExchangeOf(exchange) : null,
+    };
+
+    private static SeenExchange ExchangeOf(HttpExchange exchange)
+    {
+        var (request, response) = exchange;
+        var reply = new Reply(response.Status ?? 0, response.Body)
+        {
+            Head = Reply.HeadOf(response),
+            IsCut = response.IsTooLong,
+        };
+        return new(request.Method, request.Target, Reply.HeadOf(request), request.Body, reply)
+        {
+            IsCut = request.IsTooLong,
+        };
+    }
+}
+
+/// <summary>An HTTP request that a program has sent, with its header fields as in <see cref="Reply.Head"/>.</summary>
+internal sealed record SeenExchange(string Method, string Target, string Head, string Body, Reply Reply)
+{
+    /// <summary>Gets whether the body of the request was too long to keep.</summary>
+    public bool IsCut { get; init; }
+}

@@ -1,0 +1,200 @@
+using System.Text;
+using Faultline.Programs.Exchanges;
+using Faultline.Programs.Http;
+using Faultline.Programs.Machines;
+using Faultline.Programs.Probing;
+using Faultline.Programs.Supervision;
+using Faultline.Simulation.Faults;
+
+namespace Faultline.Programs.Sessions;
+
+/// <summary>Lets ordinary code use a running project: it sends requests, injects faults, and lets time pass.</summary>
+/// <remarks>
+/// Programs run only while a method waits, and stop between two turns. So the same calls give the same execution. It
+/// has no state of its own: a snapshot of the run needs only a new session.
+/// </remarks>
+internal sealed class Session(ClusterRun run, ProbeDriver probes)
+{
+    private static readonly TimeSpan CommandLimit = TimeSpan.FromSeconds(20);
+
+    public TimeSpan Now => TimeSpan.FromTicks(Machine.Now / Machine.Tick);
+
+    /// <summary>Gets whether the programs run on the real kernel, where computing takes time.</summary>
+    public bool IsLive => Machine.Live is not null;
+
+    /// <summary>Gets the counted work of all programs so far, as in <see cref="ProgramWork"/>.</summary>
+    public long Work => Machine.Hosts.Sum(static host => host.Work);
+
+    public CallJournal Calls => probes.Journal;
+
+    /// <summary>Gets whether the run has ended, as at a busy loop. No more time passes then.</summary>
+    public bool HasEnded => run.IsOver;
+
+    private Machine Machine => run.Hosts.Machine;
+
+    /// <summary>Runs until the baseline has passed, and ends the probes and the clients.</summary>
+    /// <returns>False if the baseline has failed.</returns>
+    public bool TakeOver()
+    {
+        probes.IsScripted = true;
+        if (run.RunToClients() is null) return false;
+        run.RunWhile(() => !probes.HasHandedOver);
+        return !HasEnded;
+    }
+
+    /// <summary>Runs the programs until a condition holds, for at most some time.</summary>
+    /// <returns>Whether it holds.</returns>
+    public bool WaitFor(Func<bool> condition, TimeSpan limit)
+    {
+        var end = SetAlarm(Now + limit);
+        run.RunWhile(() => Now < end && !condition());
+        return condition();
+    }
+
+    public void Wait(TimeSpan time) => WaitFor(static () => false, time);
+
+    /// <summary>Makes sure that <see cref="WaitUntil"/> can stop at a time, and returns that time.</summary>
+    public TimeSpan SetAlarm(TimeSpan time)
+    {
+        if (time > Now) run.Hosts.Do(() => Machine.At(time.Ticks * Machine.Tick, static () => { }));
+        return time;
+    }
+
+    public void WaitUntil(TimeSpan alarm) => run.RunWhile(() => Now < alarm);
+
+    public Fetch Begin(NodeRequest request, CookieJar cookies) => Do(() => new Fetch(Machine, request, cookies));
+
+    public Reply Await(Fetch fetch)
+    {
+        run.RunWhile(() => fetch.Reply is null);
+        return fetch.Reply ?? new Reply(0, "the run has ended");
+    }
+
+    /// <summary>Gets whether a node is serving an HTTP request, and has read all that has come of it.</summary>
+    public bool IsServing(NodeId node) => Machine.Calls.Open.Any(request => request.Call.Callee == node
+        && Machine.Calls.EndOf(node, request.Call) is { HasOwner: true, HasUnread: false, Received: > 0 });
+
+    public Supervisor ProgramsOf(NodeId node) => run.Hosts.Programs[node];
+
+    /// <summary>Gets whether a node runs, and listens at the ports that it had in the baseline.</summary>
+    public bool IsUp(NodeId node) => ProgramsOf(node) is { IsUp: true, IsToEnd: false } own && !own.Ports.Missing.Any();
+
+    /// <summary>Breaks a call, counted from now on.</summary>
+    public CallBreaker Break(CallPoint point, CallBreak how)
+    {
+        var fault = new CallFault
+        {
+            Start = Now,
+            End = Now,
+            Node = point.Caller,
+            Peer = point.Callee,
+            Call = point.Name,
+            Failure = how switch
+            {
+                CallBreak.LostRequest or CallBreak.CrashBefore => CallFailure.LostRequest,
+                CallBreak.CrashAfter => CallFailure.CallerCrash,
+                _ => CallFailure.LostResponse,
+            },
+        };
+        return Do(() => new CallBreaker(Machine, fault, new FaultEffect())
+        {
+            Skips = point.Occurrence - 1,
+            ClosesInOrder = how == CallBreak.Closed,
+            CrashesCaller = how == CallBreak.CrashBefore,
+        });
+    }
+
+    /// <summary>Holds a call, counted from now on.</summary>
+    public CallHold Hold(CallPoint point) => Do(() => new CallHold(Machine, point));
+
+    public void Release(CallHold hold) => run.Hosts.Do(hold.Release);
+
+    /// <summary>Begins a fault now, and ends it at its <see cref="Fault.End"/>.</summary>
+    public void Inject(Fault fault) =>
+        run.Hosts.Do(() => Machine.At(fault.End.Ticks * Machine.Tick, Machine.World.Begin(fault)));
+
+    /// <summary>Writes a line to the log of a node, so that the report of the run tells the story.</summary>
+    public void Say(NodeId node, string words) => run.Hosts.Do(() => ProgramsOf(node).Commands.Say(words));
+
+    /// <summary>Runs a line of the shell on a node, as <c>docker exec</c> does.</summary>
+    /// <returns>Its output; null if it fails, or the node has no shell.</returns>
+    public string? Execute(NodeId node, string line, params IEnumerable<string> arguments)
+    {
+        var programs = ProgramsOf(node);
+        var main = programs.Version;
+        var command = new ProgramOptions("/bin/sh")
+        {
+            Arguments = ["-c", line, "sh", .. arguments],
+            Environment = main.Environment,
+            Folder = main.Folder,
+            Image = main.Image,
+            Mounts = main.Mounts,
+            User = main.User,
+        };
+        if (!programs.IsUp || !Exists(command)) return null;
+
+        var output = new List<byte>();
+        var process = Do(
+            () => programs.Commands.Start(command, null, bytes => output.AddRange(bytes.Span), static _ => { }));
+        if (!WaitFor(() => process.HasEnded, CommandLimit)) run.Hosts.Do(() => programs.Commands.Kill(process));
+        return process is { HasEnded: true, ExitCode: 0 } ? Encoding.UTF8.GetString([.. output]) : null;
+    }
+
+    /// <summary>Runs a job that has finished once more, in its next version.</summary>
+    /// <returns>Whether it succeeds in time.</returns>
+    public bool RunNextVersion(NodeId node, TimeSpan limit)
+    {
+        var job = ProgramsOf(node);
+        run.Hosts.Do(() =>
+        {
+            job.Kill();
+            job.Version = job.Version.Upgrade ?? job.Version;
+            job.Host.BeginContainer(job.Version, isNew: true);
+            job.Start();
+        });
+        return WaitFor(() => job.Result is not null, limit) && job.Result == 0;
+    }
+
+    /// <summary>Runs the health check of a node; false if it fails, or there is none.</summary>
+    public bool PassesHealthCheck(NodeId node)
+    {
+        if (ProgramsOf(node) is not { IsUp: true, Policy.HealthCheck: { } check } programs) return false;
+        var process = Do(() => programs.Commands.StartProbe(check.Command));
+        return WaitFor(() => process.HasEnded, check.Timeout) && process.ExitCode == 0;
+    }
+
+    private static bool Exists(ProgramOptions command)
+    {
+        try
+        {
+            return command.FindFile() is not null;
+        }
+        catch (ProgramException)
+        {
+            return false;
+        }
+    }
+
+    private T Do<T>(Func<T> work)
+    {
+        var result = default(T);
+        run.Hosts.Do(() => result = work());
+        return result!;
+    }
+}
+
+/// <summary>The ways in which a <see cref="Session"/> breaks a call.</summary>
+internal enum CallBreak
+{
+    LostRequest,
+    LostResponse,
+
+    /// <summary>The call takes effect, and the connection is closed in order instead of a response.</summary>
+    Closed,
+
+    /// <summary>The caller crashes, and the call does not arrive.</summary>
+    CrashBefore,
+
+    /// <summary>The call takes effect, and the caller crashes.</summary>
+    CrashAfter,
+}
