@@ -40,10 +40,16 @@ internal sealed class BoxProject : IDisposable
         foreach (var applet in Applets.Split(' ')) image.Link($"/bin/{applet}", TestImage.Installed("busybox")!);
         var folder = Path.GetDirectoryName(path)!;
         image.Save(Path.Combine(folder, "box.tar"));
+        if (text.Contains("VERSION"))
+            image.Set("Env", "PATH=/bin", "VERSION=old").Save(Path.Combine(folder, "old.tar"));
         _system = ProgramSystem.Read(path, images: new ImageStore { Cache = folder + "/.cache" }, probes: new());
     }
 
     public static string Folder => Path.Combine(Checkout.Root, "tests/Faultline.Workbench.Tests/Experiments");
+
+    public int Threads { get; init; } = 1;
+
+    public TestChecks Checks { get; init; } = TestChecks.Recovery;
 
     /// <summary>Gets the <c>run.json</c> of each experiment.</summary>
     public ConcurrentDictionary<string, string> RunFiles { get; } = [];
@@ -57,14 +63,17 @@ internal sealed class BoxProject : IDisposable
 
     public ProjectTest Prepare(TestOptions options) => ProjectTest.Prepare(_system.Scenario.Settings, options with
     {
-        Threads = 1,
+        Threads = Threads,
+        Checks = Checks,
         Save = options.Save ?? ((name, run) => RunFiles[name] = RunFile.From(run).ToJson()),
         Cancellation = TestContext.Current.CancellationToken,
     });
 
-    public TestReport Test(params string[] only)
+    public TestReport Test(params string[] only) => Test(new TestOptions { Only = only });
+
+    public TestReport Test(TestOptions options)
     {
-        var test = Prepare(new TestOptions { Only = only });
+        var test = Prepare(options);
         test.Run();
         return test.Report;
     }
@@ -80,6 +89,8 @@ internal sealed class BoxProject : IDisposable
         Assert.Equal((verdict, file.Result.TraceHash), (replay.Verdict, replay.TraceHash));
         return report;
     }
+
+    public string Write(string name, string text) => _file.Write(name, text);
 
     public void Dispose() => _file.Dispose();
 }

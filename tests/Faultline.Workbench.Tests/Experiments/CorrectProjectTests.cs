@@ -1,4 +1,6 @@
 using Faultline.Checking.Verdicts;
+using Faultline.Programs.Protocols;
+using Faultline.Workbench.Experiments;
 
 namespace Faultline.Workbench.Tests.Experiments;
 
@@ -26,7 +28,7 @@ public sealed class CorrectProjectTests
     [MemberData(nameof(Names))]
     public void An_awkward_project_is_not_accused(string name)
     {
-        using var project = new BoxProject($"correct/{name}");
+        using var project = new BoxProject($"correct/{name}") { Checks = TestChecks.All };
 
         var report = project.Test();
 

@@ -91,7 +91,7 @@ public sealed class RunDeadlineTests : IDisposable
     }
 
     [Fact]
-    public void A_stopped_experiment_is_undecided()
+    public void A_test_runs_no_experiment_after_its_time_limit()
     {
         ProgramStore.SkipWhereImpossible();
         var path = _file.Write("idle.yaml", $"nodes: {{ {ClusterFile.Idle} }}\n");
@@ -105,8 +105,8 @@ public sealed class RunDeadlineTests : IDisposable
 
         test.Run();
 
-        var stopped = Assert.Single(test.Report.Experiments, static one => one.Outcome == ExperimentOutcome.Undecided);
-        Assert.Contains("a very slow run was stopped", stopped.Reason);
+        Assert.All(test.Report.Experiments, static one => Assert.Equal(ExperimentOutcome.NotRun, one.Outcome));
+        Assert.Contains("Give a longer --time-limit", test.Report.Sentence);
         Assert.Equal(Verdict.Undecided, test.Report.Verdict);
     }
 
@@ -129,7 +129,7 @@ public sealed class RunDeadlineTests : IDisposable
 
         test.Run();
 
-        Assert.True(test.Runner.Snapshots is { Resumed: > 0 } or { Obstacle: not null });
+        Assert.True(test.Plan!.Probed.Runner.Snapshots is { Resumed: > 0 } or { Obstacle: not null });
         Assert.Contains("on n1", told);
     }
 

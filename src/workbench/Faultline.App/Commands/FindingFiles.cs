@@ -90,7 +90,7 @@ internal sealed class FindingFiles(RunRequest request, SearchOptions options, Ti
         if (setup.HasPrograms) await RunFiles.WriteWithoutCauseAsync(run, folder).ConfigureAwait(false);
         else await RunFiles.WriteAsync(run, folder, CancellationToken.None).ConfigureAwait(false);
         var place = ShrinkCommand.FolderIn(folder.Path);
-        var shrunk = isBroken && shrinking > TimeSpan.Zero
+        var shrunk = isBroken && shrinking > TimeSpan.Zero && !Shrinker.IsMinimal(run)
             ? await TryShrinkAsync(run, finding, place).ConfigureAwait(false)
             : null;
         if (request.Json) return;

@@ -3,10 +3,12 @@ using Faultline.Checking.Verdicts;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Compose;
+using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
+using Faultline.Workbench.Specs;
 
 namespace Faultline.App.Commands;
 
@@ -103,11 +105,14 @@ internal sealed class RunArguments
     /// <summary>Whether a system or a scenario is named.</summary>
     public bool IsSystemNamed(ParseResult parsed) => parsed.GetValue(_what) is not null;
 
-    public RunRequest Read(ParseResult parsed)
+    /// <param name="parsed">The arguments.</param>
+    /// <param name="probes">The probes of the runs; null for none.</param>
+    public RunRequest Read(ParseResult parsed, ProbeChoice? probes = null)
     {
         var what = NameOf(parsed);
         var profiles = ProfilesOf(parsed);
-        var scenario = !Scenario.IsFile(what) ? null
+        var scenario = probes is not null ? ProjectTest.Read(what, probes, profiles)
+            : !Scenario.IsFile(what) ? null
             : profiles is null ? Scenario.Read(what)
             : Scenario.Read(what, profiles);
         var written = scenario?.Settings ?? RunSetup.DefaultsOf(what);

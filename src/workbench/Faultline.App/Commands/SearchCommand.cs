@@ -2,6 +2,7 @@ using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Workbench;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Searches;
@@ -35,16 +36,20 @@ internal static class SearchCommand
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
         var junit = CampaignOutput.JUnitOption();
+        var requests = CommandOption.Create<string?>(
+            "--requests", "FILE", "Requests that must work again after the faults, as for `faultline test`");
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
         what.AddComposeFiles(command);
-        Option[] own = [timeLimit, runs, threads, keepGoing, decides, futures, shrink, corpus, slo, junit];
+        Option[] own = [timeLimit, runs, threads, keepGoing, decides, futures, shrink, corpus, slo, junit, requests];
         foreach (var option in own) command.Add(option);
         var farm = new FarmOptions(command);
         command.SetAction((parsed, cancellation) =>
         {
             CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
-            var request = what.Read(parsed) with { JUnit = parsed.GetValue(junit) };
+            var file = parsed.GetValue(requests);
+            var request =
+                what.Read(parsed, probes: file is null ? null : new()) with { JUnit = parsed.GetValue(junit) };
             var options = new SearchOptions
             {
                 TimeLimit = OptionValues.TimeLimit(parsed, timeLimit) ?? new SearchOptions().TimeLimit,
@@ -61,6 +66,8 @@ internal static class SearchCommand
             if (options.Futures > 0 && (on is not null || !request.Settings.HasPrograms))
                 throw new BadInputException("--futures is for Linux programs on this machine: leave it out");
             var shrinking = OptionValues.Time(parsed, shrink, static time => time >= TimeSpan.Zero);
+            if (file is not null)
+                request = request with { Settings = ProjectTest.WithRequests(request.Settings, file, cancellation) };
             var findings = new FindingFiles(request, options, shrinking ?? new ShrinkOptions().TimeLimit);
             return farm.IsNightly(parsed)
                 ? Nightly.RunAsync(parsed, seeds: null, cancellation)

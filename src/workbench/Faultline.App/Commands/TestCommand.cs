@@ -10,12 +10,12 @@ using Faultline.Workbench.Specs;
 
 namespace Faultline.App.Commands;
 
-/// <summary><c>faultline test</c>: tries one fault after another on a project, and checks that it recovers.</summary>
+/// <summary><c>faultline test</c>: uses a project under races and faults, and checks its data and recovery.</summary>
 internal static class TestCommand
 {
     public const string Name = "test";
 
-    public const string Help = "Inject each fault into a compose project, and check recovery.";
+    public const string Help = "Test a compose project under races, faults and deployments.";
 
     /// <summary>Takes the user's own command, which follows two dashes, away from the arguments.</summary>
     /// <returns>The other arguments, and that command; null for none.</returns>
@@ -32,28 +32,18 @@ internal static class TestCommand
         var urls = CommandOption.Create<string[]>("--url", "URL", "URL that must work again; may be repeated");
         var service = CommandOption.Create<string?>(
             "--service", "NAME", "Service with tests, which must exit with 0; the command after -- runs in it");
-        var only = CommandOption.Create<string[]>(
-            "--only", "NAME", "Experiment to run, such as crash.db.3s or '*.db*'; may be repeated (default: all)");
-        var timeLimit = CommandOption.Create<string?>(
-            "--time-limit", "TIME", "Time after which no further experiment begins (default: none)");
-        var threads =
-            CommandOption.Create<int?>("--threads", "N", "Number of experiments at once (default: one per core)");
+        var arguments = new TestArguments();
+        var list = new Option<bool>("--list") { Description = "Print the experiments, and run none" };
         var junit = CommandOption.Create<string?>(
             "--junit", "FILE", "File for the result as JUnit XML, with a test for each experiment");
-        foreach (var option in (Option[])[urls, service, only, timeLimit, threads, junit]) command.Add(option);
+        foreach (var option in (Option[])[urls, service, .. arguments.Options, list, junit]) command.Add(option);
         what.AddForTest(command);
         var farm = new FarmOptions(command, hasNights: false);
         command.SetAction((parsed, cancellation) =>
         {
             CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
             if (words is []) throw new BadInputException("no command follows --: write one, such as `-- pytest tests`");
-            var options = new TestOptions
-            {
-                Only = parsed.GetValue(only) ?? [],
-                TimeLimit = OptionValues.TimeLimit(parsed, timeLimit),
-                Threads = OptionValues.Positive(parsed, threads) ?? Environment.ProcessorCount,
-                Cancellation = cancellation,
-            };
+            var options = arguments.Read(parsed) with { Cancellation = cancellation };
             var on = farm.Read(parsed);
             var request = what.Read(parsed, (name, profiles) => ProjectTest.Read(name, new ProbeChoice
             {
@@ -62,6 +52,7 @@ internal static class TestCommand
                 Command = words,
                 Folder = words is not null && parsed.GetValue(service) is null ? FolderFrom(name) : null,
             }, profiles));
+            if (parsed.GetValue(list)) return Task.FromResult(List(request, options));
             return RunAsync(request with { JUnit = parsed.GetValue(junit) }, options, on);
         });
         return command;
@@ -70,9 +61,24 @@ internal static class TestCommand
     /// <summary>Gets the way from the directory of a file to the present one; null if they are the same.</summary>
     private static string? FolderFrom(string name) => Scenario.IsFile(name)
         && Path.GetRelativePath(Path.GetDirectoryName(Path.GetFullPath(FileList.Split(name)[0]))!, ".") is var way
-        && way != "." && !way.StartsWith("..", StringComparison.Ordinal)
+        && way != "."
             ? way
             : null;
+
+    private static int List(RunRequest request, TestOptions options)
+    {
+        var report = ProgressLine.During(line =>
+        {
+            line.ShowStage("starting the project without faults");
+            var results = new TestOutput(request).Folder;
+            var test = ProjectTest.Prepare(
+                request.Settings, options with { Results = results, Stage = line.ShowStage });
+            return test.Report with { Experiments = [.. test.List()] };
+        });
+        if (request.Json) JsonOutput.Write(report);
+        else TestScreen.List(report.Experiments);
+        return ExitCode.Of(Verdict.Held);
+    }
 
     private static async Task<int> RunAsync(RunRequest request, TestOptions options, FarmChoice? farm)
     {
@@ -89,8 +95,15 @@ internal static class TestCommand
             SaveBaseline = output.SaveBaseline,
             SurvivesSaveErrors = true,
             Progress = line.Show,
+            Stage = line.ShowStage,
+            Announce = line.Announce,
         });
         output.MakeRoom();
+
+        // The user may have edited the file of an earlier test in its place.
+        var isUsersFile = options.Requests is { } given
+            && Path.GetFullPath(given) == Path.GetFullPath(output.RequestsPath);
+        output.Requests = isUsersFile && File.Exists(output.RequestsPath) ? null : test.RequestsFile;
         StoppableCommand.SavesResults = true;
         try
         {

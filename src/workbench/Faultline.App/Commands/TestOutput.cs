@@ -19,6 +19,11 @@ internal sealed class TestOutput(RunRequest request)
 
     public string Page => Path.Combine(Folder, "test.html");
 
+    /// <summary>Gets or sets the text of <see cref="RequestsPath"/>; null for none.</summary>
+    public string? Requests { get; set; }
+
+    public string RequestsPath => Path.Combine(Folder, "requests.http");
+
     private string Summary => Path.ChangeExtension(Page, ".md");
 
     /// <summary>Moves an earlier result aside, unless the user has named the directory.</summary>
@@ -77,6 +82,7 @@ internal sealed class TestOutput(RunRequest request)
     {
         if (request.JUnit is { } junit) Write(junit, TestFiles.JUnit(report));
         Write(Summary, TestFiles.Summary(report));
+        if (Requests is not null) Write(RequestsPath, Requests);
         using var html = new StringWriter();
         await HtmlReport.RenderAsync(report, html, CancellationToken.None).ConfigureAwait(false);
         Write(Page, Mask.Markup(html.ToString()));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Faultline.Programs.Files;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Runs;
@@ -49,6 +50,13 @@ public sealed class ProgressLine : IDisposable
         if (Interlocked.Exchange(ref _hasNote, true)) return;
         Dispose();
         Words.Note(sentence);
+    }
+
+    /// <summary>Prints a line that stays, ahead of the result.</summary>
+    internal void Announce(string text)
+    {
+        Dispose();
+        Terminal.Error(_live ? text : $"status: {text}");
     }
 
     /// <summary>Shows how far a run is.</summary>

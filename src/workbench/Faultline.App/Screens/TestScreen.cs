@@ -1,4 +1,5 @@
 using Faultline.App.Commands;
+using Faultline.Programs.Files;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -21,17 +22,30 @@ internal static class TestScreen
         foreach (var (place, finding) in report.Findings.Take(shown).Index()) Show(finding, place + 1, isVerbose);
         if (report.Findings.Count > shown) Screen.EndOfRows(report.Findings.Count, shown);
         foreach (var table in report.Matrix) Show(table, isVerbose);
-        var hasUnexercised = report.Experiments.Any(static result => result.Outcome == ExperimentOutcome.NotExercised);
-        Terminal.Paragraph(
-            $"  {MatrixTable.Legend}{(hasUnexercised ? $"; {Unexercised}: not exercised" : "")}", Terminal.Grey);
+        if (report.Matrix.Any()) Terminal.Paragraph(LegendOf(report), Terminal.Grey);
         Terminal.Line();
-        ShowNotes(report, isVerbose ? int.MaxValue : MaxNotes);
+        ShowNotes(report, output, isVerbose ? int.MaxValue : MaxNotes);
         var first = report.Experiments.FirstOrDefault(
             one => one.Folder is not null && report.Findings is [var finding, ..]
                 && finding.Experiments[0] == one.Name);
         if (first is null) Screen.Next("open the report", output.Page);
         else Screen.Next("open the report, or read the logs of the first finding", output.Page,
             Screen.Command("logs", Path.Combine(output.Folder, first.Folder!, RunFolder.RunName)));
+    }
+
+    /// <summary>Prints one line for each experiment, which begins with its name.</summary>
+    public static void List(IEnumerable<ExperimentResult> experiments)
+    {
+        foreach (var result in experiments)
+            Terminal.Line(
+                $"{result.Name}  {result.Fault}{(result.CoveredBy is { } cover ? $" (covered by {cover})" : "")}");
+    }
+
+    private static string LegendOf(TestReport report)
+    {
+        var outcomes = report.Experiments.Select(static result => result.Outcome).ToHashSet();
+        return MatrixTable.Legend + (outcomes.Contains(ExperimentOutcome.Covered) ? "; =: covered by another" : "")
+            + (outcomes.Contains(ExperimentOutcome.NotExercised) ? $"; {Unexercised}: not exercised" : "");
     }
 
     private static void Show(TestFinding finding, int number, bool isVerbose)
@@ -70,12 +84,15 @@ internal static class TestScreen
         ExperimentOutcome.Broken => new Cell(entry.Text, ConsoleColor.Red),
         ExperimentOutcome.Undecided or ExperimentOutcome.Accepted => new Cell(entry.Text, Terminal.Warning),
         ExperimentOutcome.NotExercised => new Cell(Unexercised, Terminal.Warning),
+        ExperimentOutcome.Covered => new Cell(entry.Text, Terminal.Grey),
         _ => new Cell(entry.Text, null),
     };
 
-    private static void ShowNotes(TestReport report, int most)
+    private static void ShowNotes(TestReport report, TestOutput output, int most)
     {
         var table = new PlainTable();
+        if (report.Reach is { } reach) table.Add("requests", reach);
+        if (output.Requests is not null) table.Add("", Cell.Command(output.RequestsPath));
         var undecided = report.Experiments.Where(static one => one.Outcome == ExperimentOutcome.Undecided)
             .Select(static one => (Label: "undecided", Text: $"{one.Name}: {one.Reason}"));
         var notes = report.Notes.OrderBy(static note => note.Kind)

@@ -21,9 +21,10 @@ internal sealed class HostBinder
         var folder = cluster.Spec.Folder;
         if (spec.Image is not { } own)
         {
+            var working = Path.GetFullPath(spec.Folder ?? ".", folder);
             Command = new("")
             {
-                Folder = folder,
+                Folder = spec.Folder is null ? folder : cluster.Origin?.Place.Confine(working) ?? working,
                 ScriptFolder = cluster.ScriptFolder,
                 Environment = With(cluster.Variables, spec.Environment),
             };

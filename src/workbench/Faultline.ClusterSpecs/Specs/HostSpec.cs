@@ -16,6 +16,9 @@ internal sealed record HostSpec(
 {
     public int Count { get; init; } = 1;
 
+    /// <summary>Gets its working directory if it has no image, from that of the file; null for the same.</summary>
+    public string? Folder { get; init; }
+
     /// <summary>The name that their programs see, if it is another one.</summary>
     public string? HostName { get; init; }
 

@@ -25,6 +25,12 @@ public sealed record ProbeChoice
     /// <summary>The directory of such a command, from that of the file. Default: null, the same.</summary>
     public string? Folder { get; init; }
 
+    /// <summary>Requests that must work again, as the text of an <c>.http</c> file. Default: null, none.</summary>
+    public string? Requests { get; init; }
+
+    /// <summary>The images with which some services start, before an upgrade. Default: null, none.</summary>
+    public IReadOnlyDictionary<string, string>? UpgradeFrom { get; init; }
+
     /// <summary>The clients that pass only once, and so run only after the faults. Default: null, none.</summary>
     public IReadOnlyList<string>? OnlyAfter { get; init; }
 

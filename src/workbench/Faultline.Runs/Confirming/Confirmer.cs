@@ -158,6 +158,8 @@ public sealed class Confirmer
         var (wanted, found) = (FailuresOf(Simulated).FirstOrDefault()?.Id, FailuresOf(real).ToList());
         if (found.Find(one => (wanted ?? one.Id) == one.Id) is { } same) return (TryOutcome.Seen, same.Words);
         if (found is [var other, ..]) return (TryOutcome.Other, other.Words);
+        if (_settings.Experiment is { Script: not null } && real.Report.IsUntested)
+            return (TryOutcome.Missed, real.Report.Promises[^1].Result.Detail);
         var lost = Simulated.Report.Faults.Where(static fault => !fault.IsInert).Select(static fault => fault.Kind)
             .ToList();
         foreach (var fault in real.Report.Faults.Where(static fault => !fault.IsInert)) lost.Remove(fault.Kind);

@@ -18,6 +18,12 @@ public sealed record ExperimentResult(ExperimentOutcome Outcome)
     /// <summary>The whole seconds from the end of the fault until the project had recovered; otherwise null.</summary>
     public int? RecoverySeconds { get; init; }
 
+    /// <summary>The share of the probes' requests that failed from the fault on, if it recovered; else null.</summary>
+    public int? FailedPercent { get; init; }
+
+    /// <summary>The experiment that stands for it, if its outcome says so; otherwise null.</summary>
+    public string? CoveredBy { get; init; }
+
     /// <summary>What does not work again.</summary>
     public IReadOnlyList<Victim> Victims { get; init; } = [];
 
@@ -62,4 +68,9 @@ public enum ExperimentOutcome
 
     /// <summary>Nothing has failed, but what the fault has disturbed was not used again.</summary>
     NotExercised,
+
+    /// <summary>
+    /// An equivalent experiment has run in its place, or has proven the failure that it began to show.
+    /// </summary>
+    Covered,
 }

@@ -28,9 +28,20 @@ public sealed record MatrixTable(
             [
                 .. table.GroupBy(static one => one.Cell.Row).Select(row => (row.Key, (IReadOnlyList<MatrixEntry?>)
                     Array.ConvertAll(
-                        columns, column => EntryOf(report, row.FirstOrDefault(one => one.Cell.Column == column))))),
+                        columns,
+                        column => EntryOf(report, row.Where(one => one.Cell.Column == column).MinBy(RankOf))))),
             ]);
         });
+
+    /// <summary>A cell with several experiments shows the worst.</summary>
+    private static int RankOf(ExperimentResult result) => result.Outcome switch
+    {
+        ExperimentOutcome.Broken => 0,
+        ExperimentOutcome.Undecided or ExperimentOutcome.Accepted => 1,
+        ExperimentOutcome.NotExercised => 2,
+        ExperimentOutcome.Recovered => 3,
+        _ => 4,
+    };
 
     private static MatrixEntry? EntryOf(TestReport report, ExperimentResult? result) => result is null ? null
         : new(result, result switch
@@ -38,13 +49,20 @@ public sealed record MatrixTable(
             { RecoverySeconds: 0 } => "<1s",
             { RecoverySeconds: < 120 and var seconds } => FormattableString.Invariant($"{seconds}s"),
             { RecoverySeconds: { } seconds } => FormattableString.Invariant($"{seconds / 60}min"),
+            { Outcome: ExperimentOutcome.Recovered } => "ok",
+            { Outcome: ExperimentOutcome.Covered } => $"={FindingsOf(report, result.CoveredBy)}".TrimEnd('#'),
             { Outcome: ExperimentOutcome.NoEffect } => "-",
             { Outcome: ExperimentOutcome.NotExercised } => "not exercised",
             { Outcome: ExperimentOutcome.Accepted } => "known",
             { Outcome: ExperimentOutcome.Undecided } => "?",
-            _ => "#" + string.Join(',', report.Findings.Index().Where(one => one.Item.Experiments.Contains(result.Name))
-                .Select(static one => one.Index + 1)),
+            _ => FindingsOf(report, result.Name),
         });
+
+    private static string FindingsOf(TestReport report, string? experiment)
+    {
+        var findings = report.Findings.Index().Where(one => one.Item.Experiments.Contains(experiment));
+        return "#" + string.Join(',', findings.Select(static one => one.Index + 1));
+    }
 }
 
 /// <summary>A cell of the matrix.</summary>

@@ -1,66 +1,60 @@
 using System.Diagnostics;
-using Faultline.Simulation.Faults;
+using System.Diagnostics.CodeAnalysis;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Reporting;
 using Faultline.Workbench.Experiments.Running;
-using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Requests.Files;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
-using Faultline.Workbench.Scripts;
-using Faultline.Workbench.Snapshots;
 using Faultline.Workbench.Specs;
 
 namespace Faultline.Workbench.Experiments;
 
-/// <summary>What <c>faultline test</c> does: a baseline, an experiment for each fault, and second faults.</summary>
+/// <summary>What <c>faultline test</c> does: a baseline, a workload, and rounds of experiments.</summary>
+[SuppressMessage("Design", "CA1001", Justification = "Its source of cancellation has no timer and no handle.")]
 public sealed class ProjectTest
 {
-    private readonly Stopwatch _watch;
-    private readonly ProjectOutline _project;
-    private readonly List<Experiment> _all = [];
-    private readonly List<ChosenExperiment> _chosen = [];
-    private readonly List<RunNote> _notes = [];
+    /// <summary>After each operation, so many other experiments have their turn.</summary>
+    private const int RecoveryOfTurn = 2, DeploymentsOfTurn = 1;
 
-    private ProjectTest(
-        ExperimentRunner runner, RunSetup setup, ProjectOutline project, TestOptions options, Stopwatch watch)
+    /// <summary>The workers of a farm run the baseline for each batch, so they get large ones.</summary>
+    private const int TurnsOnFarm = 64;
+
+    /// <summary>About so many runs belong to one operation.</summary>
+    private const int RunsOfOperation = 14;
+
+    private readonly Stopwatch _watch = Stopwatch.StartNew();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly CancellationToken _byUser;
+    private readonly RunSettings _settings;
+    private readonly TestOptions _options;
+    private readonly CampaignTally _tally;
+    private ExperimentBatches? _batches;
+
+    private ProjectTest(RunSettings settings, TestOptions options)
     {
-        Runner = runner;
-        Setup = setup;
-        Options = options;
-        Tally = new CampaignTally($"{setup.Settings.System}, test");
-        _project = project;
-        _watch = watch;
+        _settings = settings with { Faults = "none", Profile = null };
+        _byUser = options.Cancellation;
+        _options = options with { Cancellation = _stop.Token };
+        _tally = new CampaignTally($"{settings.System}, test");
     }
 
     /// <summary>Gets what the experiments have shown so far.</summary>
-    public TestReport Report => new()
-    {
-        System = Setup.Settings.System,
-        Seed = Setup.Settings.Seed,
-        Findings = FindingGroups.Of(_project, _chosen),
-        Experiments = [.. _chosen.Select(static chosen => chosen.Result)],
-        AllNotes = [.. BaselineNotes.Of(_project, Setup.Settings, _all), .. _notes, .. Happened],
-        DataChecked = BaselineNotes.ChecksData(_project.Baseline, Setup),
-        Gap = TestCoverage.GapOf(_project, _chosen),
-        Tally = Tally,
-    };
+    public TestReport Report => TestSummary.Of(_settings, Plan, _options, _tally, _batches?.Notes ?? []);
 
-    /// <summary>Gets why the run of an experiment could not be saved; null if all were.</summary>
-    internal BadInputException? SaveError { get; private set; }
+    /// <summary>Gets the experiments; null if the time limit has passed before they were known.</summary>
+    internal TestPlan? Plan { get; private set; }
 
-    internal ExperimentRunner Runner { get; }
+    /// <inheritdoc cref="ExperimentBatches.SaveError"/>
+    internal BadInputException? SaveError => _batches?.SaveError;
 
-    internal RunSetup Setup { get; }
-
-    internal TestOptions Options { get; }
-
-    internal CampaignTally Tally { get; }
-
-    private IEnumerable<RunNote> Happened => Tally.Notes.Where(static note => note.Kind == NoteKind.Happened)
-        .Concat(Runner.Snapshots?.Obstacle is { } obstacle
-            ? [new(NoteKind.Happened, $"each experiment started from nothing, because {obstacle}")]
-            : []);
+    /// <summary>Gets the workload as a file for <c>--requests</c>; null if there is none.</summary>
+    internal string? RequestsFile =>
+        Plan?.Used.Project is { Reach: not null } project && project.Workload.Requests.Steps.Count > 0
+        ? HttpFileWriter.WriteForUsers(project.Workload.Requests)
+        : null;
 
     /// <summary>Reads the file of a project, and gets its images.</summary>
     /// <param name="name">Its file or files, or the name of an installed system.</param>
@@ -80,16 +74,9 @@ public sealed class ProjectTest
     {
         ArgumentNullException.ThrowIfNull(settings);
         ArgumentNullException.ThrowIfNull(options);
-        var watch = Stopwatch.StartNew();
-        var deadline = new RunDeadline(options.TimeLimit, options.Timers);
-        var (setup, runner) = RunBaseline(settings with { Faults = "none", Profile = null }, options, deadline);
-        var cluster = setup.Settings.Programs!.With(setup.Settings);
-        var baseline = runner.Baseline();
-        var engine = new EngineCommands(cluster, setup.Settings);
-        var control = runner.Control();
-        var project = new ProjectOutline(cluster, baseline, control, ExperimentRunner.StartAfter(baseline), engine);
-        var test = new ProjectTest(runner, setup, project, options, watch);
-        test.ChooseFirstFaults();
+        var test = new ProjectTest(settings, options);
+        test.WithinLimit(() => test.Plan = ProgramRun.Guard(test.MakePlan));
+        options.Cancellation.ThrowIfCancellationRequested();
         return test;
     }
 
@@ -100,134 +87,118 @@ public sealed class ProjectTest
     /// <exception cref="Jobs.FarmException">The farm cannot be used.</exception>
     public void Run(FarmChoice? farm = null)
     {
+        if (Plan is not { } plan) return;
+        var batches = _batches = new ExperimentBatches(plan, _options, _tally, farm);
+        var turns = farm is null ? _options.Threads : TurnsOnFarm;
+        WithinLimit(() =>
+        {
+            var start = _watch.Elapsed;
+            batches.Run(plan.FirstRound);
+            Estimate(plan, _watch.Elapsed - start);
+            while (plan.Waiting.Count > 0 || plan.Chosen.Any(static chosen => chosen.IsDue))
+            {
+                batches.Run(plan.AddOperations(turns));
+                var share = plan.Waiting.Count > 0 ? turns : 2 * turns;
+                batches.Run([.. Due(plan.LaterRounds, RecoveryOfTurn * share), .. Due(
+                    plan.Deployments, DeploymentsOfTurn * share)]);
+            }
+
+            batches.Run(plan.AddSecondFaults());
+            batches.RepeatScripts();
+        });
+
+        static IEnumerable<ChosenExperiment> Due(List<ChosenExperiment> all, int count) =>
+            all.Where(static chosen => chosen.IsDue).Take(count);
+    }
+
+    /// <summary>Gets the settings of runs that send the requests of a file as a probe, under any faults.</summary>
+    /// <exception cref="BadInputException">The file is invalid, or none of its requests can be a probe.</exception>
+    internal static RunSettings WithRequests(RunSettings settings, string file, CancellationToken cancellation)
+    {
+        var options = new TestOptions { Checks = TestChecks.Recovery, Requests = file, Cancellation = cancellation };
+        return Prepare(settings, options).Plan!.Probed.Setup.Settings.Probes is { Requests: not null } probes
+            ? settings with { Probes = probes }
+            : throw new BadInputException(
+                $"no request of {file} can be repeated, or the project has clients of its own: leave out --requests");
+    }
+
+    /// <summary>Studies each operation, so that all experiments with one fault are known. It runs none.</summary>
+    internal IEnumerable<ExperimentResult> List()
+    {
+        WithinLimit(() =>
+        {
+            while (Plan?.Waiting.Count > 0) Plan.AddOperations(_options.Threads);
+        });
+        _byUser.ThrowIfCancellationRequested();
+        return Plan is { Waiting.Count: 0 }
+            ? Plan.Chosen.Select(static chosen => chosen.Result with { CoveredBy = chosen.Cover?.Experiment.Name })
+            : throw new BadInputException("the list is not complete at the time limit: give a longer --time-limit");
+    }
+
+    private TestPlan MakePlan()
+    {
+        // Mistakes in these must not cost a baseline.
+        var given = GivenRequests.Read(_options.Requests, _options.Headers);
+        var oldSettings = WithOldImages();
+
+        var used = Testbed.Start(_settings, _options);
+        if (_options.Checks == TestChecks.Recovery && given is { Path: null, Headers: [] })
+            return new TestPlan(used, used, null, _options);
+
+        _options.Stage?.Invoke("finding requests that work");
+        used = used.WithWorkload(given, IsLate);
+        var wantsRecovery = _options.Checks.HasFlag(TestChecks.Recovery)
+            && (_options.Only.Count == 0 || !_options.Only.All(Catalog.IsScripted));
+        var probed = wantsRecovery ? used.WithRequestProbes(_options) : used;
+        var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, IsLate);
+        return new TestPlan(used, probed, old, _options);
+
+        bool IsLate() => _watch.Elapsed > _options.TimeLimit / 2;
+    }
+
+    /// <summary>Reads the project again with its old images; null if no upgrade is tested.</summary>
+    private RunSettings? WithOldImages()
+    {
+        if (_options.UpgradeFrom.Count == 0) return null;
+        if (!_options.Checks.HasFlag(TestChecks.Deployments))
+            throw new BadInputException("--upgrade-from belongs to the group deployments: add that to --checks");
+        var probes = _settings.Probes! with { UpgradeFrom = _options.UpgradeFrom };
+        var system = SystemRegistry.FindPrograms(_settings.System, probes, _settings.ComposeProfiles);
+        return _settings with { Programs = system, Probes = system.Scenario.Settings.Probes };
+    }
+
+    private void Estimate(TestPlan plan, TimeSpan firstRound)
+    {
+        var runs = plan.Chosen.Count(static chosen => chosen.IsDue) + (RunsOfOperation * plan.Waiting.Count);
+
+        // The first round restarts each service, so it is about twice as slow as the rest.
+        var left = firstRound * runs / Math.Max(1, 2 * plan.FirstRound.Count);
+        if (left >= TimeSpan.FromMinutes(1))
+            _options.Announce?.Invoke(
+                $"estimate: about {Figures.Count((int)Math.Ceiling(left.TotalMinutes), "more minute")} for the "
+                    + "whole test");
+    }
+
+    /// <summary>Does some work until the user or the time limit stops it.</summary>
+    private void WithinLimit(Action work)
+    {
+        var left = _options.TimeLimit - _watch.Elapsed is { TotalDays: < 40 } time
+            ? TimeSpan.FromTicks(Math.Max(0, time.Ticks))
+            : Timeout.InfiniteTimeSpan;
+        using var timer = _options.Timers.CreateTimer(_ => _stop.Cancel(), null, left, Timeout.InfiniteTimeSpan);
+        using var registration = _byUser.Register(_stop.Cancel);
         try
         {
-            RunFrom(0, farm);
-            var done = _chosen.Count;
-            var survived = _chosen.Where(static chosen => chosen.Result.Outcome == ExperimentOutcome.Recovered)
-                .Select(static chosen => (chosen.Experiment, chosen.Trial.NewCalls));
-            Choose(SecondFaults.List(_project, survived), Options.Only);
-            RunFrom(done, farm);
-            ConfirmFindings();
+            work();
         }
-        catch (OperationCanceledException) when (Options.Cancellation.IsCancellationRequested)
+        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
         {
-            Tally.IsStopped = true;
+            // The experiments that were under way do not count.
+            _tally.IsStopped = _byUser.IsCancellationRequested;
         }
         finally
         {
-            Tally.WallTime = _watch.Elapsed;
+            _tally.WallTime = _watch.Elapsed;
         }
-    }
-
-    /// <summary>Saves the run of an experiment, and lets go of it. A full disk must not cost the verdict.</summary>
-    internal ExperimentTrial Save(ExperimentTrial trial)
-    {
-        var name = trial.Planned.Spec.Name;
-        var unsaved = trial with { Run = null };
-        if (trial.Run is not { } run || Options.Save is null) return unsaved;
-        try
-        {
-            Options.Save(name, run);
-            return unsaved with { Result = trial.Result with { Folder = name } };
-        }
-        catch (BadInputException error) when (Options.SurvivesSaveErrors)
-        {
-            SaveError ??= error;
-            return unsaved;
-        }
-    }
-
-    /// <summary>Takes the result of an experiment.</summary>
-    internal void Take(int index, ExperimentTrial trial)
-    {
-        _chosen[index].Trial = trial;
-        Options.Progress?.Invoke(_chosen[index].Result, _chosen.Count);
-    }
-
-    /// <summary>Runs the baseline, and again without the commands that pass only once.</summary>
-    private static (RunSetup, ExperimentRunner) RunBaseline(
-        RunSettings settings, TestOptions options, RunDeadline deadline)
-    {
-        var setup = RunSetup.Create(settings, FaultPlan.Empty);
-        var common = new RunOptions
-        {
-            Snapshots = options.UsesSnapshot ? new SnapshotStore() : null,
-            Results = options.Results,
-            Notice = options.Notice,
-            Cancellation = options.Cancellation,
-        };
-        var runner = new ExperimentRunner(setup, common) { Deadline = deadline, SaveBaseline = options.SaveBaseline };
-        var passedOnce = ExperimentRunner.PassedOnce(runner.Baseline()).Select(setup.Naming.NameOf).ToList();
-        if (passedOnce.Count == 0) return (setup, runner);
-        var probes = settings.Probes! with { OnlyAfter = [.. settings.Probes.OnlyAfter ?? [], .. passedOnce] };
-        return RunBaseline(settings with { Probes = probes }, options, deadline);
-    }
-
-    private void ChooseFirstFaults()
-    {
-        if (_project.Services.Count == 0)
-        {
-            throw new BadInputException(
-                $"{Setup.Settings.System} has no service that keeps running: use `faultline run`");
-        }
-
-        // A second fault needs its first one.
-        var experiments = Catalog.List(_project);
-        string[] patterns = [.. Options.Only.Select(SecondFaults.FirstOf)];
-        var unknown = Array.Find(patterns, pattern => !experiments.Exists(experiment => experiment.Matches(pattern)));
-        if (unknown is not null)
-        {
-            var examples = experiments.DistinctBy(static experiment => experiment.Kind.Name);
-            throw new BadInputException($"--only cannot be \"{unknown}\": there are experiments such as "
-                + string.Join(", ", examples.Select(static experiment => experiment.Name)));
-        }
-
-        Choose(experiments, patterns);
-    }
-
-    private void Choose(List<Experiment> experiments, IReadOnlyList<string> patterns)
-    {
-        var schedule = new ExperimentSchedule(_project.Start, RecurringCallCheck.WatchFor(_project.Control));
-        _all.AddRange(experiments);
-        _chosen.AddRange(experiments.Where(experiment => patterns.Count == 0 || patterns.Any(experiment.Matches))
-            .Select(experiment => new ChosenExperiment(experiment, schedule)));
-    }
-
-    private void RunFrom(int first, FarmChoice? farm)
-    {
-        PlannedRun[] experiments = [.. _chosen.Skip(first).Select(static chosen => chosen.Trial.Planned)];
-        var time = Options.TimeLimit - _watch.Elapsed;
-        if (experiments.Length > 0 && !(time <= TimeSpan.Zero))
-            new TestSource(this, first, experiments, time).Run(farm, Options.Cancellation);
-        Options.Cancellation.ThrowIfCancellationRequested();
-    }
-
-    /// <summary>
-    /// Repeats the first experiment of each finding from nothing, so that none rests on a snapshot or a worker.
-    /// </summary>
-    private void ConfirmFindings()
-    {
-        var confirmed = new HashSet<string>();
-        while (true)
-        {
-            var names = Report.Findings.Select(static finding => finding.Experiments[0]).Where(confirmed.Add).ToList();
-            var due = _chosen.FindAll(chosen => names.Contains(chosen.Experiment.Name));
-            if (due.Count == 0) return;
-            var repeated = Threads.Select(due, Options.Threads, chosen => Confirm(chosen.Trial), progress: null);
-            foreach (var (chosen, trial) in due.Zip(repeated)) chosen.Trial = trial;
-        }
-    }
-
-    private ExperimentTrial Confirm(ExperimentTrial trial)
-    {
-        var again = Runner.Repeat(trial.Planned);
-        if (again.Result.TraceHash == trial.Result.TraceHash) return trial.Result.Folder is null ? Save(again) : trial;
-        var reason = $"{trial.Planned.Spec.Name} ran differently when it was repeated without the snapshot";
-        var warning = again.Run?.Warning;
-        lock (_notes) _notes.Add(new(NoteKind.Happened, warning is null ? reason : $"{reason}: {warning}"));
-        return Save(again.Findings.Count > 0
-            ? again
-            : ExperimentTrial.Undecided(trial.Planned, reason) with { Run = again.Run });
     }
 }

@@ -54,10 +54,12 @@ public static class TestFiles
         ExperimentOutcome.Undecided => Outcome(report.Findings.Count > 0 ? "skipped" : "failure", result.Reason!),
         ExperimentOutcome.NotExercised => Outcome("skipped", $"not exercised: {result.Reason}"),
         ExperimentOutcome.NoEffect => Outcome("skipped", "the fault had no effect"),
+        ExperimentOutcome.Covered => Outcome("skipped", $"covered by {result.CoveredBy}"),
         _ => Outcome("skipped", "it did not run"),
     };
 
-    private static string Failure(ExperimentResult result) => $"after {result.Fault}, "
+    private static string Failure(ExperimentResult result) =>
+        (result.Victims is [{ IsSentence: true }] ? "" : $"after {result.Fault}, ")
         + string.Join("; ",
             result.Victims.Select(static one => (one.Evidence ?? one.Log) is { } line ? $"{one}: {line}" : $"{one}"));
 

@@ -8,7 +8,7 @@ public sealed record TestOptions
     /// <summary>The names of the experiments, in which <c>*</c> is any text. Default: none, for all.</summary>
     public IReadOnlyList<string> Only { get; init; } = [];
 
-    /// <summary>The time after which no experiment begins, and a very slow one is stopped. Default: none.</summary>
+    /// <summary>The time after which the test stops, with the experiments that are done. Default: none.</summary>
     public TimeSpan? TimeLimit { get; init; }
 
     /// <summary>The number of experiments that run at once. Default: one per core.</summary>
@@ -38,6 +38,50 @@ public sealed record TestOptions
     /// <summary>Whether the test goes on if <see cref="Save"/> fails. Its caller then reports the error.</summary>
     internal bool SurvivesSaveErrors { get; init; }
 
-    /// <summary>Makes the timers of the <see cref="RunDeadline"/>.</summary>
+    /// <summary>The groups of experiments. Recovery alone generates no requests. Default: all.</summary>
+    public TestChecks Checks { get; init; } = TestChecks.All;
+
+    /// <summary>The file with the user's requests; null for none.</summary>
+    public string? Requests { get; init; }
+
+    /// <summary>The headers of all requests, each as <c>Name: value</c>.</summary>
+    public IReadOnlyList<string> Headers { get; init; } = [];
+
+    /// <summary>The old image of each service whose upgrade is tested.</summary>
+    internal IReadOnlyDictionary<string, string> UpgradeFrom { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Whether every experiment runs in full, as those that <see cref="Only"/> names do.</summary>
+    public bool IsExhaustive { get => field || Only.Count > 0; init; }
+
+    /// <summary>The part of the experiments that runs, counted from 1.</summary>
+    internal (int Number, int Count) Shard { get; init; } = (1, 1);
+
+    /// <summary>Takes what the test does before its experiments.</summary>
+    internal Action<string>? Stage { get; init; }
+
+    /// <summary>Takes a line for each finding as soon as it is proven, and one with an estimate of the time.</summary>
+    internal Action<string>? Announce { get; init; }
+
+    /// <summary>Makes the timer of the time limit.</summary>
     internal TimeProvider Timers { get; init; } = TimeProvider.System;
+}
+
+/// <summary>The groups of experiments.</summary>
+[Flags]
+public enum TestChecks
+{
+    /// <summary>No experiments.</summary>
+    None = 0,
+
+    /// <summary>After a fault, the project works again.</summary>
+    Recovery = 1,
+
+    /// <summary>The data after a race or a fault equals that of a run without one.</summary>
+    Data = 2,
+
+    /// <summary>Stops, new containers, first starts, slow dependencies and overload.</summary>
+    Deployments = 4,
+
+    /// <summary>All groups.</summary>
+    All = Recovery | Data | Deployments,
 }

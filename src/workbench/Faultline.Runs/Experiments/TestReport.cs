@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Faultline.Checking.Verdicts;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
@@ -38,7 +39,7 @@ public sealed record TestReport
     /// <summary>True if the user has stopped it; otherwise absent.</summary>
     public bool? Stopped => Tally.IsStopped ? true : null;
 
-    /// <summary>Whether the operations of clients were checked against a guarantee.</summary>
+    /// <summary>Whether the data of a write, or the history of the clients, was checked.</summary>
     public required bool DataChecked { get; init; }
 
     /// <summary>The wall time in seconds.</summary>
@@ -47,11 +48,21 @@ public sealed record TestReport
     /// <summary>The virtual time of all experiments in seconds, without their baseline.</summary>
     public double VirtualSeconds => Experiments.Sum(static one => one.VirtualSeconds);
 
-    /// <summary>The findings, with those of dependencies and then missing restart policies last.</summary>
+    /// <summary>The findings, with wrong data first, and dependencies and missing restart policies last.</summary>
     public required IReadOnlyList<TestFinding> Findings { get; init; }
 
-    /// <summary>The experiments, in the order in which they begin.</summary>
+    /// <summary>The experiments: those of recovery, of deployments, and of data.</summary>
     public required IReadOnlyList<ExperimentResult> Experiments { get; init; }
+
+    /// <summary>The operations of the application that the workload has tried.</summary>
+    public IReadOnlyList<ReachedOperation> Operations { get; init; } = [];
+
+    /// <summary>How many of them have worked, in words; null without any.</summary>
+    public string? Reach =>
+        Operations.Count == 0 ? null : $"{Worked(writes: true, "write")} and {Worked(writes: false, "read")} worked";
+
+    /// <summary>What each operation does while each service is slow or down.</summary>
+    public IReadOnlyList<OperationAvailability> Availability { get; init; } = [];
 
     /// <summary>What the probes have checked.</summary>
     public IReadOnlyList<string>? Checked => RunNote.TextsOf(Notes, NoteKind.Checked);
@@ -80,9 +91,14 @@ public sealed record TestReport
     /// <inheritdoc cref="Reporting.TestCoverage.GapOf"/>
     internal string? Gap { get; init; }
 
+    /// <summary>The number of writes whose data was compared with runs without faults.</summary>
+    internal int CheckedWrites { get; init; }
+
     internal CampaignTally Tally { get; init; } = new("");
 
-    private string Done => Figures.Count(Experiments.Count - Count(ExperimentOutcome.NotRun), "experiment")
+    private string Done =>
+        Figures.Count(
+            Experiments.Count - Count(ExperimentOutcome.NotRun) - Count(ExperimentOutcome.Covered), "experiment")
         + (Count(ExperimentOutcome.NotRun) is > 0 and var left ? $" ({Figures.Count(left)} more did not run)" : "");
 
     /// <summary>Why the test cannot hold, even without a finding; null if it can.</summary>
@@ -91,6 +107,7 @@ public sealed record TestReport
         get
         {
             if (Count(ExperimentOutcome.Undecided) is > 0 and var open) return $"{open} of {Done} decided nothing";
+            if (Tally is { Runs: 0, IsStopped: false, Error: null }) return Gap;
             return Tally.Unfinished is { } reason ? $"{reason}; no finding in {Done}" : Gap;
         }
     }
@@ -102,7 +119,15 @@ public sealed record TestReport
         if (accepted > 0) exceptions.Add($"{accepted} that the file accepts");
         if (idle > 0) exceptions.Add($"{idle} that {(idle == 1 ? "was" : "were")} not exercised");
         var apart = exceptions.Count > 0 ? $", apart from {string.Join(" and ", exceptions)}" : "";
-        return $"recovers in {Done}{apart}{(DataChecked ? ", and keeps its data" : "; data was not checked")}";
+        var data = CheckedWrites > 0 ? $"the data of {Figures.Count(CheckedWrites, "write")} right" : "its data";
+        return $"recovers in {Done}{apart}{(DataChecked ? $", and keeps {data}" : "; data was not checked")}";
+    }
+
+    private string Worked(bool writes, string noun)
+    {
+        var some = Operations.Where(operation => operation.Writes == writes).ToList();
+        var worked = some.Count(static operation => operation.Worked);
+        return $"{Figures.Count(worked)} of {Figures.Count(some.Count, noun)}";
     }
 
     private int Count(ExperimentOutcome outcome) => Experiments.Count(one => one.Outcome == outcome);
@@ -115,10 +140,15 @@ public sealed record TestReport
 public sealed record TestFinding(Victim Victim, string Fault, IReadOnlyList<string> Experiments)
 {
     /// <summary>The finding in one sentence, without a full stop.</summary>
-    public string Sentence => $"after {Fault}, {(Repeater is null ? "" : $"{Repeater} sends it again, and ")}{Victim}";
+    public string Sentence => Victim.IsSentence
+        ? Victim.Symptom
+        : $"after {Fault}, {(Repeater is null ? "" : $"{Repeater} sends it again, and ")}{Victim}";
 
     /// <summary>The service that has made the broken call again; null for none.</summary>
     internal string? Repeater { get; init; }
+
+    /// <summary>The requests and their calls in order, for a finding about their data; otherwise none.</summary>
+    public IReadOnlyList<StoryLine> Story { get; init; } = [];
 
     /// <summary>What probably fixes it.</summary>
     public string Remedy { get; init; } = "";

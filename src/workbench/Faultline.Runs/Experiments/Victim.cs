@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Faultline.Programs.Probing;
+using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Judging.Oracles;
 using Observed = Faultline.Programs.Probing.Symptom;
 
@@ -23,14 +25,20 @@ public sealed record Victim(string Name, HarmKind Harm, string Symptom)
     /// <summary>Whether it is software of others, which the project only uses.</summary>
     public bool IsDependency { get; init; }
 
+    /// <summary>Whether its symptom tells of the fault too.</summary>
+    internal bool IsSentence { get; init; }
+
     /// <summary>Its name and its symptom.</summary>
     /// <returns>The sentence, without a full stop.</returns>
     public override string ToString() =>
-        Harm == HarmKind.WrongData ? Symptom : $"{Name}{(IsDependency ? " (a dependency)" : "")} {Symptom}";
+        Harm == HarmKind.WrongData || IsSentence
+            ? Symptom
+            : $"{Name}{(IsDependency ? " (a dependency)" : "")} {Symptom}";
 
     internal static Victim Of(Finding finding) => new(finding.Subject, HarmOf(finding), finding.Description)
     {
         Log = finding.Log,
+        IsSentence = finding.Story is not null,
         Evidence = finding.Evidence,
         IsDependency = finding.IsDependency,
     };
@@ -49,6 +57,7 @@ public sealed record Victim(string Name, HarmKind Harm, string Symptom)
         Observed.OutOfMemory => HarmKind.OutOfMemory,
         Observed.Crash => HarmKind.Crash,
         Observed.Stalled => HarmKind.Stalled,
+        Observed.Interrupted => HarmKind.Interrupted,
         _ => HarmKind.NotServing,
     };
 }
@@ -95,6 +104,9 @@ public enum HarmKind
 
     /// <summary>A service no longer makes a recurring call, or a job never finishes.</summary>
     Stalled,
+
+    /// <summary>A service drops a request when it is asked to stop.</summary>
+    Interrupted,
 }
 
 /// <summary>Writes the values of an enumeration as JSON writes names.</summary>

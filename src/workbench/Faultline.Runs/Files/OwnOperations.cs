@@ -18,7 +18,7 @@ internal static class OwnOperations
         lock (Known)
         {
             var assembly = system.GetType().Assembly;
-            if (Known.Contains(assembly)) return;
+            if (system is Programs.ProgramSystem || Known.Contains(assembly)) return;
             OperationTypes.Add(
                 assembly.GetTypes().Where(static type => !type.IsAbstract
                     && (type.IsSubclassOf(typeof(Operation)) || type.IsSubclassOf(typeof(OperationResult)))),

@@ -91,7 +91,7 @@ public sealed record RunFile
         Command = Mask.Log(run.Report.Command),
         Settings = run.Report.Settings.WithoutSecrets(),
         Plan = run.Plan.WithoutSecrets(),
-        Experiment = run.Report.Settings.Experiment,
+        Experiment = run.Report.Settings.WithoutSecrets().Experiment,
         Operations = run.Setup.Script?.Operations,
         Spares = run.Setup.Cluster.Nodes.Count - run.Setup.Cluster.Members.Count,
         Images = run.Setup.Engine.ImagesIn(run.Setup.Settings) is [_, ..] images ? images : null,
@@ -113,7 +113,7 @@ public sealed record RunFile
     /// <exception cref="BadInputException">The run is not possible.</exception>
     public RunSetup Setup(SystemDefinition system)
     {
-        var settings = Settings.WithSecrets() with { Experiment = Experiment };
+        var settings = (Settings with { Experiment = Experiment }).WithSecrets();
         var setup = RunSetup.Create(
             system, Spares == 0 ? RunSetup.WithFixedMembers(system, settings) : settings, Plan.WithSecrets(),
             Operations is { } operations ? new WorkloadScript(operations) : null);
@@ -157,7 +157,10 @@ public sealed record RunFile
 
     private static bool IsValid(ExperimentSpec experiment, int nodes) =>
         experiment is { Name: not null, Targets.Count: <= 2, Schedule.Watch.TotalHours: >= 0 and <= 12 }
-        && experiment.Targets.All(node => node.Number >= 1 && node.Number <= nodes);
+        && experiment.Script is null or { Requests: not null, Call: null or { Name: not null } }
+        && experiment.Script?.Moves?.Contains(null) != true
+        && experiment.Targets.Concat(experiment.Script?.Call is { } call ? [call.Caller, call.Callee] : [])
+            .All(node => node.Number >= 1 && node.Number <= nodes);
 
     /// <summary>The rest of the file must stay as it is, for a replay.</summary>
     private static RunSummary Masked(RunSummary result) => Mask.IsEmpty ? result : JsonSerializer.Deserialize(

@@ -27,6 +27,8 @@ internal sealed class ExperimentVerdict
         _policy = new Policy(run.Cluster, report.Settings.Experiment?.Name);
     }
 
+    private bool IsBrief => _report.Settings.Experiment is { Schedule.Brief: true };
+
     private bool HasNoEffect => _evidence.Plan.Faults is [.., CallFault]
         ? _report.Faults[^1].IsInert
         : _evidence.Plan.Faults.All(static fault => fault is ConnectionFault)
@@ -43,8 +45,10 @@ internal sealed class ExperimentVerdict
     private RunReport Judge(IControlRuns controls)
     {
         var control = controls.WithoutFault(TimeSpan.Zero);
-        var findings = Comparison.Find(_evidence, controls, finding => RulingOn(finding) == Ruling.Tolerated)
-            .ConvertAll(finding => finding with { Log = finding.Log ?? LogLines.For(_run, finding) });
+        var found = IsBrief
+            ? Comparison.Suspect(_evidence, control)
+            : Comparison.Find(_evidence, controls, finding => RulingOn(finding) == Ruling.Tolerated);
+        var findings = found.ConvertAll(finding => finding with { Log = finding.Log ?? LogLines.For(_run, finding) });
         var byRuling = findings.ToLookup(RulingOn);
 
         // A broken guarantee has a line of its own in the report.
@@ -64,11 +68,26 @@ internal sealed class ExperimentVerdict
             {
                 Recovery = Comparison.RecoveryTime(_evidence, control),
                 HasNoEffect = HasNoEffect,
-                Rerun = RerunFor(findings),
+                Rerun = IsBrief ? null : RerunFor(findings),
+                Suspicion = IsBrief && findings.Count > 0 ? string.Join("; ", findings.Select(SuspicionOf)) : null,
+                FailedPercent = FailedPercent(),
                 IsCallRepeated = _run.Result.Effects.Any(static effect => effect.IsRepeated),
                 NewCalls = _evidence.Probed.NewCalls,
             },
         };
+    }
+
+    /// <summary>Wrong data has many causes with one symptom, so no other experiment can stand for this one.</summary>
+    private string SuspicionOf(Finding finding) => finding.Symptom is Symptom.WrongData or Symptom.HiddenFailure
+        ? _report.Settings.Experiment!.Name
+        : $"{finding.Subject} {FamilyOf(finding.Symptom)} "
+            + FindingId.OfEnd(FindingKind.NoRecovery, said: finding.Log ?? "");
+
+    private int? FailedPercent()
+    {
+        var probes = _evidence.Probed.Probes.Where(static probe => probe.IsServed || probe.Host.IsClient).ToList();
+        var all = probes.Sum(static probe => probe.Tries.All);
+        return all == 0 ? null : (int)Math.Ceiling(100.0 * probes.Sum(static probe => probe.Tries.Failed) / all);
     }
 
     private Ruling RulingOn(Finding finding) => _policy.RulingOn(ProblemOf(finding));
@@ -121,6 +140,11 @@ internal sealed class ExperimentVerdict
     /// <summary>Finds why an experiment in which nothing has failed has shown too little.</summary>
     private IEnumerable<Problem> Gaps(RunEvidence control)
     {
+        if (_evidence.Probed.IsOverworked)
+            yield return new(new(
+                FindingKind.NotEnded,
+                "the run was stopped after far more system calls than its baseline had: a program may spin"));
+
         foreach (var probe in _evidence.Probed.Probes.Where(static probe => probe.Standing != Standing.Steady))
         {
             var state = probe.Failure is { } failure ? $"sometimes {failure.Words}" : "has not had its turn";

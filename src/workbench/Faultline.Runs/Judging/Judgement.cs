@@ -1,5 +1,7 @@
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments;
+using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging.Oracles;
 
 namespace Faultline.Workbench.Judging;
@@ -20,6 +22,16 @@ internal sealed record Judgement(IReadOnlyList<Finding> Findings, IReadOnlyList<
 
     /// <summary>Gets whether a caller has made a broken call again for the same request.</summary>
     public bool IsCallRepeated { get; init; }
+
+    /// <summary>Gets what has looked wrong in a brief run, in the same words for the same failure; else null.</summary>
+    public string? Suspicion { get; init; }
+
+    /// <inheritdoc cref="ExperimentResult.FailedPercent"/>
+    public int? FailedPercent { get; init; }
+
+    public IReadOnlyList<Remark> Remarks { get; init; } = [];
+
+    public IReadOnlyList<OperationAvailability> Availability { get; init; } = [];
 
     /// <inheritdoc cref="ProbeResult.NewCalls"/>
     public IReadOnlyList<SeenCall> NewCalls { get; init; } = [];

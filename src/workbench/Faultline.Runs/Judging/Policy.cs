@@ -45,8 +45,9 @@ internal sealed class Policy(BoundCluster cluster, string? experiment = null)
     private bool IsAccepted(Problem failure)
     {
         var ofService = failure.Host is { IsClient: false } node ? cluster.SpecOf(node).Accepted : [];
-        return experiment is not null
-            && cluster.Spec.Accepted.Concat(ofService).Any(pattern => Matches(pattern.Text, experiment));
+        var patterns = cluster.Spec.Accepted.Concat(ofService).Select(static pattern => pattern.Text).ToList();
+        return experiment is not null && failure.Subjects.Append([experiment])
+            .Any(names => names.All(name => patterns.Exists(pattern => Matches(pattern, name))));
     }
 
     private RunNote NoteOf(Problem problem) => cluster.Spec.Allowed.Has(problem.Name)

@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Branching;
 using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Requests.Recording;
+using Faultline.Workbench.Requests.Sending;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Programs;
@@ -18,6 +21,11 @@ internal sealed class ControlRuns(ProgramSystem system, RunSettings settings, Ru
     private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(100), Downtime = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<TimeSpan, Lazy<RunEvidence>> _withoutFault = [];
+
+    private readonly ConcurrentDictionary<string, Rehearsal> _rehearsals = [];
+    private readonly Lock _gate = new();
+    private Branches? _branches;
+    private Lazy<RecordedTest?>? _test;
 
     private readonly RunOptions _options = new()
     {
@@ -39,6 +47,28 @@ internal sealed class ControlRuns(ProgramSystem system, RunSettings settings, Ru
         var rounded = Shortest;
         while (rounded < length) rounded *= 2;
         return _withoutFault.GetOrAdd(start + rounded, end => new(() => Run(FaultPlan.Empty, end))).Value;
+    }
+
+    /// <summary>Gets the means to use the project from the time at which experiments begin.</summary>
+    public Branches BranchesAt(TimeSpan start)
+    {
+        lock (_gate) return _branches ??= new(
+            system, settings, _options with { Snapshots = _options.Snapshots ?? new() }, start);
+    }
+
+    /// <summary>Gets the runs without faults of a workload.</summary>
+    public Rehearsal RehearsalOf(string requests, TimeSpan start) =>
+        _rehearsals.GetOrAdd(requests, text => new Rehearsal(BranchesAt(start), text));
+
+    /// <summary>Gets those of the workload of a scripted experiment.</summary>
+    public Rehearsal RehearsalOf(ExperimentSpec spec) => RehearsalOf(spec.Script!.Requests, spec.Schedule.Start);
+
+    /// <summary>Creates the replay that takes the place of the test command in a brief run; null for none.</summary>
+    public ReplayLoop? CreateReplay(TimeSpan start)
+    {
+        var cluster = system.With(settings);
+        lock (_gate) _test ??= new(() => RecordedTest.Of(cluster, WithoutFault(start, TimeSpan.Zero).Probed.Passes));
+        return _test.Value is { ReplacesCommand: true } test ? new(test, new(cluster, settings, "replay")) : null;
     }
 
     private RunEvidence Run(FaultPlan plan, TimeSpan? duration = null, bool sparesCommands = false)

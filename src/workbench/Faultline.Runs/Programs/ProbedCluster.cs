@@ -1,7 +1,8 @@
 using Faultline.Programs;
 using Faultline.Programs.Probing;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Specs;
+using Faultline.Workbench.Requests.Sending;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Programs;
 
@@ -13,9 +14,9 @@ internal static class ProbedCluster
 
     /// <exception cref="BadInputException">A URL leads to no node.</exception>
     public static ProgramCluster Of(
-        BoundCluster cluster, ProgramCluster programs, ProbeChoice choice, IWorkload workload)
+        BoundCluster cluster, ProgramCluster programs, RunSettings settings, IWorkload workload)
     {
-        var hosts = programs.Hosts;
+        var (hosts, choice) = (programs.Hosts, settings.Probes!);
         return programs with
         {
             Limit = Limit,
@@ -23,6 +24,7 @@ internal static class ProbedCluster
             Probes = new ProbeOptions(workload)
             {
                 Urls = [.. (choice.Urls ?? []).Select(url => Resolve(cluster, url))],
+                Requests = choice.Requests is { } text ? ProbeLoop.Of(text, cluster, settings) : null,
                 WithoutHttp = [.. hosts.Nodes.Where(node => !cluster.SpecOf(node).GetsRequests)],
                 Disks = [.. hosts.Nodes.Where(node => !cluster.SpecOf(node).IsDependency)],
                 OnlyAfter =
@@ -32,28 +34,17 @@ internal static class ProbedCluster
         };
     }
 
-    /// <summary>Finds the node of a URL: by a published port at <c>localhost</c>, or by one of its names.</summary>
     private static ProbedUrl Resolve(BoundCluster cluster, string text)
     {
         if (!Uri.TryCreate(text, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
             throw new BadInputException($"--url cannot be \"{text}\": write one such as http://localhost:8080/health");
 
-        var nodes =
-            cluster.Programs.Hosts.Nodes.Select(id => (Id: id, Policy: cluster.Programs.Containers[id])).ToList();
-        var published = nodes.SelectMany(static node => (node.Policy.Network?.Ports ?? [])
-            .Select(port => (Node: node.Policy.Network!.SharedWith ?? node.Id, port.Published, port.Target))).ToList();
-        if (url.IsLoopback && published.Find(port => port.Published == url.Port) is { Published: > 0 } found)
-            return new(found.Node, found.Target, url);
-        if (nodes.Find(node => node.Policy.Aliases.Append(cluster.NameOf(node.Id)).Append($"{node.Id}")
-            .Contains(url.Host, StringComparer.OrdinalIgnoreCase)) is { Id.IsNone: false } named)
-            return new(named.Policy.Network?.SharedWith ?? named.Id, url.Port, url);
+        if (Routes.Find(cluster, url) is var (node, port)) return new(node, port, url);
 
         // The public name of a site leads to the user's machine too.
         if (url.Host.Contains('.', StringComparison.Ordinal) && url.HostNameType == UriHostNameType.Dns
-            && published.Find(port => port.Published == url.Port) is { Published: > 0 } site)
+            && Routes.Published(cluster).FirstOrDefault(own => own.Published == url.Port) is { Published: > 0 } site)
             return new(site.Node, site.Target, url);
-        var places = published.Select(static port => $"localhost:{port.Published}")
-            .Concat(nodes.Select(node => cluster.NameOf(node.Id)));
-        throw new BadInputException($"--url {text} leads to no service: use one of {string.Join(", ", places)}");
+        throw new BadInputException($"--url {text} leads to no service: use one of {Routes.Describe(cluster)}");
     }
 }

@@ -93,7 +93,7 @@ internal sealed class ProgramRecord
             Observer = Steps,
             Progress = future.Progress,
         };
-        return setup.Settings.Probes is { } probes ? ProbedCluster.Of(cluster, programs, probes, Liveness) : programs;
+        return setup.Settings.Probes is null ? programs : ProbedCluster.Of(cluster, programs, setup.Settings, Liveness);
     }
 
     /// <summary>Reads the operations so far.</summary>

@@ -2,11 +2,13 @@ using System.Diagnostics;
 using System.Globalization;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs;
+using Faultline.Programs.Sessions;
 using Faultline.Programs.Snapshots;
 using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
+using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;
@@ -45,21 +47,19 @@ internal sealed class ProgramRun : IDisposable
     public ProgramRun(RunSetup setup, RunOptions options, TimeSpan? latest = null)
         : this(setup, options, future => options.Snapshots!.Resume(setup, options, future, latest))
     {
-        if (IsResumed || setup.Settings.BootSeed is null || _store is not { Obstacle: null }) return;
-        try
+        OrDispose(() =>
         {
-            if (Guard(() => _run.RunToRoot(latest))) Guard(() => _store.Save(_run, _record, setup, options));
-        }
-        catch
-        {
-            _run.Dispose();
-            throw;
-        }
+            if (setup.Settings.Experiment is { Script: not null }) _run.Probes.IsScripted = true;
+            if (setup.Settings.Experiment?.Schedule is { Brief: true, Start: var start } && options.Live is null)
+                _run.Probes.Shorten(Controls.CreateReplay(start));
+            var wantsRoot = !IsResumed && setup.Settings.BootSeed is not null && _store is { Obstacle: null };
+            return wantsRoot && _run.RunToRoot(latest) ? _store!.Save(_run, _record, setup, options) : null;
+        });
     }
 
-    /// <summary>Goes on from a snapshot with other random numbers, and with any faults after it.</summary>
+    /// <summary>Goes on from a snapshot, perhaps with other random numbers, and with any faults after it.</summary>
     /// <exception cref="SnapshotException">Its programs cannot be made again.</exception>
-    public ProgramRun(RunSetup setup, RunOptions options, RunSnapshot snapshot, ulong seed)
+    public ProgramRun(RunSetup setup, RunOptions options, RunSnapshot snapshot, ulong? seed)
         : this(
             setup, options, future => (snapshot, snapshot.Resume(future with { Reseed = seed }, options.Cancellation)))
     {
@@ -74,8 +74,7 @@ internal sealed class ProgramRun : IDisposable
         {
             ReadyBy = ReadyBy(_system, setup),
             WatchAfterFaults = setup.Settings.Experiment?.Schedule.Watch ?? TimeSpan.Zero,
-            Progress = (time, events) =>
-                options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events)),
+            Progress = ProgressOf(setup, options),
         };
         ProgramCluster AfterRoot(object? own)
         {
@@ -108,6 +107,11 @@ internal sealed class ProgramRun : IDisposable
     /// <summary>Gets what its probes have shown so far; null without any.</summary>
     public Faultline.Programs.Probing.ProbeResult? Probed => _run.Probed;
 
+    /// <inheritdoc cref="OpenRun.Session"/>
+    public Session Session => _run.Session;
+
+    private ControlRuns Controls => field ??= _options.Controls ?? new ControlRuns(_system, _setup.Settings, _options);
+
     /// <summary>Does something with programs. What they cannot do is the user's bad input.</summary>
     public static T Guard<T>(Func<T> act)
     {
@@ -120,6 +124,23 @@ internal sealed class ProgramRun : IDisposable
             throw new BadInputException(error.Message, error) { IsPastLimit = error.IsPastLimit };
         }
     }
+
+    /// <summary>Does something with a run that has no owner yet, and ends the run if that fails.</summary>
+    public T OrDispose<T>(Func<T> act)
+    {
+        try
+        {
+            return Guard(act);
+        }
+        catch
+        {
+            _run.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Saves the run as it is now, for the caller alone; null if that is not possible.</summary>
+    public RunSnapshot? TrySave() => _store?.SaveApart(_run, _record);
 
     /// <inheritdoc cref="OpenRun.RunUntil"/>
     public bool RunUntil(TimeSpan time) => Guard(() => _run.RunUntil(time));
@@ -165,20 +186,31 @@ internal sealed class ProgramRun : IDisposable
     /// <summary>Runs the programs up to a visit, and checks nothing.</summary>
     public void Visit(HostVisit visit) => Guard(() =>
     {
-        _run.Visit(visit);
-        return true;
+        _run.Expect(visit);
+        PerformScript();
+        return _run.Finish();
     });
 
     /// <summary>Runs the programs to their end, and judges them. An observer gets the steps after the run.</summary>
     /// <exception cref="BadInputException">The test has a mistake, or clients print what is no history.</exception>
     public CompletedRun Finish()
     {
+        if (Guard(PerformScript) is { } result) return Finish(result);
         var ended = End();
         if (ended.Result.Probed is null) return Complete(ended, ProgramVerdict.Of(ended));
         var (run, evidence) = Observe(ended);
-        var controls = _options.Controls ?? new ControlRuns(_system, _setup.Settings, _options);
-        var report = ExperimentVerdict.Of(ended, run.Report, evidence, controls.For(_setup.Plan));
+        var report = ExperimentVerdict.Of(ended, run.Report, evidence, Controls.For(_setup.Plan));
         return run with { Report = report };
+    }
+
+    /// <summary>Ends a scripted experiment that has been performed. Its clients have had no part in it.</summary>
+    public CompletedRun Finish(ScriptResult result)
+    {
+        _run.Probes.EndScript();
+        var ended = End();
+        var (end, judgement) = ScriptedVerdict.Of(ended, result);
+        var run = Complete(ended with { Setup = ended.Setup.WithoutGuarantees() }, end);
+        return run with { Report = run.Report with { Judgement = judgement } };
     }
 
     /// <summary>Runs a control run to its end. It needs no verdict of its own.</summary>
@@ -196,6 +228,18 @@ internal sealed class ProgramRun : IDisposable
     }
 
     public void Dispose() => _run.Dispose();
+
+    /// <summary>Creates a listener that does not refer to the run, because later snapshots still have it.</summary>
+    private static Action<TimeSpan, long> ProgressOf(RunSetup setup, RunOptions options) => (time, events) =>
+        options.Progress?.Invoke(new RunProgress("running", time, setup.Settings.Duration, events));
+
+    private ScriptResult? PerformScript()
+    {
+        if (_setup.Settings.Experiment is not { Script: not null } spec) return null;
+        var result = ScriptRunner.Perform(this, spec, Controls.RehearsalOf(spec));
+        _run.Probes.EndScript();
+        return result;
+    }
 
     private (CompletedRun Run, RunEvidence Evidence) Observe(EndedRun ended)
     {

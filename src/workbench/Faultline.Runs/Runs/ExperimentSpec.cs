@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using Faultline.Workbench.Experiments.Scripted;
+
 namespace Faultline.Workbench.Runs;
 
 /// <summary>An experiment of <c>faultline test</c>, as the file of its run describes it.</summary>
@@ -17,9 +20,20 @@ public sealed record ExperimentSpec(
 
     /// <summary>The control runs with which it was compared, such as <c>no-fault</c>; none before it has run.</summary>
     public IReadOnlyList<string> Controls { get; init; } = [];
+
+    /// <summary>Its requests and its fault, if code leads it; null if a plan of faults does.</summary>
+    [JsonInclude]
+    internal ExperimentScript? Script { get; init; }
 }
 
 /// <summary>The times of an experiment.</summary>
 /// <param name="Start">The virtual time at which its first fault begins.</param>
 /// <param name="Watch">The least time for which it is watched after its last fault. Probes can take longer.</param>
-public sealed record ExperimentSchedule(TimeSpan Start, TimeSpan Watch);
+public sealed record ExperimentSchedule(TimeSpan Start, TimeSpan Watch)
+{
+    /// <summary>
+    /// Whether it has few probes and little patience. Such a run can show a recovery, but no failure.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Brief { get; init; }
+}

@@ -71,7 +71,15 @@ internal static class SettingSecrets
             if (change(value) is var changed && changed != value)
                 settings = settings.WithOption(name, changed);
         if (settings.Probes is not { } probes) return settings;
-        var own = probes with { Urls = Each(probes.Urls), Command = Each(probes.Command) };
+        if (settings.Experiment is { Script: { } script } experiment)
+        {
+            var call = script.Call is { } point ? point with { Name = change(point.Name) } : null;
+            script = script with { Requests = change(script.Requests), Call = call };
+            settings = settings with { Experiment = experiment with { Script = script } };
+        }
+
+        var requests = probes.Requests is { } text ? change(text) : null;
+        var own = probes with { Urls = Each(probes.Urls), Command = Each(probes.Command), Requests = requests };
         return own == probes ? settings : settings with { Probes = own };
 
         IReadOnlyList<string>? Each(IReadOnlyList<string>? words) =>

@@ -47,7 +47,7 @@ internal static class ComposeScript
     }
 
     /// <summary>Names the copy, and refuses a project that would share something with the original.</summary>
-    private static string Isolation(string compose) => $$"""
+    public static string Isolation(string compose) => $$"""
         export COMPOSE_PROJECT_NAME=reproduce-$$-$RANDOM
         config=$({{compose}} config) || undecided "Compose cannot read the project"
         shared='^    (name:|external: true|driver_opts:|privileged: true|devices:|volumes_from:|use_api_socket: true)'

@@ -22,8 +22,8 @@ internal sealed record MaintainerScript(string? Text)
     /// <summary>Gets why there is none.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Gets whether it has the commands of <c>docker compose</c>.</summary>
-    public bool NeedsEngine { get; private init; }
+    /// <summary>Gets whether it needs a copy of the project, as from <c>docker compose</c>.</summary>
+    public bool NeedsEngine { get; init; }
 
     private (ProgramOptions Server, TimeSpan Length) Origin { get; init; }
 
@@ -37,6 +37,7 @@ internal sealed record MaintainerScript(string? Text)
         var cluster = system.With(settings);
         var failure = run.Report.Promises.First(static one => one.Result.Verdict == Verdict.Broken);
         var summary = Printable.Line(failure.Words);
+        if (run.Setup.Settings.Experiment is { Script: not null }) return CurlScript.Of(run, cluster, summary);
         if (cluster.Spec.Section is not null)
             return new(ComposeScript.Of(run, cluster, summary)) { NeedsEngine = true };
         if (cluster.Programs.Nodes is not [{ Image: null, Beside: [] } server])

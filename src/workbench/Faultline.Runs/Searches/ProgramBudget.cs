@@ -54,8 +54,8 @@ internal sealed class ProgramBudget
         (_boots, _busy) = (new SharedBoots(system, workloads.AreAlike, random), new BusyTimes(random));
     }
 
-    /// <summary>Gets or sets whether runs can go on from snapshots.</summary>
-    public bool HasSnapshots { get; set; } = true;
+    /// <summary>Gets or sets whether runs can go on from snapshots. Those with probes share no start.</summary>
+    public bool HasSnapshots { get => field && _asked.Probes is null; set; } = true;
 
     /// <summary>Learns from a run.</summary>
     /// <returns>The work that it has really taken.</returns>
@@ -158,7 +158,7 @@ internal sealed class ProgramBudget
     private RunSettings QuietFrom(RunSettings run, TimeSpan time)
     {
         var saved = _system.Times.EndIn(run) - time;
-        return saved > TimeSpan.Zero && _asked.QuietFrom is null
+        return saved > TimeSpan.Zero && _asked is { QuietFrom: null, Probes: null }
             && (_system.Spec.UsesUntil || _system.With(run).Programs is { StopsClients: true } or { Clients.Count: 0 })
                 ? run with { QuietFrom = time, Duration = run.Duration - saved }
                 : run;

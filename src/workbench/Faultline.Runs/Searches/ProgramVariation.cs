@@ -76,7 +76,7 @@ internal sealed class ProgramVariation(ProgramSystem system, RunSettings asked, 
         if (!asked.HasOwnDiskModel && asked.DiskModel == DiskModel.Ext4
             && kinds.Any(static kind => kind.Name == PowerLossFault.Name) && random.Below(4) == 0)
             run = run with { DiskModel = random.Pick([DiskModel.Posix, DiskModel.Posix, DiskModel.Xfs]) };
-        if (asked.Schedule is not null || !HasThreads) return run;
+        if (asked.Schedule is not null || asked.Probes is not null || !HasThreads) return run;
 
         // Threads get more of the runs where there is little else to try, or where a file asks for processors.
         var isAboutThreads = kinds.Count < 2 || system.Usual.Programs.Nodes.Any(static one => one.Processors.Max > 1);

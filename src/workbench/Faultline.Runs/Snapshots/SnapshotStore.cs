@@ -103,6 +103,20 @@ public sealed class SnapshotStore
         }
     }
 
+    /// <summary>Saves a run whose past its settings do not tell, and so does not keep the snapshot.</summary>
+    /// <returns>The snapshot; null if there cannot be one.</returns>
+    internal RunSnapshot? SaveApart(OpenRun run, ProgramRecord record)
+    {
+        try
+        {
+            return Obstacle is null ? run.Save(Copy, record) : null;
+        }
+        catch (SnapshotException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Goes on from the latest snapshot that precedes a run.</summary>
     /// <returns>The snapshot, with the run and its record; null if there is none.</returns>
     internal (RunSnapshot, (OpenRun, object?))? Resume(

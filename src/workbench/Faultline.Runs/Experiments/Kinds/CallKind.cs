@@ -1,14 +1,13 @@
-using System.Text.RegularExpressions;
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Masking;
+using Faultline.Workbench.Branching;
 
 namespace Faultline.Workbench.Experiments.Kinds;
 
 /// <summary>A kind of experiment that breaks one call. Each distinct call is tested once.</summary>
 /// <param name="name">The name of the kind.</param>
 /// <param name="failure">What happens to the call.</param>
-internal abstract partial class CallKind(string name, CallFailure failure) : ExperimentKind(name)
+internal abstract class CallKind(string name, CallFailure failure) : ExperimentKind(name)
 {
     /// <summary>The probes cause a call within the first time. Most others come within the second.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10), Later = TimeSpan.FromSeconds(40);
@@ -24,7 +23,7 @@ internal abstract partial class CallKind(string name, CallFailure failure) : Exp
     /// <remarks>Calls that probably change something come first: only they can be lost or done twice.</remarks>
     public override IEnumerable<Experiment> List(ProjectOutline project) => project.Calls
         .Where(call => Fits(project, call))
-        .OrderBy(static call => (Reads.IsMatch(call.Site.Name), Reads.IsMatch(call.Site.During ?? "")))
+        .OrderBy(static call => (CallEffects.IsRead(call.Site.Name), CallEffects.IsRead(call.Site.During ?? "")))
         .Select(call => Create(project, call));
 
     /// <summary>Gets whether this can happen to a call, and the file of the project does not exclude it.</summary>
@@ -61,19 +60,10 @@ internal abstract partial class CallKind(string name, CallFailure failure) : Exp
     /// <summary>Says what happens to a call.</summary>
     public abstract string Describe(string caller, string callee, string call);
 
-    /// <summary>Masks first: a secret in lower case, or without its punctuation, would no longer be found.</summary>
-    private static string Slug(string text) => NoPartOfName.Replace(Mask.Log(text), "-").Trim('-').ToLowerInvariant();
-
     private TimeSpan LengthFor(ProjectOutline project, SeenCall call)
     {
         if (call.Site.During is not null) return NeedsTime ? Later : Soon;
         var period = project.PeriodOf(call).GetValueOrDefault();
         return period < Later ? Later : TimeSpan.FromSeconds(Math.Ceiling(period.TotalSeconds)) + Soon;
     }
-
-    [GeneratedRegex(@"(?i)^(GET|HEAD|SELECT|SHOW|find|[HM]?GET\w*|SMEMBERS|LRANGE|LLEN|EXISTS)\b")]
-    private static partial Regex Reads { get; }
-
-    [GeneratedRegex("[^A-Za-z0-9_]+")]
-    private static partial Regex NoPartOfName { get; }
 }

@@ -1,4 +1,9 @@
+using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Data;
+using Faultline.Workbench.Experiments.Deployments;
+using Faultline.Workbench.Experiments.Scripted;
 
 namespace Faultline.Workbench.Experiments.Kinds;
 
@@ -16,6 +21,38 @@ internal static class Catalog
         new RateLimited(), new RepeatedLoss(new LostResponse()), new RepeatedLoss(new LostRequest()), new LostRequest(),
         new Stop(Long), new PowerLoss(Long), new Pause(Short),
     ];
+
+    private static readonly ScriptKind[] Deployments =
+    [
+        new GracefulStop(), new NewContainer(), new DependencyOutage(isSlow: true), new DependencyOutage(isSlow: false),
+        new Overload(isBurst: false), new Overload(isBurst: true), new FirstStart(isRace: false),
+        new FirstStart(isRace: true),
+    ];
+
+    private static readonly DataKind[] Data =
+    [
+        new Race(), new BrokenWrite("lost-request", CallBreak.LostRequest), new BrokenWrite("closed", CallBreak.Closed),
+        new BrokenWrite("lost-response", CallBreak.LostResponse), new BrokenWrite("crash-after", CallBreak.CrashAfter),
+        new BrokenWrite("crash-before", CallBreak.CrashBefore), new StaleRead(), new LongPause(), new StoppedJob(),
+    ];
+
+    public static IEnumerable<ScriptKind> Scripted => [.. Deployments, new Upgrade(), .. Data];
+
+    /// <summary>Gets whether a pattern can match no experiment of recovery.</summary>
+    public static bool IsScripted(string pattern) => pattern.StartsWith(DataKind.Prefix, StringComparison.Ordinal)
+        || Scripted.Any(kind => kind is not DataKind && kind.Name == pattern.Split('.')[0]);
+
+    public static List<Experiment> ListDeployments(ProjectOutline project) =>
+        WithUniqueNames(Deployments.SelectMany(kind => kind.List(project)));
+
+    /// <summary>Lists the experiments of one operation, as far as their groups are wanted.</summary>
+    public static List<Experiment> List(
+        ProjectOutline project, DataSubject subject, OperationStudy study, TestChecks checks)
+    {
+        var kinds = Data.Where(kind => checks.HasFlag(kind is StoppedJob ? TestChecks.Deployments : TestChecks.Data))
+            .Where(kind => study.Obstacle is null || (kind is Race && study.ExcludesItself));
+        return WithUniqueNames(kinds.SelectMany(kind => kind.List(project, subject, study)));
+    }
 
     /// <summary>Lists the experiments with one fault that the file of a project does not exclude.</summary>
     public static List<Experiment> List(ProjectOutline project) => WithUniqueNames(Kinds

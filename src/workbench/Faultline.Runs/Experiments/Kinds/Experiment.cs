@@ -1,5 +1,7 @@
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging;
+using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments.Kinds;
 
@@ -16,6 +18,12 @@ internal sealed record Experiment(ExperimentKind Kind, string Name, string Descr
 
     /// <summary>The commands that do the same on a real engine; none if it cannot.</summary>
     public IReadOnlyList<string> Commands { get; init; } = [];
+
+    /// <inheritdoc cref="ExperimentSpec.Script"/>
+    public ExperimentScript? Script { get; init; }
+
+    /// <summary>The name of an experiment that shows nearly all that this one can; null for none.</summary>
+    public string? CoveredBy { get; init; }
 
     /// <summary>The services that start again because of its faults.</summary>
     public IEnumerable<NodeId> Restarted => Plan.Faults.SelectMany(static fault => fault switch

@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Masking;
 
 namespace Faultline.Workbench.Experiments.Kinds;
 
 /// <summary>Lists, names and explains the experiments of one kind. <see cref="Catalog"/> has all kinds.</summary>
 /// <param name="name">The first part of their names. Users write it in files, so it never changes.</param>
-internal abstract class ExperimentKind(string name)
+internal abstract partial class ExperimentKind(string name)
 {
     /// <summary>Outages in seconds: one that a few retries bridge, and one that outlasts most timeouts.</summary>
     public const int Short = 3, Long = 100;
@@ -15,6 +17,10 @@ internal abstract class ExperimentKind(string name)
     public string Name => name;
 
     protected virtual string Column => name.Replace('-', ' ');
+
+    /// <summary>Turns a call or an operation into a part of a name.</summary>
+    /// <remarks>It masks first: a secret in lower case, or without its punctuation, would no longer be found.</remarks>
+    public static string Slug(string text) => NoPartOfName.Replace(Mask.Log(text), "-").Trim('-').ToLowerInvariant();
 
     /// <summary>Lists its experiments from what a project does without faults. Nothing is random.</summary>
     public abstract IEnumerable<Experiment> List(ProjectOutline project);
@@ -58,4 +64,7 @@ internal abstract class ExperimentKind(string name)
             Targets = [callee, caller],
         };
     }
+
+    [GeneratedRegex("[^A-Za-z0-9_]+")]
+    private static partial Regex NoPartOfName { get; }
 }

@@ -1,8 +1,13 @@
+using Faultline.Programs;
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Deployments;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Programs;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Scripts;
 
 namespace Faultline.Workbench.Experiments.Kinds;
@@ -16,6 +21,21 @@ namespace Faultline.Workbench.Experiments.Kinds;
 internal sealed record ProjectOutline(
     BoundCluster Cluster, ProbeResult Baseline, RunEvidence Control, TimeSpan Start, EngineCommands Engine)
 {
+    /// <summary>A start with more counted work takes several times as long as an experiment without one.</summary>
+    private const long CostlyStart = 2 * ProgramWork.PerSecond;
+
+    /// <summary>Gets its workload. Only the groups of data and of deployments ask for it.</summary>
+    public Rehearsal Workload { get => field ?? throw new InvalidOperationException("There is no workload."); init; }
+
+    /// <summary>Gets what became of each operation while the workload was made; null without a workload.</summary>
+    public Reach? Reach { get; init; }
+
+    /// <summary>Gets one node of each service that the team deploys: no dependency, and no database.</summary>
+    public IEnumerable<NodeId> Deployed =>
+        Services.DistinctBy(Cluster.ServiceOf).Where(node => !Cluster.SpecOf(node).IsDependency
+        && (Links.Any(link => link.Caller == node && !Cluster.ReplicasOf(node).Contains(link.Callee))
+            || Workload.Sent.Any(sent => sent.HasWorked && Traffic.ServersOf(sent).Contains(node))));
+
     /// <summary>Gets the nodes that still run after the baseline.</summary>
     public IReadOnlyList<NodeId> Services { get; } =
         [.. Baseline.Probes.Where(static probe => probe.Kind == ProbeKind.Process).Select(static probe => probe.Host)];
@@ -32,6 +52,13 @@ internal sealed record ProjectOutline(
         .. Baseline.Calls.Concat(Control.Probed.BackgroundCalls.Where(IsOfSlowJob))
             .Where(static call => !call.Site.Caller.IsClient && !call.IsSetup),
     ];
+
+    public bool IsCostly(NodeId node) => Baseline.StartWork.ElementAtOrDefault(node.Number - 1) > CostlyStart;
+
+    /// <summary>Gets the names of the calls by which the operation of a step writes.</summary>
+    public IEnumerable<string> WritesOf(Step step) => Reach?.Writes.GetValueOrDefault(step.Key)?
+        .Where(call => Workload.IsWork(call)
+            && !Workload.IsOnTheSide(call.SubjectOf() ?? "", step)).Select(static call => call.Name) ?? [];
 
     public string NameOf(NodeId node) => Cluster.NameOf(node);
 

@@ -13,7 +13,7 @@ internal static class BaselineNotes
     public static bool ChecksData(ProbeResult baseline, RunSetup setup) =>
         setup.Promises.Count > 0 && baseline.Probes.Any(static probe => probe.Kind == ProbeKind.Workload);
 
-    public static IEnumerable<RunNote> Of(ProjectOutline project, RunSettings settings, List<Experiment> all)
+    public static IEnumerable<RunNote> Of(ProjectOutline project, RunSettings settings)
     {
         var (cluster, baseline) = (project.Cluster, project.Baseline);
         var served = project.Control.Probed.Probes.Where(static probe => probe.IsServed).ToList();
@@ -36,10 +36,6 @@ internal static class BaselineNotes
         foreach (var note in RunNote.OfIgnored(cluster.Spec.IgnoredKeys)) yield return note;
         foreach (var name in settings.Probes!.OnlyAfter ?? [])
             yield return new(NoteKind.Happened, $"{name} passes only once, so it ran only after each fault");
-        foreach (var stale in cluster.Spec.Accepted.Concat(cluster.NodeSpecs.SelectMany(static node => node.Accepted))
-            .Select(static one => one.Text).Distinct()
-            .Where(name => !all.Exists(one => one.Matches(SecondFaults.FirstOf(name)))))
-            yield return new(NoteKind.Happened, $"`accept` has {stale}, which is no experiment");
     }
 
     private static IEnumerable<string> Gaps(ProjectOutline project, RunSettings settings)
@@ -61,11 +57,6 @@ internal static class BaselineNotes
 
         foreach (var port in UnservedPorts(project).Where(_ => !hasClients && settings.Probes!.Urls is null))
             yield return port;
-        if (!baseline.Probes.Any(static probe => probe.Kind == ProbeKind.Workload))
-        {
-            var lines = cluster.Spec.Quote(ClientOf(cluster, baseline));
-            yield return $"data. To find lost and duplicated work, add {lines}";
-        }
     }
 
     /// <summary>Describes the HTTP ports, and the declared ones, that no request has used with success.</summary>
@@ -73,7 +64,9 @@ internal static class BaselineNotes
     {
         var probes = project.Control.Probed.Probes.Concat(project.Baseline.Dropped)
             .Where(static probe => probe is { Kind: ProbeKind.Http, IsServed: false });
-        foreach (var probe in probes.Where(probe => !project.Usage.IsUsedInControl(probe.Host)))
+        var requested =
+            project.Control.Probed.Probes.FirstOrDefault(static one => one.Kind == ProbeKind.Requests)?.Host;
+        foreach (var probe in probes.Where(one => one.Host != requested && !project.Usage.IsUsedInControl(one.Host)))
         {
             var name = project.NameOf(probe.Host);
             if (probe.Responses is [.., var last])
@@ -81,25 +74,6 @@ internal static class BaselineNotes
             else if (project.Cluster.Programs.Containers[probe.Host].DeclaredPorts.Contains(probe.Port))
                 yield return $"port {probe.Port} of {name}, which speaks another protocol than HTTP";
         }
-    }
-
-    /// <summary>Suggests the built-in client, with requests that the baseline has had.</summary>
-    private static string ClientOf(BoundCluster cluster, ProbeResult baseline)
-    {
-        var requests = baseline.Calls.Where(static call => call.IsHttp && call.Site.Caller.IsClient).ToList();
-        string[] Parts(SeenCall call) => call.Site.Name.Split(' ', 2);
-        string Line(SeenCall call) =>
-            $"{Parts(call)[0]} http://{cluster.NameOf(call.Site.Callee)}:{call.Port}{Parts(call)[^1]}";
-        var change = requests.Find(call => Parts(call)[0] is "POST" or "PUT");
-        var read = requests.Where(call => Parts(call)[0] == "GET")
-            .OrderBy(call => (call.Site.Callee != change?.Site.Callee, Parts(call)[^1] != Parts(change ?? call)[^1]))
-            .FirstOrDefault();
-        var front = baseline.Probes.Concat(baseline.Dropped).Where(static probe => probe.Responses.Count > 0)
-            .OrderBy(probe => baseline.Links.Any(link => link.Callee == probe.Host))
-            .Select(probe => $"{cluster.NameOf(probe.Host)}:{probe.Port}")
-            .FirstOrDefault("SERVICE:PORT");
-        return $"clients: {{add: '{(change is null ? $"POST http://{front}/PATH" : Line(change))} {{value}}', "
-            + $"read: '{(read is null ? $"GET http://{front}/PATH" : Line(read))}'}}";
     }
 
     private static (int, string) Counted(int count, string one, string several) =>

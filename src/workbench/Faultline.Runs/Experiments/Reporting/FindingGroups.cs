@@ -10,8 +10,30 @@ namespace Faultline.Workbench.Experiments.Reporting;
 /// <summary>Groups the findings of experiments by service and cause. One bug shows in many of them.</summary>
 internal static class FindingGroups
 {
-    /// <summary>Gets one finding for each bug: the project's own, then dependencies, then restart policies.</summary>
+    /// <summary>Gets one finding for each bug: wrong data first, then failed recoveries, then deployments.</summary>
     public static List<TestFinding> Of(ProjectOutline project, IEnumerable<ChosenExperiment> all)
+    {
+        var scripted = all.ToLookup(static chosen => chosen.Experiment.Script is not null);
+        var others = OfScripts(scripted[true]).ToLookup(static finding => finding.Victim.Harm == HarmKind.WrongData);
+        return [.. others[true], .. OfRecovery(project, scripted[false]), .. others[false]];
+    }
+
+    /// <summary>Lists lost or doubled acknowledged work first.</summary>
+    private static IEnumerable<TestFinding> OfScripts(IEnumerable<ChosenExperiment> all) =>
+        from chosen in all
+        from finding in chosen.Trial.Findings
+        group (chosen.Experiment, Finding: finding) by finding.Story!.Cause into same
+        let first = same.First()
+        orderby !first.Finding.Story!.IsOfAcknowledged
+        select new TestFinding(
+            Victim.Of(first.Finding), first.Experiment.Description, [.. same.Select(static one => one.Experiment.Name)])
+        {
+            Remedy = first.Finding.Story!.Advice,
+            Story = first.Finding.Story.Lines,
+        };
+
+    /// <summary>Lists the project's own, then dependencies, then restart policies.</summary>
+    private static List<TestFinding> OfRecovery(ProjectOutline project, IEnumerable<ChosenExperiment> all)
     {
         var sightings = all.SelectMany(static chosen => chosen.Trial.Findings, (chosen, finding) =>
                 new Sighting(finding, chosen.Experiment, CauseOf(project, chosen.Experiment, finding))

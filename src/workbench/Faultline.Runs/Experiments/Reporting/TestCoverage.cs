@@ -12,10 +12,14 @@ internal static class TestCoverage
     /// <summary>Gets the reason with its remedy; null if the test has shown enough.</summary>
     public static string? GapOf(ProjectOutline project, IReadOnlyList<ChosenExperiment> all)
     {
+        // What the other groups show says nothing about recovery.
+        var hasRecovery = all.Any(static chosen => chosen.Experiment.Script is null);
+        if (hasRecovery) all = [.. all.Where(static chosen => chosen.Experiment.Script is null)];
         var done = all.Where(static chosen => chosen.Result.Outcome != ExperimentOutcome.NotRun).ToList();
         var shown = done.FindAll(
             static chosen => chosen.Result.Outcome is ExperimentOutcome.Recovered or ExperimentOutcome.Accepted);
-        if (HasOnlyIdleDependencies(project) && !shown.Exists(chosen => HasExercisedDependency(project, chosen)))
+        if (hasRecovery && HasOnlyIdleDependencies(project)
+            && !shown.Exists(chosen => HasExercisedDependency(project, chosen)))
         {
             var names = BaselineNotes.List(project.Usage.Dependencies.Select(project.NameOf));
             return $"no request or job has used {names}, so the faults show nothing. {Remedy}";
@@ -25,10 +29,11 @@ internal static class TestCoverage
         {
             var more = untouched.Count > 1 ? $" and {untouched.Count - 1} more" : "";
             return $"the test stopped before each service and link had one fault ({untouched[0]}{more} had none). "
-                + "Give a longer --time-limit, or split the test with --only";
+                + "Give a longer --time-limit, or split the test with --shard";
         }
 
         if (shown.Count > 0) return null;
+        if (done.Count == 0) return "no experiment has run. Run your tests after --, or give --requests or more time";
         var unexercised = done.Find(static chosen => chosen.Result.Outcome == ExperimentOutcome.NotExercised);
         return unexercised is null ? "no fault had an effect" : $"{unexercised.Result.Reason}. {Remedy}";
     }

@@ -4,14 +4,39 @@ using Faultline.Workbench.Runs;
 namespace Faultline.Workbench.Experiments.Running;
 
 /// <summary>An experiment that a test is to run, with its result so far.</summary>
-internal sealed class ChosenExperiment(Experiment experiment, ExperimentSchedule schedule)
+internal sealed class ChosenExperiment
 {
-    public Experiment Experiment { get; } = experiment;
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="testbed">The project on which it runs.</param>
+    /// <param name="mayBeBrief">Whether a brief run comes first, if it has a plan of faults.</param>
+    public ChosenExperiment(Experiment experiment, Testbed testbed, bool mayBeBrief)
+    {
+        Experiment = experiment;
+        Testbed = testbed;
+        var schedule = testbed.Schedule with { Brief = mayBeBrief && experiment.Script is null };
+        var spec = new ExperimentSpec(experiment.Name, experiment.Kind.Name, experiment.Targets, schedule)
+        {
+            Script = experiment.Script,
+        };
+        Trial = new(new ExperimentResult(ExperimentOutcome.NotRun), new PlannedRun(spec, experiment.Plan));
+    }
 
-    public ExperimentTrial Trial { get; set; } = new(
-        new ExperimentResult(ExperimentOutcome.NotRun),
-        new PlannedRun(new(experiment.Name, experiment.Kind.Name, experiment.Targets, schedule), experiment.Plan));
+    public Experiment Experiment { get; }
+
+    public Testbed Testbed { get; }
+
+    public ExperimentTrial Trial { get; set; }
+
+    /// <summary>Gets or sets the experiment that runs in its place; null for none.</summary>
+    public ChosenExperiment? Cover { get; set; }
+
+    /// <summary>Gets whether it has still to run.</summary>
+    public bool IsDue => Cover is null && Trial.Result.Outcome == ExperimentOutcome.NotRun;
 
     public ExperimentResult Result =>
-        Trial.Result with { Name = Experiment.Name, Fault = Experiment.Description, Cell = Experiment.Cell };
+        (Cover is { IsDue: false }
+            ? new(ExperimentOutcome.Covered) { CoveredBy = Cover.Experiment.Name }
+            : Trial.Result)
+        with
+        { Name = Experiment.Name, Fault = Experiment.Description, Cell = Experiment.Cell };
 }

@@ -1,6 +1,7 @@
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Objectives;
 using Faultline.Workbench.Programs;
@@ -21,7 +22,6 @@ internal sealed class ExperimentRunner
 
     private readonly ProgramSystem _system;
     private readonly RunSettings _settings;
-    private readonly ControlRuns _controls;
     private readonly RunOptions _options;
     private readonly Lazy<ProbeResult> _baseline;
 
@@ -31,13 +31,12 @@ internal sealed class ExperimentRunner
     {
         _system = (ProgramSystem)setup.System;
         _settings = setup.Settings;
-        _controls = new ControlRuns(_system, _settings, options);
-        _options = options with { Controls = _controls };
+        Controls = new ControlRuns(_system, _settings, options);
+        _options = options with { Controls = Controls };
         _baseline = new Lazy<ProbeResult>(RunBaseline);
     }
 
-    /// <summary>Gets what stops an experiment that takes far too long. Default: nothing does.</summary>
-    public RunDeadline Deadline { get; init; } = new(limit: null, TimeProvider.System);
+    public ControlRuns Controls { get; }
 
     /// <inheritdoc cref="TestOptions.SaveBaseline"/>
     public Func<CompletedRun, string>? SaveBaseline { get; init; }
@@ -59,7 +58,7 @@ internal sealed class ExperimentRunner
     public ProbeResult Baseline() => _baseline.Value;
 
     /// <summary>Runs the shortest control run, unless that was done.</summary>
-    public RunEvidence Control() => _controls.WithoutFault(StartAfter(Baseline()), TimeSpan.Zero);
+    public RunEvidence Control() => Controls.WithoutFault(StartAfter(Baseline()), TimeSpan.Zero);
 
     /// <summary>Runs an experiment, and a longer one if its verdict asks for that.</summary>
     /// <returns>The report of the last run, with the result of the experiment.</returns>
@@ -68,10 +67,10 @@ internal sealed class ExperimentRunner
         try
         {
             Baseline();
-            if (!Deadline.TryRun(stop => RunUntilDecided(planned, stop), _options.Cancellation, out var trial))
-                return WithoutVerdict(planned, RunDeadline.StoppedRun);
+            var trial = RunUntilDecided(planned);
+            var hasNotes = trial.Result.Victims.Count == 0 && planned.Spec.Script is null;
             var report = SeedReport.From(trial.Run!.Report, ObjectiveChoice.None);
-            return report with { Experiment = trial, Notes = trial.Result.Victims.Count > 0 ? [] : report.Notes };
+            return report with { Experiment = trial, Notes = hasNotes ? report.Notes : [] };
         }
         catch (BadInputException error)
         {
@@ -80,9 +79,9 @@ internal sealed class ExperimentRunner
         }
     }
 
-    /// <summary>Runs an experiment again from nothing, as <c>replay</c> does.</summary>
-    public ExperimentTrial Repeat(PlannedRun planned) =>
-        ExperimentTrial.Of(planned, Run(planned, _options with { Snapshots = null }));
+    /// <summary>Runs an experiment again: from a snapshot, or from nothing as <c>replay</c> does.</summary>
+    public ExperimentTrial Repeat(PlannedRun planned, bool isFromNothing) =>
+        ExperimentTrial.Of(planned, Run(planned, isFromNothing ? _options with { Snapshots = null } : _options));
 
     private ProbeResult RunBaseline()
     {
@@ -99,11 +98,11 @@ internal sealed class ExperimentRunner
         throw new BadInputException(reason + hint);
     }
 
-    private ExperimentTrial RunUntilDecided(PlannedRun planned, CancellationToken stop)
+    private ExperimentTrial RunUntilDecided(PlannedRun planned)
     {
         for (var reruns = 0; ; reruns++)
         {
-            var run = Run(planned, _options with { Cancellation = stop });
+            var run = Run(planned, _options);
             if (reruns == MaxReruns || run.Report.Judgement?.Rerun is not var (plan, watch))
                 return ExperimentTrial.Of(planned, run);
             var schedule = planned.Spec.Schedule with { Watch = watch };
@@ -116,9 +115,11 @@ internal sealed class ExperimentRunner
         var settings = _settings with
         {
             Experiment = planned.Spec,
-            Duration = planned.Plan.Faults.Max(static fault => fault.End),
+            Duration = planned.Plan.Faults.Select(static fault => fault.End).Append(planned.Spec.Schedule.Start).Max(),
         };
-        using var run = new ProgramRun(RunSetup.Create(_system, settings, planned.Plan), options);
+        var setup = RunSetup.Create(_system, settings, planned.Plan);
+        if (planned.Spec.Script is not null) return ProgramRun.Guard(() => ScriptRunner.Run(setup, options));
+        using var run = new ProgramRun(setup, options);
         return run.Finish();
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;
@@ -22,6 +23,24 @@ internal sealed record ExperimentTrial(ExperimentResult Result, PlannedRun Plann
     /// <inheritdoc cref="Judgement.NewCalls"/>
     public IReadOnlyList<SeenCall> NewCalls { get; init; } = [];
 
+    /// <inheritdoc cref="Judgement.Suspicion"/>
+    public string? Suspicion { get; init; }
+
+    public IReadOnlyList<Remark> Remarks { get; init; } = [];
+
+    public IReadOnlyList<OperationAvailability> Availability { get; init; } = [];
+
+    /// <summary>Whether it was brief, and has seen something that only an ordinary run can judge.</summary>
+    [JsonIgnore]
+    public bool IsNominated => Planned.Spec.Schedule.Brief
+        && Result.Outcome is ExperimentOutcome.Undecided or ExperimentOutcome.Accepted or ExperimentOutcome.Broken;
+
+    /// <summary>The run that its experiment needs next.</summary>
+    [JsonIgnore]
+    public PlannedRun Next => IsNominated
+        ? Planned with { Spec = Planned.Spec with { Schedule = Planned.Spec.Schedule with { Brief = false } } }
+        : Planned;
+
     /// <summary>That run; null if it came to no end, or was on another machine.</summary>
     [JsonIgnore]
     public CompletedRun? Run { get; init; }
@@ -36,16 +55,26 @@ internal sealed record ExperimentTrial(ExperimentResult Result, PlannedRun Plann
         var doubts = report.Promises.Where(static guarantee => guarantee.Result.Verdict != Verdict.Held)
             .OrderBy(static guarantee => guarantee.Id.Kind == FindingKind.Untested);
         var hasReason = outcome is ExperimentOutcome.Undecided or ExperimentOutcome.NotExercised;
+        var hasRecovered = outcome == ExperimentOutcome.Recovered && planned.Spec.Script is null;
         var result = new ExperimentResult(outcome)
         {
             Victims = [.. shown.Select(Victim.Of)],
             Reason = hasReason ? doubts.First().Result.Detail : null,
-            RecoverySeconds = outcome == ExperimentOutcome.Recovered ? (int)judgement.Recovery.TotalSeconds : null,
+            RecoverySeconds = hasRecovered ? (int)judgement.Recovery.TotalSeconds : null,
+            FailedPercent = hasRecovered ? judgement.FailedPercent : null,
             CallRepeated = judgement.IsCallRepeated,
             VirtualSeconds = Math.Round((report.VirtualTime - planned.Spec.Schedule.Start).TotalSeconds),
             TraceHash = report.TraceHash,
         };
-        return new(result, planned) { Findings = judgement.Findings, NewCalls = judgement.NewCalls, Run = run };
+        return new(result, planned)
+        {
+            Findings = judgement.Findings,
+            NewCalls = judgement.NewCalls,
+            Suspicion = judgement.Suspicion,
+            Remarks = judgement.Remarks,
+            Availability = judgement.Availability,
+            Run = run,
+        };
     }
 
     /// <summary>Creates the result of an experiment whose run came to no end, or cannot be trusted.</summary>

@@ -2,28 +2,28 @@ using Faultline.Workbench.Campaigns;
 
 namespace Faultline.Workbench.Experiments.Running;
 
-/// <summary>Some experiments of a <see cref="ProjectTest"/> as the trials of a campaign, here or on a farm.</summary>
-/// <param name="test">The test, which takes the results.</param>
-/// <param name="first">The index of the first one among those of the test.</param>
+/// <summary>Some experiments of one testbed as the trials of a campaign, here or on a farm.</summary>
+/// <param name="batches">Takes the results.</param>
 /// <param name="experiments">The experiments.</param>
-/// <param name="time">The time after which none begins; null for none.</param>
-internal sealed class TestSource(ProjectTest test, int first, PlannedRun[] experiments, TimeSpan? time)
-    : CampaignSource(test.Setup, test.Tally)
+internal sealed class TestSource(ExperimentBatches batches, ChosenExperiment[] experiments)
+    : CampaignSource(experiments[0].Testbed.Setup, batches.Tally)
 {
-    internal override (int, TimeSpan?, bool, int) Limits => (experiments.Length, time, true, test.Options.Threads);
+    private readonly PlannedRun[] _runs = Array.ConvertAll(experiments, static chosen => chosen.Trial.Next);
 
-    internal override FarmOrder Order => new(Setup.Settings, Setup.Settings.Seed, []) { Experiments = experiments };
+    internal override (int, TimeSpan?, bool, int) Limits => (_runs.Length, null, true, batches.Options.Threads);
+
+    internal override FarmOrder Order => new(Setup.Settings, Setup.Settings.Seed, []) { Experiments = _runs };
 
     internal override void Receive(int number, SeedReport run)
     {
-        Tally.Add(run, experiments[number].Spec.Name);
-        test.Take(first + number, run.Experiment!);
+        if (!run.Experiment!.IsNominated) Tally.Add(run, _runs[number].Spec.Name);
+        batches.Take(experiments[number], run.Experiment);
     }
 
     private protected override Action Choose(int number, CancellationToken cancellation) => () =>
     {
-        var report = test.Runner.Try(experiments[number]);
-        report = report with { Experiment = test.Save(report.Experiment!) };
+        var report = experiments[number].Testbed.Runner.Try(_runs[number]);
+        report = report with { Experiment = batches.Save(report.Experiment!) };
         lock (Gate) Receive(number, report);
     };
 

@@ -28,6 +28,20 @@ internal static class Comparison
         return findings;
     }
 
+    /// <summary>Finds what looks wrong in a brief run. It has waited too little to accuse anybody.</summary>
+    public static List<Finding> Suspect(RunEvidence run, RunEvidence control)
+    {
+        var probes = run.Probed.Probes.Select(
+            static probe => probe is { Standing: Standing.Open, PassingSince: null, Failure: not null }
+                ? probe with { Standing = Standing.Failing }
+                : probe);
+        var hidden = run.Probed.FailedSilently.Where(_ => CommandCheck.PlanToSettle(run) is not null)
+            .Select(probe => run.Accuse(probe.Host, Symptom.HiddenFailure, probe.Failure!.Words));
+        var findings = Find(run with { Probed = run.Probed with { Probes = [.. probes] } }, control, static _ => false);
+        return [.. findings.Concat(hidden).Select(
+            static finding => finding with { Doubt = "but only a full run can tell" })];
+    }
+
     /// <summary>Gets the time from the end of the faults until the project was like its control run again.</summary>
     public static TimeSpan RecoveryTime(RunEvidence run, RunEvidence control)
     {

@@ -42,11 +42,14 @@ internal sealed record Finding(string Subject, Symptom Symptom, string Descripti
     /// <summary>Gets how long a run must be watched to tell it from a slow recovery; null if this one was.</summary>
     public TimeSpan? NeededWatch { get; init; }
 
+    /// <summary>Gets more about the finding of a scripted experiment, whose description is a whole sentence.</summary>
+    public FindingStory? Story { get; init; }
+
     /// <summary>Gets the same finding in doubt, if the control run has it too.</summary>
     public Finding UnlessInControl(bool isInControl) =>
         isInControl ? this with { Doubt = "also without the fault" } : this;
 
-    public override string ToString() => Symptom == Symptom.WrongData
+    public override string ToString() => Symptom == Symptom.WrongData || Story is not null
         ? Description
         : $"{Subject}{(IsDependency ? " (a dependency)" : "")} {Description}";
 }

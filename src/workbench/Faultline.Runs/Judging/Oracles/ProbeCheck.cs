@@ -29,7 +29,7 @@ internal static class ProbeCheck
     {
         ProbeKind.Process => 0,
         ProbeKind.Traffic => 1,
-        ProbeKind.Http => 2,
+        ProbeKind.Http or ProbeKind.Requests => 2,
         _ => 3,
     };
 }

@@ -20,8 +20,11 @@ internal sealed class RecurringCallCheck
     private ProbeResult Probed => _run.Probed;
 
     /// <summary>Gets one finding for each caller. The first is the most likely cause of the others.</summary>
+    /// <remarks>A request that is refused, as when a stock has run out, rightly makes fewer calls.</remarks>
     public static IEnumerable<Finding> Find(RunEvidence run, RunEvidence control) =>
-        run.IsClockSetBack ? [] : new RecurringCallCheck(run, control).Find();
+        run.IsClockSetBack || run.Probed.Probes.Any(static probe => probe.WasRefused)
+            ? []
+            : new RecurringCallCheck(run, control).Find();
 
     /// <summary>Gets for how long an experiment must be watched to see each recurring call once.</summary>
     public static TimeSpan WatchFor(RunEvidence control) => RecurringCall.In(control)

@@ -1,0 +1,113 @@
+using Faultline.Programs.Protocols;
+using Faultline.Programs.Sessions;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Binding;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Scripted;
+
+namespace Faultline.Workbench.Experiments.Data;
+
+/// <summary>Breaks each call that makes a change of an operation durable, also in the jobs that it starts.</summary>
+/// <param name="name">The name of the kind.</param>
+/// <param name="how">What happens to the call.</param>
+internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
+{
+    /// <summary>Of more calls, the first ones and the last one stand for the others.</summary>
+    private const int MaxCalls = 5;
+
+    protected override string Column =>
+        IsCrash ? "crash" : how == CallBreak.LostRequest ? "lost request" : "lost response";
+
+    private bool IsCrash => how is CallBreak.CrashBefore or CallBreak.CrashAfter;
+
+    public override IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study)
+    {
+        var durable = subject.IsRepetition ? [] : study.Durable;
+
+        // A driver that reconnects within a transaction commits only the rest of it.
+        var writes = study.Sent.Calls.Where(study.Matters).Except(durable).ToList();
+        var calls =
+            how == CallBreak.LostRequest && durable.Count > 0 && writes.Count > 1 ? [.. durable, writes[^1]] : durable;
+        foreach (var (index, call) in calls.Index().Where(one => Fits(project, study, one.Item)))
+        {
+            var script = new ExperimentScript(study.Rehearsal.Text) { Call = call.Point };
+            var description = $"{Describe(project.Cluster, call.Point)} during `{subject.Step.Operation}`";
+            var cover = index >= MaxCalls && index < durable.Count - 1
+                ? $"lost-request.{SuffixOf(durable[^1])}"
+                : CoverOf(call, index);
+            yield return Create(subject, SuffixOf(call), description, script) with
+            {
+                CoveredBy = cover is null ? null : subject.Prefix + cover,
+            };
+        }
+
+        string SuffixOf(MadeCall call) => $"{project.NameOf(call.Point.Caller)}.{SlugOf(call.Point)}";
+
+        // Drivers of SQL repeat a statement after an orderly close at least as readily as after a reset.
+        string? CoverOf(MadeCall call, int index) => how switch
+        {
+            CallBreak.LostResponse when call.IsSql => $"closed.{SuffixOf(call)}",
+            CallBreak.CrashAfter when index == durable.Count - 1 && call.ExpectsResponse => $"closed.{SuffixOf(call)}",
+            CallBreak.CrashAfter when index < durable.Count - 1 && IsTooCostly(call) =>
+                $"lost-request.{SuffixOf(durable[index + 1])}",
+            CallBreak.CrashBefore when IsTooCostly(call) => $"lost-request.{SuffixOf(call)}",
+            _ => null,
+        };
+
+        bool IsTooCostly(MadeCall call) =>
+            project.IsCostly(call.Point.Caller) && call.Point.Caller == study.Sent.Request!.Node
+            && durable.TrueForAll(static other => other.IsSql);
+    }
+
+    protected override ScriptResult Perform(ScriptedRun run, OperationStudy study)
+    {
+        var (session, start) = (run.Session, run.Session.Now);
+        var trial = new DataTrial(study, run.Branch, []);
+        var breaker = session.Break(run.Call, how);
+        var reply = trial.Send(study.Move);
+        if (!session.WaitFor(() => breaker.Broken is not null, 3 * study.Quiet)) return ScriptResult.NoEffect;
+
+        var fault = Describe(run.Cluster, run.Call);
+        session.Say(run.Call.Caller, $"the test has injected a fault: {fault}");
+        session.Wait(TimeSpan.FromMilliseconds(10));
+        var findings = new DataFindings(run);
+        findings.Tell(1, trial.RequestOf(study.Move) ?? study.Sent.Request!);
+        findings.Tell(session.Calls.Since(start), static _ => 1, Column);
+        var usual = study.Sent.Calls.FirstOrDefault(call => call.Point == run.Call);
+        return new DisturbedWrite(run, trial, findings, fault)
+        {
+            IsOfJob = usual is not null && study.IsInBackground(usual),
+            IsOfCache = usual is { Protocol: ProtocolNames.Resp } && StaleRead.CachedRead(study) is not null,
+        }.Judge(reply);
+    }
+
+    private bool Fits(ProjectOutline project, OperationStudy study, MadeCall call)
+    {
+        var (caller, callee, _, _) = call.Point;
+        if (project.IsSpared(caller, ConnectionResetFault.Name) || project.IsSpared(callee, ConnectionResetFault.Name))
+            return false;
+        if (IsCrash && (project.IsSpared(caller, CrashFault.Name) || project.Cluster.SpecOf(caller).IsDependency))
+            return false;
+        return how switch
+        {
+            CallBreak.LostResponse or CallBreak.Closed => call.ExpectsResponse,
+            CallBreak.CrashBefore =>
+                study.Durable.Find(other => other.Point.Caller == caller && study.IsInBackground(other)) == call,
+            _ => true,
+        };
+    }
+
+    private string Describe(BoundCluster cluster, CallPoint point)
+    {
+        var (caller, callee, call) = (cluster.NameOf(point.Caller), cluster.NameOf(point.Callee), WordsOf(point));
+        return how switch
+        {
+            CallBreak.LostRequest => new LostRequest().Describe(caller, callee, call),
+            CallBreak.LostResponse => new LostResponse().Describe(caller, callee, call),
+            CallBreak.Closed => $"the connection from {caller} to {callee} closes before the response to {call}",
+            CallBreak.CrashBefore => $"{caller} crashes right before {call} to {callee}",
+            _ => new CallerCrash().Describe(caller, callee, call),
+        };
+    }
+}

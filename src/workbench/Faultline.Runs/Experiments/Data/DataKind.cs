@@ -1,0 +1,33 @@
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Scripted;
+
+namespace Faultline.Workbench.Experiments.Data;
+
+/// <summary>A kind of experiment that disturbs one operation, and compares its data with runs without faults.</summary>
+internal abstract class DataKind(string name) : ScriptKind(name)
+{
+    public const string Prefix = "data.";
+
+    /// <summary>Lists nothing: each operation is studied only when its turn comes.</summary>
+    public sealed override IEnumerable<Experiment> List(ProjectOutline project) => [];
+
+    public abstract IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study);
+
+    public sealed override ScriptResult Perform(ScriptedRun run) =>
+        run.Study is { Obstacle: { } obstacle, ExcludesItself: false } study
+        ? new ScriptResult { Gap = $"`{study.Step.Operation}` cannot be checked: {obstacle}" }
+        : Perform(run, run.Study);
+
+    protected abstract ScriptResult Perform(ScriptedRun run, OperationStudy study);
+
+    protected Experiment Create(DataSubject subject, string suffix, string description, ExperimentScript script) =>
+        new(
+            this, $"{subject.Prefix}{Name}.{suffix}", description,
+            new(MatrixCell.Operations, subject.Step.Operation, Column), FaultPlan.Empty)
+        {
+            Targets = script.Call is { } call ? [call.Callee, call.Caller] : [],
+            Script = script with { Step = subject.Step.Name },
+        };
+}

@@ -1,0 +1,57 @@
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Forms;
+using Faultline.Workbench.Requests.Sending;
+
+namespace Faultline.Workbench.Experiments.Data;
+
+/// <summary>An operation whose data is to be checked.</summary>
+/// <param name="Step">Its request.</param>
+/// <param name="Prefix">The beginning of the names of its experiments, such as <c>data.post-orders.</c>.</param>
+/// <param name="IsRepetition">Whether the team's own requests have it too, so that only its values are new.</param>
+internal sealed record DataSubject(Step Step, string Prefix, bool IsRepetition)
+{
+    /// <summary>More writes than these say little more about the chance of a bug, and cost more.</summary>
+    private const int ManyWrites = 3;
+
+    /// <summary>Lists the writes that work: the team's own, and then those that change several things.</summary>
+    public static List<DataSubject> AllOf(ProjectOutline project)
+    {
+        var failed = project.Workload.Sent.Where(static sent => !sent.HasWorked).Select(static sent => sent.Step.Name)
+            .ToHashSet();
+        var steps = project.Workload.Requests.Steps
+            .Where(step => step is { IsRead: false, IsSetup: false } && !failed.Contains(step.Name)
+                && !SiteMap.IsLogout(step.Operation))
+            .DistinctBy(static step => (step.IsGenerated, Routes.OriginOf(step.Url), step.Key));
+        var subjects = new List<DataSubject>();
+        var counts = new Dictionary<string, int>();
+        foreach (var step in steps)
+        {
+            var slug = ExperimentKind.Slug(step.Key);
+            var number = counts[slug] = counts.GetValueOrDefault(slug) + 1;
+            var isRepetition = subjects.Exists(other => !other.Step.IsGenerated && other.Step.Key == step.Key);
+            subjects.Add(new(
+                step, $"{DataKind.Prefix}{slug}{(number > 1 ? $"-{number}" : "")}.", isRepetition && step.IsGenerated));
+        }
+
+        // Operations with the same writes share their code, so one of each comes first.
+        var alike = subjects.GroupBy(subject => string.Join(' ', project.WritesOf(subject.Step)));
+        return
+        [
+            .. subjects.Where(static subject => !subject.Step.IsGenerated),
+            .. alike.SelectMany(static same => same.Index()).Where(static one => one.Item.Step.IsGenerated)
+                .OrderBy(one => (!one.Item.Step.IsAlone, one.Index > 0, Distance(one.Item)))
+                .Select(static one => one.Item),
+        ];
+
+        int Distance(DataSubject subject) => Math.Abs(project.WritesOf(subject.Step).Count() - ManyWrites);
+    }
+
+    /// <summary>Gets whether a pattern may match one of its experiments, which are not known yet.</summary>
+    public bool MayMatch(string pattern)
+    {
+        var start = pattern.Split('*', '?')[0];
+        return start.StartsWith(Prefix, StringComparison.Ordinal)
+            || (start != pattern && Prefix.StartsWith(start, StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using Faultline.Programs.Probing;
+using Faultline.Programs.Sessions;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Binding;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Scripted;
+
+namespace Faultline.Workbench.Experiments.Data;
+
+/// <summary>Stalls a request or a job at a call for minutes, so that its lock or its lease expires.</summary>
+internal sealed partial class LongPause() : DataKind("stall")
+{
+    private const string Advice = "check the lock or the lease in the write itself, with a fencing token or a version";
+
+    private static readonly TimeSpan Length = TimeSpan.FromMinutes(6);
+
+    /// <summary>
+    /// Waits while a call is held. If another replica can go on, the caller's timeouts stand still too.
+    /// </summary>
+    public static void Freeze(ScriptedRun run, TimeSpan time, TimeSpan overlap)
+    {
+        var (now, caller) = (run.Session.Now, run.Call.Caller);
+        if (run.Cluster.ReplicasOf(caller).Count > 1)
+            run.Session.Inject(
+                new PauseFault { Start = now, End = now + time + overlap + Probe.Tick, Nodes = [caller] });
+        run.Session.Wait(time);
+    }
+
+    public override IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study)
+    {
+        var locked = study.Sent.Calls.FirstOrDefault(call => study.Rehearsal.IsWork(call) && Lease.IsMatch(call.Text));
+        var calls = study.Durable.Where(
+            call => !subject.IsRepetition && !project.IsSpared(call.Point.Caller, PauseFault.Name))
+            .Where(call => call.Time > locked?.Time
+                || (study.IsInBackground(call) && project.Cluster.ReplicasOf(call.Point.Caller).Count > 1));
+        foreach (var call in calls.Take(2))
+        {
+            Move[] moves =
+                study.IsInBackground(call) ? [study.Move] : [study.Move, Race.Elsewhere(study, subject.Step)];
+            var script = new ExperimentScript(study.Rehearsal.Text) { Call = call.Point, Moves = moves };
+            yield return Create(subject, SlugOf(call.Point), Describe(project.Cluster, call.Point), script);
+        }
+    }
+
+    protected override ScriptResult Perform(ScriptedRun run, OperationStudy study)
+    {
+        if (run.Moves.Count > 1) return new Overlap(run, Length).Perform(Advice);
+
+        var trial = new DataTrial(study, run.Branch, []);
+        var hold = run.Session.Hold(run.Call);
+        var reply = trial.Send(study.Move);
+        if (!run.Session.WaitFor(() => hold.HasCaught, 3 * study.Quiet)) return ScriptResult.NoEffect;
+        Freeze(run, Length, TimeSpan.Zero);
+        run.Session.Release(hold);
+        return new DisturbedWrite(
+            run, trial, new DataFindings(run), Describe(run.Cluster, run.Call))
+        { IsOfJob = true }.Judge(reply);
+    }
+
+    private static string Describe(BoundCluster cluster, CallPoint call) =>
+        $"{cluster.NameOf(call.Caller)} stalls for {Length.TotalMinutes} minutes at {WordsOf(call)}";
+
+    [GeneratedRegex(
+        @"(?i)\bNX\b|^SETNX|^EVAL|(\b|_)(locks?|locked_(until|at|by)|leased?s?|claimed|mutex)(\b|_(?!version))")]
+    private static partial Regex Lease { get; }
+}

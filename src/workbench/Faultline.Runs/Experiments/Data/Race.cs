@@ -1,0 +1,107 @@
+using Faultline.Programs.Sessions;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Generating;
+using Faultline.Workbench.Requests.Sending;
+
+namespace Faultline.Workbench.Experiments.Data;
+
+/// <summary>Overlaps an operation with itself, with the deletion of its object, and with writers of its rows.</summary>
+/// <remarks>
+/// Each operation has only a few partners, so the cost grows with the operations and not with their pairs.
+/// </remarks>
+internal sealed class Race() : DataKind("race")
+{
+    private const int MaxHolds = 4, MaxHoldsOfPartner = 2, MaxWriters = 2;
+
+    /// <summary>Gets the move that sends a step to another replica than the operation, if there is one.</summary>
+    public static Move Elsewhere(OperationStudy study, Step step) =>
+        new(step.Name, IsOnReplica: study.Rehearsal.Cluster.ReplicasOf(study.Sent.Request!.Node).Count > 1);
+
+    /// <summary>Gets the calls between which a second request can do harm.</summary>
+    public static List<MadeCall> HoldsOf(OperationStudy study)
+    {
+        var calls = study.Sent.Calls.Where(call => !study.Sent.IsRelay(call)).ToList();
+        var first = calls.FindIndex(study.Matters);
+        if (first < 0 || calls.Count(call => !study.Rehearsal.Branches.Idle.Has(call)) == 1) return [];
+
+        // If all requests share one connection, they overlap only when both wait for their reads.
+        var read = calls.Take(first).Where(call => !call.IsSql && call.Connection == calls[first].Connection)
+            .TakeLast(1);
+        return [.. read.Prepend(calls[first]).Union(study.Durable.Intersect(calls)).Take(MaxHolds)];
+    }
+
+    public override IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study)
+    {
+        var (step, holds) = (subject.Step, HoldsOf(study));
+        var same = Elsewhere(study, step);
+        var pairs = new List<(string Name, Move[] Moves)>();
+        if (!subject.IsRepetition || study.Limit == 1) pairs.Add(("same", [study.Move, same]));
+        if (study.Limit is > 1 and var limit) pairs.Add(("last", [.. Enumerable.Repeat(study.Move, limit), same]));
+        if (!subject.IsRepetition && study.Obstacle is null && Move.Vary(step, study.Rehearsal.Requests) is not null)
+            pairs.Add(("other-values", [study.Move, same with { IsVaried = true }]));
+        pairs.AddRange(PartnersOf(project, study).Select(
+            other => (Slug(other.Key), new[] { study.Move, Elsewhere(study, other) })));
+
+        foreach (var (name, moves) in pairs)
+        {
+            var script = new ExperimentScript(study.Rehearsal.Text) { Moves = moves };
+            var partner = study.Rehearsal.StepOf(moves[^1].Step).Operation;
+            var isSame = moves[^1] == same;
+            foreach (var (index, call) in holds.Index())
+            {
+                var description = $"`{partner}` comes while `{step.Operation}` is at {WordsOf(call.Point)}";
+                var cover =
+                    isSame || index < MaxHoldsOfPartner ? null : $"{subject.Prefix}{Name}.same.{SlugOf(call.Point)}";
+                yield return Create(subject, $"{name}.{SlugOf(call.Point)}",
+                    description, script with { Call = call.Point }) with
+                { CoveredBy = cover };
+            }
+
+            // Memory and files have no calls at which to hold a request.
+            if (study.Durable.Count == 0 || (isSame && !holds.Exists(static call => call.IsSql)))
+                yield return Create(
+                    subject, name, $"`{partner}` and `{step.Operation}` come at the same moment", script);
+        }
+    }
+
+    protected override ScriptResult Perform(ScriptedRun run, OperationStudy study) =>
+        new Overlap(run, TimeSpan.Zero).Perform();
+
+    private static IEnumerable<Step> PartnersOf(ProjectOutline project, OperationStudy study)
+    {
+        var step = study.Step;
+        if (step.IsDeletion || study.Obstacle is not null) return [];
+        var path = Routes.SegmentsOf(study.Sent.Request!.Http.Target);
+        var others = study.Rehearsal.Requests.Steps
+            .Where(other => other is { IsRead: false, IsSetup: false } && other.Key != step.Key
+                && !Accounts.Hazard.IsMatch(other.Key))
+            .Select(other => (Step: other, Request: study.Prepare(other)))
+            .Where(static other => other.Request is not null)
+            .Select(static other => (other.Step, Path: Routes.SegmentsOf(other.Request!.Http.Target)))
+            .Select(other => (other.Step, other.Path, Shared: path.AsSpan().CommonPrefixLength(other.Path)))
+            .Where(other => other.Shared > 0 || other.Step.Objects.Intersect(step.Objects).Any())
+            .OrderByDescending(other =>
+                (other.Step.Objects.Intersect(step.Objects).Count(), other.Shared, -other.Path.Length)).ToList();
+
+        var deletions = others.Where(other =>
+            other.Step.IsDeletion && (other.Shared >= other.Path.Count(static part => !Step.Deletes($"/{part}"))
+            || (other.Step.Key.EndsWith('*') && step.Objects.Contains(other.Step.Objects.LastOrDefault()))));
+        var updated = study.Sent.Calls.Where(call => study.Matters(call) && !IsInsert(call.Name))
+            .Select(CallEffects.SubjectOf).ToHashSet();
+        var checkedLast = study.Sent.Calls.TakeWhile(call => !study.Matters(call)).TakeLast(3)
+            .Select(CallEffects.SubjectOf).ToHashSet();
+        var writers = others.Select(static other => other.Step).Where(static other => !other.IsDeletion).ToList();
+        return deletions.Select(static other => other.Step).Take(1)
+            .Concat(WritersOf(updated).Union(WritersOf(checkedLast).Take(1)).DistinctBy(static other => other.Key).Take(
+                MaxWriters));
+
+        IEnumerable<Step> WritersOf(HashSet<string?> subjects) => writers.Where(
+            other =>
+                project.WritesOf(other).Any(call => !IsInsert(call) && subjects.Contains(call.Split(' ', '.')[^1])));
+
+        static bool IsInsert(string call) => call.StartsWith("INSERT", StringComparison.OrdinalIgnoreCase);
+    }
+}

@@ -1,0 +1,143 @@
+using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Experiments.Reporting;
+using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Experiments.Running;
+
+/// <summary>Runs the experiments of a plan, some at a time, and proves what they find.</summary>
+/// <remarks>
+/// A brief run may only nominate its experiment for an ordinary one. That is left out if an earlier experiment has
+/// looked the same and was broken, so the sizes of the batches change no result.
+/// </remarks>
+/// <param name="plan">The plan.</param>
+/// <param name="options">The options. Their cancellation includes the time limit.</param>
+/// <param name="tally">Counts the runs.</param>
+/// <param name="farm">The farm that performs them; null for this machine.</param>
+internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, CampaignTally tally, FarmChoice? farm)
+{
+    private readonly Dictionary<string, ChosenExperiment> _proven = [];
+    private readonly HashSet<string> _announced = [];
+    private bool _hasRepeated;
+
+    public TestOptions Options => options;
+
+    public CampaignTally Tally => tally;
+
+    /// <summary>Gets why the run of an experiment could not be saved; null if all were.</summary>
+    public BadInputException? SaveError { get; private set; }
+
+    /// <summary>Gets the experiments that ran differently without a snapshot.</summary>
+    public List<RunNote> Notes { get; } = [];
+
+    public void Run(IEnumerable<ChosenExperiment> batch)
+    {
+        var due = batch.Where(static chosen => chosen.IsDue).ToList();
+        if (due.Count == 0) return;
+        Perform(due);
+        while (due.FindAll(static chosen => chosen.Cover is null && chosen.Trial.IsNominated) is [_, ..] nominated)
+        {
+            foreach (var chosen in nominated) chosen.Cover = _proven.GetValueOrDefault(SuspicionOf(chosen));
+            var next = nominated.Where(static chosen => chosen.Cover is null).DistinctBy(SuspicionOf).ToList();
+            var suspicions = next.ConvertAll(SuspicionOf);
+            Perform(next);
+            foreach (var (chosen, suspicion) in next.Zip(suspicions))
+                if (chosen.Trial.Result.Outcome == ExperimentOutcome.Broken)
+                    _proven[suspicion] = chosen;
+        }
+
+        ConfirmFindings();
+    }
+
+    /// <summary>Repeats the first scripted finding from nothing, and all others if that one runs differently.</summary>
+    /// <remarks>This comes last, because it takes a start and the whole workload.</remarks>
+    public void RepeatScripts()
+    {
+        foreach (var chosen in plan.Chosen.Where(static one => one.Trial.Findings.Count > 0))
+        {
+            if (chosen.Experiment.Kind is not ScriptKind { BeginsAtBoot: false }) continue;
+            chosen.Trial = Repeat(chosen, isFromNothing: true);
+            if (Notes.Count == 0) return;
+        }
+    }
+
+    /// <summary>Saves the run of an experiment, and lets go of it. A full disk must not cost the verdict.</summary>
+    public ExperimentTrial Save(ExperimentTrial trial)
+    {
+        var name = trial.Planned.Spec.Name;
+        var unsaved = trial with { Run = null };
+
+        // An operation has dozens of experiments, and each run repeats the whole workload.
+        var isDull = trial is
+        {
+            Planned.Spec.Script: not null,
+            Result.Outcome: ExperimentOutcome.Recovered or ExperimentOutcome.NoEffect
+        };
+        if (trial.Run is not { } run || options.Save is null || trial.IsNominated
+            || (isDull && options.Only.Count == 0))
+            return unsaved;
+        try
+        {
+            options.Save(name, run);
+            return unsaved with { Result = trial.Result with { Folder = name } };
+        }
+        catch (BadInputException error) when (options.SurvivesSaveErrors)
+        {
+            SaveError ??= error;
+            return unsaved;
+        }
+    }
+
+    /// <summary>Takes the result of an experiment.</summary>
+    public void Take(ChosenExperiment chosen, ExperimentTrial trial)
+    {
+        chosen.Trial = trial;
+        if (!trial.IsNominated)
+            options.Progress?.Invoke(chosen.Result, plan.Chosen.Count(static one => one.Cover is null));
+    }
+
+    private static string SuspicionOf(ChosenExperiment chosen) =>
+        $"{chosen.Experiment.Targets.ElementAtOrDefault(0)} {chosen.Trial.Suspicion ?? chosen.Experiment.Name}";
+
+    private void Perform(List<ChosenExperiment> experiments)
+    {
+        foreach (var some in experiments.GroupBy(static chosen => chosen.Testbed.Runner))
+        {
+            new TestSource(this, [.. some]).Run(farm, options.Cancellation);
+            options.Cancellation.ThrowIfCancellationRequested();
+        }
+    }
+
+    /// <summary>
+    /// Announces new findings. The first is repeated from nothing, which shows that snapshots can be trusted.
+    /// </summary>
+    private void ConfirmFindings()
+    {
+        while (FindingGroups.Of(plan.Probed.Project, plan.Chosen).Find(IsNew) is { } finding)
+        {
+            var chosen = plan.Chosen.First(one => one.Experiment.Name == finding.Experiments[0]);
+            var isFromNothing = chosen.Experiment.Script is null && (!_hasRepeated || Notes.Count > 0);
+            _hasRepeated |= isFromNothing;
+            var isKnown = finding.Experiments.Any(_announced.Contains);
+            _announced.Add(chosen.Experiment.Name);
+            if (isFromNothing || farm is not null) chosen.Trial = Repeat(chosen, isFromNothing);
+            if (!isKnown && chosen.Trial.Findings.Count > 0) options.Announce?.Invoke($"found: {finding.Sentence}");
+        }
+
+        bool IsNew(TestFinding finding) => !_announced.Contains(finding.Experiments[0]);
+    }
+
+    private ExperimentTrial Repeat(ChosenExperiment chosen, bool isFromNothing)
+    {
+        var trial = chosen.Trial;
+        var again = chosen.Testbed.Runner.Repeat(trial.Planned, isFromNothing);
+        if (again.Result.TraceHash == trial.Result.TraceHash) return trial.Result.Folder is null ? Save(again) : trial;
+
+        var reason = $"{trial.Planned.Spec.Name} ran differently when it was repeated without the snapshot";
+        Notes.Add(new(NoteKind.Happened, again.Run?.Warning is { } warning ? $"{reason}: {warning}" : reason));
+        return Save(again.Findings.Count > 0 ? again : ExperimentTrial.Undecided(trial.Planned, reason) with
+        {
+            Run = again.Run,
+        });
+    }
+}

@@ -1,0 +1,153 @@
+using Faultline.Programs.Probing;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Experiments.Data;
+using Faultline.Workbench.Experiments.Deployments;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Programs;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Runs;
+
+namespace Faultline.Workbench.Experiments.Running;
+
+/// <summary>The experiments of a test, in an order that depends on neither the clock nor the threads.</summary>
+internal sealed class TestPlan
+{
+    private readonly TestOptions _options;
+    private readonly List<ChosenExperiment> _data = [];
+    private readonly Queue<DataSubject> _subjects;
+    private int _dealt;
+
+    /// <param name="used">The project with its workload, if it has one.</param>
+    /// <param name="probed">The project for the experiments of recovery.</param>
+    /// <param name="old">The project with its old images; null for none.</param>
+    /// <param name="options">The options.</param>
+    /// <exception cref="BadInputException">No pattern can match any experiment.</exception>
+    public TestPlan(Testbed used, Testbed probed, Testbed? old, TestOptions options)
+    {
+        Used = used;
+        Probed = probed;
+        _options = options;
+
+        // A second fault needs its first one.
+        string[] patterns = [.. options.Only.Select(SecondFaults.FirstOf)];
+        var recovery = options.Checks.HasFlag(TestChecks.Recovery) ? Catalog.List(probed.Project) : [];
+        if (!options.IsExhaustive) recovery = new Equivalence(probed.Project, recovery).Mark();
+        Recovery = Deal(Choose(recovery, probed, patterns));
+        (FirstRound, LaterRounds) = InRounds(Recovery);
+        if (old is not null) Deployments.AddRange(Deal(Choose([.. new Upgrade().List(old.Project)], old, patterns)));
+        if (options.Checks.HasFlag(TestChecks.Deployments))
+            Deployments.AddRange(Deal(Choose(Catalog.ListDeployments(used.Project), used, patterns)));
+
+        var subjects = options.Checks == TestChecks.Recovery ? [] : DataSubject.AllOf(used.Project);
+        _subjects = new(
+            subjects.Where(subject => (patterns.Length == 0 || patterns.Any(subject.MayMatch)) && IsInShard()));
+        Prefixes = subjects.ConvertAll(static subject => subject.Prefix);
+        if (_subjects.Count == 0) RefuseIfEmpty();
+    }
+
+    public Testbed Used { get; }
+
+    public Testbed Probed { get; }
+
+    public List<ChosenExperiment> Recovery { get; }
+
+    /// <summary>Gets one of those for each service and each link.</summary>
+    public List<ChosenExperiment> FirstRound { get; }
+
+    /// <summary>Gets the others: first the calls that write, and then the rest.</summary>
+    public List<ChosenExperiment> LaterRounds { get; }
+
+    public List<ChosenExperiment> Deployments { get; } = [];
+
+    public IEnumerable<ChosenExperiment> Chosen => Recovery.Concat(Deployments).Concat(_data);
+
+    /// <summary>Gets the experiments so far, chosen or not.</summary>
+    public List<Experiment> Listed { get; } = [];
+
+    /// <summary>Gets the operations that have not been studied yet.</summary>
+    public IReadOnlyCollection<DataSubject> Waiting => _subjects;
+
+    /// <summary>Gets the operations whose data cannot be checked, each with the reason.</summary>
+    public List<(Step Step, string Reason)> Unchecked { get; } = [];
+
+    private List<string> Prefixes { get; }
+
+    /// <summary>Studies the next operations, and adds their experiments.</summary>
+    public List<ChosenExperiment> AddOperations(int count)
+    {
+        var subjects = _subjects.Take(count).ToList();
+        if (subjects.Count == 0) return [];
+        var (project, before) = (Used.Project, _data.Count);
+        project.Workload.ForgetStudies();
+        var studies = Threads.Select(subjects, _options.Threads, subject =>
+            ProgramRun.Guard(() => project.Workload.Study(subject.Step)), progress: null);
+        foreach (var study in studies)
+        {
+            var subject = _subjects.Dequeue();
+            if (study.Obstacle is { } obstacle) Unchecked.Add((subject.Step, obstacle));
+            _data.AddRange(Choose(Catalog.List(project, subject, study, _options.Checks), Used, _options.Only));
+        }
+
+        if (_subjects.Count == 0) RefuseIfEmpty();
+        return _data[before..];
+    }
+
+    /// <summary>Adds a second fault at the calls that only a first one has brought about.</summary>
+    public List<ChosenExperiment> AddSecondFaults()
+    {
+        const int usualCount = 4;
+        var survived = Recovery.Where(static chosen => chosen.Result.Outcome == ExperimentOutcome.Recovered)
+            .Select(static chosen => (chosen.Experiment, chosen.Trial.NewCalls));
+        var all = SecondFaults.List(Probed.Project, survived);
+        var marked = all.Select((experiment, index) =>
+            index < usualCount ? experiment : experiment with { CoveredBy = all[usualCount - 1].Name });
+        var chosen = Choose([.. marked], Probed, _options.Only);
+        Recovery.AddRange(chosen);
+        return chosen;
+    }
+
+    private static (List<ChosenExperiment> First, List<ChosenExperiment> Later) InRounds(List<ChosenExperiment> all)
+    {
+        var first = all.Where(static chosen => chosen.IsDue)
+            .Where(static chosen => chosen.Experiment.Cell.Table is MatrixCell.Services or MatrixCell.Connections)
+            .OrderBy(static chosen => chosen.Experiment.Kind is not (Crash or Reset or PowerLoss))
+            .DistinctBy(static chosen => chosen.Experiment.Cell.Row).ToList();
+        return (first, [.. all.Except(first).OrderByDescending(static chosen => FindsMuch(chosen.Experiment))]);
+
+        static bool FindsMuch(Experiment experiment) => experiment.Kind is RestartWithout or NewAddress
+            || (experiment.Plan.Faults is [CallFault { Call: { } call }] && !CallEffects.IsRead(call));
+    }
+
+    private void RefuseIfEmpty()
+    {
+        if (_options.Only is not [var first, ..] || Chosen.Any() || _options.Shard.Count > 1) return;
+        var examples = Listed.DistinctBy(static experiment => experiment.Kind)
+            .Select(static experiment => experiment.Name);
+        throw new BadInputException(
+            $"--only cannot be \"{SecondFaults.FirstOf(first)}\": there are experiments such as "
+            + string.Join(", ", examples.Concat(Prefixes.Take(1).Select(static prefix => $"{prefix}*"))));
+    }
+
+    private List<ChosenExperiment> Choose(List<Experiment> experiments, Testbed testbed, IReadOnlyList<string> patterns)
+    {
+        Listed.AddRange(experiments);
+        var chosen = experiments.Where(experiment => patterns.Count == 0 || patterns.Any(experiment.Matches))
+            .Select(experiment => new ChosenExperiment(experiment, testbed, mayBeBrief: !_options.IsExhaustive))
+            .ToList();
+        var covers = chosen.Where(static one => one.Experiment.CoveredBy is null)
+            .ToDictionary(static one => one.Experiment.Name);
+        foreach (var one in chosen.Where(_ => !_options.IsExhaustive))
+            one.Cover = covers.GetValueOrDefault(one.Experiment.CoveredBy ?? "");
+        return chosen;
+    }
+
+    /// <summary>Keeps the share of this shard. A covered experiment goes with the one that stands for it.</summary>
+    private List<ChosenExperiment> Deal(List<ChosenExperiment> all)
+    {
+        var own = all.Where(chosen => chosen.Cover is null && IsInShard()).ToHashSet();
+        return all.FindAll(chosen => own.Contains(chosen.Cover ?? chosen));
+    }
+
+    private bool IsInShard() => _dealt++ % _options.Shard.Count == _options.Shard.Number - 1;
+}

@@ -1,0 +1,90 @@
+using Faultline.Programs.Probing;
+using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Files;
+using Faultline.Workbench.Requests.Generating;
+using Faultline.Workbench.Requests.Recording;
+using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scripts;
+using Faultline.Workbench.Snapshots;
+
+namespace Faultline.Workbench.Experiments.Running;
+
+/// <summary>A project with one choice of probes and images, whose baseline has passed.</summary>
+/// <param name="Setup">The project and its settings.</param>
+/// <param name="Runner">Runs its experiments.</param>
+/// <param name="Project">What it does without faults.</param>
+internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectOutline Project)
+{
+    public ExperimentSchedule Schedule { get; } = new(Project.Start, RecurringCallCheck.WatchFor(Project.Control));
+
+    /// <summary>Gets the passes of its commands, also of those that pass only once.</summary>
+    private IReadOnlyList<CommandPass> Passes { get; init; } = Project.Baseline.Passes;
+
+    /// <summary>Runs the baseline, and again without the commands that pass only once.</summary>
+    /// <exception cref="BadInputException">The project does not work without faults.</exception>
+    public static Testbed Start(RunSettings settings, TestOptions options)
+    {
+        var setup = RunSetup.Create(settings, FaultPlan.Empty);
+        var common = new RunOptions
+        {
+            Snapshots = options.UsesSnapshot ? new SnapshotStore() : null,
+            Results = options.Results,
+            Notice = options.Notice,
+            Cancellation = options.Cancellation,
+        };
+        var runner = new ExperimentRunner(setup, common) { SaveBaseline = options.SaveBaseline };
+        var baseline = runner.Baseline();
+        if (ExperimentRunner.PassedOnce(baseline).Select(setup.Naming.NameOf).ToList() is [_, ..] passedOnce)
+        {
+            var probes = settings.Probes! with { OnlyAfter = [.. settings.Probes.OnlyAfter ?? [], .. passedOnce] };
+            return Start(settings with { Probes = probes }, options) with { Passes = baseline.Passes };
+        }
+
+        var cluster = setup.Settings.Programs!.With(setup.Settings);
+        var engine = new EngineCommands(cluster, setup.Settings);
+        var project = new ProjectOutline(
+            cluster, baseline, runner.Control(), ExperimentRunner.StartAfter(baseline), engine);
+        return project.Services.Count > 0
+            ? new Testbed(setup, runner, project)
+            : throw new BadInputException($"{settings.System} has no service that keeps running: use `faultline run`");
+    }
+
+    /// <summary>Makes the workload, and rehearses it.</summary>
+    /// <param name="given">What the user has given.</param>
+    /// <param name="isLate">Says whether the time for generating is over.</param>
+    public Testbed WithWorkload(GivenRequests given, Func<bool> isLate)
+    {
+        var branches = Runner.Controls.BranchesAt(Project.Start);
+        var (requests, reach) = WorkloadGenerator.Run(
+            branches, Project, given, RecordedTest.Of(Project.Cluster, Passes), isLate);
+        var workload = Runner.Controls.RehearsalOf(HttpFileWriter.Write(requests), Project.Start);
+        foreach (var sent in workload.Sent.Where(static sent => sent.Step.IsLogin)) RequestSecrets.Add(sent.Reply);
+        return this with { Project = Project with { Workload = workload, Reach = reach } };
+    }
+
+    /// <summary>
+    /// Gets the same project with some requests of its workload among its probes, if those reach more.
+    /// </summary>
+    public Testbed WithRequestProbes(TestOptions options)
+    {
+        if (ProbeSelection.Choose(Project) is not { } requests) return this;
+        try
+        {
+            var probes = Setup.Settings.Probes! with { Requests = HttpFileWriter.Write(requests) };
+            var probed = Start(Setup.Settings with { Probes = probes }, options with { SaveBaseline = null });
+            if (probed.Project.Control.Probed.Probes.All(static probe => probe.Standing == Standing.Steady))
+                return probed;
+        }
+        catch (BadInputException)
+        {
+            // The other probes have passed, so the test goes on with those.
+        }
+
+        Project.Reach!.Gaps.Add(
+            "whether the requests of the workload work again after each fault: they fail when they are repeated");
+        return this;
+    }
+}

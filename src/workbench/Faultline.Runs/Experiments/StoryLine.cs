@@ -1,0 +1,7 @@
+
+namespace Faultline.Workbench.Experiments;
+
+/// <summary>A request, a call or a response in the course of a finding.</summary>
+/// <param name="Request">The request that it belongs to: 1, or 2 for a concurrent or repeated one.</param>
+/// <param name="Text">What happens, such as <c>app → db: COMMIT (held)</c>.</param>
+public sealed record StoryLine(int Request, string Text);

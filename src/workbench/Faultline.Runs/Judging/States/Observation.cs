@@ -1,0 +1,59 @@
+using Faultline.Programs.Sessions;
+
+namespace Faultline.Workbench.Judging.States;
+
+/// <summary>The ways in which the data of a project shows.</summary>
+internal enum ViewKind
+{
+    /// <summary>The requests that a stub or a mock has received.</summary>
+    Outside,
+
+    /// <summary>The response to a read.</summary>
+    Read,
+
+    /// <summary>The responses for the objects that an operation has created, as far as their ids are known.</summary>
+    NewObjects,
+
+    /// <summary>The text of an HTML page.</summary>
+    Page,
+
+    /// <summary>The rows of a table. Users do not see those.</summary>
+    Table,
+}
+
+/// <summary>One place at which data shows.</summary>
+/// <param name="Kind">Its kind.</param>
+/// <param name="Name">The request, the table, or the service.</param>
+internal sealed record DataView(ViewKind Kind, string Name)
+{
+    /// <summary>Gets whether it shows the written object itself, or the team's own requests look at it.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>Gets whether it is a log, a feed or a table of sessions.</summary>
+    public bool IsOnTheSide { get; init; }
+
+    /// <summary>Gets whether it belongs to a service that the operation calls.</summary>
+    public bool IsOfCallee { get; init; }
+}
+
+/// <summary>A row, an object of JSON without its nested ones, a line of text, or a received request.</summary>
+/// <param name="View">Where it shows.</param>
+/// <param name="Path">Its place in there, without positions: lists have no order.</param>
+/// <param name="Fields">Its values.</param>
+internal sealed record DataRecord(DataView View, string Path, IReadOnlyList<(string Name, string Value)> Fields)
+{
+    public const string StatusPath = "status", Null = "null";
+}
+
+/// <summary>The data of a project at one moment.</summary>
+internal sealed record Observation(IReadOnlyList<DataRecord> Records)
+{
+    /// <summary>Gets whether the rows of the written tables are among them.</summary>
+    public bool HasRows { get; init; }
+
+    /// <summary>Gets the calls that each read has made.</summary>
+    public IReadOnlyList<(DataView View, MadeCall Call)> Calls { get; init; } = [];
+
+    /// <summary>Gets the reads that have got a server error, no response, or a denial.</summary>
+    public IReadOnlyList<DataView> Failed { get; init; } = [];
+}

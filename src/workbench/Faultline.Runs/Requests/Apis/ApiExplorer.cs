@@ -1,0 +1,169 @@
+using Faultline.Workbench.Branching;
+using Faultline.Workbench.Requests.Forms;
+using Faultline.Workbench.Requests.Generating;
+
+namespace Faultline.Workbench.Requests.Apis;
+
+/// <summary>
+/// Generates the workload of an API: it creates objects, reads them, and then tries each write alone.
+/// </summary>
+internal sealed class ApiExplorer(Api api)
+{
+    /// <summary>An operation may need what a later one creates.</summary>
+    private const int Rounds = 3;
+
+    private const int SmallApi = 60, TriesOfRead = 3;
+
+    /// <summary>A request with more counted work is kept rarely, because the workload runs several times.</summary>
+    private const long CostlyRequest = 5_000;
+
+    private readonly HashSet<string> _costlyNouns = [];
+    private readonly Dictionary<ApiOperation, (Attempt Attempt, bool HasWritten)> _kept = [];
+
+    /// <summary>The paths of the objects that have been deleted since the last undo.</summary>
+    private readonly List<string> _deleted = [];
+
+    private Explorer Explorer => api.Site.Explorer;
+
+    private IEnumerable<ApiOperation> Reads => api.Document.Operations
+        .Where(static read => read.IsRead && !SiteMap.IsLogout(read.Route)).OrderBy(static read => read.Depth);
+
+    /// <param name="mayWrite">False for a service that only other services should change.</param>
+    public void Run(bool mayWrite)
+    {
+        foreach (var operation in api.Document.Operations.Where(operation => mayWrite || operation.IsRead))
+            Explorer.Reach.Expect(api.Site.Node, api.NameOf(operation), "not sent: no object is known for its path");
+
+        var login = new ApiLogin(api);
+        if (mayWrite) login.Run();
+        var writes = api.Document.Operations.Where(operation => mayWrite && !operation.IsRead).Except(login.Logins)
+            .OrderBy(static write => (write.Depth, write.Method != "POST", write.Route.AsSpan().Count('/'))).ToList();
+        foreach (var read in Reads.Where(static read => read.Depth == 0).OrderBy(static read => read.Route.Length))
+            api.Paths.List(read, api.Paths.Bind(read)[0]);
+        CreateObjects(writes);
+
+        foreach (var write in writes) api.Paths.Bind(write);
+        foreach (var read in Reads) AddRead(read);
+        api.Paths.Learns = false;
+        foreach (var write in writes.OrderBy(RankOf)) AddAlone(write);
+        if (writes.Count > 0) Explorer.Undo();
+    }
+
+    /// <summary>Parts are deleted before their wholes, so that little must be undone.</summary>
+    private static (int, int) RankOf(ApiOperation write) => write.Method switch
+    {
+        "POST" => (0, 0),
+        "DELETE" => (2, -write.Route.AsSpan().Count('/')),
+        _ => (1, -write.Depth),
+    };
+
+    private static bool HasWritten(SentStep sent) => sent.Calls.Any(CallEffects.IsWrite);
+
+    private void CreateObjects(List<ApiOperation> writes)
+    {
+        var creators = writes.FindAll(write => write.Method is "POST" or "PUT" && !Accounts.Hazard.IsMatch(write.Route)
+            && !Step.Deletes(write.Name));
+        for (var round = 0; round < Rounds; round++)
+        {
+            var before = api.Objects.Created.Count;
+            creators.RemoveAll(creator => Create(creator, isFirstRound: round == 0));
+            api.Paths.ForgetMisses();
+            if (api.Objects.Created.Count == before) break;
+        }
+    }
+
+    /// <returns>Whether the operation needs no further round.</returns>
+    private bool Create(ApiOperation operation, bool isFirstRound)
+    {
+        if (IsUpdate(operation) || (operation.Depth <= 1 && _costlyNouns.Contains(Nouns.OfRoute(operation.Route))))
+            return true;
+        var attempt = new Attempt();
+        var copies = api.Document.Operations.Count <= SmallApi ? 3 : 2;
+        var search = isFirstRound ? api.Search(operation, attempt) : api.Search(operation, attempt, tries: 5);
+        for (var copy = 0; copy < copies; copy++, search = api.Search(operation, attempt.Copy(), tries: 1))
+        {
+            if (search.FirstOrDefault() is not ({ } sent, { } path)) return copy > 0;
+            if (HasSpoiled(path))
+            {
+                Explorer.Undo();
+                return true;
+            }
+
+            var created = KnownObjects.ObjectOf(sent, path);
+            Explorer.Keep(sent.Step with { IsSetup = true });
+            api.Objects.AddCreated(created);
+            _kept.TryAdd(operation, (attempt, HasWritten(sent)));
+            var isAction = operation.Depth > 0 && sent.Reply.Status != 201;
+            if (sent.Work > CostlyRequest) _costlyNouns.Add(created.Noun);
+            if (isAction || (sent.Work > CostlyRequest && copies < 3)
+                || !created.IdentitiesFor("id", isNumber: false).Any())
+                break;
+        }
+
+        return true;
+    }
+
+    private bool IsUpdate(ApiOperation operation) => operation is { Method: "PUT", MediaType: not null }
+        && api.Paths.Bind(operation) is [var path, ..]
+        && (path.Last is null || path.Owner?.Noun == Nouns.OfRoute(operation.Route));
+
+    /// <summary>Gets whether the last request has ended the session, or has moved or removed its object.</summary>
+    private bool HasSpoiled(ApiPath path) => !api.Site.IsIntact() || path.Proofs.TakeLast(1).Any(
+        read => Explorer.Send(read with { Name = "check" }).Reply is { IsRedirected: true } or { IsSuccess: false });
+
+    private void AddRead(ApiOperation read)
+    {
+        // Writes also refer to the second and the third object of a kind.
+        var count = read.Depth > 0 && api.Document.Operations.Count <= SmallApi ? 3 : 1;
+        foreach (var (sent, _) in api.Search(read, new Attempt(), TriesOfRead).Take(count))
+        {
+            api.Site.OfferAsGuard(sent);
+            if (!sent.Reply.IsCut) Explorer.Add(sent.Step);
+        }
+    }
+
+    private void AddAlone(ApiOperation operation)
+    {
+        if (_deleted.Count > 0 && api.Paths.Bind(operation).Take(1).Any(IsDeleted)) Undo();
+        var (attempt, hasWritten) = _kept.GetValueOrDefault(operation, (new Attempt(), false));
+        var (sent, path) = api.Search(operation, attempt)
+            .FirstOrDefault(found => !hasWritten || HasWritten(found.Sent));
+        if (sent is null)
+        {
+            Explorer.Promote(api.NameOf(operation));
+            return;
+        }
+
+        Explorer.Add(sent.Step with { IsAlone = true });
+        AddReadsOf(operation, sent, path);
+        var isCheapToUndo = api.Document.Operations.Count <= SmallApi;
+        if (sent.Step.IsDeletion) _deleted.Add(path.Seen + '/');
+        if (isCheapToUndo || Accounts.Hazard.IsMatch(operation.Route)) Undo();
+        else if (sent.Step.IsDeletion ? !api.Site.IsIntact() : HasSpoiled(path)) Undo();
+    }
+
+    /// <summary>An object can have several paths, so its reads are tried too.</summary>
+    private bool IsDeleted(ApiPath path) =>
+        _deleted.Exists(deleted => $"{path.Seen}/".StartsWith(deleted, StringComparison.Ordinal)) || HasSpoiled(path);
+
+    private void Undo()
+    {
+        _deleted.Clear();
+        Explorer.Undo();
+    }
+
+    /// <summary>Adds the reads of the objects that a write names, and of the one that it creates.</summary>
+    private void AddReadsOf(ApiOperation operation, SentStep sent, ApiPath path)
+    {
+        foreach (var proof in path.Proofs) Explorer.Add(proof with { Name = Explorer.NameFor(proof.Operation) });
+        if (api.Paths.ReadOf(operation.Route) is { } same) Explorer.Add(api.Paths.Read(same, path.Text));
+        if (operation.Method != "POST" || api.Paths.ReadOf(operation.Route.TrimEnd('/') + "/{}") is not { } read)
+            return;
+
+        var parameter = read.Route.Split('{')[^1].TrimEnd('/', '}');
+        var own = KnownObjects.ObjectOf(sent, path).IdentitiesFor(parameter, isNumber: false).Take(2)
+            .Select(id => api.Paths.Read(read, $"{path.Text.TrimEnd('/')}/{Expressions.ForUrl(id.Text)}"))
+            .FirstOrDefault(step => Explorer.Send(step).HasWorked);
+        if (own is not null) Explorer.Add(own with { IsAlone = true });
+    }
+}
