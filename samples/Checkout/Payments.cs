@@ -1,0 +1,16 @@
+using System.Collections.Concurrent;
+
+namespace Checkout;
+
+/// <summary>Stands for a payment provider. A request with a known idempotency key gets the earlier charge.</summary>
+internal sealed class Payments
+{
+    private readonly ConcurrentDictionary<string, Guid> _charges = [];
+
+    public void Map(WebApplication app) => app.MapPost("/charges", (HttpRequest request) =>
+    {
+        var id = Guid.NewGuid();
+        if (request.Headers["Idempotency-Key"] is [{ } key]) id = _charges.GetOrAdd(key, id);
+        return Results.Created($"/charges/{id}", new { id });
+    });
+}
