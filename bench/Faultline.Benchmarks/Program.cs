@@ -79,6 +79,12 @@ if (args is [ExperimentsBenchmark.Name, var project])
     return ExperimentsBenchmark.Run(project) ? Met : Missed;
 }
 
+if (args is [DataBenchmark.Name, var application, .. var patterns])
+{
+    Console.WriteLine($"{DataBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    return DataBenchmark.Run(application, patterns) ? Met : Missed;
+}
+
 if (args is [BranchesBenchmark.Name, .. var chosen])
 {
     Console.WriteLine($"{BranchesBenchmark.Name}: {Machine.Description}, {Machine.Load}");

@@ -38,8 +38,9 @@ internal static class ExperimentsBenchmark
         var own = new DirectoryInfo(AppContext.BaseDirectory);
         var tool = Path.Combine(own.Parent!.Parent!.FullName, "Faultline.Cli", own.Name, "faultline.dll");
         var watch = Stopwatch.StartNew();
+        string[] arguments = [tool, Name, project, "--checks", "recovery", "--threads", "2", "--json", "--out", folder];
         using var command = Process.Start(
-            new ProcessStartInfo("dotnet", [tool, Name, project, "--threads", "2", "--json", "--out", folder])
+            new ProcessStartInfo("dotnet", arguments)
             {
                 RedirectStandardOutput = true,
             })!;
@@ -49,11 +50,11 @@ internal static class ExperimentsBenchmark
         requirements.Below("the command, on two threads", 180, seconds, "s");
         requirements.AtLeast("times as fast as real time", 10, (double)result["virtualSeconds"]! / seconds, "0");
 
-        var test =
-            ProjectTest.Prepare(ProjectTest.Read(project, new ProbeChoice()).Settings, new() { UsesSnapshot = false });
+        var options = new TestOptions { UsesSnapshot = false, Checks = TestChecks.Recovery };
+        var test = ProjectTest.Prepare(ProjectTest.Read(project, new ProbeChoice()).Settings, options);
         test.Run();
         var alike = test.Report.Experiments.Zip(experiments).Count(static pair =>
-            pair.First.TraceHash == $"{pair.Second!["traceHash"]}"
+            pair.First.TraceHash == (string?)pair.Second!["traceHash"]
             && $"{pair.First.Outcome}".Equals($"{pair.Second["outcome"]}", StringComparison.OrdinalIgnoreCase));
         requirements.Exactly("same verdict and hash from nothing", $"{experiments.Count}", $"{alike}");
     }
@@ -67,6 +68,8 @@ internal static class ExperimentsBenchmark
         var test = ProjectTest.Prepare(ProjectTest.Read(file, new ProbeChoice()).Settings, new TestOptions
         {
             Threads = 1,
+            Checks = TestChecks.Recovery,
+            IsExhaustive = true,
             Progress = (_, _) => sizes.Add((GC.GetTotalMemory(forceFullCollection: true), Environment.WorkingSet)),
         });
         test.Run();

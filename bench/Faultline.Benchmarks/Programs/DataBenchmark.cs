@@ -1,0 +1,38 @@
+using Faultline.Benchmarks.Measuring;
+using Faultline.Programs.Machines;
+using Faultline.Workbench.Experiments;
+using Faultline.Workbench.Specs;
+
+namespace Faultline.Benchmarks.Programs;
+
+/// <summary>Measures the CPU time to generate the workload of a project, and to check the data of a write.</summary>
+internal static class DataBenchmark
+{
+    public const string Name = "data";
+
+    /// <param name="project">The file of a project.</param>
+    /// <param name="patterns">The experiments to run, as for <c>--only</c>; none for all.</param>
+    public static bool Run(string project, string[] patterns)
+    {
+        var started = TimeSpan.Zero;
+        var test = ProjectTest.Prepare(ProjectTest.Read(project, new ProbeChoice()).Settings, new TestOptions
+        {
+            Threads = 1,
+            Checks = TestChecks.Data,
+            Only = patterns,
+            Stage = _ => started = CpuTime.Used,
+            Announce = Console.WriteLine,
+        });
+        var generated = CpuTime.Used;
+        test.Run();
+        var checking = CpuTime.Used - generated;
+        var report = test.Report;
+        Console.WriteLine($"{report.Sentence}\n{report.Reach}; {report.CheckedWrites} writes were checked\n");
+
+        var requirements = new Requirements();
+        requirements.Below("CPU time to generate and rehearse", 180, (generated - started).TotalSeconds, "s");
+        requirements.Below("CPU time for each checked write", 20, checking.TotalSeconds / report.CheckedWrites, "s");
+        requirements.Print();
+        return requirements.AreMet;
+    }
+}
