@@ -79,10 +79,10 @@ if (args is [ExperimentsBenchmark.Name, var project])
     return ExperimentsBenchmark.Run(project) ? Met : Missed;
 }
 
-if (args is [DataBenchmark.Name, var application, .. var patterns])
+if (args is [DataBenchmark.Name, var application, var stride])
 {
     Console.WriteLine($"{DataBenchmark.Name}: {Machine.Description}, {Machine.Load}");
-    return DataBenchmark.Run(application, patterns) ? Met : Missed;
+    return DataBenchmark.Run(application, int.Parse(stride, CultureInfo.InvariantCulture)) ? Met : Missed;
 }
 
 if (args is [BranchesBenchmark.Name, .. var chosen])

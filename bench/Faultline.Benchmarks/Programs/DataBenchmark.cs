@@ -11,15 +11,15 @@ internal static class DataBenchmark
     public const string Name = "data";
 
     /// <param name="project">The file of a project.</param>
-    /// <param name="patterns">The experiments to run, as for <c>--only</c>; none for all.</param>
-    public static bool Run(string project, string[] patterns)
+    /// <param name="stride">It checks one write out of so many.</param>
+    public static bool Run(string project, int stride)
     {
         var started = TimeSpan.Zero;
         var test = ProjectTest.Prepare(ProjectTest.Read(project, new ProbeChoice()).Settings, new TestOptions
         {
             Threads = 1,
             Checks = TestChecks.Data,
-            Only = patterns,
+            Shard = (1, stride),
             Stage = _ => started = CpuTime.Used,
             Announce = Console.WriteLine,
         });

@@ -5,6 +5,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Workbench;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Scenarios;
 
 namespace Faultline.Benchmarks.Programs;
 
@@ -48,7 +49,9 @@ internal static class InstalledBenchmark
     /// <summary>Without a quiet time, clients are busy until the end.</summary>
     private static RunSetup SetupOf(string system)
     {
-        var usual = RunSetup.DefaultsOf(system);
+        // Both builds get the files of the release, since other options of a program would change its work.
+        var file = Path.Combine(Path.GetDirectoryName(Release.Build.Benchmarks)!, "systems", system, $"{system}.yaml");
+        var usual = Scenario.Read(file).Settings;
         var profile = usual.Profile
             ?? new FaultProfile { Kinds = usual.Faults.Split(',').ToDictionary(static kind => kind, static _ => default(FaultRate)) };
         return RunSetup.Create(usual with { Clients = Clients, Duration = Minute, Profile = profile with { Quiet = TimeSpan.Zero } });

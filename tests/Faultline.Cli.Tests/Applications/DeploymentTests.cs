@@ -65,7 +65,12 @@ public sealed class DeploymentTests
         }
     }
 
-    private static TestImage Image(string version) => new TestImage($"localhost:1/flask:{version}")
-        .WithShell("/usr/bin/python3").Folder("/data").Folder("/tmp")
-        .Set("Env", "PATH=/usr/bin:/bin", $"VERSION={version}");
+    private static TestImage Image(string version)
+    {
+        var names = "blinker click flask gunicorn itsdangerous jinja2 markupsafe packaging pkg_resources werkzeug";
+        var image = SampleImages.Python($"localhost:1/flask:{version}").Programs("openssl");
+        foreach (var name in names.Split(' ').Where(FrameworkTests.HasModule))
+            image.Copy($"/usr/lib/python3/dist-packages/{name}");
+        return image.Folder("/data").Folder("/tmp").Set("Env", "PATH=/usr/bin:/bin", $"VERSION={version}");
+    }
 }

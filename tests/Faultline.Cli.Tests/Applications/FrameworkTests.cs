@@ -47,6 +47,33 @@ public sealed class FrameworkTests : IDisposable
         Assert.Equal(experiments, result.Findings.Select(static finding => $"{finding["experiments"]![0]}").Order());
     }
 
+    [Fact]
+    public void Leases_caches_jobs_stubs_pools_and_replicas_have_twins_on_MariaDB()
+    {
+        Assert.SkipUnless(HasModule("pymysql") && File.Exists("/usr/sbin/mariadbd"), "this needs MariaDB and PyMySQL");
+        _project.Write("mariadb.sh", File.ReadAllText(Path.Combine(Sources, "../cases/mariadb.sh")));
+        Run("bash", "mariadb.sh", "init");
+        (string Experiment, string Words)[] bugs =
+        [
+            ("data.post-votes.stall.*-votes", "stalls for 6 minutes"),
+            ("data.post-likes.race.same.update-likes", "the table `likes` has `total: 2`"),
+            ("data.post-likes.race-with-read.read-at-*", "`GET /likes` and `POST /likes` at once"),
+            ("data.post-prints.stop-during-job.*", "gets its stop signal during the job"),
+            ("data.post-subscription.closed.*.post-charges", "`POST /charges` twice"),
+            ("data.post-welcome.race.same.insert-*", "`send mail` twice"),
+            ("start-together.api.create-table-plans", "gets 2 rows instead of 1"),
+            ("burst.api", "64 requests at once"),
+        ];
+        string[] only = [.. bugs.Select(static bug => $"--only={bug.Experiment}")];
+
+        var faulty = Test("office.yaml", 1, ["--set", "twin=faulty", .. only]);
+        var correct = Test("office.yaml", 0, only);
+
+        var texts = faulty.Findings.Select(static finding => $"{finding["sentence"]} {finding["victim"]!["evidence"]}");
+        Assert.All(bugs, bug => Assert.Contains(texts, text => text.Contains(bug.Words)));
+        Assert.Equal(faulty.Experiments.Length, correct.Experiments.Count(one => $"{one["outcome"]}" == "recovered"));
+    }
+
     [Theory]
     [InlineData("fixed", 0)]
     [InlineData("faulty", 1)]
@@ -108,7 +135,8 @@ public sealed class FrameworkTests : IDisposable
     private TestOutcome Test(string file, int exitCode, params string[] options)
     {
         Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
-        string[] arguments = ["test", file, "--checks", "data", "--json", "--out", "out", .. options];
+        var checks = file == "office.yaml" ? "data,deployments" : "data";
+        string[] arguments = ["test", file, "--checks", checks, "--json", "--out", "out", .. options];
         return new(_project.Faultline.RunAlone(arguments), exitCode);
     }
 }

@@ -13,9 +13,7 @@ public sealed class ShopProbeTests : ShopTestBase
         var result = Test(code, mistake, "", ["--only", $"lost-request.{Post}", .. Command("plain")]);
 
         Assert.Equal(code == 0 ? [] : [$"command hiddenFailure lost-request.{Post}"], result.Harms);
-        Assert.Contains(
-            "add: 'POST http://app:8000/orders {value}', read: 'GET http://app:8000/orders'",
-            $"{result.Json["notChecked"]![0]}", StringComparison.Ordinal);
+        Assert.Equal("data, since no experiment on it has run", $"{result.Json["notChecked"]![0]}");
     }
 
     [Fact]

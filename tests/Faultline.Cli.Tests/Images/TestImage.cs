@@ -96,7 +96,10 @@ internal sealed class TestImage(string name = "test:latest")
         else if (!OperatingSystem.IsWindows() && _copied.Add(target) && new FileInfo(source) is var file
             && (file.ResolveLinkTarget(returnFinalTarget: true) ?? file).Exists)
         {
-            File(target, System.IO.File.ReadAllBytes(source), mode: System.IO.File.GetUnixFileMode(source));
+            var bytes = System.IO.File.ReadAllBytes(source);
+            // Its source gets another time. Without the flag "unchecked", Python would compile that at each start.
+            if (file.Extension == ".pyc") bytes[4] = 1;
+            File(target, bytes, mode: System.IO.File.GetUnixFileMode(source));
         }
 
         return this;

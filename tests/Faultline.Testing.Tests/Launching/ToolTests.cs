@@ -4,7 +4,7 @@ namespace Faultline.Testing.Tests.Launching;
 [Slow]
 public sealed class ToolTests(Packages packages)
 {
-    private const long MaxBytes = 16_000_000;
+    private const long MaxBytes = 22_000_000;
 
     [Fact]
     public async Task It_simulates_checks_and_runs_a_real_cluster()

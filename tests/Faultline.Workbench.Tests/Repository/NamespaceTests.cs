@@ -28,7 +28,7 @@ public sealed class NamespaceTests
             "Faultline.Programs", "Faultline.Programs.BuiltIn", "Faultline.Programs.Drivers",
             "Faultline.Programs.Engine",
             "Faultline.Programs.Guests", "Faultline.Programs.Lines", "Faultline.Programs.Probing",
-            "Faultline.Programs.Snapshots",
+            "Faultline.Programs.Sessions", "Faultline.Programs.Snapshots",
         ],
         UsersIn(typeof(ProgramRunner).Assembly)["Faultline.Programs.Supervision"]);
 
@@ -47,14 +47,24 @@ public sealed class NamespaceTests
     public void Text_is_read_before_images_are_resolved_and_options_are_bound(string used, string users) =>
         Assert.Equal(users, string.Join(' ', OfSpecs.Value[used].Select(static name => name.Split('.')[^1])));
 
-    /// <summary>Campaigns and files only carry experiments to a farm and back.</summary>
+    /// <summary>Campaigns and files only carry experiments to a farm and back. A replay must run its script.</summary>
     [Theory]
-    [InlineData("Experiments", "Experiments.Kinds Experiments.Reporting Experiments.Running Files")]
-    [InlineData("Experiments.Kinds", "Experiments Experiments.Reporting Experiments.Running")]
-    [InlineData("Experiments.Running", "Campaigns Experiments Experiments.Reporting Files")]
-    [InlineData("Experiments.Reporting", "Experiments")]
-    public void No_run_and_no_verdict_depends_on_the_test_of_a_project(string used, string users) => Assert.Equal(
-        users, string.Join(' ', OfRuns.Value[$"Faultline.Workbench.{used}"]).Replace("Faultline.Workbench.", ""));
+    [InlineData("Experiments", "Files")]
+    [InlineData("Experiments.Kinds", "")]
+    [InlineData("Experiments.Data", "")]
+    [InlineData("Experiments.Deployments", "")]
+    [InlineData("Experiments.Scripted", "Programs")]
+    [InlineData("Experiments.Running", "Campaigns Files")]
+    public void No_run_and_no_verdict_depends_on_the_test_of_a_project(string used, string users)
+    {
+        var outside = OfRuns.Value[$"Faultline.Workbench.{used}"].Where(static user => !user.Contains("Experiments"));
+
+        Assert.Equal(users, string.Join(' ', outside).Replace("Faultline.Workbench.", ""));
+    }
+
+    [Fact]
+    public void Only_the_test_itself_uses_its_reporting() =>
+        Assert.Equal(["Faultline.Workbench.Experiments"], OfRuns.Value["Faultline.Workbench.Experiments.Reporting"]);
 
     [Fact]
     public void Checks_see_only_evidence() => Assert.Equal(

@@ -55,6 +55,9 @@ internal sealed class HostDisk : IRenumbered, IDisposable
         }
     }
 
+    /// <summary>Gets whether a power loss could destroy anything now.</summary>
+    public bool IsDirty => _cache.HasChanges(Ticks);
+
     private SimulatedDisk Device => _host.Host.Disk;
 
     private SandboxFiles Files => _host.Sandbox.Files;

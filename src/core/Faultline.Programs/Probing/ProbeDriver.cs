@@ -25,7 +25,7 @@ internal sealed class ProbeDriver : IRunDriver
     private const long LeastWorkLimit = 6_000_000, WorkFactor = 60;
 
     /// <summary>A brief run ends if a probe keeps failing for so long after the faults.</summary>
-    private static readonly TimeSpan BriefPatience = TimeSpan.FromSeconds(75);
+    private static readonly TimeSpan BriefPatience = TimeSpan.FromSeconds(45);
 
     private readonly IDrivenRun _run;
     private readonly Machine _machine;
@@ -45,6 +45,7 @@ internal sealed class ProbeDriver : IRunDriver
     private IRequestLoop? _replay;
     private MadeCall[] _startCalls = [];
     private long[] _startWork = [];
+    private NodeId[] _dirty = [];
 
     /// <summary>A storm or a busy loop. It makes virtual time pass very slowly, so it ends the run at once.</summary>
     private ProbeState? _runaway;
@@ -101,6 +102,7 @@ internal sealed class ProbeDriver : IRunDriver
         ],
         StartCalls = _startCalls,
         StartWork = _startWork,
+        Dirty = _dirty,
         IsOverworked = _isOverworked,
         Passes = [.. Probes.OfType<CommandProbe>().SelectMany(static probe => probe.LastPasses)],
         BaselineEnd = _baselineEnd,
@@ -244,6 +246,7 @@ internal sealed class ProbeDriver : IRunDriver
         if (hasPassed || HasFailed) _links = [.. _traffic.Links];
         if (!hasPassed) return;
         _baselineEnd = now;
+        _dirty = [.. _nodes.Where(static node => node.Host.Disk is { IsDirty: true }).Select(static node => node.Id)];
         _workLimit = LeastWorkLimit + (WorkFactor * Work);
         foreach (var probe in Probes) probe.OnBaselinePassed();
         foreach (var watch in _processes) watch.OnBaselinePassed();
@@ -301,6 +304,21 @@ internal sealed class ProbeDriver : IRunDriver
         _traffic.OnFaultsEnded();
         foreach (var probe in Probes) probe.Restart(now);
         foreach (var node in _nodes) node.AskWhetherReady();
-        return new Recovery(Probes, _links, _nodes, FaultsEnd, _run.Cluster, WaitsForRecovery);
+
+        // Work that is done twice can show late, so a run that checks a history always gets the whole window.
+        var hasHistory = Probes.Exists(static probe => probe is WorkloadProbe);
+        return new Recovery(Probes, _links, _nodes, FaultsEnd, _run.Cluster, WaitsForRecovery)
+        {
+            HasShortWindow = _isBrief && !hasHistory && _machine.World.Plan.Faults.All(IsNoticedAtOnce),
+        };
     }
+
+    /// <summary>Gets whether a fault leaves no caller with an idle connection that is broken.</summary>
+    private bool IsNoticedAtOnce(Fault fault) => fault switch
+    {
+        CallFault or ClockJumpFault => true,
+        HostFault { Nodes: var nodes } and (CrashFault or PowerLossFault or AbsentFault or PauseFault) =>
+            !Array.Exists(_links, link => nodes.Contains(link.Callee) && !nodes.Contains(link.Caller)),
+        _ => false,
+    };
 }

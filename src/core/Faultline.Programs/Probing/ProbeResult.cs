@@ -51,6 +51,9 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
     /// <summary>Gets the counted work of each node until then, in the order of the nodes.</summary>
     public IReadOnlyList<long> StartWork { get; init; } = [];
 
+    /// <summary>Gets the nodes that had data which was not fsynced, when the baseline ended.</summary>
+    public IReadOnlyList<NodeId> Dirty { get; init; } = [];
+
     /// <summary>Gets the last two passes of each command in the baseline.</summary>
     public IReadOnlyList<CommandPass> Passes { get; init; } = [];
 
@@ -67,6 +70,11 @@ internal sealed record ProbeResult(IReadOnlyList<ProbeState> Probes, IReadOnlyLi
 
     /// <summary>Gets the probes that never passed without faults, and that the run did without.</summary>
     public IReadOnlyList<ProbeState> Dropped { get; init; } = [];
+
+    /// <summary>Gets whether a call may come without a request, so that no probe brings it about.</summary>
+    public bool IsInBackground(CallHistory call) => BackgroundCalls.Any(seen =>
+        (seen.Site.Caller, seen.Site.Callee) == (call.Caller, call.Callee)
+        && (seen.Site.Name == call.Name || call.Name == CallHistory.Unnamed));
 }
 
 /// <summary>A probe at the end of a run.</summary>

@@ -18,9 +18,6 @@ internal sealed class Recovery(
     /// <summary>Backoffs, leases and caches of names commonly last up to five minutes.</summary>
     public static readonly TimeSpan UsualPatience = TimeSpan.FromMinutes(6);
 
-    /// <summary>A probe must pass for so long. Many programs notice a fault only with their next timer.</summary>
-    private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
-
     /// <summary>After so much more time the run ends, even if a probe is neither steady nor keeps failing.</summary>
     private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(20);
 
@@ -33,6 +30,11 @@ internal sealed class Recovery(
 
     /// <inheritdoc cref="StalledConnections.CallersUntil"/>
     public TimeSpan StalledUntil => _stalled.CallersUntil;
+
+    public bool HasShortWindow { get; init; }
+
+    /// <summary>A probe must pass for so long. Many programs notice a fault only with their next timer.</summary>
+    private TimeSpan Window => TimeSpan.FromSeconds(HasShortWindow ? 15 : 60);
 
     private IEnumerable<Probe> OfNodes => probes.Where(static probe => !probe.Host.Id.IsClient);
 

@@ -103,6 +103,10 @@ internal sealed record SentStep(Step Step, NodeRequest? Request, Reply Reply, IR
     /// <summary>Gets the counted work that it has caused.</summary>
     public long Work { get; init; }
 
+    /// <summary>Gets the nodes that have served it: its own, and those that HTTP calls have reached.</summary>
+    public IEnumerable<NodeId> Servers => Request is null ? [] : Calls
+        .Where(static call => call.Http is not null).Select(static call => call.Point.Callee).Prepend(Request.Node);
+
     /// <summary>Gets whether one of its calls only passes the request on, as a proxy does.</summary>
     public bool IsRelay(MadeCall call) => call.Name == Names.OfHttp(Step.Method, Request!.Http.Target)
         && call == Calls.First(first => first.Point.Caller == call.Point.Caller);

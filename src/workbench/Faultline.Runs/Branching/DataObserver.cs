@@ -117,6 +117,11 @@ internal sealed class DataObserver
     private DataView ViewOf(string table) =>
         new(ViewKind.Table, table) { IsOnTheSide = _rehearsal.IsOnTheSide(table, _step) };
 
+    /// <summary>Each look with such a read, as with a link that refreshes a feed, would change the data.</summary>
+    private bool ChangesRows(SentStep read) => read.Step.IsGenerated && read.Calls.Any(call =>
+        call.IsSql && read.Servers.Contains(call.Point.Caller) && _rehearsal.IsWork(call)
+        && !_rehearsal.IsOnTheSide(call.SubjectOf() ?? "", read.Step));
+
     private bool IsOfNewObject(Step read) => read.IsRead && Expressions.SourcesIn(read.Url).Contains(_step.Name);
 
     private List<NodeRequest> RequestsFor(Step read, IEnumerable<Reply> replies, RequestClient client)
@@ -156,6 +161,7 @@ internal sealed class DataObserver
         var candidates = following.Concat(_rehearsal.Sent)
             .Where(sent =>
                 sent is { Step.IsRead: true, Reply: { IsFailure: false, IsCut: false } } && !IsOfNewObject(sent.Step))
+            .Where(sent => !ChangesRows(sent))
             .Select(sent => sent with { Request = client.Prepare(sent.Step) })
             .Where(static sent => sent.Request is not null)
             .DistinctBy(static sent => (sent.Request!.Node, sent.Request.Http.Target))

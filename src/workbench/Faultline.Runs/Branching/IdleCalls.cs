@@ -30,6 +30,9 @@ internal sealed class IdleCalls
     /// <summary>Gets whether a call looks like one of these. A poll that finds work does not.</summary>
     public bool Has(MadeCall call) => _calls[call.Site].Any(idle => call.IsEmpty || !idle.IsEmpty);
 
+    public bool Polls(NodeId caller, NodeId callee) =>
+        _calls.Any(calls => (calls.Key.Caller, calls.Key.Callee) == (caller, callee) && calls.Count() > 1);
+
     private static TimeSpan PeriodOf(IEnumerable<MadeCall> calls)
     {
         var longest = calls.Zip(calls.Skip(1), static (call, next) => next.Time - call.Time).DefaultIfEmpty().Max();

@@ -84,6 +84,13 @@ internal sealed class OperationStudy
         || (call.Point.Caller != Sent.Request?.Node && Sent.Calls.All(
             other => other.Point.Callee != call.Point.Caller));
 
+    /// <summary>
+    /// Gets whether a broker or a poll can hand out its job again, unlike a queue in a server's memory.
+    /// </summary>
+    public bool MayRepeatJob(NodeId worker) =>
+        worker != Sent.Request?.Node || Durable.Exists(static call => !call.IsSql)
+        || Durable.Exists(call => Rehearsal.Branches.Idle.Polls(worker, call.Point.Callee));
+
     /// <summary>Gets the request of another step in the same state; null if it lacks a value.</summary>
     public NodeRequest? Prepare(Step other) => _client.Prepare(other);
 

@@ -3,6 +3,9 @@ using Faultline.Checking.Verdicts;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
+using Faultline.Workbench.Judging;
+using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Requests;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments;

@@ -78,10 +78,14 @@ internal sealed class ExperimentVerdict
     }
 
     /// <summary>Wrong data has many causes with one symptom, so no other experiment can stand for this one.</summary>
-    private string SuspicionOf(Finding finding) => finding.Symptom is Symptom.WrongData or Symptom.HiddenFailure
-        ? _report.Settings.Experiment!.Name
-        : $"{finding.Subject} {FamilyOf(finding.Symptom)} "
-            + FindingId.OfEnd(FindingKind.NoRecovery, said: finding.Log ?? "");
+    /// <remarks>The log tells a late recovery from a known failure. An exit needs no such proof.</remarks>
+    private string SuspicionOf(Finding finding) => finding.Symptom switch
+    {
+        Symptom.WrongData or Symptom.HiddenFailure => _report.Settings.Experiment!.Name,
+        Symptom.Exit or Symptom.Restarts => $"{finding.Subject} {finding.Symptom}",
+        _ => $"{finding.Subject} {FamilyOf(finding.Symptom)} "
+            + FindingId.OfEnd(FindingKind.NoRecovery, said: finding.Log ?? ""),
+    };
 
     private int? FailedPercent()
     {

@@ -1,7 +1,7 @@
 x-flask: &flask
   image: localhost:1/flask:${TAG:-new}
   restart: always
-  volumes: [./everyday.py:/everyday.py:ro, /usr/lib:/usr/lib:ro, /data]
+  volumes: [./everyday.py:/everyday.py:ro, /data]
   entrypoint: python3 -m gunicorn --preload --bind :8000 --timeout 600
 services:
   store: { <<: *flask, command: ["everyday:store()"] }

@@ -33,7 +33,7 @@ from django.contrib import auth
 from django.contrib.auth.decorators import login_required
 from django.contrib.auth.forms import AuthenticationForm, UserCreationForm
 from django.core.management import call_command
-from django.db import connection, models
+from django.db import connection, models, transaction
 from django.http import HttpResponse
 from django.middleware.csrf import get_token
 from django.shortcuts import get_object_or_404, redirect
@@ -100,6 +100,14 @@ def edit(request, key):
     return handle(request, form)
 
 
+@login_required
+@transaction.atomic
+def delete(_, key):
+    Note.objects.filter(book=key).delete()
+    Book(id=key).delete()
+    return redirect("/")
+
+
 urlpatterns = [
     path("", home),
     path("enter", lambda r: handle(r, AuthenticationForm(r, r.POST or None), '<a href="/join">Join</a>')),
@@ -109,7 +117,7 @@ urlpatterns = [
     path("new", login_required(lambda r: handle(r, form_of(r, Book(), "name")))),
     path("books/<uuid:key>", book),
     path("books/<uuid:key>/edit", edit),
-    path("books/<uuid:key>/delete", login_required(lambda _, key: Book(id=key).delete() and redirect("/"))),
+    path("books/<uuid:key>/delete", delete),
 ]
 
 call_command("migrate", verbosity=0)

@@ -2,6 +2,7 @@ using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests;

@@ -2,6 +2,7 @@ using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Generating;
@@ -47,7 +48,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataFindi
     public ScriptResult Judge(Reply reply)
     {
         findings.Tell(1, $"gets {reply.Outcome}");
-        if (IsOfJob) trial.Session.Wait(Recovery.UsualPatience);
+        if (IsOfJob && _study.MayRepeatJob(run.Call.Caller)) trial.Session.Wait(Recovery.UsualPatience);
         trial.Settle(AfterFault);
         var events = $"after {fault}, `{_study.Step.Operation}` gets {reply.Outcome}";
         return Acknowledges(reply, _study.Sent.Reply) ? JudgeAcknowledged(events) : JudgeFailed(events);
@@ -102,7 +103,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataFindi
         {
             return findings.Accuse(
                 verdict, "blocked",
-                $"{events} and has no effect. Six minutes later, it is still refused with {retry.Outcome}",
+                $"{events} and has no visible effect. Six minutes later, it is still refused with {retry.Outcome}",
                 "let the lock or the idempotency key of a failed request expire, or write it in the same transaction",
                 isAcknowledged: false);
         }

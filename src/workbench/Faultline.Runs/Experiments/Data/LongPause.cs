@@ -6,6 +6,7 @@ using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 
 namespace Faultline.Workbench.Experiments.Data;
 

@@ -1,6 +1,7 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Generating;

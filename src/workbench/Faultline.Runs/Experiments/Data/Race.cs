@@ -2,6 +2,7 @@ using Faultline.Programs.Sessions;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Sending;

@@ -4,6 +4,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 
 namespace Faultline.Workbench.Experiments.Deployments;
 
@@ -98,7 +99,7 @@ internal sealed class DependencyOutage(bool isSlow) : ScriptKind(isSlow ? "while
     {
         var name = run.Cluster.NameOf(run.Target);
         var isCalledWithHttp = dependent.Exists(
-            sent => Traffic.ServersOf(sent).Intersect(run.Cluster.ReplicasOf(run.Target)).Any());
+            sent => sent.Servers.Intersect(run.Cluster.ReplicasOf(run.Target)).Any());
         var isReplica = HasReplicas(run) && isCalledWithHttp;
         var victim = (isReplica ? dependent : operations.Except(dependent))
             .Where(sent => Suffers(replies[sent.Step.Key]))
@@ -126,7 +127,7 @@ internal sealed class DependencyOutage(bool isSlow) : ScriptKind(isSlow ? "while
             : $"give each call to {name} a short timeout and a circuit breaker, and hold no shared worker, "
                 + "lock or connection while it waits";
         return run.Accuse(
-            isReplica ? victim.Request!.Node : Traffic.ServersOf(victim).Last(), Symptom.BadResponse, sentence, advice);
+            isReplica ? victim.Request!.Node : victim.Servers.Last(), Symptom.BadResponse, sentence, advice);
 
         bool Suffers(IEnumerable<Reply> some) =>
             (isReplica ? 3 : 1) * some.Count(static reply => reply.IsFailure) >= some.Count();

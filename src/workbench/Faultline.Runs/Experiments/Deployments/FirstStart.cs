@@ -6,6 +6,7 @@ using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests;
 
@@ -61,9 +62,9 @@ internal sealed class FirstStart(bool isRace) : ScriptKind(isRace ? "start-toget
                 + "and use a lock that ends with its session";
         if (!session.TakeOver())
             return run.Accuse(node, Symptom.NotReady, $"after {fault}, {name} never gets ready", advice);
-        return (FindOtherRows(run) ?? FindFailingStep(run)) is { } difference
-            ? run.Accuse(node, Symptom.WrongData, $"after {fault}, {difference}", advice)
-            : ScriptResult.Passed;
+        var difference = FindOtherRows(run, fault)
+            ?? (FindFailingStep(run) is { } step ? $"after {fault}, {step}" : null);
+        return difference is null ? ScriptResult.Passed : run.Accuse(node, Symptom.WrongData, difference, advice);
     }
 
     /// <summary>Takes items at even distances.</summary>
@@ -72,7 +73,7 @@ internal sealed class FirstStart(bool isRace) : ScriptKind(isRace ? "start-toget
         : [.. Enumerable.Range(0, most).Select(index => items[((2 * index) + 1) * items.Count / (2 * most)])];
 
     /// <summary>Compares the numbers of rows, in the tables to which a second start adds none.</summary>
-    private static string? FindOtherRows(ScriptedRun run)
+    private string? FindOtherRows(ScriptedRun run, string fault)
     {
         using var control = run.Rehearsal.Branches.Open(run.Rehearsal.Requests);
         var inserts = control.Run.Probed!.StartCalls.Where(
@@ -86,9 +87,16 @@ internal sealed class FirstStart(bool isRace) : ScriptKind(isRace ? "start-toget
         control.Restart([run.Call.Caller]);
         control.Session.Wait(TimeSpan.FromSeconds(10));
         var restarted = Count(control);
-        return differing.Where(table => restarted?.GetValueOrDefault(table.Key) == table.Value)
-            .Select(table => $"the table `{table.Key}` has {Figures.Count(actual.GetValueOrDefault(table.Key), "row")} "
-                + $"instead of {table.Value}").FirstOrDefault();
+        foreach (var (table, count) in differing.Where(one => restarted?.GetValueOrDefault(one.Key) == one.Value))
+        {
+            // The replicas of the control run have started at the same moment too, and each may have added its rows.
+            var own = actual.GetValueOrDefault(table);
+            if (own == 0 || count != own * run.Cluster.ReplicasOf(run.Call.Caller).Count)
+                return $"after {fault}, the table `{table}` has {Figures.Count(own, "row")} instead of {count}";
+            if (isRace) return $"when replicas start at once, the table `{table}` gets {count} rows instead of {own}";
+        }
+
+        return null;
 
         Dictionary<string, int>? Count(Branch branch)
         {

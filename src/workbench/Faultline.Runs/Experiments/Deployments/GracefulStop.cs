@@ -1,9 +1,11 @@
 using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Transport;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Requests;
 
 namespace Faultline.Workbench.Experiments.Deployments;
@@ -39,7 +41,7 @@ internal sealed class GracefulStop() : ScriptKind("graceful-stop")
             var replicas = project.Cluster.ReplicasOf(node);
             var served = project.Workload.Sent.Where(
                 sent => sent is { HasWorked: true, Step.IsLogin: false, Reply.IsCut: false }
-                    && Traffic.ServersOf(sent).Intersect(replicas).Any()
+                    && sent.Servers.Intersect(replicas).Any()
                     && (sent.Reply.Duration >= SlowRequest || sent.Calls.Any(
                         call => replicas.Contains(call.Point.Caller))))
                 .DistinctBy(static sent => sent.Step.Key).OrderByDescending(static sent => sent.Reply.Duration)
@@ -104,7 +106,7 @@ internal sealed class GracefulStop() : ScriptKind("graceful-stop")
     {
         using var control = run.OpenControl();
         var sent = control.Send(step);
-        var node = Traffic.ServersOf(sent).Intersect(run.Cluster.ReplicasOf(run.Target)).FirstOrDefault();
+        var node = sent.Servers.Intersect(run.Cluster.ReplicasOf(run.Target)).FirstOrDefault();
         return (sent, node, sent.Calls.FirstOrDefault(call => call.Point.Caller == node)?.Point);
     }
 

@@ -4,6 +4,7 @@ using Faultline.Simulation.Faults;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Specs;
 
@@ -36,7 +37,7 @@ internal sealed class NewContainer() : ScriptKind("new-container")
         if (data.FindLoss(run) is not var (loss, reply)) return ScriptResult.Passed;
         var sentence = $"after {service} gets a new container, {loss}";
         var isStore = run.Cluster.SpecOf(node).IsDependency
-            || run.Rehearsal.Sent.All(sent => !Traffic.ServersOf(sent).Contains(node));
+            || run.Rehearsal.Sent.All(sent => !sent.Servers.Contains(node));
         if (isStore && !HasVolume(run.Cluster.SpecOf(node).Image!))
             return ScriptResult.Noting($"volume {service}", $"{sentence}: {service} has no volume");
         if (reply.Status == 0 || (isStore && reply.IsFailure) || Site.IsDenial(reply))

@@ -1,9 +1,11 @@
+using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Data;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;
+using Faultline.Workbench.Judging;
 
 namespace Faultline.Workbench.Experiments.Deployments;
 
@@ -14,22 +16,24 @@ internal sealed class StoppedJob() : DataKind("stop-during-job")
 
     protected override string Column => "graceful stop";
 
+    /// <summary>Lists the writes before which a job takes its time, or else its last one.</summary>
     public override IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study) =>
-        from jobs in study.Durable.Where(study.IsInBackground).GroupBy(static call => call.Point.Caller)
-        where !subject.IsRepetition && !project.Cluster.SpecOf(jobs.Key).IsDependency
-            && !project.IsSpared(jobs.Key, AbsentFault.Name)
-        let script = new ExperimentScript(study.Rehearsal.Text) { Call = jobs.Last().Point }
-        select Create(subject, project.NameOf(jobs.Key), Describe(project.Cluster, jobs.Key), script);
+        from job in study.Durable.Where(study.IsInBackground).GroupBy(static call => call.Point.Caller)
+        where !subject.IsRepetition && !project.Cluster.SpecOf(job.Key).IsDependency
+            && !project.IsSpared(job.Key, AbsentFault.Name)
+            && (study.MayRepeatJob(job.Key) || !project.IsCostly(job.Key))
+        from call in job.Where(call => PauseBefore(study, call) > Lead).TakeLast(2).DefaultIfEmpty(job.Last())
+        let script = new ExperimentScript(study.Rehearsal.Text) { Call = call.Point }
+        let suffix = $"{project.NameOf(job.Key)}.{SlugOf(call.Point)}"
+        select Create(subject, suffix, Describe(project.Cluster, job.Key), script);
 
-    /// <remarks>The signal comes shortly before the last write of the job.</remarks>
+    /// <remarks>The signal comes shortly before the write.</remarks>
     protected override ScriptResult Perform(ScriptedRun run, OperationStudy study)
     {
         var (session, start) = (run.Session, run.Session.Now);
-        if (study.Sent.Calls.FirstOrDefault(call => call.Point == run.Call) is not { } last)
+        if (study.Sent.Calls.FirstOrDefault(call => call.Point == run.Call) is not { } write)
             return ScriptResult.NoEffect;
-        var taken = study.Durable.LastOrDefault(call => call.Time < last.Time)?.Time ?? study.Start;
-        var moment = new[] { last.Time - Lead, (taken + last.Time) / 2 }.Max() - study.Start;
-
+        var moment = write.Time - new[] { Lead, PauseBefore(study, write) / 2 }.Min() - study.Start;
         var trial = new DataTrial(study, run.Branch, []);
         var reply = trial.Send(study.Move);
         session.Wait(start + moment - session.Now);
@@ -38,6 +42,9 @@ internal sealed class StoppedJob() : DataKind("stop-during-job")
             run, trial, new DataFindings(run), Describe(run.Cluster, run.Call.Caller))
         { IsOfJob = true }.Judge(reply);
     }
+
+    private static TimeSpan PauseBefore(OperationStudy study, MadeCall write) =>
+        write.Time - (study.Durable.LastOrDefault(call => call.Time < write.Time)?.Time ?? study.Start);
 
     private static string Describe(BoundCluster cluster, NodeId node) =>
         $"{cluster.NameOf(node)} gets its stop signal during the job";

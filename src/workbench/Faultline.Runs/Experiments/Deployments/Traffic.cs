@@ -9,15 +9,11 @@ namespace Faultline.Workbench.Experiments.Deployments;
 /// <summary>Chooses requests that can be sent as load, and sends them without waiting for responses.</summary>
 internal static class Traffic
 {
-    /// <summary>Gets the nodes that have served a step: its own, and those that HTTP calls have reached.</summary>
-    public static IEnumerable<NodeId> ServersOf(SentStep sent) => sent.Request is not { } request ? [] : sent.Calls
-        .Where(static call => call.Http is not null).Select(static call => call.Point.Callee).Prepend(request.Node);
-
     /// <summary>Gets the services that any request of the operation of a step has needed.</summary>
     public static SortedSet<string> ServicesOf(Rehearsal workload, Step step) => new(
         workload.Sent.Where(
             sent => sent.Step.Key == step.Key && Routes.OriginOf(sent.Step.Url) == Routes.OriginOf(step.Url))
-            .SelectMany(static sent => sent.Calls.Where(call => ServersOf(sent).Contains(call.Point.Caller)))
+            .SelectMany(static sent => sent.Calls.Where(call => sent.Servers.Contains(call.Point.Caller)))
             .Select(call => workload.Cluster.ServiceOf(call.Point.Callee)),
         StringComparer.Ordinal);
 
@@ -26,7 +22,7 @@ internal static class Traffic
     /// </summary>
     public static IEnumerable<SentStep> Operations(Rehearsal workload)
     {
-        var backends = workload.Sent.SelectMany(static sent => ServersOf(sent).Skip(1))
+        var backends = workload.Sent.SelectMany(static sent => sent.Servers.Skip(1))
             .Select(workload.Cluster.ServiceOf).ToHashSet();
         return workload.Sent
             .Where(sent => sent is { HasWorked: true, Reply.IsCut: false, Step: { IsLogin: false, IsDeletion: false } }

@@ -8,11 +8,6 @@ namespace Faultline.Workbench.Experiments.Kinds;
 /// <param name="all">Its experiments of recovery.</param>
 internal sealed class Equivalence(ProjectOutline project, List<Experiment> all)
 {
-    /// <summary>
-    /// So many reads of one request each lose their response. The first one gets the other faults too.
-    /// </summary>
-    private const int ReadsOfRequest = 2;
-
     private readonly Dictionary<string, Experiment> _byName = all.ToDictionary(static experiment => experiment.Name);
 
     /// <summary>Gets all experiments, each with the one that covers it.</summary>
@@ -64,11 +59,17 @@ internal sealed class Equivalence(ProjectOutline project, List<Experiment> all)
             Crash when isCostly && !isCalled => $"power-loss.{name}.3s",
             Stop when isLong => $"crash.{name}.100s",
             Stop when !isCalled => restart,
-            PowerLoss when isLong && (isDependency || isCostly) => $"power-loss.{name}.3s",
+            PowerLoss when isLong && (isDependency || isCostly || !project.Baseline.Dirty.Contains(node)) =>
+                $"power-loss.{name}.3s",
+            PowerLoss or Pause when isDependency && !isCalled && !isCostly && HasCallees(node) => $"crash.{name}.3s",
+            Partition when !HasCallees(node) && project.Cluster.ReplicasOf(experiment.Targets[1]).Count == 1 =>
+                $"pause.{name}.100s",
             Pause when !isLong => $"pause.{name}.100s",
             ClockBack when isDependency || isCostly => "clock-back",
             _ => null,
         } ?? "");
+
+        bool HasCallees(NodeId caller) => project.Links.Any(link => link.Caller == caller);
     }
 
     /// <summary>
@@ -88,8 +89,8 @@ internal sealed class Equivalence(ProjectOutline project, List<Experiment> all)
         {
             CallerCrash => crash,
             LostRequest => lostResponse,
-            LostResponse when reads.IndexOf(experiment) < ReadsOfRequest || experiment == reads[^1] => null,
-            _ => reads[0],
+            LostResponse => null,
+            _ => fault.Call is "BEGIN" or "START TRANSACTION" ? alike[0] : reads[0],
         };
     }
 }

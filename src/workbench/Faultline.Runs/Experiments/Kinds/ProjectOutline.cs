@@ -34,7 +34,7 @@ internal sealed record ProjectOutline(
     public IEnumerable<NodeId> Deployed =>
         Services.DistinctBy(Cluster.ServiceOf).Where(node => !Cluster.SpecOf(node).IsDependency
         && (Links.Any(link => link.Caller == node && !Cluster.ReplicasOf(node).Contains(link.Callee))
-            || Workload.Sent.Any(sent => sent.HasWorked && Traffic.ServersOf(sent).Contains(node))));
+            || Workload.Sent.Any(sent => sent.HasWorked && sent.Servers.Contains(node))));
 
     /// <summary>Gets the nodes that still run after the baseline.</summary>
     public IReadOnlyList<NodeId> Services { get; } =

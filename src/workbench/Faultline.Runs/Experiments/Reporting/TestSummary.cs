@@ -98,6 +98,8 @@ internal static class TestSummary
         else if (reach?.Operations.Any(static operation => operation is { Writes: true, Worked: true }) != true)
             yield return "data, since no request that writes is known. Run your tests after --, "
                 + "or give --requests a file";
+        else if (plan.Unchecked.Count + plan.Waiting.Count == 0)
+            yield return "data, since no experiment on it has run";
     }
 
     private static IEnumerable<string> Happened(TestPlan plan, TestOptions options)

@@ -13,7 +13,7 @@ internal sealed class ChosenExperiment
     {
         Experiment = experiment;
         Testbed = testbed;
-        var schedule = testbed.Schedule with { Brief = mayBeBrief && experiment.Script is null };
+        var schedule = mayBeBrief && experiment.Script is null ? testbed.BriefScheduleOf(experiment) : testbed.Schedule;
         var spec = new ExperimentSpec(experiment.Name, experiment.Kind.Name, experiment.Targets, schedule)
         {
             Script = experiment.Script,
@@ -32,6 +32,11 @@ internal sealed class ChosenExperiment
 
     /// <summary>Gets whether it has still to run.</summary>
     public bool IsDue => Cover is null && Trial.Result.Outcome == ExperimentOutcome.NotRun;
+
+    /// <summary>Gets the run that it needs next.</summary>
+    public PlannedRun Next => Trial.IsNominated
+        ? Trial.Planned with { Spec = Trial.Planned.Spec with { Schedule = Testbed.Schedule } }
+        : Trial.Planned;
 
     public ExperimentResult Result =>
         (Cover is { IsDue: false }

@@ -35,12 +35,6 @@ internal sealed record ExperimentTrial(ExperimentResult Result, PlannedRun Plann
     public bool IsNominated => Planned.Spec.Schedule.Brief
         && Result.Outcome is ExperimentOutcome.Undecided or ExperimentOutcome.Accepted or ExperimentOutcome.Broken;
 
-    /// <summary>The run that its experiment needs next.</summary>
-    [JsonIgnore]
-    public PlannedRun Next => IsNominated
-        ? Planned with { Spec = Planned.Spec with { Schedule = Planned.Spec.Schedule with { Brief = false } } }
-        : Planned;
-
     /// <summary>That run; null if it came to no end, or was on another machine.</summary>
     [JsonIgnore]
     public CompletedRun? Run { get; init; }

@@ -80,11 +80,10 @@ internal sealed class TestPlan
         if (subjects.Count == 0) return [];
         var (project, before) = (Used.Project, _data.Count);
         project.Workload.ForgetStudies();
-        var studies = Threads.Select(subjects, _options.Threads, subject =>
-            ProgramRun.Guard(() => project.Workload.Study(subject.Step)), progress: null);
+        var studies = Threads.Select(subjects, _options.Threads, Study, progress: null);
         foreach (var study in studies)
         {
-            var subject = _subjects.Dequeue();
+            var subject = _subjects.Dequeue() with { Step = study.Step };
             if (study.Obstacle is { } obstacle) Unchecked.Add((subject.Step, obstacle));
             _data.AddRange(Choose(Catalog.List(project, subject, study, _options.Checks), Used, _options.Only));
         }
@@ -118,6 +117,18 @@ internal sealed class TestPlan
         static bool FindsMuch(Experiment experiment) => experiment.Kind is RestartWithout or NewAddress
             || (experiment.Plan.Faults is [CallFault { Call: { } call }] && !CallEffects.IsRead(call));
     }
+
+    /// <summary>
+    /// An operation that no longer works after the workload is studied where the workload has used it.
+    /// </summary>
+    private OperationStudy Study(DataSubject subject) => ProgramRun.Guard(() =>
+    {
+        var workload = Used.Project.Workload;
+        var study = workload.Study(subject.Step);
+        var earlier = workload.Sent.FirstOrDefault(
+            sent => sent is { HasWorked: true, Step.IsGenerated: true } && sent.Step.Key == subject.Step.Key);
+        return study.Sent.HasWorked || earlier is null ? study : workload.Study(earlier.Step);
+    });
 
     private void RefuseIfEmpty()
     {

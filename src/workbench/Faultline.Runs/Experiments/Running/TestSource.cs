@@ -8,7 +8,7 @@ namespace Faultline.Workbench.Experiments.Running;
 internal sealed class TestSource(ExperimentBatches batches, ChosenExperiment[] experiments)
     : CampaignSource(experiments[0].Testbed.Setup, batches.Tally)
 {
-    private readonly PlannedRun[] _runs = Array.ConvertAll(experiments, static chosen => chosen.Trial.Next);
+    private readonly PlannedRun[] _runs = Array.ConvertAll(experiments, static chosen => chosen.Next);
 
     internal override (int, TimeSpan?, bool, int) Limits => (_runs.Length, null, true, batches.Options.Threads);
 

@@ -8,6 +8,7 @@ using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Recording;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scripts;
+using Faultline.Workbench.Shrinking;
 using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Experiments.Running;
@@ -50,6 +51,16 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
         return project.Services.Count > 0
             ? new Testbed(setup, runner, project)
             : throw new BadInputException($"{settings.System} has no service that keeps running: use `faultline run`");
+    }
+
+    /// <summary>Gets a schedule that waits only for the background calls of the disturbed service or caller.</summary>
+    public ExperimentSchedule BriefScheduleOf(Experiment experiment)
+    {
+        var services = experiment.Targets.TakeLast(1).Union(experiment.Restarted).ToList();
+        return Schedule with { Brief = true, Watch = RecurringCallCheck.WatchFor(Project.Control, IsDisturbed) };
+
+        bool IsDisturbed(CallHistory call) => Project.Control.Probed.IsInBackground(call)
+            && (services is [] || services.Contains(call.Caller) || services.Contains(call.Callee));
     }
 
     /// <summary>Makes the workload, and rehearses it.</summary>

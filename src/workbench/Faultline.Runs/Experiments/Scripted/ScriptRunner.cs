@@ -1,5 +1,6 @@
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Judging;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Runs;

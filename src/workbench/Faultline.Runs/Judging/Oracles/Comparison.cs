@@ -37,7 +37,8 @@ internal static class Comparison
                 : probe);
         var hidden = run.Probed.FailedSilently.Where(_ => CommandCheck.PlanToSettle(run) is not null)
             .Select(probe => run.Accuse(probe.Host, Symptom.HiddenFailure, probe.Failure!.Words));
-        var findings = Find(run with { Probed = run.Probed with { Probes = [.. probes] } }, control, static _ => false);
+        var brief = run with { IsBrief = true, Probed = run.Probed with { Probes = [.. probes] } };
+        var findings = Find(brief, control, static _ => false);
         return [.. findings.Concat(hidden).Select(
             static finding => finding with { Doubt = "but only a full run can tell" })];
     }

@@ -8,12 +8,13 @@ internal sealed class RecurringCallCheck
 {
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(10);
 
-    private readonly RunEvidence _run;
+    private readonly RunEvidence _run, _control;
     private readonly RecurringCall[] _recurring;
 
     private RecurringCallCheck(RunEvidence run, RunEvidence control)
     {
         _run = run;
+        _control = control;
         _recurring = [.. RecurringCall.In(control)];
     }
 
@@ -27,7 +28,11 @@ internal sealed class RecurringCallCheck
             : new RecurringCallCheck(run, control).Find();
 
     /// <summary>Gets for how long an experiment must be watched to see each recurring call once.</summary>
-    public static TimeSpan WatchFor(RunEvidence control) => RecurringCall.In(control)
+    /// <param name="control">The control run.</param>
+    /// <param name="counts">Says which calls count; null for all.</param>
+    public static TimeSpan WatchFor(RunEvidence control, Func<CallHistory, bool>? counts = null) =>
+        RecurringCall.In(control)
+        .Where(call => counts?.Invoke(call.History) != false)
         .Select(static call => TimeSpan.FromSeconds(Math.Ceiling((call.Period + Slack).TotalSeconds)))
         .DefaultIfEmpty().Max();
 
@@ -39,12 +44,16 @@ internal sealed class RecurringCallCheck
     private static string VerbOf(CallHistory call) => call.Name.Split(' ')[0];
 
     /// <summary>A consumer falls silent after its producer, and goes on polling.</summary>
-    private IEnumerable<Finding> Find() => _recurring.Where(HasStopped)
+    private IEnumerable<Finding> Find() => _recurring.Where(call => WasAwaited(call) && HasStopped(call))
         .OrderBy(call => !IsDisturbed(call)).ThenBy(call => IsActive(call.History.Caller)).ThenBy(LastSuccessOf)
         .GroupBy(static call => call.History.Caller)
         .Select(calls => Describe(calls.MinBy(call => (!IsDisturbed(call), -call.History.Times.Count))!));
 
     private TimeSpan LastSuccessOf(RecurringCall call) => call.TimesIn(_run) is [.., var last] ? last : TimeSpan.Zero;
+
+    private bool WasAwaited(RecurringCall call) =>
+        !_run.IsBrief || !_control.Probed.IsInBackground(call.History)
+            || Probed.Ended - Probed.Healed >= call.Period + Slack;
 
     private bool HasStopped(RecurringCall call) => !GoesOn(call.TimesIn(_run), call.Period)
         && !Probed.CallHistories.Any(other => GoesOn(other.Times, call.Period) && Replaces(other, call.History));

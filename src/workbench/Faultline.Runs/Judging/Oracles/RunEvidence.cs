@@ -25,6 +25,9 @@ internal sealed record RunEvidence(IReadOnlyList<HostFacts> Hosts, FaultPlan Pla
     /// <summary>Gets whether a command that keeps failing said the same at its first try after the faults.</summary>
     public bool CommandFailsAlike { get; init; }
 
+    /// <summary>Gets whether it has waited only for the background calls that its fault disturbs.</summary>
+    public bool IsBrief { get; init; }
+
     /// <summary>Gets the time from the first fault to the end of the probes.</summary>
     public TimeSpan Length => Probed.Ended - Probed.Begun;
 

@@ -1,4 +1,4 @@
-namespace Faultline.Workbench.Experiments;
+namespace Faultline.Workbench.Judging;
 
 /// <summary>What an operation does while a service is away.</summary>
 /// <param name="Operation">The operation, such as <c>POST /carts</c>.</param>

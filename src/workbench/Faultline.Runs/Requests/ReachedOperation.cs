@@ -1,4 +1,4 @@
-namespace Faultline.Workbench.Experiments;
+namespace Faultline.Workbench.Requests;
 
 /// <summary>An operation of the application, and what became of the requests for it.</summary>
 /// <param name="Service">The service that gets them.</param>

@@ -4,13 +4,15 @@ using Faultline.Programs.Probing;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Apis;
 using Faultline.Workbench.Requests.Files;
 using Faultline.Workbench.Requests.Forms;
+using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Recording;
 using Faultline.Workbench.Requests.Sending;
 
-namespace Faultline.Workbench.Requests.Generating;
+namespace Faultline.Workbench.Experiments.Running;
 
 /// <summary>
 /// Makes the workload of a project: the user's requests and test, and then what its services describe.

@@ -1,5 +1,4 @@
-
-namespace Faultline.Workbench.Experiments;
+namespace Faultline.Workbench.Judging.Oracles;
 
 /// <summary>A request, a call or a response in the course of a finding.</summary>
 /// <param name="Request">The request that it belongs to: 1, or 2 for a concurrent or repeated one.</param>

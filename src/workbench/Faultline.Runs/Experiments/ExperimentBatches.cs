@@ -1,9 +1,10 @@
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Experiments.Reporting;
+using Faultline.Workbench.Experiments.Running;
 using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Runs;
 
-namespace Faultline.Workbench.Experiments.Running;
+namespace Faultline.Workbench.Experiments;
 
 /// <summary>Runs the experiments of a plan, some at a time, and proves what they find.</summary>
 /// <remarks>

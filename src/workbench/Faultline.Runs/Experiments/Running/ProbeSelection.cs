@@ -1,8 +1,11 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
+using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Generating;
+using Faultline.Workbench.Shrinking;
 
-namespace Faultline.Workbench.Requests.Generating;
+namespace Faultline.Workbench.Experiments.Running;
 
 /// <summary>Chooses the few requests of a workload that must work again after each fault.</summary>
 /// <remarks>They are sent hundreds of times, so each must add calls, and must work any number of times.</remarks>
