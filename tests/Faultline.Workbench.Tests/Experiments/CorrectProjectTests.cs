@@ -1,5 +1,4 @@
 using Faultline.Checking.Verdicts;
-using Faultline.Programs.Protocols;
 using Faultline.Workbench.Experiments;
 
 namespace Faultline.Workbench.Tests.Experiments;

@@ -1,7 +1,5 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Experiments;
-using Faultline.Workbench.Experiments.Data;
-using Faultline.Workbench.Experiments.Deployments;
 
 namespace Faultline.Workbench.Tests.Experiments;
 

@@ -4,7 +4,6 @@ using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Apis;
 using Faultline.Workbench.Requests.Files;
 using Faultline.Workbench.Requests.Recording;
-using Faultline.Workbench.Shrinking;
 
 namespace Faultline.Workbench.Tests.Requests;
 

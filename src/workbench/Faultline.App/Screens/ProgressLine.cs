@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Faultline.Programs.Files;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Runs;

@@ -1,5 +1,4 @@
 using Faultline.App.Commands;
-using Faultline.Programs.Files;
 using Faultline.Workbench.Experiments;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;

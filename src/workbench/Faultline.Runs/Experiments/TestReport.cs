@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Faultline.Checking.Verdicts;
-using Faultline.Simulation.Faults;
 using Faultline.Workbench.Campaigns;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Judging;

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Faultline.Programs.Probing;
-using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Judging.Oracles;
 using Observed = Faultline.Programs.Probing.Symptom;
 

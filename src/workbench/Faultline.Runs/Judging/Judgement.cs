@@ -1,7 +1,6 @@
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Experiments;
-using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging.Oracles;
 
 namespace Faultline.Workbench.Judging;

@@ -1,5 +1,4 @@
 using Faultline.Programs.Probing;
-using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Specs;

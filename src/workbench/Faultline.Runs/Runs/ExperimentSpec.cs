@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Faultline.Workbench.Branching;
-using Faultline.Workbench.Experiments.Scripted;
 
 namespace Faultline.Workbench.Runs;
 

@@ -119,7 +119,7 @@ function editorOf({ name, label, positions, at = 0 }, turn) {
   const problem = make("span", { role: "status" });
   const form = make("form", { className: "dial code" }, make("span", {}, label), input, make("button", {}, "Run"),
     problem);
-  form.addEventListener("submit", event => {
+  form.addEventListener("submit", (/** @type {Event} */ event) => {
     event.preventDefault();
     const place = positions.findIndex(({ text }) => text.replace(/\s/g, "") === input.value.replace(/\s/g, ""));
     problem.textContent = place >= 0 ? "" : "This page has no compiler, so make other changes in a checkout. "

@@ -3,6 +3,7 @@ import { svg } from "./page.js";
 
 /** @typedef {{ name: string, parent: string, work: number, flaw: string | null }} LabBlock */
 /** @typedef {{ node: string, value: string, isWrong: boolean }} Tip */
+/** @typedef {LabBlock & { before: Box | null, x: number, y: number, total: number, ownsName: boolean }} Box */
 
 const [width, height, columnWidth, rowHeight] = [70, 38, 86, 60];
 
@@ -17,8 +18,12 @@ function arrange(submitted) {
   const blocks = [genesis, ...new Map(submitted.map(block => [JSON.stringify(block), block])).values()];
   const named = new Map([...blocks, ...blocks.filter(({ flaw }) => !flaw)].map(block => [block.name, block]));
   const childrenOf = Map.groupBy(blocks, ({ parent }) => named.get(parent));
+
+  /** @type {Box[]} */
   const boxes = [];
   let row = 0;
+
+  /** @type {(block: LabBlock, before: Box | null) => void} */
   const place = (block, before) => {
     const box = { ...block, before, x: before ? before.x + columnWidth : 2, y: 4 + row * rowHeight,
       total: block.work + (before?.total ?? 0), ownsName: named.get(block.name) === block };
@@ -26,7 +31,7 @@ function arrange(submitted) {
     if (!childrenOf.has(block)) row++;
     for (const child of childrenOf.get(block) ?? []) place(child, box);
   };
-  for (const root of childrenOf.get(undefined)) place(root, null);
+  for (const root of childrenOf.get(undefined) ?? []) place(root, null);
   return boxes;
 }
 
@@ -34,7 +39,7 @@ function arrange(submitted) {
 export function blockTreeOf(blocks, tips) {
   const boxes = arrange(blocks);
   const drawing = svg("svg", {
-    width: Math.max(...boxes.map(({ x }) => x)) + columnWidth, height: boxes.at(-1).y + rowHeight,
+    width: Math.max(...boxes.map(({ x }) => x)) + columnWidth, height: boxes[boxes.length - 1].y + rowHeight,
     "text-anchor": "middle",
   });
   for (const { name, flaw, total, before, ownsName, x, y } of boxes) {

@@ -21,7 +21,7 @@ export function roundOf(nodes, { time, messages, names }, width) {
   const y = (/** @type {string} */ node) => top + rowHeight * nodes.indexOf(node);
   const colourOf = (/** @type {number} */ name) => `way-${kinds.indexOf(name) % colours}`;
 
-  const drawing = svg("svg", { width, height: y(nodes.at(-1)) + top, role: "presentation" });
+  const drawing = svg("svg", { width, height: y(nodes[nodes.length - 1]) + top, role: "presentation" });
   for (const node of nodes) {
     drawing.append(svg("text", { x: 0, y: y(node) + 4 }, node),
       svg("line", { x1: left - 10, x2: width, y1: y(node), y2: y(node), class: "life" }));

@@ -26,7 +26,7 @@ const knownAt = (answers, time) => answers.filter(({ ended, value }) => ended <=
 
 /** @param {LabAnswer[]} known */
 const valuesOf = known => new Map(known.map(({ node, value }) =>
-  [node, { text: value.slice(0, 8), isNewest: value === known.at(-1).value }]));
+  [node, { text: value.slice(0, 8), isNewest: value === known.at(-1)?.value }]));
 
 /**
  * Writes into each node its value of the key that the failure is about.
@@ -63,10 +63,13 @@ function store(replay) {
  * @type {View}
  */
 function chat({ element, run, answers }) {
+  /** @type {string[]} */
+  const nodes = run.nodes;
+
   /** @type {(node: string, known: LabAnswer[]) => HTMLElement} */
   const windowOf = (node, known) => {
     const read = known.findLast(({ value }) => Array.isArray(value));
-    const texts = known.slice(Math.max(0, known.indexOf(read))).flatMap(({ value }) => value);
+    const texts = known.slice(read ? known.indexOf(read) : 0).flatMap(({ value }) => value);
     const status = read ? `read at ${clock(read.ended, 1)}` : "not read yet";
     return make("div", { className: "chat" },
       make("p", {}, node, make("span", { className: read?.isWrong ? "away" : "" }, status)),
@@ -76,7 +79,7 @@ function chat({ element, run, answers }) {
   return ({ time }) => {
     const known = knownAt(answers, time);
     show(element, known.length, () => [make("div", { className: "chats" },
-      ...run.nodes.map(node => windowOf(node, known.filter(answer => answer.node === node))))]);
+      ...nodes.map(node => windowOf(node, known.filter(answer => answer.node === node))))]);
   };
 }
 
@@ -100,7 +103,7 @@ function paxos(replay) {
 function chain({ element, answers }) {
   Object.assign(element, { className: "scrolled", tabIndex: 0, role: "region", ariaLabel: "Block tree" });
   return ({ time }) => {
-    const blocks = answers.filter(({ asked, block }) => block && asked <= time + 1e-6).map(({ block }) => block);
+    const blocks = answers.filter(({ asked }) => asked <= time + 1e-6).flatMap(({ block }) => block ?? []);
     const tips = knownAt(answers, time);
     const latest = [...new Map(tips.map(tip => [tip.node, tip])).values()];
     show(element, `${blocks.length} ${tips.length}`, () => [blockTreeOf(blocks, latest)]);
@@ -123,7 +126,7 @@ function ids({ element, answers }) {
     show(element, known.length, () => {
       const latest = known.find(({ isWrong }) => isWrong) ?? known.at(-1);
       const earlier = known.filter(answer => answer !== latest);
-      const same = earlier.find(({ value }) => value === latest.value);
+      const same = earlier.find(({ value }) => value === latest?.value);
       const [greatest] = earlier.toSorted((one, other) => Number(BigInt(other.value) - BigInt(one.value)));
       const before = same ? rowOf("The same id before", same) : greatest && rowOf("The greatest id before", greatest);
       return [make("div", { className: latest?.isWrong ? "ids wrong" : "ids" },

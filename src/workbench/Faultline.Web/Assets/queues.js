@@ -54,7 +54,7 @@ export class MailQueues {
 
     // The first node is the name server.
     this.queues = queues.slice(1);
-    this.titles = run.nodes.slice(1).map(node => lesson.labels[node]);
+    this.titles = run.nodes.slice(1).map(node => lesson?.labels[node]);
     found("", { queued: countOf(longestOf(this.queues), "mail") }, run);
   }
 
@@ -66,7 +66,12 @@ export class FloodQueues {
   static load = queuesOf;
 
   /** @param {HTMLElement} element */
-  constructor(element) { this.element = element; }
+  constructor(element) {
+    this.element = element;
+
+    /** @type {Queue[]} */
+    this.queues = [];
+  }
 
   /** @param {{ run: Run, answers: Answer[], loaded: Queue[] }[]} sides */
   open(sides) {
@@ -83,5 +88,5 @@ export class FloodQueues {
   }
 
   /** @param {number} time */
-  draw(time) { showQueues(this.element, lesson.titles, this.queues, time); }
+  draw(time) { showQueues(this.element, lesson?.titles, this.queues, time); }
 }

@@ -19,11 +19,12 @@ function packetsOf(run, steps) {
   const [sent, arrived, read] = [[], [], []];
   for (const [, kind, number] of steps) {
     if (kind === "sent" || kind === "retransmitted") sent.push({ number, isRepeated: kind === "retransmitted" });
-    if (kind === "lost") sent.findLast(packet => packet.number === number).isLost = true;
+    const lost = kind === "lost" && sent.findLast(packet => packet.number === number);
+    if (lost) lost.isLost = true;
     if (kind === "arrived") arrived.push({ number });
     while (kind === "acknowledged" && read.length < number) {
       const expected = read.length + 1;
-      const taken = sorts ? expected : arrived.at(-1).number;
+      const taken = sorts ? expected : arrived[arrived.length - 1].number;
       read.push({ number: taken, isMisplaced: taken !== expected });
     }
   }
@@ -45,7 +46,12 @@ export class Segments {
   isQuiet = true;
 
   /** @param {HTMLElement} element */
-  constructor(element) { this.element = element; }
+  constructor(element) {
+    this.element = element;
+
+    /** @type {{ run: Run, loaded: { steps: Step[] } }[]} */
+    this.sides = [];
+  }
 
   /** @param {{ run: Run, loaded: { steps: Step[] } }[]} sides */
   open(sides) {
@@ -61,7 +67,7 @@ export class Segments {
     const both = this.sides.map(({ run, loaded }) => packetsOf(run, loaded.steps.filter(([at]) => at <= time)));
     show(this.element, JSON.stringify(both), () => [
       make("div", { className: "halves" }, ...both.map(({ sent, arrived, read }, place) => make("div", {},
-        make("h2", {}, `${lesson.titles[place]}: the first file`),
+        make("h2", {}, `${lesson?.titles[place]}: the first file`),
         rowOf("c1 sends", sent), rowOf("n1 receives", arrived), rowOf("Its application reads", read)))),
       make("p", { className: "packets key" }, make("i", { className: "lost" }, "lost"),
         make("i", { className: "repeated" }, "retransmitted"), make("i", { className: "misplaced" }, "wrong place"))]);

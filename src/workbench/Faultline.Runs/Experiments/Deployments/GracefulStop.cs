@@ -1,7 +1,6 @@
 using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
-using Faultline.Simulation.Transport;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Experiments.Scripted;

@@ -1,6 +1,5 @@
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Branching;
-using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Runs;
 

@@ -3,7 +3,6 @@ using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
-using Faultline.Workbench.Experiments.Deployments;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Requests;

@@ -1,5 +1,4 @@
 using Faultline.Programs.Probing;
-using Faultline.Workbench.Binding;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Runs;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Experiments.Scripted;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Runs;

@@ -3,7 +3,6 @@ using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Generating;
-using Faultline.Workbench.Shrinking;
 
 namespace Faultline.Workbench.Experiments.Running;
 

@@ -1,4 +1,3 @@
-using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Data;

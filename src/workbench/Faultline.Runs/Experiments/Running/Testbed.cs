@@ -4,11 +4,9 @@ using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Judging.Oracles;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Requests.Files;
-using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Recording;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scripts;
-using Faultline.Workbench.Shrinking;
 using Faultline.Workbench.Snapshots;
 
 namespace Faultline.Workbench.Experiments.Running;

@@ -1,12 +1,8 @@
-using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
-using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
 using Faultline.Workbench.Judging;
-using Faultline.Workbench.Judging.Oracles;
-using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments.Scripted;
 

@@ -1,5 +1,3 @@
-using Faultline.Workbench.Experiments;
-
 namespace Faultline.Workbench.Judging.Oracles;
 
 /// <summary>What a scripted experiment knows about its finding.</summary>

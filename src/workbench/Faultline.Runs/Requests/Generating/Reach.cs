@@ -1,7 +1,6 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Branching;
-using Faultline.Workbench.Experiments;
 
 namespace Faultline.Workbench.Requests.Generating;
 
