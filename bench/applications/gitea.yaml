@@ -18,6 +18,8 @@ nodes:
         USER = postgres
         [security]
         INSTALL_LOCK = true
+        ; Each request has the password, so the default of 50,000 iterations would be most of the work.
+        PASSWORD_HASH_ALGO = pbkdf2$100$50
         [server]
         DISABLE_SSH = true
         OFFLINE_MODE = true
