@@ -14,6 +14,9 @@ public sealed class WorkloadTwinTests
         "lost-update", Race, "data.*", "both get 200, and then `GET /likes` shows `likes: 2` instead of `likes: 3`")]
     [InlineData(
         "half-done", "data.post-ledger.lost-request.app.post-add-2", "data.*", "gets 500. Sent again, it gets 200")]
+    [InlineData(
+        "write-skew", "data.delete-members.race.other-object.post-remove", "data.delete-members.race.other-object.post-*",
+        "`members: 1` instead of `members: 2`")]
     [InlineData("linked-page", "crash.db.3s", null, "app responds to `GET /items` with 500")]
     [InlineData("hasty-exit", "graceful-stop.app.get", null, "gets no response instead of 200")]
     [InlineData("wrong-volume", "new-container.app", null, "`GET /` no longer shows `fl1")]

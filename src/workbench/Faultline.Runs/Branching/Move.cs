@@ -10,7 +10,9 @@ namespace Faultline.Workbench.Branching;
 /// <param name="Step">The name of the step.</param>
 /// <param name="IsVaried">Whether its texts are other ones.</param>
 /// <param name="IsOnReplica">Whether it goes to another replica of its service.</param>
-internal sealed partial record Move(string Step, bool IsVaried = false, bool IsOnReplica = false)
+/// <param name="IsForSibling">Whether it is for one of the <see cref="Siblings"/> of its object.</param>
+internal sealed partial record Move(
+    string Step, bool IsVaried = false, bool IsOnReplica = false, bool IsForSibling = false)
 {
     /// <summary>Gets a step with other texts, but for the same objects; null if it has no text of its own.</summary>
     public static Step? Vary(Step step, RequestList requests)
@@ -34,18 +36,20 @@ internal sealed partial record Move(string Step, bool IsVaried = false, bool IsO
         bool IsOwn(string text) => !earlier.Contains(text, StringComparison.Ordinal);
     }
 
-    public Step StepIn(RequestList requests) => (IsVaried ? Vary(requests[Step], requests) : null) ?? requests[Step];
+    public Step StepIn(RequestList requests)
+    {
+        var step = requests[Step];
+        if (IsForSibling) return Siblings.Of(step, requests) ?? step;
+        return IsVaried ? Vary(step, requests) ?? step : step;
+    }
 
     /// <summary>Fills it in; null if it lacks a value.</summary>
     public NodeRequest? Prepare(Rehearsal rehearsal, RequestClient client)
     {
         var request = client.Prepare(StepIn(rehearsal.Requests));
         if (request is null || !IsOnReplica) return request;
-        return request with
-        {
-            Node = rehearsal.Cluster.ReplicasOf(request.Node)
-            .FirstOrDefault(node => node != request.Node, request.Node)
-        };
+        var replicas = rehearsal.Cluster.ReplicasOf(request.Node);
+        return request with { Node = replicas.FirstOrDefault(node => node != request.Node, request.Node) };
     }
 
     /// <summary>The start of a text in JSON or in a form.</summary>

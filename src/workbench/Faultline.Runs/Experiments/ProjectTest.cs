@@ -97,8 +97,9 @@ public sealed class ProjectTest
             Estimate(plan, _watch.Elapsed - start);
             while (plan.Waiting.Count > 0 || plan.Chosen.Any(static chosen => chosen.IsDue))
             {
-                batches.Run(plan.AddOperations(turns));
-                var share = plan.Waiting.Count > 0 ? turns : 2 * turns;
+                var data = plan.NextOfData(turns);
+                batches.Run(data);
+                var share = data.Count > 0 || plan.Waiting.Count > 0 ? turns : 2 * turns;
                 batches.Run([.. Due(plan.LaterRounds, RecoveryOfTurn * share), .. Due(
                     plan.Deployments, DeploymentsOfTurn * share)]);
             }

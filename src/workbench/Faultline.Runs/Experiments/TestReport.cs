@@ -152,14 +152,19 @@ public sealed record TestFinding(Victim Victim, string Fault, IReadOnlyList<stri
     /// <summary>The requests and their calls in order, for a finding about their data; otherwise none.</summary>
     public IReadOnlyList<StoryLine> Story { get; init; } = [];
 
+    /// <summary>The operations that spoil the same data, besides those that its sentence names.</summary>
+    internal IReadOnlyList<string> OtherOperations { get; init; } = [];
+
     /// <summary>What probably fixes it.</summary>
     public string Remedy { get; init; } = "";
 
-    /// <summary>Its evidence, its log line and its remedy, as far as it has them.</summary>
+    /// <summary>Its evidence, its log line, further operations and its remedy, as far as it has them.</summary>
     [JsonIgnore]
-    public IEnumerable<(string Label, string Text)> Facts =>
-        new[] { ("evidence", Victim.Evidence ?? ""), ("log", Victim.Log ?? ""), ("likely fix", Remedy) }
-            .Where(static fact => fact.Item2.Length > 0);
+    public IEnumerable<(string Label, string Text)> Facts => new (string Label, string Text)[]
+    {
+        ("evidence", Victim.Evidence ?? ""), ("log", Victim.Log ?? ""),
+        ("also in", string.Join(", ", OtherOperations)), ("likely fix", Remedy),
+    }.Where(static fact => fact.Text.Length > 0);
 
     /// <summary>The shell commands that inject the fault under Docker; none if it has no such commands.</summary>
     public IReadOnlyList<string> Reproduce { get; init; } = [];

@@ -28,6 +28,10 @@ internal static partial class Expressions
     public static string Replace(string text, Func<string, int, string?> valueOf) =>
         Braces.Replace(text, match => valueOf(match.Groups[1].Value.Trim(), match.Index) ?? match.Value);
 
+    /// <summary>Lets the expressions that refer to the response to one step refer to that of another.</summary>
+    public static string Redirect(string text, string from, string to) => Replace(text, content =>
+        content.StartsWith(from + Response, StringComparison.Ordinal) ? Of(to + content[from.Length..]) : null);
+
     /// <summary>Changes the text between the expressions.</summary>
     public static string MapLiterals(string text, Func<string, string> change) =>
         string.Concat(Split(text).Select(part => part.IsExpression ? Of(part.Text) : change(part.Text)));

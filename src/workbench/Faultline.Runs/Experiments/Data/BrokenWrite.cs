@@ -40,10 +40,19 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             yield return Create(subject, SuffixOf(call), description, script) with
             {
                 CoveredBy = cover is null ? null : subject.Prefix + cover,
+                CanWait = !FindsMuch(call),
             };
         }
 
         string SuffixOf(MadeCall call) => $"{project.NameOf(call.Point.Caller)}.{SlugOf(call.Point)}";
+
+        // Work is left half done between two durable calls, and a driver repeats only what it has sent by itself.
+        bool FindsMuch(MadeCall call) => how switch
+        {
+            CallBreak.LostRequest => durable.Count > 1 && (call == durable[1] || call == durable[^1]),
+            CallBreak.Closed => call == durable[0] && call.Name != "COMMIT",
+            _ => false,
+        };
 
         // Drivers of SQL repeat a statement after an orderly close at least as readily as after a reset.
         string? CoverOf(MadeCall call, int index) => how switch

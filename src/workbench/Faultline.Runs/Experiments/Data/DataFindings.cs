@@ -77,6 +77,7 @@ internal sealed class DataFindings(ScriptedRun run)
         ];
         var shown = verdict.Visible.Where(static change => change.View.Kind == ViewKind.Read)
             .MinBy(static change => change.Field is null or "");
+        var rivals = (run.Script.Moves ?? []).TakeLast(2).Select(move => run.Rehearsal.StepOf(move.Step).Key);
         var finding = new Finding(Victim.Data, Symptom.WrongData, sentence)
         {
             Allowance = null,
@@ -84,6 +85,7 @@ internal sealed class DataFindings(ScriptedRun run)
             Evidence = rows.Count == 0 ? null : string.Join("; ", rows.Take(2)),
             Story = new FindingStory($"{family} {cause}", advice)
             {
+                Rivals = [.. rivals.Distinct().Order(StringComparer.Ordinal)],
                 IsOfAcknowledged = isAcknowledged,
                 Subjects = [.. subjects.Where(static names => names.Count > 0)],
                 Lines = _lines,

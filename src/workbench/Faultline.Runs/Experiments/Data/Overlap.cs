@@ -24,6 +24,8 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
 
     private Session Session => run.Session;
 
+    private bool AreEqual => _first with { IsOnReplica = false } == _second with { IsOnReplica = false };
+
     /// <param name="advice">The likely fix; null to choose one by the difference.</param>
     public ScriptResult Perform(string? advice = null)
     {
@@ -89,7 +91,7 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         if (StepOf(_first).IsDeletion || StepOf(_second).IsDeletion
             || verdict.Nearest.Replies[^1] is { Status: 404 or 429 } or { IsFailure: true } or { IsRedirected: true })
             return false;
-        if (_first with { IsOnReplica = false } != _second with { IsOnReplica = false }) return true;
+        if (!AreEqual) return true;
         return verdict.InRows.Any(static change => !change.View.IsOnTheSide)
             || !IdsIn(first).SequenceEqual(IdsIn(second));
 
@@ -132,8 +134,8 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
 
     private string Describe(Reply first, Reply second)
     {
-        var requests = _first.Step == _second.Step
-            ? $"two `{StepOf(_first).Operation}`{(_second.IsVaried ? " with different values" : "")}"
+        var requests = StepOf(_first).Key == StepOf(_second).Key
+            ? $"two `{StepOf(_first).Operation}`{(AreEqual ? "" : " with different values")}"
             : $"`{StepOf(_first).Operation}` and `{StepOf(_second).Operation}`";
         var statuses =
             first.Status == second.Status ? $"both get {first.Outcome}" : $"get {first.Outcome} and {second.Outcome}";
@@ -146,8 +148,13 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
     {
         if (verdict.Visible.Any(static change => change.View.IsOfCallee))
             return "claim the work with one conditional write before the call, and give the call an idempotency key";
-        if (_first.Step == _second.Step && StepOf(_first).IsDeletion)
-            return "go on only if the deletion has really removed something";
+        if (StepOf(_first).IsDeletion)
+        {
+            return AreEqual
+                ? "go on only if the deletion has really removed something"
+                : "lock the parent of both objects before the check";
+        }
+
         if (StepOf(_second).IsDeletion)
             return "lock the object, or add a foreign key, so that it cannot be deleted in between";
         if (!_study.Durable.Exists(static call => call.IsSql))

@@ -43,6 +43,8 @@ internal sealed class Race() : DataKind("race")
         if (study.Limit is > 1 and var limit) pairs.Add(("last", [.. Enumerable.Repeat(study.Move, limit), same]));
         if (!subject.IsRepetition && study.Obstacle is null && Move.Vary(step, study.Rehearsal.Requests) is not null)
             pairs.Add(("other-values", [study.Move, same with { IsVaried = true }]));
+        else if (study.Obstacle is null && ForOtherObject(study) is { } otherObject)
+            pairs.Add(("other-object", [study.Move, otherObject]));
         pairs.AddRange(PartnersOf(project, study).Select(
             other => (Slug(other.Key), new[] { study.Move, Elsewhere(study, other) })));
 
@@ -54,11 +56,11 @@ internal sealed class Race() : DataKind("race")
             foreach (var (index, call) in holds.Index())
             {
                 var description = $"`{partner}` comes while `{step.Operation}` is at {WordsOf(call.Point)}";
-                var cover =
-                    isSame || index < MaxHoldsOfPartner ? null : $"{subject.Prefix}{Name}.same.{SlugOf(call.Point)}";
-                yield return Create(subject, $"{name}.{SlugOf(call.Point)}",
-                    description, script with { Call = call.Point }) with
-                { CoveredBy = cover };
+                var slug = SlugOf(call.Point);
+                var cover = isSame || index < MaxHoldsOfPartner ? null : $"{subject.Prefix}{Name}.same.{slug}";
+                var experiment = Create(subject, $"{name}.{slug}", description, script with { Call = call.Point });
+                var canWait = index >= MaxHoldsOfPartner || partner != step.Operation;
+                yield return experiment with { CoveredBy = cover, CanWait = canWait };
             }
 
             // Memory and files have no calls at which to hold a request.
@@ -70,6 +72,19 @@ internal sealed class Race() : DataKind("race")
 
     protected override ScriptResult Perform(ScriptedRun run, OperationStudy study) =>
         new Overlap(run, TimeSpan.Zero).Perform();
+
+    /// <summary>Gets the operation for another object: as the team's requests have it, or for a sibling.</summary>
+    private static Move? ForOtherObject(OperationStudy study)
+    {
+        var (step, own) = (study.Step, study.Sent.Request!.Http);
+        var requests = study.Rehearsal.Requests;
+        var others = requests.Steps.Where(other => other.Key == step.Key && other.Name != step.Name);
+        if (!step.IsGenerated && others.FirstOrDefault(IsOtherRequest) is { } given) return Elsewhere(study, given);
+        return Siblings.Of(step, requests) is null ? null : Elsewhere(study, step) with { IsForSibling = true };
+
+        bool IsOtherRequest(Step other) => !other.IsGenerated
+            && study.Prepare(other) is { Http: var http } && (http.Target, http.Body) != (own.Target, own.Body);
+    }
 
     private static IEnumerable<Step> PartnersOf(ProjectOutline project, OperationStudy study)
     {

@@ -25,6 +25,9 @@ internal sealed record Experiment(ExperimentKind Kind, string Name, string Descr
     /// <summary>The name of an experiment that shows nearly all that this one can; null for none.</summary>
     public string? CoveredBy { get; init; }
 
+    /// <summary>Whether it finds less than others of its operation, so that a large project runs it later.</summary>
+    public bool CanWait { get; init; }
+
     /// <summary>The services that start again because of its faults.</summary>
     public IEnumerable<NodeId> Restarted => Plan.Faults.SelectMany(static fault => fault switch
     {

@@ -19,18 +19,40 @@ internal static class FindingGroups
     }
 
     /// <summary>Lists lost or doubled acknowledged work first.</summary>
-    private static IEnumerable<TestFinding> OfScripts(IEnumerable<ChosenExperiment> all) =>
-        from chosen in all
-        from finding in chosen.Trial.Findings
-        group (chosen.Experiment, Finding: finding) by finding.Story!.Cause into same
-        let first = same.First()
-        orderby !first.Finding.Story!.IsOfAcknowledged
-        select new TestFinding(
-            Victim.Of(first.Finding), first.Experiment.Description, [.. same.Select(static one => one.Experiment.Name)])
+    private static IEnumerable<TestFinding> OfScripts(IEnumerable<ChosenExperiment> all)
+    {
+        var groups = new List<List<Sighting>>();
+        var sightings = all.SelectMany(
+            static chosen => chosen.Trial.Findings,
+            static (chosen, finding) => new Sighting(finding, chosen.Experiment, Cause: null));
+        foreach (var sighting in sightings)
         {
-            Remedy = first.Finding.Story!.Advice,
-            Story = first.Finding.Story.Lines,
+            var story = sighting.Finding.Story!;
+            var group = groups.Find(group => group.Exists(other => story.HasSameCause(other.Finding.Story!)));
+            if (group is null) groups.Add([sighting]);
+            else group.Add(sighting);
+        }
+
+        return groups.OrderBy(static group => !group[0].Finding.Story!.IsOfAcknowledged).Select(DescribeScripted);
+    }
+
+    private static TestFinding DescribeScripted(List<Sighting> group)
+    {
+        var (finding, experiment, _) = group[0];
+        var operations = group.Select(static sighting => sighting.Experiment.Cell)
+            .Where(static cell => cell.Table == MatrixCell.Operations).Select(static cell => cell.Row);
+        var names = group.ConvertAll(static sighting => sighting.Experiment.Name);
+        return new TestFinding(Victim.Of(finding), experiment.Description, names)
+        {
+            Remedy = finding.Story!.Advice,
+            Story = finding.Story.Lines,
+            OtherOperations =
+            [
+                .. operations.Distinct()
+                    .Where(operation => !finding.Description.Contains($"`{operation}`", StringComparison.Ordinal)),
+            ],
         };
+    }
 
     /// <summary>Lists the project's own, then dependencies, then restart policies.</summary>
     private static List<TestFinding> OfRecovery(ProjectOutline project, IEnumerable<ChosenExperiment> all)

@@ -12,9 +12,13 @@ namespace Faultline.Workbench.Experiments.Running;
 /// <summary>The experiments of a test, in an order that depends on neither the clock nor the threads.</summary>
 internal sealed class TestPlan
 {
+    /// <summary>With more operations, each gets its best experiments before any gets the others.</summary>
+    private const int ManyOperations = 25;
+
     private readonly TestOptions _options;
     private readonly List<ChosenExperiment> _data = [];
     private readonly Queue<DataSubject> _subjects;
+    private readonly bool _hasManyOperations;
     private int _dealt;
 
     /// <param name="used">The project with its workload, if it has one.</param>
@@ -41,6 +45,7 @@ internal sealed class TestPlan
         var subjects = options.Checks == TestChecks.Recovery ? [] : DataSubject.AllOf(used.Project);
         _subjects = new(
             subjects.Where(subject => (patterns.Length == 0 || patterns.Any(subject.MayMatch)) && IsInShard()));
+        _hasManyOperations = _subjects.Count > ManyOperations;
         Prefixes = subjects.ConvertAll(static subject => subject.Prefix);
         if (_subjects.Count == 0) RefuseIfEmpty();
     }
@@ -72,11 +77,23 @@ internal sealed class TestPlan
 
     private List<string> Prefixes { get; }
 
+    /// <summary>Gets the next experiments on data: those of new operations, and then those that have waited.</summary>
+    /// <param name="count">The number of operations.</param>
+    public List<ChosenExperiment> NextOfData(int count)
+    {
+        if (_subjects.Count > 0)
+            return AddOperations(count).FindAll(chosen => !(_hasManyOperations && chosen.Experiment.CanWait));
+
+        var operations = _data.Where(static chosen => chosen.IsDue)
+            .GroupBy(static chosen => chosen.Experiment.Script!.Step).Take(count).ToList();
+        if (operations.Count > 0) Used.Project.Workload.ForgetStudies();
+        return [.. operations.SelectMany(static experiments => experiments)];
+    }
+
     /// <summary>Studies the next operations, and adds their experiments.</summary>
     public List<ChosenExperiment> AddOperations(int count)
     {
         var subjects = _subjects.Take(count).ToList();
-        if (subjects.Count == 0) return [];
         var (project, before) = (Used.Project, _data.Count);
         project.Workload.ForgetStudies();
         var studies = Threads.Select(subjects, _options.Threads, Study, progress: null);

@@ -5,6 +5,9 @@ namespace Faultline.Workbench.Judging.Oracles;
 /// <param name="Advice">The likely fix.</param>
 internal sealed record FindingStory(string Cause, string Advice)
 {
+    /// <summary>Gets the operations of a race, sorted. They have one bug, wherever their requests overlap.</summary>
+    public IReadOnlyList<string> Rivals { get; init; } = [];
+
     /// <summary>Gets whether acknowledged work is lost or doubled. Such findings are listed first.</summary>
     public bool IsOfAcknowledged { get; init; }
 
@@ -19,4 +22,7 @@ internal sealed record FindingStory(string Cause, string Advice)
 
     /// <summary>Gets the requests and their calls, in the order in which they happened.</summary>
     public IReadOnlyList<StoryLine> Lines { get; init; } = [];
+
+    public bool HasSameCause(FindingStory other) =>
+        Cause == other.Cause || (Rivals.Count > 0 && Rivals.SequenceEqual(other.Rivals));
 }

@@ -20,6 +20,9 @@ internal sealed class ApiExplorer(Api api)
     private readonly HashSet<string> _costlyNouns = [];
     private readonly Dictionary<ApiOperation, (Attempt Attempt, bool HasWritten)> _kept = [];
 
+    /// <summary>The kept requests that act on an object. Sent again, many of them change nothing.</summary>
+    private readonly HashSet<(string Method, string Url, string Body)> _actions = [];
+
     /// <summary>The paths of the objects that have been deleted since the last undo.</summary>
     private readonly List<string> _deleted = [];
 
@@ -94,6 +97,7 @@ internal sealed class ApiExplorer(Api api)
             api.Objects.AddCreated(created);
             _kept.TryAdd(operation, (attempt, HasWritten(sent)));
             var isAction = operation.Depth > 0 && sent.Reply.Status != 201;
+            if (isAction) _actions.Add((sent.Step.Method, sent.Step.Url, sent.Step.Body));
             if (sent.Work > CostlyRequest) _costlyNouns.Add(created.Noun);
             if (isAction || (sent.Work > CostlyRequest && copies < 3)
                 || !created.IdentitiesFor("id", isNumber: false).Any())
@@ -127,7 +131,7 @@ internal sealed class ApiExplorer(Api api)
         if (_deleted.Count > 0 && api.Paths.Bind(operation).Take(1).Any(IsDeleted)) Undo();
         var (attempt, hasWritten) = _kept.GetValueOrDefault(operation, (new Attempt(), false));
         var (sent, path) = api.Search(operation, attempt)
-            .FirstOrDefault(found => !hasWritten || HasWritten(found.Sent));
+            .FirstOrDefault(found => (!hasWritten || HasWritten(found.Sent)) && !IsRepeatedAction(found.Sent.Step));
         if (sent is null)
         {
             Explorer.Promote(api.NameOf(operation));
@@ -141,6 +145,8 @@ internal sealed class ApiExplorer(Api api)
         if (isCheapToUndo || Accounts.Hazard.IsMatch(operation.Route)) Undo();
         else if (sent.Step.IsDeletion ? !api.Site.IsIntact() : HasSpoiled(path)) Undo();
     }
+
+    private bool IsRepeatedAction(Step step) => _actions.Contains((step.Method, step.Url, step.Body));
 
     /// <summary>An object can have several paths, so its reads are tried too.</summary>
     private bool IsDeleted(ApiPath path) =>

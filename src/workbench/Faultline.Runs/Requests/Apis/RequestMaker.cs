@@ -102,6 +102,7 @@ internal sealed partial class RequestMaker(
     /// <summary>Many generators of documents mark nothing as required, so a small object gets all its fields.</summary>
     private bool Wants(string name, ApiSchema schema, bool isSmall) => attempt.Style switch
     {
+        _ when NamesObject(name) => false,
         BodyStyle.All => true,
         _ when IsFile(schema) || RequestKey.IsMatch(name) || VersionField.IsMatch(name) => true,
         BodyStyle.Least => name is "title" or "description" or "body",
@@ -113,6 +114,11 @@ internal sealed partial class RequestMaker(
         _ => isSmall || (Nouns.Of(name) != "user" && (Nouns.IsId(name) || Nouns.WordsOf(name).Length == 1)
             && objects.Created.Any(created => created.Noun == Nouns.Of(name))),
     };
+
+    /// <summary>Gets whether a field has the name in the path. If that changes, no read finds the object.</summary>
+    private bool NamesObject(string name) => operation.Method is "PUT" or "PATCH" && path.Last is var (_, value)
+        && path.Owner?.Fields.GetValueOrDefault(Nouns.Plain(name))?.Seen == value.Seen
+        && SampleValues.IsOwn(value.Seen);
 
     /// <summary>An active webhook would make each later request call a host that does not exist.</summary>
     private bool IsEnabling(string name) => Enabling.IsMatch(name) && _noun is not ("hook" or "webhook");
@@ -163,8 +169,8 @@ internal sealed partial class RequestMaker(
             return [ApiValue.OfJson(isSet ? "true" : "false"), ApiValue.OfJson(isSet ? "false" : "true")];
         }
 
-        var present =
-            VersionField.IsMatch(name) || name == "id" ? path.Owner?.Fields.GetValueOrDefault(Nouns.Plain(name)) : null;
+        var stays = VersionField.IsMatch(name) || name == "id" || NamesObject(name);
+        var present = stays ? path.Owner?.Fields.GetValueOrDefault(Nouns.Plain(name)) : null;
         var references = Rotate(name, [.. ReferencesFor(name, schema)]);
         var examples = schema.Examples.OfType<JsonValue>().Select(ApiValue.Of).Take(1).ToList();
         var invented = Invent(name, schema);
