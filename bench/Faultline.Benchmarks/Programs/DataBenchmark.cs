@@ -27,7 +27,7 @@ internal static class DataBenchmark
         test.Run();
         var checking = CpuTime.Used - generated;
         var report = test.Report;
-        Console.WriteLine($"{report.Sentence}\n{report.Reach}; {report.CheckedWrites} writes were checked\n");
+        Console.WriteLine($"{report.Sentence}\n{report.Reach}; checked writes: {report.CheckedWrites}\n");
 
         var requirements = new Requirements();
         requirements.Below("CPU time to generate and rehearse", 180, (generated - started).TotalSeconds, "s");
