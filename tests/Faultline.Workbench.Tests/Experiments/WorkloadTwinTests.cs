@@ -15,8 +15,8 @@ public sealed class WorkloadTwinTests
     [InlineData(
         "half-done", "data.post-ledger.lost-request.app.post-add-2", "data.*", "gets 500. Sent again, it gets 200")]
     [InlineData(
-        "write-skew", "data.delete-members.race.other-object.post-remove", "data.delete-members.race.other-object.post-*",
-        "`members: 1` instead of `members: 2`")]
+        "write-skew", "data.delete-members.race.other-object.post-remove",
+        "data.delete-members.race.other-object.post-*", "`members: 1` instead of `members: 2`")]
     [InlineData("linked-page", "crash.db.3s", null, "app responds to `GET /items` with 500")]
     [InlineData("hasty-exit", "graceful-stop.app.get", null, "gets no response instead of 200")]
     [InlineData("wrong-volume", "new-container.app", null, "`GET /` no longer shows `fl1")]
