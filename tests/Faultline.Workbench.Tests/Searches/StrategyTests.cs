@@ -44,6 +44,16 @@ public sealed class StrategyTests : IDisposable
         Assert.Empty(Strategy.OfPrograms.Except(used));
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("search: { weight: 1 }", true)]
+    public void Replicas_get_faults_without_an_aim_only_if_their_file_has_workloads(string entry, bool isUsed)
+    {
+        var used = StrategiesOf(_file.Settings(Store + entry));
+
+        Assert.Equal((isUsed, isUsed), (used.Contains(Strategy.Few), used.Contains(Strategy.Long)));
+    }
+
     [Fact]
     public void No_strategy_is_off_for_simulated_nodes() =>
         Assert.Empty(Strategy.OfNodes.Except(StrategiesOf(RunSetup.DefaultsOf("kv-paxos"))));

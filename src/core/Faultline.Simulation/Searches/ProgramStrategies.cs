@@ -60,12 +60,16 @@ internal sealed class ProgramStrategies(
             { Roles.Count: 1 } when hasMajority => (6, 48, 8, 8),
             _ => (10, 15, 2, 150),
         };
+        var hasEpisodes = limits.Roles.Sum(static role => role.Nodes.Count) > 1 && RoleEpisode.Ways.Any(Has);
+
+        // Among replicas, episodes and ordinary seeds find sooner what faults without an aim would.
+        var needsUnaimed = limits.HasWorkloads || !hasEpisodes || !limits.Roles.Any(static role => role.IsReplicated);
         int If(bool isPossible, int weight) => isPossible ? weight : 0;
         return
         [
-            (Strategy.Few, 2, () => random.Below(2) == 0 && general.New(frame) is { } one ? [one] : []),
-            (Strategy.Random, If(hasAny, 2), () => AtRandom(Some(), seed, frame)),
-            (Strategy.Long, If(hasAny, 3), () => Long(seed, frame)),
+            (Strategy.Few, If(needsUnaimed, 2),
+                () => random.Below(2) == 0 && general.New(frame) is { } one ? [one] : []),
+            (Strategy.Long, If(hasAny && needsUnaimed, 3), () => Long(seed, frame)),
             (Strategy.Aimed, If(_kinds.Any(aimed.CanAim), 3), () => Aimed(seed, frame)),
             (Strategy.RareEvents, If(canRestart && OfFilesAndLogs.Any(aimed.Knows), 3),
                 () => aimed.DrawAtRareEvents(KindOf(random.Pick([restarts[0], .. restarts])), OfFilesAndLogs, frame)),
@@ -86,8 +90,7 @@ internal sealed class ProgramStrategies(
             (Strategy.Majorities, If(hasMajority, majorities), () => Majorities(frame).Concat(BadLinks(frame))),
             (Strategy.Handovers, If(hasMajority, handovers),
                 () => new Handovers(away, restarts, aimed, frame, random).Draw().Concat(BadLinks(frame))),
-            (Strategy.Roles, If(limits.Roles.Sum(role => role.Nodes.Count) > 1 && RoleEpisode.Ways.Any(Has), roles),
-                () => RoleEpisode.DrawRun(Has, aimed, frame, random)),
+            (Strategy.Roles, If(hasEpisodes, roles), () => RoleEpisode.DrawRun(Has, aimed, frame, random)),
         ];
     }
 

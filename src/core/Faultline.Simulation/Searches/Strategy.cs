@@ -6,14 +6,15 @@ namespace Faultline.Simulation.Searches;
 internal sealed record Strategy(string Name, string Needs = "")
 {
     private const string Replicas = "three replicas, and partition, crash, power-loss or pause";
+    private const string NoReplicas = "a system without replicas, or the key `search`";
 
     // Each run has one of these.
     public static readonly Strategy Ordinary = new("ordinary seeds");
     public static readonly Strategy Variations = new("variations of earlier runs", "a corpus of eight runs");
     public static readonly Strategy Random = new("random faults", "faults");
     public static readonly Strategy Majorities = new("changing majorities", "a minority that can be taken away");
-    public static readonly Strategy Few = new("one fault or none");
-    public static readonly Strategy Long = new("long faults", "faults");
+    public static readonly Strategy Few = new("one fault or none", NoReplicas);
+    public static readonly Strategy Long = new("long faults", $"faults, and {NoReplicas}");
     public static readonly Strategy Absences = new("long absences", "two nodes that faults can take away");
     public static readonly Strategy Handovers = new("handovers at an event", Replicas);
     public static readonly Strategy Roles =
@@ -43,10 +44,10 @@ internal sealed record Strategy(string Name, string Needs = "")
     public static IReadOnlyList<Strategy> OfNodes { get; } =
         [Ordinary, Variations, Random, Majorities, Crowds, Sizes, SlowDisks];
 
-    /// <summary>Gets those of a cluster of Linux programs, which are all.</summary>
+    /// <summary>Gets those of a cluster of Linux programs.</summary>
     public static IReadOnlyList<Strategy> OfPrograms { get; } =
     [
-        Ordinary, Variations, Random, Few, Long, Absences, Majorities, Handovers, Roles, Aimed, RareEvents, Acks,
+        Ordinary, Variations, Few, Long, Absences, Majorities, Handovers, Roles, Aimed, RareEvents, Acks,
         Overtaken, Unsynced, ClockSteps, Starved, Lasting, FirstStart, Crowds, Sizes, SlowDisks, DiskModels, Busy,
         Locks, Blocks, Actions,
     ];

@@ -16,7 +16,7 @@ internal sealed class SeedCodec(RunSetup campaign)
 {
     private static readonly EffectUnit[] Units = Enum.GetValues<EffectUnit>();
     private static readonly string[] Kinds = [.. FaultKinds.All.Select(static kind => kind.Name)];
-    private static readonly Strategy[] Strategies = [.. Strategy.OfPrograms];
+    private static readonly Strategy[] Strategies = [.. Strategy.OfPrograms.Union(Strategy.OfNodes)];
 
     private readonly (string Name, string Statement)[] _usual =
     [

@@ -190,7 +190,7 @@ public sealed class SearchSource : CampaignSource
     private Trial? MayOnlyBeSlow(Trial trial, CompletedRun run)
     {
         if (SlowRecovery.WithLongWait(trial, run) is not { } patient) return null;
-        lock (Gate) return _trials.Lighter(trial, run.Report) is null && HasNewFinding(trial, run) ? patient : null;
+        lock (Gate) return !_trials.MayBeOverloaded(trial, run.Report) && HasNewFinding(trial, run) ? patient : null;
     }
 
     private bool HasNewFinding(Trial trial, CompletedRun run)

@@ -96,32 +96,35 @@ internal sealed class TrialSource(SystemDefinition system, RunSettings asked, Pr
         if (trial.Strategy is { } strategy) Strategies.Charge(strategy, spent);
     }
 
-    /// <summary>
-    /// Gets a run again with the user's own clients and disks, if its only failure is that clients were not served
-    /// under a load that the search has added. Otherwise null.
-    /// </summary>
-    public Trial? Lighter(Trial trial, RunReport report)
+    /// <summary>Says whether a run only failed to serve its clients, under a load that the search has added.</summary>
+    public bool MayBeOverloaded(Trial trial, RunReport report)
     {
         var failures = report.Promises.Where(static one => one.Result.Verdict == Verdict.Broken).ToList();
-        if (Programs is null || failures is []
-            || !failures.TrueForAll(static one => one.Id.Kind is FindingKind.NoRecovery or FindingKind.NotEnded))
-            return null;
-        var (clients, disk) = (trial.Settings.Clients, trial.Settings.Disk);
-        var own = _workloads.HasAny ? clients : Math.Min(clients, asked.Clients);
-        if ((own, asked.Disk) == (clients, disk)) return null;
-        var settings = trial.Settings with { Clients = own, Disk = asked.Disk };
+        return Programs is not null && failures.Count > 0
+            && failures.TrueForAll(static one => one.Id.Kind is FindingKind.NoRecovery or FindingKind.NotEnded)
+            && (trial.Settings.Clients != OwnClientsIn(trial) || trial.Settings.Disk != asked.Disk);
+    }
+
+    /// <summary>Gets a run again with the user's own load, if it <see cref="MayBeOverloaded"/>; else null.</summary>
+    public Trial? Lighter(Trial trial, RunReport report)
+    {
+        if (!MayBeOverloaded(trial, report)) return null;
+        var settings = trial.Settings with { Clients = OwnClientsIn(trial), Disk = asked.Disk };
         var hosts = RunSetup.Create(system, settings, FaultPlan.Empty).Hosts;
         var faults = HostNames.Rename(trial.Plan.Faults, host => hosts.Has(host) ? host : null);
         var plan = FaultVariation.Possible(faults, FrameOf(settings, Rest));
         return trial with { Settings = settings, Plan = plan };
     }
 
+    private int OwnClientsIn(Trial trial) =>
+        _workloads.HasAny ? trial.Settings.Clients : Math.Min(trial.Settings.Clients, asked.Clients);
+
     /// <summary>Refuses a run whose failure may be the search's own doing, and no fault of the system.</summary>
     /// <remarks>More clients or slower disks can overload a system, and commands may rely on their number.</remarks>
     /// <exception cref="BadInputException">It is such a run.</exception>
     public void RefuseUnfair(Trial trial, CompletedRun run)
     {
-        if (Lighter(trial, run.Report) is not null)
+        if (MayBeOverloaded(trial, run.Report))
         {
             throw new BadInputException("clients were not served after the search had added clients or slowed the "
                 + "disks. That may be overload, so the search tried the same faults with your own load. To count "
