@@ -22,6 +22,26 @@ public sealed class NodeSetupTests : Twins
         {{Crash}}
         """);
 
+    [Fact]
+    public void A_shortened_run_has_the_time_of_its_file_for_the_setup()
+    {
+        var setup = Read(
+            $"{Listener}\nsetup: sleep 12\nfor: 20s{Rest}",
+            static settings => settings with { Duration = TimeSpan.FromSeconds(5) });
+
+        Assert.Equal(Held, Programs.ClusterFile.Run(setup).Report.Verdict);
+        Refuses("`setup` did not end within 10s", $"{Listener}\nsetup: sleep 12\nfor: 10s{Rest}");
+    }
+
+    [Fact]
+    public void A_set_without_any_addition_quotes_the_error_of_the_request() =>
+        Expect(Undecided, "nothing could be lost: check the clients' requests.*no shard 1", $$"""
+            {{Listener}}
+            clients: { add: 'echo no shard $(({value} / 1000000)) >&2; exit 1', read: 'true' }
+            faults: none
+            for: 3s
+            """);
+
     [Theory]
     [InlineData("setup: echo no layout; exit 3", "`setup` of n1 ended at .* with exit code 3(.|\n)*no layout")]
     [InlineData("setup: sleep 9999", "`setup` of n1 did not end")]

@@ -21,6 +21,7 @@ public sealed class ClusterFileTests : IDisposable
     [InlineData("echo $HOME ~ *.yaml >out; cat out", "/tmp /tmp cluster.yaml")]
     [InlineData("A=b printenv A", "b")]
     [InlineData("cd /", null)]
+    [InlineData("echo $((8000 + (2 * (1 + 1)) + {number})) {number}>&1", "8005 1")]
     [InlineData("[echo, {name}, {address}, '$HOME']", "c1 10.1.0.1 $HOME")]
     [InlineData("echo http://{node}/?a&b", "http://n1/?a&b")]
     [InlineData("echo http://{node}/?a&b 2>&1 | cat", "http://n1/?a&b")]

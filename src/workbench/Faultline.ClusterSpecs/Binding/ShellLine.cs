@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Faultline.Programs;
+using Faultline.Programs.BuiltIn;
 
 namespace Faultline.Workbench.Binding;
 
@@ -41,7 +42,8 @@ internal static partial class ShellLine
             var (before, letter, after) = (i > 0 ? line[i - 1] : ' ', line[i], i + 1 < line.Length ? line[i + 1] : ' ');
             if (placeholders.TryGetValue(i, out var placeholder))
             {
-                script.Append(Quoted(placeholder.Value, quote));
+                var isOperand = IsNumber(placeholder.Value) && EndsInArithmetic(line[..i]);
+                script.Append(isOperand ? placeholder.Value : Quoted(placeholder.Value, quote));
                 i += placeholder.Length - 1;
                 continue;
             }
@@ -59,6 +61,16 @@ internal static partial class ShellLine
         return (script.ToString(), hasSyntax);
     }
 
+    /// <summary>The built-in client replaces its own placeholder later, and always with a number.</summary>
+    private static bool IsNumber(string value) => value == Request.Value || Number().IsMatch(value);
+
+    /// <summary>A shell allows no quotes within <c>$(( ))</c>.</summary>
+    private static bool EndsInArithmetic(string text)
+    {
+        var start = text.LastIndexOf("$((", StringComparison.Ordinal);
+        return start >= 0 && text.AsSpan(start).Count('(') > text.AsSpan(start).Count(')');
+    }
+
     private static bool IsOfWord(char letter) => !char.IsWhiteSpace(letter) && !"&|;<>()".Contains(letter);
 
     private static string Quoted(string value, char quote) => quote switch
@@ -70,6 +82,9 @@ internal static partial class ShellLine
 
     [GeneratedRegex("""["$`\\]""")]
     private static partial Regex Expanded();
+
+    [GeneratedRegex(@"\A-?[0-9]+\z")]
+    private static partial Regex Number();
 
     /// <summary>A first word that is no program: it sets a variable, or only a shell knows it.</summary>
     [GeneratedRegex(@"^(\w+=|(cd|exec|exit|export|umask|ulimit|set|trap|eval|command|[.:!{])$)")]

@@ -144,6 +144,7 @@ internal static class ClusterReader
             Recovery = Time(file, "recovery", quiet > UsualRecovery ? quiet : UsualRecovery),
             HasOwnRecovery = file.Find("recovery") is not null,
             Start = start,
+            StartLimit = start == FaultStart.AfterSetUp ? StartLimitOf(spec, file) : spec.StartLimit,
             UsesUntil = Mention(file, "{until}") is not null,
             MayLoseMinority = file.Value("mayLose", "none", Parsers.OneOf("none", "minority"), "minority or none")
                 == "minority",
@@ -162,6 +163,13 @@ internal static class ClusterReader
         return until is not null || (file.Find("calm") is not null && usual != FaultStart.AfterSetUp)
             ? FaultStart.OnTime
             : usual;
+    }
+
+    /// <summary>A run that is shorter than its file says, as in a search, still needs as long to start.</summary>
+    private static TimeSpan StartLimitOf(ClusterSpec spec, YamlMap file)
+    {
+        if (spec.StartLimit > TimeSpan.Zero) return spec.StartLimit;
+        return Duration.TryParse(file.Text("for") ?? "", out var duration) ? duration : ClusterSpec.UsualDuration;
     }
 
     private static YamlScalarNode? Mention(YamlMap file, string placeholder) => file.Node.AllNodes

@@ -17,6 +17,9 @@ internal sealed record ClusterSpec(
     /// <summary>The time without faults at the start and at the end, unless the file has its own.</summary>
     public static readonly TimeSpan UsualCalm = TimeSpan.FromSeconds(2);
 
+    /// <summary>The duration of a run whose file sets none.</summary>
+    public static readonly TimeSpan UsualDuration = TimeSpan.FromMinutes(1);
+
     /// <summary>The folder at which its paths begin.</summary>
     public string Folder { get; } = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Path))!;
 

@@ -66,10 +66,19 @@ internal static class ClientGuarantee
             && ProgramHistory.IsStartUnknown(history))
             history = StartValues.Add(history, out starts);
         var result = consistency.Run(history, model, new CheckTerms(SearchLimits.Default, CancellationToken.None, initial)).Result;
-        var remedy = result.Verdict == Verdict.Undecided && history.Entries.Any(static entry => entry.Operation is SetAdd)
-            ? ". If the run ends too early for that, give it a longer --for, and its file a longer `quiet`"
-            : "";
+        var remedy = result.Verdict == Verdict.Undecided ? RemedyForSet(history) : "";
         return WrittenAndRead.Demand(
             result with { Detail = result.Detail + StartValues.Words(starts) + remedy }, printed);
+    }
+
+    /// <summary>Gets the end of the sentence that says why a set could not be checked; empty for other data.</summary>
+    private static string RemedyForSet(History history)
+    {
+        var additions = history.Entries.Where(static entry => entry.Operation is SetAdd).ToList();
+        if (additions.Count == 0) return "";
+        var hasSuccess = additions.Exists(static entry => entry.Outcome == OperationOutcome.Ok);
+        return !hasSuccess && additions.FindLast(static entry => entry.Reason is [_, ..]) is { Reason: { } error }
+            ? $": check the clients' requests{PrintedHistory.Quote(error)}"
+            : ". If the run ends too early for that, give it a longer --for, and its file a longer `quiet`";
     }
 }

@@ -62,7 +62,7 @@ internal sealed class ProgramSystem : SystemDefinition
 
     public override int MostNodes => NodeCounts.Max();
 
-    public override TimeSpan DefaultDuration => TimeSpan.FromMinutes(1);
+    public override TimeSpan DefaultDuration => ClusterSpec.UsualDuration;
 
     public override MessageCodec Codec { get; } = MessageCodec.Combine();
 
