@@ -14,6 +14,8 @@ public sealed class ExampleTests : IDisposable
 
     public static TheoryData<string> Examples => NamesIn(Folder);
 
+    public static TheoryData<string> Clusters => NamesIn(Path.Combine(Folder, "clusters"));
+
     public static TheoryData<string> Scenarios => NamesIn(Path.Combine(Folder, "scenarios"));
 
     [Theory, MemberData(nameof(Examples))]
@@ -29,14 +31,11 @@ public sealed class ExampleTests : IDisposable
     }
 
     [Theory, Slow, MemberData(nameof(Examples))]
-    public void Without_faults_an_example_holds_and_repeats_its_run(string name)
-    {
-        string[] arguments = [Path.Combine(Folder, $"{name}.yaml"), "--faults", "none", "--for", "8s"];
+    public void Without_faults_an_example_holds_and_repeats_its_run(string name) => HoldsTwice(name, $"{name}.yaml");
 
-        var (first, second) = (Run(name, arguments), Run(name, arguments));
-
-        Assert.Equal(("held", $"{first["traceHash"]}"), ($"{first["verdict"]}", $"{second["traceHash"]}"));
-    }
+    [Theory, Slow, MemberData(nameof(Clusters))]
+    public void Without_faults_a_cluster_holds_and_repeats_its_run(string name) =>
+        HoldsTwice(name, $"clusters/{name}.yaml");
 
     [Theory, Slow, MemberData(nameof(Scenarios))]
     public void A_scenario_shows_its_bug(string name)
@@ -56,6 +55,15 @@ public sealed class ExampleTests : IDisposable
 
     private static TheoryData<string> NamesIn(string folder) =>
         [.. Directory.GetFiles(folder, "*.yaml").Select(static path => Path.GetFileNameWithoutExtension(path)).Order()];
+
+    private void HoldsTwice(string name, string file)
+    {
+        string[] arguments = [Path.Combine(Folder, file), "--faults", "none", "--for", "8s"];
+
+        var (first, second) = (Run(name, arguments), Run(name, arguments));
+
+        Assert.Equal(("held", $"{first["traceHash"]}"), ($"{first["verdict"]}", $"{second["traceHash"]}"));
+    }
 
     private JsonNode Run(string example, params string[] arguments)
     {
