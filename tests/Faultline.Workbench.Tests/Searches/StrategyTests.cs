@@ -55,6 +55,22 @@ public sealed class StrategyTests : IDisposable
     }
 
     [Fact]
+    public void A_variation_leaves_an_action_on_a_node_that_has_it()
+    {
+        var settings = _file.Settings("""
+            nodes: [{ command: sleep 99, actions: { compact: 'true' } }, { count: 2, command: cat }]
+            clients: { command: sleep 99 }
+            faults: action
+            """);
+        var source = new TrialSource(SystemRegistry.Of(settings), settings, new Prng(1));
+        var kept = source.Ordinary();
+
+        var faults = Enumerable.Range(0, 200).SelectMany(_ => source.Vary(kept, kept).Plan.Faults);
+
+        Assert.Equal([NodeId.Node(1)], faults.OfType<ActionFault>().SelectMany(static one => one.Nodes).Distinct());
+    }
+
+    [Fact]
     public void No_strategy_is_off_for_simulated_nodes() =>
         Assert.Empty(Strategy.OfNodes.Except(StrategiesOf(RunSetup.DefaultsOf("kv-paxos"))));
 

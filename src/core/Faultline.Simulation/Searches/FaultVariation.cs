@@ -191,7 +191,9 @@ public sealed class FaultVariation(IReadOnlyList<FaultKind> kinds, Prng random)
             case 4 when at >= 0:
                 faults[at] = Moved(faults[at], frame);
                 break;
-            case 5 when at >= 0 && faults[at] is HostFault { Nodes.Count: 1 } fault:
+
+            // A node of another role may not have the same action.
+            case 5 when at >= 0 && faults[at] is HostFault { Nodes.Count: 1 } fault and not ActionFault:
                 faults[at] = fault with { Nodes = [random.Pick(frame.Hosts.Nodes)] };
                 break;
             default:
