@@ -18,6 +18,7 @@ start() {
 }
 
 trial() {
+    promtool help push &>/dev/null || undecided "a promtool with the command push is not installed: use Prometheus 3"
     touch prometheus.yml
     for name in first second third; do
         start

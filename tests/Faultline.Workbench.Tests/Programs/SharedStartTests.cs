@@ -24,6 +24,7 @@ public sealed class SharedStartTests : IDisposable
             os.sync()
         print("token", os.urandom(4).hex(), flush=True)
         server, file = socket.create_server(("", 80)), open("set", "a+b", buffering=0)
+        file.truncate(open("set", "rb").read().split(b"\0")[0].rfind(b" ") + 1)  # Drops a torn write.
         def read_body(stream):
             length = 0
             while line := stream.readline().strip().lower():
