@@ -24,9 +24,12 @@ public abstract class InstalledSystem(string name)
         // A system that takes long to start says so by the time before its first fault.
         var settings = RunSetup.DefaultsOf(name) with
         {
-            Seed = Seeds.First,
             Duration = TimeSpan.FromSeconds(15) + InstalledSystems.Find(name)!.Times.Calm,
         };
+
+        // In so short a run, some seeds draw no fault.
+        settings = Enumerable.Range(0, MaxSeeds).Select(more => settings with { Seed = Seeds.First + (ulong)more })
+            .First(static run => SetupOf(run, null).Plan.Faults.Count > 0);
         var report = Run(settings);
 
         Assert.True(report.Verdict == Verdict.Held, $"{report.Command}: {string.Join('\n', ReasonsOf(report))}");
