@@ -2,7 +2,7 @@ summary: A full disk leaves an empty transaction log, and the server cannot star
 # shows: EOFException|Unable to load database
 system: zookeeper
 options:
-  script: 4s c1 put, 14s c1 get
+  script: 4s c2 put, 14s c2 get
 faults:
   - { kind: disk-full, start: 0s, end: 8s, nodes: [n1], oneCall: true, when: { write: "log.1*" } }
   # Without this restart, the server tries to read the log without a pause, and the run takes very long.
