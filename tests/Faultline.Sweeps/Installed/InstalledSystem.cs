@@ -21,14 +21,13 @@ public abstract class InstalledSystem(string name)
     [Fact]
     public void It_keeps_its_guarantees_and_repeats_its_run()
     {
-        // A system that takes long to start says so by the time before its first fault.
-        var settings = RunSetup.DefaultsOf(name) with
-        {
-            Duration = TimeSpan.FromSeconds(15) + InstalledSystems.Find(name)!.Times.Calm,
-        };
+        // A system that takes long to start says so by the time before its first fault. A profile has longer faults.
+        var usual = RunSetup.DefaultsOf(name);
+        var duration = InstalledSystems.Find(name)!.Times.Calm + TimeSpan.FromSeconds(usual.Profile is null ? 15 : 45);
 
         // In so short a run, some seeds draw no fault.
-        settings = Enumerable.Range(0, MaxSeeds).Select(more => settings with { Seed = Seeds.First + (ulong)more })
+        var settings = Enumerable.Range(0, MaxSeeds)
+            .Select(more => usual with { Seed = Seeds.First + (ulong)more, Duration = duration })
             .First(static run => SetupOf(run, null).Plan.Faults.Count > 0);
         var report = Run(settings);
 
