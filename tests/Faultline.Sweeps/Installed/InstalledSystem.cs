@@ -21,13 +21,13 @@ public abstract class InstalledSystem(string name)
     [Fact]
     public void It_keeps_its_guarantees_and_repeats_its_run()
     {
-        // A system that takes long to start says so by the time before its first fault. A profile has longer faults.
-        var usual = RunSetup.DefaultsOf(name);
-        var duration = InstalledSystems.Find(name)!.Times.Calm + TimeSpan.FromSeconds(usual.Profile is null ? 15 : 45);
+        // Only the time for faults is short. A system needs its usual times to start and to recover.
+        var times = InstalledSystems.Find(name)!.Times;
+        var endOfFaults = times.Calm + TimeSpan.FromSeconds(13);
+        var brief = RunSetup.DefaultsOf(name) with { QuietFrom = endOfFaults, Duration = endOfFaults + times.Quiet };
 
-        // In so short a run, some seeds draw no fault.
-        var settings = Enumerable.Range(0, MaxSeeds)
-            .Select(more => usual with { Seed = Seeds.First + (ulong)more, Duration = duration })
+        // Some seeds draw no fault in that time.
+        var settings = Enumerable.Range(0, MaxSeeds).Select(more => brief with { Seed = Seeds.First + (ulong)more })
             .First(static run => SetupOf(run, null).Plan.Faults.Count > 0);
         var report = Run(settings);
 
