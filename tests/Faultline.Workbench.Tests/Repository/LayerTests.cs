@@ -59,7 +59,8 @@ public sealed class LayerTests
     public void A_project_says_what_it_may_use(string project)
     {
         var paragraphs = File.ReadAllText(Path.Combine(Path.GetDirectoryName(PathOf(project))!, "README.md")).ReplaceLineEndings("\n").Split("\n\n");
-        var sentence = Assert.Single(paragraphs, static text => text.StartsWith("Project references: ", StringComparison.Ordinal));
+        var sentence = Assert.Single(
+            paragraphs, static text => text.StartsWith("Project references: ", StringComparison.Ordinal));
 
         Assert.Equal(
             References(project).Order(StringComparer.Ordinal),
