@@ -37,7 +37,7 @@ public sealed class NodeSetupTests : Twins
     public void A_set_without_any_addition_quotes_the_error_of_the_request() =>
         Expect(Undecided, "nothing could be lost: check the clients' requests.*no shard 1", $$"""
             {{Listener}}
-            clients: { add: 'echo no shard $(({value} / 1000000)) >&2; exit 1', read: 'true' }
+            clients: { add: 'echo no shard $(($((0)) + {value} / 1000000)) >&2; exit 1', read: 'true' }
             faults: none
             for: 3s
             """);

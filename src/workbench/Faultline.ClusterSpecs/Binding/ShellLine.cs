@@ -67,8 +67,17 @@ internal static partial class ShellLine
     /// <summary>A shell allows no quotes within <c>$(( ))</c>.</summary>
     private static bool EndsInArithmetic(string text)
     {
-        var start = text.LastIndexOf("$((", StringComparison.Ordinal);
-        return start >= 0 && text.AsSpan(start).Count('(') > text.AsSpan(start).Count(')');
+        // For each parenthesis that is still open: whether it encloses arithmetic, and not a command.
+        var open = new Stack<bool>();
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (text[i] == ')') open.TryPop(out _);
+            if (text[i] != '(') continue;
+            var isExpansion = i > 0 && text[i - 1] == '$';
+            open.Push(isExpansion ? text.AsSpan(i).StartsWith("((") : open.FirstOrDefault());
+        }
+
+        return open.FirstOrDefault();
     }
 
     private static bool IsOfWord(char letter) => !char.IsWhiteSpace(letter) && !"&|;<>()".Contains(letter);

@@ -37,7 +37,8 @@ internal static class WrittenAndRead
     private static IEnumerable<HistoryEntry> Succeeded(History history) =>
         history.Entries.Where(static entry => entry.Outcome == OperationOutcome.Ok);
 
-    private static string ErrorOf(History history, Func<Operation, bool> isMeant) => Programs.PrintedHistory.Quote(
+    /// <summary>Quotes the last error of some operations; empty if none has one.</summary>
+    public static string ErrorOf(History history, Func<Operation, bool> isMeant) => Programs.PrintedHistory.Quote(
         history.Entries.LastOrDefault(entry => entry.Reason is not null && isMeant(entry.Operation))?.Reason ?? "");
 
     /// <returns>Empty if it may touch any key.</returns>

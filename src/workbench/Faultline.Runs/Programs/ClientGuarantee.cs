@@ -77,8 +77,9 @@ internal static class ClientGuarantee
         var additions = history.Entries.Where(static entry => entry.Operation is SetAdd).ToList();
         if (additions.Count == 0) return "";
         var hasSuccess = additions.Exists(static entry => entry.Outcome == OperationOutcome.Ok);
-        return !hasSuccess && additions.FindLast(static entry => entry.Reason is [_, ..]) is { Reason: { } error }
-            ? $": check the clients' requests{PrintedHistory.Quote(error)}"
+        var error = WrittenAndRead.ErrorOf(history, static operation => operation is SetAdd);
+        return !hasSuccess && error is not ""
+            ? $": check the clients' requests{error}"
             : ". If the run ends too early for that, give it a longer --for, and its file a longer `quiet`";
     }
 }
