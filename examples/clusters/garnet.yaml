@@ -10,7 +10,7 @@ nodes:
   setup: redis-cli cluster set-config-epoch {number}
   actions:
     checkpoint: redis-cli -e save
-    failover: redis-cli -e cluster failover
+    failover: test {name} != n3 && redis-cli -e cluster failover # Garnet holds no election, so only one replica asks.
 setup: |
   redis-cli -e -h n1 cluster addslotsrange 0 16383
   for node in n2 n3; do redis-cli -e -h $node cluster meet $(getent hosts n1 | cut -d ' ' -f 1) 6379; done

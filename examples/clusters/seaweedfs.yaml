@@ -14,7 +14,8 @@ nodes:
     command: weed filer -ip {name} -master master1:9333,master2:9333,master3:9333
     ready: port 8888
     files:
-      admin: printf 'lock\n%s\nunlock\n' "$*" | weed shell -master master1:9333,master2:9333,master3:9333
+      admin: | # One shell at a time: others would only wait for its lock.
+        printf 'lock\n%s\nunlock\n' "$*" | flock -n admin weed shell -master master1:9333,master2:9333,master3:9333
     actions:
       vacuum: sh admin volume.vacuum -garbageThreshold 0
       replicate: sh admin volume.fix.replication -apply
