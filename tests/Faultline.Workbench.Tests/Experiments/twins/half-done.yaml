@@ -15,7 +15,8 @@ services:
       HANDLER: |
         add() { wget -qO/dev/null --post-data "$$*" http://db/add; }
         case $$method$$target in
-          GET/openapi.json) reply 200 '{"openapi":"3.0.0","paths":{"/ledger":{"get":{},"post":{}}}}' ;;
+          GET/docs) reply 200 "SwaggerUIBundle({ url: 'bank.json' })" ;;
+          GET/bank.json) reply 200 '{"openapi":"3.0.0","paths":{"/ledger":{"get":{},"post":{}}}}' ;;
           GET/ledger) sums=$$(wget -qO- http://db/) && reply 200 $$sums || reply 500 ;;
           POST/ledger) if ${FIXED}; then add debit credit; else add debit && add credit; fi && reply 200 || reply 500 ;;
           *) reply 404 ;;

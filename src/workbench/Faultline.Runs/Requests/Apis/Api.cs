@@ -24,6 +24,9 @@ internal sealed class Api
 
     public string BasePath { get; }
 
+    /// <summary>Gets the target at which the site serves the document; null if it does not.</summary>
+    public string? Target { get; init; }
+
     public KnownObjects Objects { get; } = new();
 
     public PathBinder Paths { get; }

@@ -39,6 +39,12 @@ internal sealed class ApiExplorer(Api api)
 
         var login = new ApiLogin(api);
         if (mayWrite) login.Run();
+        if (login.WiderApi is { } wider)
+        {
+            new ApiExplorer(wider).Run(mayWrite);
+            return;
+        }
+
         var writes = api.Document.Operations.Where(operation => mayWrite && !operation.IsRead).Except(login.Logins)
             .OrderBy(static write => (write.Depth, write.Method != "POST", write.Route.AsSpan().Count('/'))).ToList();
         foreach (var read in Reads.Where(static read => read.Depth == 0).OrderBy(static read => read.Route.Length))

@@ -21,7 +21,7 @@ internal static partial class ApiFinder
     /// <summary>Gets the API of a site; null if it describes none.</summary>
     public static Api? Find(Site site)
     {
-        if (ApiDocument.Parse(site.Root.Body) is { } atRoot) return At(site, atRoot);
+        if (ApiDocument.Parse(site.Root.Body) is { } atRoot) return At(site, atRoot, "/");
         List<string> targets = [.. LinksOf(site.Root).Union(Usual)];
         for (var next = 0; next < Math.Min(targets.Count, MaxRequests); next++)
         {
@@ -39,18 +39,31 @@ internal static partial class ApiFinder
     }
 
     /// <summary>Finds the path below which the routes of a document are. A proxy may add or remove a part.</summary>
-    public static Api At(Site site, ApiDocument document, string target = "/")
+    public static Api At(Site site, ApiDocument document, string? target = null)
     {
         var reads = document.Operations.Where(static read => read is { IsRead: true, Depth: 0, Route: not "/" })
             .Take(3);
-        string[] candidates = [document.BasePath, "", target[..target.Split('?')[0].LastIndexOf('/')]];
-        return new Api(site, document, candidates.Distinct().FirstOrDefault(HasRoutes, document.BasePath));
+        string[] candidates = [document.BasePath, "", target?[..target.Split('?')[0].LastIndexOf('/')] ?? ""];
+        var basePath = candidates.Distinct().FirstOrDefault(HasRoutes, document.BasePath);
+        return new Api(site, document, basePath) { Target = target };
 
         bool HasRoutes(string path) => reads.Any(read =>
             site.Explorer.Send(site.Get(path + read.Route)).Reply is { Status: not (0 or 404), IsHtml: false });
     }
 
-    private static IEnumerable<string> LinksOf(Reply page) => Link.Matches(page.Body)
+    /// <summary>Reads a document again with other headers; null unless it then has more operations.</summary>
+    public static Api? Wider(Api api, IReadOnlyList<(string Name, string Value)> headers)
+    {
+        if (api.Target is null) return null;
+        var reply = api.Site.Explorer.Send(api.Site.Get(api.Target) with { Headers = headers }).Reply;
+        var document = reply.IsSuccess ? ApiDocument.Parse(WithoutScript(reply.Body)) : null;
+        return document?.Operations.Count > api.Document.Operations.Count
+            ? new Api(api.Site, document, api.BasePath)
+            : null;
+    }
+
+    private static IEnumerable<string> LinksOf(Reply page) => ViewerSetting.Matches(page.Body)
+        .Concat(Link.Matches(page.Body))
         .Select(link => Site.TargetOf(link.Groups[1].Value, page)).OfType<string>()
         .Where(static target => !SiteMap.IsStatic(target) || target.Contains("init", StringComparison.Ordinal))
         .Distinct().Take(4);
@@ -67,4 +80,8 @@ internal static partial class ApiFinder
         (?i)["']((?:https?:|\.)?/[^"'\s<>]{0,200}?(?:openapi|swagger|api-?docs?|/schema|spec\b)[^"'\s<>]{0,100})["']
         """)]
     private static partial Regex Link { get; }
+
+    /// <summary>Swagger UI and Redoc can be given a document of any name.</summary>
+    [GeneratedRegex("""(?i)url["']?\s{0,9}[:=]\s{0,9}["']([^"'\s<>]{1,200}\.(?:json|ya?ml))["']""")]
+    private static partial Regex ViewerSetting { get; }
 }

@@ -15,6 +15,9 @@ internal sealed partial class ApiLogin(Api api)
     /// <summary>Gets the operations that log in. They are not tested like the others.</summary>
     public IReadOnlyList<ApiOperation> Logins => field ??= Find(Accounts.LoginRoute);
 
+    /// <summary>Gets the API as the session sees it, if its document lists only what a user may do.</summary>
+    public Api? WiderApi { get; private set; }
+
     private Site Site => api.Site;
 
     private Explorer Explorer => api.Site.Explorer;
@@ -23,7 +26,12 @@ internal sealed partial class ApiLogin(Api api)
     public void Run()
     {
         _denied = FindDenied();
-        if (_denied is null || Accounts.Of(Site).Any(LogIn) || Accounts.KeysOf(Site).Any(UseToken) || SignUp()) return;
+        var mayHideOperations = Logins.Count > 0 && api.Target is not null && Site.Guard is null;
+        if ((_denied is not null || mayHideOperations) && Accounts.Of(Site).Any(LogIn)) return;
+
+        // The workload will lack these logins, so their cookies must not stay.
+        if (_denied is null && mayHideOperations) Explorer.Undo();
+        if (_denied is null || Accounts.KeysOf(Site).Any(UseToken) || SignUp()) return;
 
         var lines = Logins is not [var login, ..] ? "" : " Or begin a file for --requests with the login: "
             + $"`# @login`, `POST {Site.Origin}{api.BasePath}{login.Route}`, `Content-Type: {login.MediaType}`, "
@@ -106,12 +114,21 @@ internal sealed partial class ApiLogin(Api api)
         || Use(("Authorization", $"Token {token}"))
         || api.Document.KeyHeaders.Append("X-API-Key").Any(header => Use((header, token)));
 
-    /// <summary>Keeps headers for all later requests, if the denied request now gets through.</summary>
+    /// <summary>Keeps headers for all later requests, if they show more operations or end the denial.</summary>
     private bool Use(params (string Name, string Value)[] headers)
     {
-        var sent = Explorer.Send((_denied! with { Name = "check", Headers = headers }).WithDefaults(Site.Headers));
+        var all = (Site.Get("/") with { Headers = headers }).WithDefaults(Site.Headers).Headers;
+        WiderApi = ApiFinder.Wider(api, all);
+        if (WiderApi is null && !EndsDenial(all)) return false;
+        Site.Headers = all;
+        return true;
+    }
+
+    private bool EndsDenial(IReadOnlyList<(string Name, string Value)> headers)
+    {
+        if (_denied is null) return false;
+        var sent = Explorer.Send(_denied with { Name = "check", Headers = headers });
         if (Site.IsDenial(sent.Reply) || sent.Reply.Status == 0) return false;
-        Site.Headers = sent.Step.Headers;
         if (sent is { Step.IsRead: true, HasWorked: true }) Site.Guard = sent;
         return true;
     }
