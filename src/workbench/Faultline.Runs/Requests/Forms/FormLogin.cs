@@ -60,6 +60,8 @@ internal sealed class FormLogin(Site site, SiteMap map)
             return arrival ?? (Site.HasLoginForm(sent.Reply) ? null : sent.Reply);
         }
 
+        // A sign-up that seems to have failed may still have begun a session, which the workload would lack.
+        if (form is not null) Explorer.Undo();
         return null;
     }
 

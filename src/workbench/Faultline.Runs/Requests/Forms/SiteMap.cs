@@ -37,7 +37,7 @@ internal sealed partial class SiteMap(Site site)
     private const int GuardCandidates = 12;
 
     private readonly Queue<(string Target, string Route, SitePage? Parent)> _due = [];
-    private readonly HashSet<string> _routes = [], _harmful = [], _kept = [];
+    private readonly HashSet<string> _routes = [], _harmful = [], _kept = [], _followed = [];
     private readonly Dictionary<string, int> _siblings = [];
     private string _lastRoute = "";
 
@@ -84,6 +84,7 @@ internal sealed partial class SiteMap(Site site)
         if (!reply.IsRedirected || Site.TargetOf(reply.Url, reply) is not { } target) return;
         if (ValueShapes.HasRandomPart(target)) return;
         _routes.Remove(RouteOf(target));
+        _followed.Add(RouteOf(target));
         Enqueue(target, target, null);
     }
 
@@ -108,7 +109,8 @@ internal sealed partial class SiteMap(Site site)
         var route = RouteOf(target);
         var segments = Routes.SegmentsOf(route);
         var folder = string.Join('/', segments.SkipLast(1));
-        var isCrowded = segments.Length > 1 && _siblings.GetValueOrDefault(folder) == MaxSiblings;
+        var mayBeSlug = segments.Length > 1 && !Script.IsMatch(route) && !_followed.Contains(route);
+        var isCrowded = mayBeSlug && _siblings.GetValueOrDefault(folder) >= MaxSiblings;
         if (IsStatic(target) || IsLogout(target) || _harmful.Contains(route) || isCrowded) return;
         if (segments.Length > MaxSegments || _routes.Count >= MaxPages || !_routes.Add(route)) return;
         _siblings[folder] = _siblings.GetValueOrDefault(folder) + 1;
@@ -168,10 +170,13 @@ internal sealed partial class SiteMap(Site site)
         @"(?i)^[^?]*\.(css|m?js|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf|pdf|zip|gz|atom|rss|csv|mp[34]|wasm)(\?|$)")]
     private static partial Regex StaticFile { get; }
 
+    [GeneratedRegex(@"^[^?]*\.(php|cgi|pl|jsp|do|action|aspx)(\?|$)")]
+    private static partial Regex Script { get; }
+
     [GeneratedRegex("(?i)(log|sign).?(out|off)")]
     private static partial Regex Logout { get; }
 
-    [GeneratedRegex("(?<=[?&])(action|do|route|module|controller|page|tab|r)=[A-Za-z][A-Za-z_/-]*")]
+    [GeneratedRegex("(?<=[?&])(action|do|route|module|controller|page|tab|title|view|task|op|r)=[A-Za-z][A-Za-z_/:-]*")]
     private static partial Regex Routing { get; }
 
     [GeneratedRegex("""(\b(fetch|get|getJSON)\(|hx-get=)["'`](?<url>/[^"'`$\s]*)["'`]""")]

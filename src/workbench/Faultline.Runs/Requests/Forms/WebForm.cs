@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests.Generating;
@@ -5,7 +6,7 @@ using Faultline.Workbench.Requests.Generating;
 namespace Faultline.Workbench.Requests.Forms;
 
 /// <summary>A form that posts, or a link or button that a script turns into one.</summary>
-internal sealed class WebForm
+internal sealed partial class WebForm
 {
     /// <summary>The number of ways in which it is filled in.</summary>
     public const int Styles = 4;
@@ -112,7 +113,7 @@ internal sealed class WebForm
             var value =
                 type == "textarea" ? element.TextContent : ValueOf(element.QuerySelector("[selected]") ?? element);
             if (type == "hidden" && (ValueShapes.HasRandomPart(value) || RequestSecrets.IsCredential(name)
-                || Nouns.Of(name) is "csrf" or "nonce" or "wpnonce" or "version"))
+                || TokenName.IsMatch(name) || Nouns.Of(name) is "version"))
                 value = Expressions.OfBody(Page.Step.Name, $"{html.PathOf(form)}//input[@name='{name}']/@value");
             if (type == "file")
                 value = SampleFiles.ExtensionFor($"{element.GetAttribute("accept")} {form.TextContent}");
@@ -123,12 +124,16 @@ internal sealed class WebForm
                 IsChecked = element.HasAttribute("checked"),
                 IsRequired = element.HasAttribute("required") || isUpload,
                 IsFixed = element.HasAttribute("readonly"),
+                IsMainText = type == "textarea" && form.QuerySelectorAll("textarea").Length == 1,
             });
         }
 
         static string ValueOf(IElement element) =>
             element.GetAttribute("value") ?? (element.LocalName == "option" ? element.TextContent.Trim() : "");
     }
+
+    [GeneratedRegex("(?i)[cx]srf|nonce")]
+    private static partial Regex TokenName { get; }
 
     private sealed record Input(string Name, string Type, string Value)
     {
@@ -139,6 +144,9 @@ internal sealed class WebForm
         public bool IsRequired { get; init; }
 
         public bool IsFixed { get; init; }
+
+        /// <summary>Gets whether it is the only long text of its form, and so is prose whatever its name is.</summary>
+        public bool IsMainText { get; init; }
 
         public bool IsText => Type is "text" or "textarea" or "email" or "url";
 
@@ -162,6 +170,7 @@ internal sealed class WebForm
         private bool IsToFill(int style, bool isNew)
         {
             var isKey = Nouns.WordsOf(Name) is [.., "username" or "login" or "identifier" or "slug"];
+            if (IsMainText && !IsFixed && style == 0) return true;
             if (Value is not "") return SampleValues.IsFreeText(Name) && !IsFixed && !isKey && style < 3;
             if (Type == "password") return IsRequired || isNew || style == 2;
             return IsRequired || SampleValues.IsFreeText(Name) || Type == "number" || Nouns.Of(Name) == "hour"
