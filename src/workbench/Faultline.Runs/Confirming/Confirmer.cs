@@ -155,8 +155,8 @@ public sealed class Confirmer
         var hasQuietStart = Simulated.Plan.Faults.All(fault => fault.Start >= Simulated.Work?.ReadyAt);
         if (_settings.Probes is null && hasQuietStart && real.Work?.ReadyAt > schedule.ClientsBy)
             return (TryOutcome.Missed, "the nodes were ready too late");
-        var (wanted, found) = (FailuresOf(Simulated).FirstOrDefault()?.Id, FailuresOf(real).ToList());
-        if (found.Find(one => (wanted ?? one.Id) == one.Id) is { } same) return (TryOutcome.Seen, same.Words);
+        var found = FailuresOf(real).ToList();
+        if (found.Find(ShowsSymptom) is { } same) return (TryOutcome.Seen, same.Words);
         if (found is [var other, ..]) return (TryOutcome.Other, other.Words);
         if (_settings.Experiment is { Script: not null } && real.Report.IsUntested)
             return (TryOutcome.Missed, real.Report.Promises[^1].Result.Detail);
@@ -176,6 +176,11 @@ public sealed class Confirmer
         static bool HasEarlySuccess(CompletedRun run) =>
             run.Plan.Faults is [_, ..] faults && HasSuccess(run, faults.Min(static fault => fault.Start));
     }
+
+    /// <summary>Wrong data is named by its first differing row, and a real kernel can change others too.</summary>
+    private bool ShowsSymptom(PromiseReport failure) =>
+        FailuresOf(Simulated).FirstOrDefault() is not { } wanted || failure.Id == wanted.Id
+        || (_settings.Experiment is { Script: not null } && failure.Words == wanted.Words);
 
     private string? TryScript()
     {
