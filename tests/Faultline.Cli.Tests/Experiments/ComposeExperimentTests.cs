@@ -120,6 +120,7 @@ public sealed class ComposeExperimentTests : IDisposable
         Assert.Equal(
             ["api notServing crash.db.3s", "proxy notServing new-address.api", "worker exit crash.redis.3s"],
             Test(1, only).Harms);
+        Assert.Contains("<h1>tickets</h1>", File.ReadAllText(_project.Faultline.PathOf("out/test.html")));
         Assert.Empty(Test(0, ["-f", "compose.yaml", "-f", "compose.fixed.yaml", .. only]).Harms);
     }
 

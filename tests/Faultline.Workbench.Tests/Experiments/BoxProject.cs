@@ -18,7 +18,9 @@ internal sealed class BoxProject : IDisposable
         #!/bin/sh
         reply() { printf 'HTTP/1.1 %s -\r\nContent-Length: %s\r\n%b\r\n%s' "$1" ${#2} "${3:+$3\r\n}" "$2"; }
         read -r method target _ || exit
-        while read -r name value && [ "$value" ]; do [ "$name" != Content-Length: ] || length=${value%?}; done
+        while read -r name value && [ "$value" ]; do
+            case $name in Content-Length:) length=${value%?} ;; Authorization:) authorization=${value%?} ;; esac
+        done
         [ "${length:-0}" = 0 ] || read -rn "$length" body
         eval "$HANDLER"
         """;

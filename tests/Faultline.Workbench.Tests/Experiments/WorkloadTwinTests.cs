@@ -17,6 +17,7 @@ public sealed class WorkloadTwinTests
     [InlineData(
         "write-skew", "data.delete-members.race.other-object.post-remove",
         "data.delete-members.race.other-object.post-*", "`members: 1` instead of `members: 2`")]
+    [InlineData("private-document", Race, null, "`likes: 2` instead of `likes: 3`")]
     [InlineData("linked-page", "crash.db.3s", null, "app responds to `GET /items` with 500")]
     [InlineData("hasty-exit", "graceful-stop.app.get", null, "gets no response instead of 200")]
     [InlineData("wrong-volume", "new-container.app", null, "`GET /` no longer shows `fl1")]
@@ -32,6 +33,47 @@ public sealed class WorkloadTwinTests
 
         Assert.Contains(words, finding.Sentence);
         Assert.True(held.Verdict == Verdict.Held, BoxProject.Describe(held));
+    }
+
+    [Theory]
+    [InlineData(false, Verdict.Broken)]
+    [InlineData(true, Verdict.Held)]
+    public void A_new_login_after_a_denied_read_does_not_spoil_the_references(bool isFixed, Verdict verdict)
+    {
+        using var project = Twin("form-token", isFixed);
+        var requests = project.Write("requests.http", """
+            # @complete
+            # @login
+            POST http://app/login
+            ###
+            # @name form
+            GET http://app/form
+            ###
+            POST http://app/likes
+
+            {{form.response.body.//input[@name='token']/@value}}
+            ###
+            GET http://app/likes
+            ###
+            GET http://app/admin
+            """);
+
+        var report = project.Test(new TestOptions { Only = ["data.post-likes.race.*"], Requests = requests });
+
+        Assert.True(verdict == report.Verdict, BoxProject.Describe(report));
+        Assert.DoesNotContain("403", BoxProject.Describe(report));
+    }
+
+    [Fact]
+    public void A_setup_is_no_part_of_the_first_start()
+    {
+        const string setup = "    x-faultline: { setup: 'wget -qO- --post-data now http://db/account' }";
+        using var project = Twin("migration-lock", isFixed: true, setup);
+
+        var names = project.Prepare(new() { Only = ["first-start.*"] }).List().Select(static one => one.Name).ToList();
+
+        Assert.Contains("first-start.app.post-migrate", names);
+        Assert.DoesNotContain("first-start.app.post-account", names);
     }
 
     [Fact]

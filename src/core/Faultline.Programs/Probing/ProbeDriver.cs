@@ -84,6 +84,9 @@ internal sealed class ProbeDriver : IRunDriver
 
     public bool HasHandedOver { get; private set; }
 
+    /// <summary>Gets whether the set-up is over, and no probe has done anything yet.</summary>
+    public bool AwaitsFirstPoll { get; private set; }
+
     /// <summary>Gets what the probes have observed so far.</summary>
     public ProbeResult Result => _final ?? new(
         [.. Probes.Select(probe => probe.StateOf(StandingOf(probe))), .. TrafficFailures()], _links)
@@ -156,13 +159,22 @@ internal sealed class ProbeDriver : IRunDriver
         if (_loops.Poll(isBaseline: _baselineEnd is null) is var (node, words)) OnRunaway(node, words);
     }
 
+    /// <summary>Ends the start. A set-up is no part of it, since no restart repeats that.</summary>
+    public void OnNodesReady()
+    {
+        _startCalls = [.. Journal.Since(TimeSpan.Zero).Take(MaxStartCalls)];
+        _startWork = Array.ConvertAll(_nodes, static node => node.Host.Work);
+    }
+
+    /// <summary>Adds requests to the probes of a run without clients, before their first poll.</summary>
+    public void Add(IRequestLoop requests) => Probes.Add(new RequestsProbe(_nodes[requests.Node.Number - 1], requests));
+
     /// <summary>Begins the baseline.</summary>
     public void Prepare(Action prepared)
     {
         _baseline = new Baseline(_run.Cluster, _nodes, _run.Clients.All);
         _prepared = prepared;
-        _startCalls = [.. Journal.Since(TimeSpan.Zero).Take(MaxStartCalls)];
-        _startWork = Array.ConvertAll(_nodes, static node => node.Host.Work);
+        AwaitsFirstPoll = true;
         Journal.IsOpen = false;
         Journal.Clear();
         _traffic.KeepsCalls = true;
@@ -222,6 +234,7 @@ internal sealed class ProbeDriver : IRunDriver
     {
         var now = Now;
         var stage = StageAt(now);
+        AwaitsFirstPoll = false;
         _isOverworked |= Work > _workLimit;
         foreach (var watch in _processes) watch.Poll(now, IsScripted ? now : FaultsEnd);
         foreach (var (node, storms) in _nodes.Zip(_storms))

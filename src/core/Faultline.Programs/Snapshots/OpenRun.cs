@@ -61,6 +61,10 @@ public sealed class OpenRun : IDisposable
     /// <returns>The time at which the clients have started; null if they never do.</returns>
     internal TimeSpan? RunToClients() => _run.RunToClients();
 
+    /// <summary>Runs the nodes and the set-up of a run with probes.</summary>
+    /// <returns>Whether its probes are about to begin.</returns>
+    internal bool RunToProbes() => _run.RunToProbes();
+
     /// <summary>Gets the node that has become the leader last; none if no node has.</summary>
     internal NodeId Leader => _run.Hosts.Machine.World.Observers.Leader;
 

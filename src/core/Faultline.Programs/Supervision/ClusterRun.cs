@@ -153,10 +153,17 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
         return _phase >= RunPhase.Serving ? _served : null;
     }
 
-    /// <summary>Runs the programs a little further, but not past their root.</summary>
+    /// <inheritdoc cref="OpenRun.RunToProbes"/>
+    public bool RunToProbes()
+    {
+        Run(StartLimit, () => IsOver || IsAtSharedStart);
+        return IsAtSharedStart && !IsOver;
+    }
+
+    /// <summary>Runs the programs a little further, but not past a start that runs share.</summary>
     /// <returns>Whether the run goes on.</returns>
-    public bool Advance(TimeSpan step) => IsAtRoot
-        ? Run(Now + step, () => IsOver) == ProgramEnd.TimeLimit && IsAtRoot
+    public bool Advance(TimeSpan step) => IsAtSharedStart
+        ? Run(Now + step, () => IsOver) == ProgramEnd.TimeLimit && IsAtSharedStart
         : RunUntil(PlanTime + step);
 
     /// <summary>Lets the run end with a visit, which is not before the present time.</summary>
@@ -263,6 +270,8 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
     public void Dispose() => _hosts.Dispose();
 
     private TimeSpan Now => TimeSpan.FromTicks(_hosts.Machine.Now / Machine.Tick);
+
+    private bool IsAtSharedStart => IsAtRoot || Probes is { AwaitsFirstPoll: true };
 
     private TimeSpan Limit => _cluster.Limit + _delay;
 
@@ -476,6 +485,7 @@ internal sealed class ClusterRun : IDrivenRun, IDisposable
         }
 
         _phase = RunPhase.SettingUp;
+        Probes?.OnNodesReady();
         SetUpFrom(0);
     }
 

@@ -49,6 +49,7 @@ internal static class ComposeHosts
             file.Map.Path, "services of a compose file",
             [.. nodes.Zip(addresses, (node, address) => NodeOf(file, nodes, node, address))], clients)
         {
+            ProjectName = file.Name,
             Start = FaultStart.AfterSetUp,
             StartLimit = ClusterReader.SlowStart,
             UsualFaults = "crash,partition,pause",

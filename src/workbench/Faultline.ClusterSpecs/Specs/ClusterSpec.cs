@@ -95,6 +95,9 @@ internal sealed record ClusterSpec(
     /// <summary>The key under which the file has Faultline's keys, for advice; null if it has only those.</summary>
     public string? Section { get; init; }
 
+    /// <summary>Gets the name of the compose project; null for a cluster file.</summary>
+    public string? ProjectName { get; init; }
+
     /// <summary>The images that an engine builds, in that order.</summary>
     public IReadOnlyList<BuildSpec> Builds { get; init; } = [];
 

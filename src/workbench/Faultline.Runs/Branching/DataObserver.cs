@@ -1,6 +1,7 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Judging.States;
 using Faultline.Workbench.Requests;
+using Faultline.Workbench.Requests.Forms;
 using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Sending;
 
@@ -35,7 +36,7 @@ internal sealed class DataObserver
         var requests = writes.Where(call => call.IsDeliveredMail || (call.Http is not null && !sent.IsRelay(call)));
         _callees = [.. requests.Select(static call => call.Point.Callee)];
         _mocks = [.. _callees.Except(sent.Calls.Select(static call => call.Point.Caller))];
-        ChooseReads(sent.Request!, writes, client);
+        ChooseReads(sent.Request!, sent.Reply, writes, client);
         foreach (var read in rehearsal.Requests.Steps.Where(IsOfNewObject).DistinctBy(static read => read.Url).Take(3))
         {
             var view = new DataView(ViewKind.NewObjects, read.Operation) { IsDirect = true };
@@ -122,6 +123,8 @@ internal sealed class DataObserver
         call.IsSql && read.Servers.Contains(call.Point.Caller) && _rehearsal.IsWork(call)
         && !_rehearsal.IsOnTheSide(call.SubjectOf() ?? "", read.Step));
 
+    private static bool IsLoginPage(Reply reply) => reply.IsSuccess && Site.IsDenial(reply);
+
     private bool IsOfNewObject(Step read) => read.IsRead && Expressions.SourcesIn(read.Url).Contains(_step.Name);
 
     private List<NodeRequest> RequestsFor(Step read, IEnumerable<Reply> replies, RequestClient client)
@@ -151,9 +154,9 @@ internal sealed class DataObserver
     }
 
     /// <summary>
-    /// Takes the reads with the nearest paths, and the nearest of each table or key that was written.
+    /// Takes the pages around a form, the reads with the nearest paths, and the nearest of each written table or key.
     /// </summary>
-    private void ChooseReads(NodeRequest write, List<MadeCall> writes, RequestClient client)
+    private void ChooseReads(NodeRequest write, Reply reply, List<MadeCall> writes, RequestClient client)
     {
         var following = _rehearsal.Requests.Steps.SkipWhile(step => step.Name != _step.Name).Skip(1)
             .TakeWhile(static step => step is { IsRead: true, IsAlone: true })
@@ -161,7 +164,7 @@ internal sealed class DataObserver
         var candidates = following.Concat(_rehearsal.Sent)
             .Where(sent =>
                 sent is { Step.IsRead: true, Reply: { IsFailure: false, IsCut: false } } && !IsOfNewObject(sent.Step))
-            .Where(sent => !ChangesRows(sent))
+            .Where(sent => !ChangesRows(sent) && !IsLoginPage(sent.Reply))
             .Select(sent => sent with { Request = client.Prepare(sent.Step) })
             .Where(static sent => sent.Request is not null)
             .DistinctBy(static sent => (sent.Request!.Node, sent.Request.Http.Target))
@@ -173,9 +176,14 @@ internal sealed class DataObserver
             .SelectMany(table => candidates.Where(sent => sent.Calls.Any(call => call.SubjectOf() == table))
                 .OrderBy(sent => !Nouns.WordsOf(table).Select(Nouns.Of).Contains(Nouns.OfRoute(sent.Step.Operation)))
                 .Take(MaxReadsOfTable));
-        foreach (var sent in candidates.Take(2).Union(ofTables.Take(MaxReads - 6)).Union(near).Take(MaxReads))
-            Add(sent, write);
+        var first = candidates.Where(sent => IsAroundForm(sent, reply)).Take(2).Union(candidates.Take(2));
+        foreach (var sent in first.Union(ofTables.Take(MaxReads - 6)).Union(near).Take(MaxReads)) Add(sent, write);
     }
+
+    /// <summary>Gets whether a read is the page with the operation's form, or the one to which that leads.</summary>
+    private bool IsAroundForm(SentStep read, Reply reply) => read.Reply.IsHtml
+        && (_step.Sources.Contains(read.Step.Name)
+            || (reply.IsRedirected && SiteMap.RouteOf(reply.Url) == SiteMap.RouteOf(read.Reply.Url)));
 
     /// <summary>Counts the shared beginning of two paths, and the objects that both requests name.</summary>
     private double NearnessOf(SentStep read, NodeRequest write)

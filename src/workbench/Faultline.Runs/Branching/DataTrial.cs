@@ -36,6 +36,9 @@ internal sealed class DataTrial
     /// <summary>Gets why the last look could not see the data; null if it could.</summary>
     public string? Blindness { get; private set; }
 
+    /// <summary>Gets whether a look has begun a new session, which the prepared requests do not belong to.</summary>
+    public bool HasNewSession { get; private set; }
+
     public NodeRequest? RequestOf(Move move) => _requests[move];
 
     public Reply Send(Move move) =>
@@ -47,6 +50,7 @@ internal sealed class DataTrial
         var reply = Send(move);
         if (!Site.IsDenial(reply)) return reply;
         _study.Rehearsal.LogIn(_branch);
+        _study.Rehearsal.ReloadForm(_branch, _study.Rehearsal.StepOf(move.Step));
         _requests[move] = Prepare(move);
         return Send(move);
     }
@@ -162,6 +166,7 @@ internal sealed class DataTrial
         var data = _study.Observer.Observe(_branch, _start, replies);
         if (data.Failed.Count == 0 || !mayLogIn) return data;
         _study.Rehearsal.LogIn(_branch);
+        HasNewSession = _study.Rehearsal.Requests.Steps.Any(static step => step.IsLogin);
         return _study.Observer.Observe(_branch, _start, replies);
     }
 }

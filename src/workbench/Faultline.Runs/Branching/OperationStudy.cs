@@ -127,17 +127,26 @@ internal sealed class OperationStudy
         return second;
     }
 
-    private DataJudge RunFirstReferences()
+    /// <summary>Runs "never", "once" and, if the reads in between have left the session alone, "twice".</summary>
+    private List<SerialRun> RunOnOneBranch()
     {
         using var branch = Rehearsal.Open(Step);
         var trial = new DataTrial(this, branch, [Move]);
         Observer.CheckGuesses(branch);
         List<SerialRun> runs = [trial.Conclude()];
-        for (var times = 0; times < 2; times++)
+        for (var times = 0; times < 2 && !trial.HasNewSession; times++)
         {
             trial.SendAndSettle(Move);
             runs.Add(trial.Conclude());
         }
+
+        return runs;
+    }
+
+    private DataJudge RunFirstReferences()
+    {
+        var runs = RunOnOneBranch();
+        if (runs is [_, _]) runs.Add(Perform([Move, Move], Variation.None));
 
         var sent = FormBody.ValuesIn(Sent.Request!.Http.Body).Select(static one => one.Value);
         var judge = DataJudge.Of(runs[0].Data, runs[1].Data, runs[2].Data, sent);

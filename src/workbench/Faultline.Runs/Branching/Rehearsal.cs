@@ -123,6 +123,16 @@ internal sealed partial class Rehearsal
             branch.Send(step);
     }
 
+    /// <summary>Reads the pages again from which a step takes its tokens, since those belong to one session.</summary>
+    public void ReloadForm(Branch branch, Step step)
+    {
+        var pages = Sent.Where(sent => sent.Step.IsRead && sent.Reply.IsHtml && step.Sources.Contains(sent.Step.Name));
+
+        // A page that gives the URL may lead to another object by now.
+        foreach (var page in pages.ExceptBy(Expressions.SourcesIn(step.Url), static page => page.Step.Name))
+            branch.Send(page.Step);
+    }
+
     /// <summary>Finds the writes that most reads make too, such as the last use of a token.</summary>
     private HashSet<string> FindRoutine()
     {
@@ -151,6 +161,6 @@ internal sealed partial class Rehearsal
         ];
     }
 
-    [GeneratedRegex(@"(?i)sess(ion|:)|audit|histor|activit|revision|(\b|_)logs?(\b|_)")]
+    [GeneratedRegex(@"(?i)sess(ion|:)|audit|histor|activit|revision|recent|(\b|_)logs?(\b|_)")]
     private static partial Regex LogName { get; }
 }

@@ -99,6 +99,7 @@ public sealed class ProjectTest
             {
                 var data = plan.NextOfData(turns);
                 batches.Run(data);
+                if (plan.PrefersData) continue;
                 var share = data.Count > 0 || plan.Waiting.Count > 0 ? turns : 2 * turns;
                 batches.Run([.. Due(plan.LaterRounds, RecoveryOfTurn * share), .. Due(
                     plan.Deployments, DeploymentsOfTurn * share)]);
@@ -142,15 +143,17 @@ public sealed class ProjectTest
         var given = GivenRequests.Read(_options.Requests, _options.Headers);
         var oldSettings = WithOldImages();
 
-        var used = Testbed.Start(_settings, _options);
-        if (_options.Checks == TestChecks.Recovery && given is { Path: null, Headers: [] })
-            return new TestPlan(used, used, null, _options);
+        var wantsWorkload = _options.Checks != TestChecks.Recovery || given is not { Path: null, Headers: [] };
+        var wantsRecovery = _options.Checks.HasFlag(TestChecks.Recovery)
+            && (_options.Only.Count == 0 || !_options.Only.All(Catalog.IsScripted));
+        var boot = wantsWorkload && wantsRecovery ? new SavedBoot() : null;
+        var used = Testbed.Start(_settings, _options, boot);
+        if (!wantsWorkload) return new TestPlan(used, used, null, _options);
 
         _options.Stage?.Invoke("finding requests that work");
         used = used.WithWorkload(given, IsLate);
-        var wantsRecovery = _options.Checks.HasFlag(TestChecks.Recovery)
-            && (_options.Only.Count == 0 || !_options.Only.All(Catalog.IsScripted));
-        var probed = wantsRecovery ? used.WithRequestProbes(_options) : used;
+        var probed = boot is null ? used : used.WithRequestProbes(_options, boot);
+        boot?.Forget();
         var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, IsLate);
         return new TestPlan(used, probed, old, _options);
 

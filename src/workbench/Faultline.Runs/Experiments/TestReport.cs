@@ -88,6 +88,11 @@ public sealed record TestReport
     [JsonIgnore]
     public IEnumerable<MatrixTable> Matrix => MatrixTable.Of(this);
 
+    /// <summary>The name of the compose project; null for a cluster file.</summary>
+    internal string? ProjectName { get; init; }
+
+    internal string Title => ProjectName ?? System;
+
     internal IReadOnlyList<RunNote> AllNotes { get; init; } = [];
 
     /// <inheritdoc cref="Reporting.TestCoverage.GapOf"/>

@@ -142,6 +142,12 @@ internal sealed class ProgramRun : IDisposable
     /// <summary>Saves the run as it is now, for the caller alone; null if that is not possible.</summary>
     public RunSnapshot? TrySave() => _store?.SaveApart(_run, _record);
 
+    /// <summary>Runs the nodes and the set-up, and saves the run as <see cref="TrySave"/> does.</summary>
+    public RunSnapshot? SaveBeforeProbes() => _run.RunToProbes() ? TrySave() : null;
+
+    /// <inheritdoc cref="Faultline.Programs.Probing.ProbeDriver.Add"/>
+    public void AddProbe(IRequestLoop requests) => _run.Probes.Add(requests);
+
     /// <inheritdoc cref="OpenRun.RunUntil"/>
     public bool RunUntil(TimeSpan time) => Guard(() => _run.RunUntil(time));
 

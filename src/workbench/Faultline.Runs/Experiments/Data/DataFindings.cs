@@ -99,5 +99,5 @@ internal sealed class DataFindings(ScriptedRun run)
     /// <summary>Gets the visible change that says most: a wrong value, rather than the length of a list.</summary>
     public static DataChange Clearest(DataVerdict verdict) => verdict.Visible.MinBy(static change => (
         change.View.IsOnTheSide, change.View.Kind != ViewKind.Outside, change.Field is null or "",
-        change.Actual.StartsWith('<')))!;
+        change.ShowsOnlyMask))!;
 }

@@ -82,7 +82,12 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
     private string? RefusalIn(IEnumerable<SerialRun> orders)
     {
         if (orders.Any(order => IsAcknowledged(order.Moves[^1], order.Replies[^1]))) return null;
-        return orders.First().Replies[^1] is { IsSuccess: false } reply ? $"gets {reply.Outcome}" : "is refused";
+        return orders.First().Replies[^1] switch
+        {
+            { IsSuccess: false } reply => $"gets {reply.Outcome}",
+            { IsRedirected: true, IsHtml: false } => "is redirected",
+            _ => "is refused",
+        };
     }
 
     /// <summary>Two equal requests that both get the same success, and leave the data of one, harm nobody.</summary>
@@ -160,8 +165,10 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         if (!_study.Durable.Exists(static call => call.IsSql))
             return "make the read and the write one atomic step: a conditional write, a script, "
                 + "or a lock that all replicas share";
-        var hasOnlyExtraRows = verdict.InRows.Count > 0 && verdict.InRows.All(static change => change.Surplus > 0);
-        return refusal is not null && hasOnlyExtraRows && _lead.Length == 0
+        var hasExtraRow = verdict.InRows is [var row, ..]
+            ? row.Surplus > 0
+            : verdict.Visible.Any(static change => change.Surplus > 0);
+        return refusal is not null && hasExtraRow && _lead.Length == 0
             ? "add a unique constraint, or lock the parent row before the check"
             : "lock the row when reading it (SELECT … FOR UPDATE), or put the check and the change into one UPDATE";
     }

@@ -39,6 +39,7 @@ internal static class TestSummary
             .Where(note => plan.Recovery.Count > 0 || note.Kind is NoteKind.Ignored or NoteKind.Happened);
         return report with
         {
+            ProjectName = project.Cluster.Spec.ProjectName,
             Findings = FindingGroups.Of(project, chosen),
             Experiments = chosen.ConvertAll(static one => one.Result),
             Operations = [.. plan.Used.Project.Reach?.Operations ?? []],
@@ -49,7 +50,8 @@ internal static class TestSummary
                 .. Gaps(plan, options, writes, hasHistory)
                 .Select(static text => new RunNote(NoteKind.NotChecked, text)), .. notes,
                 .. Happened(plan, options).Select(static text => new RunNote(NoteKind.Happened, text)),
-                .. tally.Notes.Where(static note => note.Kind == NoteKind.Happened),
+                .. tally.Notes.Where(note => note.Kind == NoteKind.Happened
+                    && !recovery.Any(known => note.Text.StartsWith(known.Text, StringComparison.Ordinal))),
             ],
             DataChecked = hasHistory || writes.Count > 0,
             CheckedWrites = writes.Count,

@@ -41,6 +41,9 @@ internal sealed class ExperimentRunner
     /// <inheritdoc cref="TestOptions.SaveBaseline"/>
     public Func<CompletedRun, string>? SaveBaseline { get; init; }
 
+    /// <summary>Gets the start that its baseline shares with another; null for none.</summary>
+    public SavedBoot? Boot { get; init; }
+
     public SnapshotStore? Snapshots => _options.Snapshots;
 
     /// <summary>Gets the time at which faults begin after a baseline. Its snapshot is taken just before.</summary>
@@ -86,7 +89,7 @@ internal sealed class ExperimentRunner
     private ProbeResult RunBaseline()
     {
         var setup = RunSetup.Create(_system, _settings with { Duration = Open }, FaultPlan.Empty);
-        using var run = new ProgramRun(setup, _options);
+        using var run = Boot?.Open(setup, _options) ?? new ProgramRun(setup, _options);
         var hasPassed = run.RunUntil(TimeSpan.Zero);
         if (hasPassed) run.SaveAt(StartAfter(run.Probed!) - (2 * ProgramRun.Lead));
         if (hasPassed || PassedOnce(run.Probed!).Any()) return run.Probed!;

@@ -13,13 +13,16 @@ namespace Faultline.Workbench.Experiments.Running;
 internal sealed class TestPlan
 {
     /// <summary>With more operations, each gets its best experiments before any gets the others.</summary>
-    private const int ManyOperations = 25;
+    private const int ManyOperations = 8;
+
+    /// <summary>So many operations come before further restarts, if one restart costs as much as several.</summary>
+    private const int LeadingOperations = 12;
 
     private readonly TestOptions _options;
     private readonly List<ChosenExperiment> _data = [];
     private readonly Queue<DataSubject> _subjects;
     private readonly bool _hasManyOperations;
-    private int _dealt;
+    private int _dealt, _studied;
 
     /// <param name="used">The project with its workload, if it has one.</param>
     /// <param name="probed">The project for the experiments of recovery.</param>
@@ -75,6 +78,10 @@ internal sealed class TestPlan
     /// <summary>Gets the operations whose data cannot be checked, each with the reason.</summary>
     public List<(Step Step, string Reason)> Unchecked { get; } = [];
 
+    /// <summary>Gets whether the other experiments should still wait for more operations.</summary>
+    public bool PrefersData =>
+        _subjects.Count > 0 && _studied < LeadingOperations && Used.Project.Services.Any(Used.Project.IsCostly);
+
     private List<string> Prefixes { get; }
 
     /// <summary>Gets the next experiments on data: those of new operations, and then those that have waited.</summary>
@@ -97,6 +104,7 @@ internal sealed class TestPlan
         var (project, before) = (Used.Project, _data.Count);
         project.Workload.ForgetStudies();
         var studies = Threads.Select(subjects, _options.Threads, Study, progress: null);
+        _studied += subjects.Count;
         foreach (var study in studies)
         {
             var subject = _subjects.Dequeue() with { Step = study.Step };

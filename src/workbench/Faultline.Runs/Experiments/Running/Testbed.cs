@@ -28,7 +28,7 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
 
     /// <summary>Runs the baseline, and again without the commands that pass only once.</summary>
     /// <exception cref="BadInputException">The project does not work without faults.</exception>
-    public static Testbed Start(RunSettings settings, TestOptions options)
+    public static Testbed Start(RunSettings settings, TestOptions options, SavedBoot? boot = null)
     {
         var setup = RunSetup.Create(settings, FaultPlan.Empty);
         var common = new RunOptions
@@ -38,7 +38,7 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
             Notice = options.Notice,
             Cancellation = options.Cancellation,
         };
-        var runner = new ExperimentRunner(setup, common) { SaveBaseline = options.SaveBaseline };
+        var runner = new ExperimentRunner(setup, common) { SaveBaseline = options.SaveBaseline, Boot = boot };
         var lifetime = new RealPeriod();
         var baseline = runner.Baseline();
         if (ExperimentRunner.PassedOnce(baseline).Select(setup.Naming.NameOf).ToList() is [_, ..] passedOnce)
@@ -82,13 +82,13 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
     /// <summary>
     /// Gets the same project with some requests of its workload among its probes, if those reach more.
     /// </summary>
-    public Testbed WithRequestProbes(TestOptions options)
+    public Testbed WithRequestProbes(TestOptions options, SavedBoot boot)
     {
         if (ProbeSelection.Choose(Project) is not { } requests) return this;
         try
         {
             var probes = Setup.Settings.Probes! with { Requests = HttpFileWriter.Write(requests) };
-            var probed = Start(Setup.Settings with { Probes = probes }, options with { SaveBaseline = null });
+            var probed = Start(Setup.Settings with { Probes = probes }, options with { SaveBaseline = null }, boot);
             if (probed.Project.Control.Probed.Probes.All(static probe => probe.Standing == Standing.Steady))
                 return probed;
         }

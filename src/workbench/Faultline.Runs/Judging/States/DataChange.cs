@@ -24,6 +24,9 @@ internal sealed partial record DataChange(DataView View, string Path, string? Fi
     /// <summary>Gets whether the application has marked something as failed or cancelled.</summary>
     public bool IsGivenUp { get; private init; }
 
+    /// <summary>Gets whether its value is masked, and so tells a reader little.</summary>
+    public bool ShowsOnlyMask => (Field is null ? Sample : Actual) is ['<', ..] or DataMasks.Any;
+
     /// <summary>Gets what it has in common with other changes of the same cause.</summary>
     public string Subject => View.Kind switch
     {
@@ -50,7 +53,7 @@ internal sealed partial record DataChange(DataView View, string Path, string? Fi
         (ViewKind.Table, _) => $"the table `{View.Name}` has {Quote(Actual)} instead of {Quote(Expected)}",
         (_, not null) when Path == DataRecord.StatusPath => $"`{View.Name}` gets {Actual} instead of {Expected}",
         (_, not null) => $"`{View.Name}` shows {Quote(Actual)} instead of {Quote(Expected)}",
-        (not ViewKind.NewObjects, _) when Sample is not "" =>
+        (not ViewKind.NewObjects, _) when Sample is not "" && !ShowsOnlyMask =>
             $"`{View.Name}` {(Surplus > 0 ? "shows an extra" : "lacks")} {Quote(Sample)}",
         _ => $"`{View.Name}` shows {Amount("object")}",
     };

@@ -6,7 +6,9 @@ namespace Faultline.Workbench.Judging.States;
 /// <summary>Hides what differs between two correct runs: times, new ids, tokens and counts of attempts.</summary>
 internal sealed partial record DataMasks
 {
-    private const string Any = "*", New = "<new>";
+    public const string Any = "*";
+
+    private const string New = "<new>";
 
     private readonly HashSet<(Column, string)> _old;
     private readonly HashSet<string> _sent;
