@@ -32,6 +32,9 @@ internal sealed record FindingRecord
 
     public required string Scenario { get; init; }
 
+    /// <summary>Gets the experiment that shows it, if its scenario is a compose file.</summary>
+    public string? Experiment { get; init; }
+
     /// <summary>Gets the reports or fixes that make it a rediscovery.</summary>
     public required string[] EarlierReports { get; init; }
 

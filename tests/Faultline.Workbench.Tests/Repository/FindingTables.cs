@@ -39,6 +39,7 @@ internal static class FindingTables
     private static string LinksOf(FindingRecord finding)
     {
         var scenario = $"[{Path.GetFileNameWithoutExtension(finding.Scenario)}](../../{finding.Scenario})";
+        if (finding.Experiment is { } experiment) scenario += $" with `--only {experiment}`";
         return finding.HasDraft ? $"{scenario}, [draft](../../findings/{finding.Id})" : scenario;
     }
 
