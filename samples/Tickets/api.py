@@ -1,4 +1,5 @@
 """POST / sells a ticket and queues it for printing. GET / shows how many tickets are sold and queued."""
+import json
 import signal
 import socket
 import sys
@@ -6,6 +7,7 @@ from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import psycopg2
+import seats
 from database import query
 
 
@@ -33,9 +35,15 @@ class Office(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         self.respond(sell)
 
+    def serve_seats(self) -> tuple[int, str]:
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        authorization = self.headers.get("Authorization", "")
+        status, result = seats.handle(self.command, self.path, authorization, json.loads(body or "{}"))
+        return status, json.dumps(result)
+
     def respond(self, action: Callable[[], str]) -> None:
         try:
-            status, text = 200, action()
+            status, text = self.serve_seats() if self.path in seats.PATHS else (200, action())
         except (OSError, ValueError, psycopg2.Error) as error:
             status, text = 500, f"error: {error}".strip()
             print(text)

@@ -1,4 +1,4 @@
-# A ticket office with three planted bugs. compose.fixed.yaml fixes them.
+# A ticket office with three planted bugs of recovery. compose.fixed.yaml fixes them.
 name: tickets
 
 x-app: &app
