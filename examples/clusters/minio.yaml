@@ -18,5 +18,5 @@ clients:
   write: PUT http://{node}:9000/set/x {value}
   read: GET http://{node}:9000/set/x
 diskModel: xfs
-faults: crash,partition,pause,clock-jump
+faults: crash,partition,pause # It refuses peers whose clocks are far off.
 for: 30s

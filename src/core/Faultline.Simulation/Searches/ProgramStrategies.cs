@@ -57,7 +57,7 @@ internal sealed class ProgramStrategies(
         var (absent, handovers, majorities, roles) = limits switch
         {
             { HasWorkloads: true } or { Roles: [] } => (28, 6, 2, 8),
-            { Roles.Count: 1 } when hasMajority => (6, 48, 8, 8),
+            { Roles.Count: 1 } when hasMajority => (12, 96, 28, 8),
             _ => (10, 15, 2, 150),
         };
         var hasEpisodes = limits.Roles.Sum(static role => role.Nodes.Count) > 1 && RoleEpisode.Ways.Any(Has);
