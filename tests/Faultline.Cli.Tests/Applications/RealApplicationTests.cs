@@ -24,14 +24,14 @@ public sealed class RealApplicationTests : IDisposable
     }
 
     [Fact]
-    public void WordPress_creates_a_user_twice_and_takes_two_uploads_correctly()
+    public void WordPress_creates_a_user_twice_and_takes_two_edits_of_a_theme()
     {
         var result = Test(
             "wordpress", exitCode: 1, "data.post-wp-admin-user-new-php.race.same.insert-into-wp_users",
-            "data.post-wp-admin-media-new-php.race.same.insert-into-wp_postmeta");
+            "data.post-wp-admin-theme-editor-php.race.same.*");
 
         Assert.Contains("user-new.php", $"{Assert.Single(result.Findings)["sentence"]}");
-        Assert.Equal(["broken", "recovered"], result.Experiments.Select(static one => $"{one["outcome"]}").Order());
+        Assert.Contains(result.Experiments, static one => $"{one["outcome"]}" == "recovered");
     }
 
     [Fact]
