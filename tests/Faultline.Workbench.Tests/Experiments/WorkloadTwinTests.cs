@@ -17,7 +17,7 @@ public sealed class WorkloadTwinTests
     [InlineData(
         "write-skew", "data.delete-members.race.other-object.post-remove",
         "data.delete-members.race.other-object.post-*", "`members: 1` instead of `members: 2`")]
-    [InlineData("private-document", Race, null, "`likes: 2` instead of `likes: 3`")]
+    [InlineData("private-document", Race, "data.*", "`likes: 2` instead of `likes: 3`")]
     [InlineData("linked-page", "crash.db.3s", null, "app responds to `GET /items` with 500")]
     [InlineData("hasty-exit", "graceful-stop.app.get", null, "gets no response instead of 200")]
     [InlineData("wrong-volume", "new-container.app", null, "`GET /` no longer shows `fl1")]
