@@ -3,12 +3,11 @@ services:
   server:
     image: prefecthq/prefect:3-latest
     restart: always
-    command: prefect server start --host 0.0.0.0
+    command: prefect server start --host 0.0.0.0 --analytics-off
     ports: ["4200:4200"]
     depends_on: { db: { condition: service_healthy } }
     environment:
       PREFECT_API_DATABASE_CONNECTION_URL: postgresql+asyncpg://prefect:example-db-pass@db:5432/prefect
-      PREFECT_SERVER_ANALYTICS_ENABLED: "false"
       DO_NOT_TRACK: "1"
 
   db:

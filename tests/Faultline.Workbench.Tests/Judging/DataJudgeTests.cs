@@ -45,6 +45,19 @@ public sealed class DataJudgeTests
     }
 
     [Theory]
+    [InlineData("{'total':1}", true)]
+    [InlineData("{'total':2}", false)]
+    public void A_field_that_time_removes_may_be_absent(string actual, bool looksRight)
+    {
+        var once = Run("{'total':1,'queued':1}", "");
+        var judge = DataJudge.Of(Run("{'total':0}", "").Data, once.Data, Run("{'total':2,'queued':2}", "").Data, []);
+
+        judge = judge with { Masks = judge.Masks.WithVarying(once.Data, Run("{'total':1}", "").Data) };
+
+        Assert.Equal(looksRight, judge.Judge(Run(actual, "").Data, [once], ifGivenUp: []).LooksRight);
+    }
+
+    [Theory]
     [InlineData("INSERT INTO a; SELECT FROM a; UPDATE b", "INSERT INTO a 1; UPDATE b 1")]
     [InlineData("BEGIN; SELECT FROM a; COMMIT; BEGIN; UPDATE a; UPDATE b; COMMIT", "COMMIT 2")]
     [InlineData("UPDATE a; BEGIN; UPDATE a; ROLLBACK", "UPDATE a 1")]

@@ -47,7 +47,7 @@ internal sealed class DataObserver
 
     public IReadOnlyList<(DataView View, Step Step)> Reads => _reads;
 
-    /// <summary>Gets whether users or outside services see any effect of the operation.</summary>
+    /// <summary>Gets whether users or outside services see an effect of the operation, outside of logs.</summary>
     public bool SeesEffects { get; private set; }
 
     /// <summary>Drops the guesses that show something although the operation was never sent.</summary>
@@ -59,7 +59,7 @@ internal sealed class DataObserver
     {
         _reads.RemoveAll(read => !changed.Contains(read.View));
         if (_reads.Count > MaxKept) _reads.RemoveRange(MaxKept, _reads.Count - MaxKept);
-        SeesEffects = changed.Any(static view => view.Kind != ViewKind.Table);
+        SeesEffects = changed.Any(static view => view is { Kind: not ViewKind.Table, IsOnTheSide: false });
 
         // A mock that shows its state knows best which requests were only repetitions.
         _mocks.ExceptWith(_reads.Select(read => _servers.GetValueOrDefault(read.View)));
@@ -123,9 +123,12 @@ internal sealed class DataObserver
         call.IsSql && read.Servers.Contains(call.Point.Caller) && _rehearsal.IsWork(call)
         && !_rehearsal.IsOnTheSide(call.SubjectOf() ?? "", read.Step));
 
+    private static (NodeId, string, string) KeyOf(NodeRequest read) => (read.Node, read.Http.Target, read.Http.Body);
+
     private static bool IsLoginPage(Reply reply) => reply.IsSuccess && Site.IsDenial(reply);
 
-    private bool IsOfNewObject(Step read) => read.IsRead && Expressions.SourcesIn(read.Url).Contains(_step.Name);
+    private bool IsOfNewObject(Step read) =>
+        read.IsRead && Expressions.SourcesIn(read.Url + read.Body).Contains(_step.Name);
 
     private List<NodeRequest> RequestsFor(Step read, IEnumerable<Reply> replies, RequestClient client)
     {
@@ -136,7 +139,7 @@ internal sealed class DataObserver
             if (client.Prepare(read) is { } request) requests.Add(request);
         }
 
-        return [.. requests.DistinctBy(static request => request.Http.Target)];
+        return [.. requests.DistinctBy(KeyOf)];
     }
 
     private IEnumerable<Reply> Read(Branch branch, DataView view, Step step, IReadOnlyList<Reply> replies)
@@ -146,7 +149,7 @@ internal sealed class DataObserver
 
         var own = RequestsFor(step, replies, branch.Client);
         var guessed = _guesses.Where(guess => guess.View == view).Select(static guess => guess.Request)
-            .ExceptBy(own.Select(static request => request.Http.Target), static request => request.Http.Target);
+            .ExceptBy(own.Select(KeyOf), KeyOf);
         return
         [
             .. own.Select(branch.SendPatiently), .. guessed.Select(branch.Send).Where(static reply => reply.IsSuccess),
@@ -167,7 +170,7 @@ internal sealed class DataObserver
             .Where(sent => !ChangesRows(sent) && !IsLoginPage(sent.Reply))
             .Select(sent => sent with { Request = client.Prepare(sent.Step) })
             .Where(static sent => sent.Request is not null)
-            .DistinctBy(static sent => (sent.Request!.Node, sent.Request.Http.Target))
+            .DistinctBy(static sent => KeyOf(sent.Request!))
             .OrderByDescending(sent => NearnessOf(sent, write)).ToList();
         var near = candidates.Take(
             candidates.Count <= MaxReads ? MaxReads : candidates[0].Reply.IsHtml ? MaxNearPages : MaxNearReads);
@@ -202,11 +205,13 @@ internal sealed class DataObserver
         var path = Routes.SegmentsOf(http.Target);
         var shared = path.AsSpan().CommonPrefixLength(Routes.SegmentsOf(write.Http.Target));
         var server = node == write.Node ? "" : $"{http.Url.Scheme}://{_rehearsal.Cluster.NameOf(node)}";
-        var view = new DataView(read.Reply.IsHtml ? ViewKind.Page : ViewKind.Read, $"GET {server}{http.Target}")
+        var name = $"{http.Method} {server}{http.Target}";
+        var subject = SiteMap.RouteOf(http.Target).TrimEnd('/').Split('/')[^1];
+        var view = new DataView(read.Reply.IsHtml ? ViewKind.Page : ViewKind.Read, name)
         {
             IsDirect = !read.Step.IsGenerated || (shared == path.Length && shared > 0)
                 || (read.Step.Key.EndsWith('*') && _step.Objects.Contains(read.Step.Objects.LastOrDefault())),
-            IsOnTheSide = read.Step.IsGenerated && _rehearsal.IsOnTheSide(path.LastOrDefault(""), _step),
+            IsOnTheSide = read.Step.IsGenerated && _rehearsal.IsOnTheSide(subject, _step),
             IsOfCallee = _callees.Contains(node),
         };
         _reads.Add((view, read.Step));

@@ -161,6 +161,6 @@ internal sealed partial class Rehearsal
         ];
     }
 
-    [GeneratedRegex(@"(?i)sess(ion|:)|audit|histor|activit|revision|recent|(\b|_)logs?(\b|_)")]
+    [GeneratedRegex(@"(?i)sess(ion|:)|audit|histor|activit|revision|recent|(\b|_)log(s|ging)?(\b|_)")]
     private static partial Regex LogName { get; }
 }

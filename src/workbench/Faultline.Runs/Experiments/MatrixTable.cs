@@ -9,7 +9,7 @@ public sealed record MatrixTable(
 {
     /// <summary>What the cells mean.</summary>
     public const string Legend =
-        "time to recover after the fault; #N: finding; -: the fault met nothing; ?: undecided; known: accepted";
+        "time to recover after the fault; #N: finding; -: the fault had no effect; ?: undecided; known: accepted";
 
     private static readonly string[] Order =
         ["crash", "stop", "power", "pause", "new", "reset", "partition", "dead", "dns", "lost", "late"];

@@ -151,13 +151,19 @@ public sealed class ProjectTest
         if (!wantsWorkload) return new TestPlan(used, used, null, _options);
 
         _options.Stage?.Invoke("finding requests that work");
-        used = used.WithWorkload(given, IsLate);
+        used = used.WithWorkload(given, HalfOfRest());
         var probed = boot is null ? used : used.WithRequestProbes(_options, boot);
         boot?.Forget();
-        var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, IsLate);
+        var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, HalfOfRest());
         return new TestPlan(used, probed, old, _options);
+    }
 
-        bool IsLate() => _watch.Elapsed > _options.TimeLimit / 2;
+    /// <summary>Gets a function that rises from 0 to 1 during half of the time that is left now.</summary>
+    private Func<double> HalfOfRest()
+    {
+        var start = _watch.Elapsed;
+        var half = (_options.TimeLimit - start) / 2;
+        return () => (_watch.Elapsed - start) / half ?? 0;
     }
 
     /// <summary>Reads the project again with its old images; null if no upgrade is tested.</summary>

@@ -27,6 +27,11 @@ internal static partial class Nouns
         .Where(static part => !part.StartsWith('{')).Select(Of)
         .LastOrDefault(static noun => noun is not ("" or "create" or "new" or "add" or "list" or "search"), "");
 
+    /// <summary>Gets whether a route ends with a verb for an existing object, as in <c>/runs/set-tag</c>.</summary>
+    public static bool IsAction(string route) => WordsOf(route.TrimEnd('/').Split('/')[^1]) is
+        ["get" or "update" or "edit" or "set" or "rename" or "delete" or "remove" or "restore" or "transition", ..]
+        && !route.EndsWith('s');
+
     /// <summary>Gets whether a field identifies an object.</summary>
     public static bool IsId(string name) => WordsOf(name) is [.., "id" or "uuid" or "pk" or "guid" or "uid"];
 

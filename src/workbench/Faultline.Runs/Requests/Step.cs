@@ -34,7 +34,10 @@ internal sealed partial record Step(string Name, string Method, string Url)
     /// <summary>Gets the time to wait before it is sent.</summary>
     public TimeSpan Delay { get; init; }
 
-    public bool IsRead => Method is "GET" or "HEAD" or "OPTIONS";
+    /// <summary>Gets whether it only reads, although its method is <c>POST</c> or the like.</summary>
+    public bool IsQuery { get; init; }
+
+    public bool IsRead => IsQuery || Method is "GET" or "HEAD" or "OPTIONS";
 
     public bool IsDeletion => Deletes(Operation);
 
@@ -73,7 +76,7 @@ internal sealed partial record Step(string Name, string Method, string Url)
     public Step WithDefaults(IEnumerable<(string Name, string Value)> headers) =>
         this with { Headers = [.. headers.Where(header => this[header.Name] is null), .. Headers] };
 
-    [GeneratedRegex(@"(?i)^DELETE |[/_-](delete|remove|destroy)(/|$)")]
+    [GeneratedRegex(@"(?i)^DELETE |[/_=-](delete|remove|destroy)([/_-]|$)")]
     private static partial Regex Deletion { get; }
 
     [GeneratedRegex(@"\{[^}]*\}")]

@@ -132,7 +132,7 @@ internal sealed class CurlScript
         var body = type.StartsWith("multipart/", StringComparison.Ordinal)
             ? $"{step.Body}\n".ReplaceLineEndings("\r\n")
             : step.Body;
-        var words = new List<string> { "send", FileOf(step.Name), step.IsRead ? "-L" : $"-X {step.Method}" };
+        var words = new List<string> { "send", FileOf(step.Name), step.Method == "GET" ? "-L" : $"-X {step.Method}" };
         words.Add("\"$base\"" + WordOf(step.Url[Routes.OriginOf(step.Url).Length..]));
         words.AddRange(step.Headers.Select(header =>
             header.Value.Split(' ', 2) is ["Basic", var login] && login.Contains(':', StringComparison.Ordinal)

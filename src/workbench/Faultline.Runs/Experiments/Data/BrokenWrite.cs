@@ -40,7 +40,7 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             yield return Create(subject, SuffixOf(call), description, script) with
             {
                 CoveredBy = cover is null ? null : subject.Prefix + cover,
-                CanWait = !FindsMuch(call),
+                CanWait = !FindsMuch(call) || IsCostlyJob(project, study, call),
             };
         }
 

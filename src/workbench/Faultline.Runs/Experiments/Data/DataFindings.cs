@@ -97,7 +97,8 @@ internal sealed class DataFindings(ScriptedRun run)
     }
 
     /// <summary>Gets the visible change that says most: a wrong value, rather than the length of a list.</summary>
+    /// <remarks>Texts of a page have no names, so two that were paired may have nothing in common.</remarks>
     public static DataChange Clearest(DataVerdict verdict) => verdict.Visible.MinBy(static change => (
         change.View.IsOnTheSide, change.View.Kind != ViewKind.Outside, change.Field is null or "",
-        change.ShowsOnlyMask))!;
+        change.ShowsOnlyMask, change is { View.Kind: ViewKind.Page, Surplus: 0 }))!;
 }

@@ -1,3 +1,4 @@
+using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Branching;
 using Faultline.Workbench.Experiments.Kinds;
@@ -20,6 +21,11 @@ internal abstract class DataKind(string name) : ScriptKind(name)
         run.Study is { Obstacle: { } obstacle, ExcludesItself: false } study
         ? new ScriptResult { Gap = $"`{study.Step.Operation}` cannot be checked: {obstacle}" }
         : Perform(run, run.Study);
+
+    /// <summary>Gets whether a call belongs to a job inside a heavy server. A fault there needs the full wait.</summary>
+    protected static bool IsCostlyJob(ProjectOutline project, OperationStudy study, MadeCall call) =>
+        study.IsInBackground(call) && call.Point.Caller == study.Sent.Request!.Node
+        && project.IsCostly(call.Point.Caller) && study.MayRepeatJob(call.Point.Caller);
 
     protected abstract ScriptResult Perform(ScriptedRun run, OperationStudy study);
 

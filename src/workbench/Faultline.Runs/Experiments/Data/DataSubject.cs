@@ -44,7 +44,8 @@ internal sealed record DataSubject(Step Step, string Prefix, bool IsRepetition)
                 .Select(static one => one.Item),
         ];
 
-        int Distance(DataSubject subject) => Math.Abs(project.WritesOf(subject.Step).Count() - ManyWrites);
+        int Distance(DataSubject subject) =>
+            project.WritesOf(subject.Step).Count() is > 0 and var writes ? Math.Abs(writes - ManyWrites) : int.MaxValue;
     }
 
     /// <summary>Gets whether a pattern may match one of its experiments, which are not known yet.</summary>

@@ -25,7 +25,10 @@ internal sealed class StoppedJob() : DataKind("stop-during-job")
         from call in job.Where(call => PauseBefore(study, call) > Lead).TakeLast(2).DefaultIfEmpty(job.Last())
         let script = new ExperimentScript(study.Rehearsal.Text) { Call = call.Point }
         let suffix = $"{project.NameOf(job.Key)}.{SlugOf(call.Point)}"
-        select Create(subject, suffix, Describe(project.Cluster, job.Key), script);
+        select Create(subject, suffix, Describe(project.Cluster, job.Key), script) with
+        {
+            CanWait = IsCostlyJob(project, study, call),
+        };
 
     /// <remarks>The signal comes shortly before the write.</remarks>
     protected override ScriptResult Perform(ScriptedRun run, OperationStudy study)

@@ -10,7 +10,7 @@ namespace Faultline.Workbench.Experiments.Running;
 /// <remarks>They are sent hundreds of times, so each must add calls, and must work any number of times.</remarks>
 internal static class ProbeSelection
 {
-    private const int MaxRequests = 6, MaxCalls = 16, Passes = 3;
+    private const int MaxRequests = 6, MaxCalls = 16, MaxSubstitutes = 2, Passes = 3;
 
     /// <summary>Gets the steps with their setup; null if the other probes reach as much.</summary>
     public static RequestList? Choose(ProjectOutline project)
@@ -27,17 +27,36 @@ internal static class ProbeSelection
         var chosen = Cover(candidates, project, rehearsal.Branches.Idle);
         if (chosen.Count == 0) return null;
 
-        var requests = WithSetup(rehearsal.Requests, chosen);
+        var repeated = Repeat(rehearsal, chosen);
+
+        // A cache can answer a repeated read, and then only a write reaches the database.
+        var lost = candidates.Where(sent => chosen.Contains(sent.Step.Name)).SelectMany(CalleesOf)
+            .Except(repeated.SelectMany(CalleesOf)).ToList();
+        var writes = candidates.Where(sent => !sent.Step.IsRead && !chosen.Contains(sent.Step.Name))
+            .Where(sent => CalleesOf(sent).Intersect(lost).Any()).Take(MaxSubstitutes).ToList();
+        if (writes.Count > 0) repeated = Repeat(rehearsal, NamesOf([.. repeated, .. writes]));
+        return repeated.Count == 0 ? null : WithSetup(rehearsal.Requests, NamesOf(repeated));
+
+        IEnumerable<NodeId> CalleesOf(SentStep sent) =>
+            sent.Calls.Where(call => !rehearsal.Branches.Idle.Has(call)).Select(static call => call.Point.Callee);
+
+        static HashSet<string> NamesOf(List<SentStep> steps) => [.. steps.Select(static sent => sent.Step.Name)];
+    }
+
+    /// <summary>Sends some steps several times, and gets the last result of each that has always worked.</summary>
+    private static List<SentStep> Repeat(Rehearsal rehearsal, HashSet<string> names)
+    {
+        var requests = WithSetup(rehearsal.Requests, names);
         using var branch = rehearsal.Branches.Open(requests);
+        var all = new List<SentStep>();
         for (var pass = 0; pass < Passes; pass++)
         {
-            foreach (var step in requests.Steps.Where(step => pass == 0 || !step.IsSetup))
-                if (!branch.Send(step).HasWorked)
-                    chosen.Remove(step.Name);
+            foreach (var step in requests.Steps.Where(step => pass == 0 || !step.IsSetup)) all.Add(branch.Send(step));
             branch.Client.BeginPass(requests);
         }
 
-        return chosen.Count == 0 ? null : WithSetup(rehearsal.Requests, chosen);
+        var results = all.Where(static sent => !sent.Step.IsSetup).GroupBy(static sent => sent.Step.Name);
+        return [.. results.Where(static same => same.All(static sent => sent.HasWorked)).Select(Enumerable.Last)];
     }
 
     /// <summary>Takes one request for each link, then the user's own, and others while the calls stay few.</summary>

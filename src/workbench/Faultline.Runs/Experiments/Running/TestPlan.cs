@@ -15,7 +15,7 @@ internal sealed class TestPlan
     /// <summary>With more operations, each gets its best experiments before any gets the others.</summary>
     private const int ManyOperations = 8;
 
-    /// <summary>So many operations come before further restarts, if one restart costs as much as several.</summary>
+    /// <summary>So many operations come before further restarts, if there are many, or a restart is costly.</summary>
     private const int LeadingOperations = 12;
 
     private readonly TestOptions _options;
@@ -79,8 +79,8 @@ internal sealed class TestPlan
     public List<(Step Step, string Reason)> Unchecked { get; } = [];
 
     /// <summary>Gets whether the other experiments should still wait for more operations.</summary>
-    public bool PrefersData =>
-        _subjects.Count > 0 && _studied < LeadingOperations && Used.Project.Services.Any(Used.Project.IsCostly);
+    public bool PrefersData => _subjects.Count > 0 && _studied - Unchecked.Count < LeadingOperations
+        && (_hasManyOperations || Used.Project.Services.Any(Used.Project.IsCostly));
 
     private List<string> Prefixes { get; }
 

@@ -68,12 +68,12 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
 
     /// <summary>Makes the workload, and rehearses it.</summary>
     /// <param name="given">What the user has given.</param>
-    /// <param name="isLate">Says whether the time for generating is over.</param>
-    public Testbed WithWorkload(GivenRequests given, Func<bool> isLate)
+    /// <param name="spent">Gets the share of the time for generating that has passed.</param>
+    public Testbed WithWorkload(GivenRequests given, Func<double> spent)
     {
         var branches = Runner.Controls.BranchesAt(Project.Start);
         var (requests, reach) = WorkloadGenerator.Run(
-            branches, Project, given, RecordedTest.Of(Project.Cluster, Passes), isLate);
+            branches, Project, given, RecordedTest.Of(Project.Cluster, Passes), spent);
         var workload = Runner.Controls.RehearsalOf(HttpFileWriter.Write(requests), Project.Start);
         foreach (var sent in workload.Sent.Where(static sent => sent.Step.IsLogin)) RequestSecrets.Add(sent.Reply);
         return this with { Project = Project with { Workload = workload, Reach = reach } };

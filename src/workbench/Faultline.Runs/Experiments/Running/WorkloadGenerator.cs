@@ -10,6 +10,7 @@ using Faultline.Workbench.Requests.Files;
 using Faultline.Workbench.Requests.Forms;
 using Faultline.Workbench.Requests.Generating;
 using Faultline.Workbench.Requests.Recording;
+using Faultline.Workbench.Requests.Scripts;
 using Faultline.Workbench.Requests.Sending;
 
 namespace Faultline.Workbench.Experiments.Running;
@@ -47,21 +48,25 @@ internal sealed partial class WorkloadGenerator
         .ThenBy(probe => !Routes.Published(Cluster).Any(port => port.Node == probe.Host))
         .ThenBy(probe => _project.Usage.Needs.All(pair => pair.Caller != probe.Host));
 
+    private ScriptApi Scripts => field ??= new ScriptApi(
+        Ports.Where(port => Cluster.SpecOf(port.Host).GetsRequests && !IsThirdParty(port.Host))
+            .Select(port => Site.Of(_explorer, port, _given.Headers)));
+
     /// <param name="branches">Opens branches of the project.</param>
     /// <param name="project">The project.</param>
     /// <param name="given">What the user has given.</param>
     /// <param name="test">The user's test; null for none.</param>
-    /// <param name="isLate">Says whether the time for generating is over.</param>
+    /// <param name="spent">Gets the share of the time for generating that has passed.</param>
     /// <exception cref="BadInputException">No request of the user's file works.</exception>
     public static (RequestList Requests, Reach Reach) Run(
-        Branches branches, ProjectOutline project, GivenRequests given, RecordedTest? test, Func<bool> isLate)
+        Branches branches, ProjectOutline project, GivenRequests given, RecordedTest? test, Func<double> spent)
     {
         var recorded = given.Requests.IsComplete ? null : test?.Requests;
         var own = new RequestList([.. given.Requests.Steps, .. recorded?.Steps ?? []])
         {
             Variables = [.. given.Requests.Variables, .. recorded?.Variables ?? []],
         };
-        using var explorer = new Explorer(branches, own, isLate);
+        using var explorer = new Explorer(branches, own, spent);
         var generator = new WorkloadGenerator(explorer, project, given);
         generator.SendFile();
         if (recorded is not null) generator.Send(recorded, "the test");
@@ -123,7 +128,7 @@ internal sealed partial class WorkloadGenerator
         var followsAlone = _explorer.HasUnkeptEffect && !(step.IsAlone && step.IsRead);
         if (followsAlone) _explorer.Undo();
         var sent = _explorer.Send(step);
-        _explorer.Keep(step);
+        _explorer.Keep(sent.Step);
         _explorer.Reach.Take(sent);
         if (sent is { HasWorked: true, Request.Node: var node } && SessionOf(sent) is [_, ..] headers)
             _sessions[node] = headers;
@@ -165,11 +170,15 @@ internal sealed partial class WorkloadGenerator
         }
 
         NoteOtherPorts();
-        if (_explorer.IsExhausted)
+        if (_explorer.IsHurried)
+        {
+            _explorer.Reach.Gaps.Add("further operations: the time limit has cut the search for requests short");
+        }
+        else if (_explorer.IsExhausted)
         {
             _explorer.Reach.Gaps.Add(
                 $"further operations: generating stops after {Figures.Count(Explorer.MaxRequests)} "
-                + $"requests, {Explorer.MaxUndos} restores, or half of the time limit");
+                + $"requests or {Explorer.MaxUndos} restores");
         }
     }
 
@@ -181,6 +190,7 @@ internal sealed partial class WorkloadGenerator
     {
         var api =
             _given.Document is { } given && _documents.Count == 0 ? ApiFinder.At(site, given) : ApiFinder.Find(site);
+        if (mayWrite && _documents.Count == 0) api ??= Scripts.At(site);
         if (api is not null)
         {
             if (!_documents.Add(string.Concat(api.Document.Operations.Select(static one => one.Name)))) return;

@@ -56,7 +56,7 @@ internal sealed partial record DataMasks
         {
             Fields =
             [
-                .. record.Fields.Where(static one => !Bookkeeping.IsMatch(one.Name))
+                .. record.Fields.Where(one => !IsIgnored(new(record.View, record.Path, one.Name)))
                     .Select(one => (one.Name, Value: MaskOf(new(record.View, record.Path, one.Name), one.Value)))
                     .OrderBy(static one => one.Name, StringComparer.Ordinal)
                     .ThenBy(static one => one.Value, StringComparer.Ordinal),
@@ -75,6 +75,10 @@ internal sealed partial record DataMasks
         foreach (var item in other) counts[item] = counts.GetValueOrDefault(item) - 1;
         return counts.Where(static pair => pair.Value != 0).Select(static pair => pair.Key);
     }
+
+    /// <summary>A field that varies may also be absent, like the count of a state in which no job is.</summary>
+    private bool IsIgnored(Column column) =>
+        Bookkeeping.IsMatch(column.Name) || (column.Name is not "" && Varying.Contains(column));
 
     private bool MayBeGenerated(string value) =>
         Code.IsMatch(value) && !_sent.Contains(value) && !ValueShapes.HasTime(value);

@@ -55,9 +55,12 @@ internal sealed class Api
             var shape = SampleValues.Text.Replace(
                 string.Concat(step.Texts), text => string.CompareOrdinal(text.Value, newest) > 0 ? "" : text.Value);
             var sent = tried.Add(shape) ? explorer.Send(step) : null;
+            if (sent is not null && Site.IsFallback(sent)) sent = sent with { HasWorked = false };
             if (sent is not null) explorer.Reach.Take(sent);
             if (sent is { HasWorked: true }) yield return (sent, path);
-            goesOn = sent is { HasWorked: false } ? attempt.Learn(sent.Reply, maker.Fields) : attempt.Advance();
+            goesOn = sent is { HasWorked: false }
+                ? attempt.Learn(sent.Reply, maker.Fields, operation.IsGuessed)
+                : attempt.Advance();
         }
     }
 }

@@ -13,6 +13,9 @@ internal sealed record ApiOperation(string Method, string Route, IReadOnlyList<I
 
     public bool IsRead => Method == "GET";
 
+    /// <summary>Gets whether a script is its source, so that it may have any other parameters and fields.</summary>
+    public bool IsGuessed { get; init; }
+
     public int Depth => Route.AsSpan().Count('{');
 
     /// <summary>Gets the type of its body; null if it has none.</summary>
@@ -34,6 +37,9 @@ internal sealed partial class ApiDocument
 
     public List<ApiOperation> Operations { get; } = [];
 
+    /// <summary>Gets the length of its text.</summary>
+    public int Length { get; private init; }
+
     /// <summary>Gets the parts that cannot be read, each with its reason.</summary>
     public List<string> Skipped { get; } = [];
 
@@ -48,7 +54,7 @@ internal sealed partial class ApiDocument
     public static ApiDocument? Parse(string text)
     {
         if (!Signature.IsMatch(text)) return null;
-        var document = new ApiDocument();
+        var document = new ApiDocument { Length = text.Length };
         document.Try("the document", () => document.Read(ApiText.Parse(text)));
         return document;
     }

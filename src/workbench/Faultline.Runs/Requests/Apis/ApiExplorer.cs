@@ -14,9 +14,13 @@ internal sealed class ApiExplorer(Api api)
 
     private const int SmallApi = 60, TriesOfRead = 3;
 
+    /// <summary>After this share of the time, the reads and the writes that run alone need the rest.</summary>
+    private const double CreationEnd = 0.55;
+
     /// <summary>A request with more counted work is kept rarely, because the workload runs several times.</summary>
     private const long CostlyRequest = 5_000;
 
+    private readonly List<ApiOperation> _queries = [];
     private readonly HashSet<string> _costlyNouns = [];
     private readonly Dictionary<ApiOperation, (Attempt Attempt, bool HasWritten)> _kept = [];
 
@@ -51,8 +55,9 @@ internal sealed class ApiExplorer(Api api)
             api.Paths.List(read, api.Paths.Bind(read)[0]);
         CreateObjects(writes);
 
+        writes.RemoveAll(_queries.Contains);
         foreach (var write in writes) api.Paths.Bind(write);
-        foreach (var read in Reads) AddRead(read);
+        foreach (var read in Reads.Concat(_queries)) AddRead(read);
         api.Paths.Learns = false;
         foreach (var write in writes.OrderBy(RankOf)) AddAlone(write);
         if (writes.Count > 0) Explorer.Undo();
@@ -72,6 +77,9 @@ internal sealed class ApiExplorer(Api api)
     {
         var creators = writes.FindAll(write => write.Method is "POST" or "PUT" && !Accounts.Hazard.IsMatch(write.Route)
             && !Step.Deletes(write.Name));
+
+        // Later, the background jobs of other writes could make a query look like a write.
+        creators = [.. creators.OrderBy(static creator => creator.Depth > 0 || !Queries.IsLikely(creator.Name))];
         for (var round = 0; round < Rounds; round++)
         {
             var before = api.Objects.Created.Count;
@@ -86,12 +94,19 @@ internal sealed class ApiExplorer(Api api)
     {
         if (IsUpdate(operation) || (operation.Depth <= 1 && _costlyNouns.Contains(Nouns.OfRoute(operation.Route))))
             return true;
+        if (_kept.Count > 0 && Explorer.IsPast(CreationEnd)) return true;
         var attempt = new Attempt();
         var copies = api.Document.Operations.Count <= SmallApi ? 3 : 2;
         var search = isFirstRound ? api.Search(operation, attempt) : api.Search(operation, attempt, tries: 5);
         for (var copy = 0; copy < copies; copy++, search = api.Search(operation, attempt.Copy(), tries: 1))
         {
             if (search.FirstOrDefault() is not ({ } sent, { } path)) return copy > 0;
+            if (sent.Step.IsQuery)
+            {
+                _queries.Add(operation);
+                return true;
+            }
+
             if (HasSpoiled(path))
             {
                 Explorer.Undo();
@@ -102,7 +117,7 @@ internal sealed class ApiExplorer(Api api)
             Explorer.Keep(sent.Step with { IsSetup = true });
             api.Objects.AddCreated(created);
             _kept.TryAdd(operation, (attempt, HasWritten(sent)));
-            var isAction = operation.Depth > 0 && sent.Reply.Status != 201;
+            var isAction = (operation.Depth > 0 || Nouns.IsAction(operation.Route)) && sent.Reply.Status != 201;
             if (isAction) _actions.Add((sent.Step.Method, sent.Step.Url, sent.Step.Body));
             if (sent.Work > CostlyRequest) _costlyNouns.Add(created.Noun);
             if (isAction || (sent.Work > CostlyRequest && copies < 3)
@@ -124,11 +139,12 @@ internal sealed class ApiExplorer(Api api)
     private void AddRead(ApiOperation read)
     {
         // Writes also refer to the second and the third object of a kind.
-        var count = read.Depth > 0 && api.Document.Operations.Count <= SmallApi ? 3 : 1;
-        foreach (var (sent, _) in api.Search(read, new Attempt(), TriesOfRead).Take(count))
+        var count = (read.Depth > 0 && api.Document.Operations.Count <= SmallApi) || read.IsGuessed ? 3 : 1;
+        var tries = read.IsGuessed ? 2 * TriesOfRead : TriesOfRead;
+        foreach (var (sent, _) in api.Search(read, new Attempt(), tries).Take(count))
         {
             api.Site.OfferAsGuard(sent);
-            if (!sent.Reply.IsCut) Explorer.Add(sent.Step);
+            if (sent.Step.IsRead && !sent.Reply.IsCut) Explorer.Add(sent.Step);
         }
     }
 
@@ -144,11 +160,13 @@ internal sealed class ApiExplorer(Api api)
             return;
         }
 
+        if (sent.Step.IsQuery) return;
         Explorer.Add(sent.Step with { IsAlone = true });
         AddReadsOf(operation, sent, path);
         var isCheapToUndo = api.Document.Operations.Count <= SmallApi;
         if (sent.Step.IsDeletion) _deleted.Add(path.Seen + '/');
-        if (isCheapToUndo || Accounts.Hazard.IsMatch(operation.Route)) Undo();
+        var hasDeletedUnknown = sent.Step.IsDeletion && operation.Depth == 0;
+        if (isCheapToUndo || hasDeletedUnknown || Accounts.Hazard.IsMatch(operation.Route)) Undo();
         else if (sent.Step.IsDeletion ? !api.Site.IsIntact() : HasSpoiled(path)) Undo();
     }
 

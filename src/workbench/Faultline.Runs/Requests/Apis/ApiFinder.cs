@@ -18,6 +18,8 @@ internal static partial class ApiFinder
         "/q/openapi", "/openapi", "/apispec_1.json", "/server/specs/oas", "/api/swagger.json", "/swagger.yaml",
     ];
 
+    public static IReadOnlyList<string> UsualBasePaths { get; } = ["/api", "/api/v1"];
+
     /// <summary>Gets the API of a site; null if it describes none.</summary>
     public static Api? Find(Site site)
     {
@@ -44,7 +46,7 @@ internal static partial class ApiFinder
         var reads = document.Operations.Where(static read => read is { IsRead: true, Depth: 0, Route: not "/" })
             .Take(3);
         string[] candidates = [document.BasePath, "", target?[..target.Split('?')[0].LastIndexOf('/')] ?? ""];
-        var basePath = candidates.Distinct().FirstOrDefault(HasRoutes, document.BasePath);
+        var basePath = candidates.Union(UsualBasePaths).FirstOrDefault(HasRoutes, document.BasePath);
         return new Api(site, document, basePath) { Target = target };
 
         bool HasRoutes(string path) => reads.Any(read =>
@@ -56,7 +58,8 @@ internal static partial class ApiFinder
     {
         if (api.Target is null) return null;
         var reply = api.Site.Explorer.Send(api.Site.Get(api.Target) with { Headers = headers }).Reply;
-        var document = reply.IsSuccess ? ApiDocument.Parse(WithoutScript(reply.Body)) : null;
+        var isLonger = reply.IsSuccess && reply.Body.Length > api.Document.Length;
+        var document = isLonger ? ApiDocument.Parse(WithoutScript(reply.Body)) : null;
         return document?.Operations.Count > api.Document.Operations.Count
             ? new Api(api.Site, document, api.BasePath)
             : null;

@@ -68,7 +68,7 @@ internal sealed partial class ApiLogin(Api api)
         foreach (var operation in reads.Concat(writes).TakeWhile(one => one.IsRead || denied is null))
         {
             var path = api.BasePath + operation.Route;
-            var sent = Explorer.Send(Site.Request(operation.Method, Parameter.Replace(path, "1"), path));
+            var sent = Explorer.Send(Site.Request(operation.Method, PathBinder.SampleOf(path), path));
             if (operation.IsRead) Site.OfferAsGuard(sent);
             else if (sent.HasWorked) Explorer.Undo();
             if (Site.Guard is not null) return null;
@@ -135,7 +135,4 @@ internal sealed partial class ApiLogin(Api api)
 
     [GeneratedRegex("(?i)^(?!refresh|csrf)(.*token|jwt|access|(api_?)?key|)$")]
     private static partial Regex TokenField { get; }
-
-    [GeneratedRegex(@"\{[^{}]*\}")]
-    private static partial Regex Parameter { get; }
 }

@@ -29,7 +29,11 @@ internal sealed partial class Attempt
     /// <summary>Gets the values that the last error has listed as valid.</summary>
     public IReadOnlyList<string> Hints { get; private set; } = [];
 
-    public Attempt Copy() => new() { _stage = _stage, _blames = new(_blames), Demanded = [.. Demanded], Hints = Hints };
+    /// <summary>Gets the words of the first error that has missed an object. One may be that object's kind.</summary>
+    public IReadOnlyList<string> Missed { get; private set; } = [];
+
+    public Attempt Copy() =>
+        new() { _stage = _stage, _blames = new(_blames), Demanded = [.. Demanded], Hints = Hints, Missed = Missed };
 
     /// <summary>Gets how many values of a field have been refused.</summary>
     public int BlamesOf(string name) => _blames.GetValueOrDefault(name);
@@ -50,12 +54,18 @@ internal sealed partial class Attempt
     /// <summary>Learns from a request that has failed.</summary>
     /// <param name="reply">Its reply.</param>
     /// <param name="fields">Its fields, each with its value, or with null if it was left out.</param>
+    /// <param name="isGuessed">Whether no document lists the fields, so that any name in an error may be one.</param>
     /// <returns>Whether another request is worth a try.</returns>
-    public bool Learn(Reply reply, IReadOnlyList<(string Name, string? Value)> fields)
+    public bool Learn(Reply reply, IReadOnlyList<(string Name, string? Value)> fields, bool isGuessed)
     {
         if (reply.Status is 0 or 401 or 501 || (reply.IsFailure && ++_serverErrors == MaxServerErrors)) return false;
-        if (_repairs == MaxRepairsOfStage || !Repair(MessageOf(reply), fields)) return Advance();
-        _repairs++;
+        var (message, demanded) = (MessageOf(reply), Demanded.Count);
+        if (reply.Status == 404 && Missed.Count == 0) (Missed, _repairs) = (Nouns.WordsOf(message), 0);
+        if (isGuessed && Demand(NamesIn(Mentioned, message), fields)) return true;
+        if (_repairs == MaxRepairsOfStage || !Repair(message, fields)) return Advance();
+
+        // Many servers name one missing field at a time.
+        if (Demanded.Count == demanded) _repairs++;
         return true;
     }
 
@@ -69,24 +79,37 @@ internal sealed partial class Attempt
         return text[..Math.Min(text.Length, 4_000)];
     }
 
+    private static IEnumerable<string> NamesIn(Regex pattern, string message) =>
+        pattern.Matches(message).Select(static match => match.Groups["name"].Value);
+
+    /// <returns>Whether any of the names is new.</returns>
+    private bool Demand(IEnumerable<string> names, IReadOnlyList<(string Name, string? Value)> fields)
+    {
+        var missing = names
+            .Where(name => !Demands(name) && !fields.Any(input => input.Value is not null && input.Name == name))
+            .DistinctBy(Nouns.Plain).ToList();
+        Demanded.AddRange(missing);
+        return missing.Count > 0;
+    }
+
     private bool Repair(string message, IReadOnlyList<(string Name, string? Value)> fields)
     {
         var words = $" {string.Join(' ', Nouns.WordsOf(message))} ";
         var named = fields.Where(
             input => input.Value is { Length: >= 6 } value && message.Contains(value, StringComparison.Ordinal))
             .ToList();
+        if (named.Count == 0) named = [.. fields.Where(input => IsQuoted(input.Name))];
         if (named.Count == 0) named = [.. fields.Where(input => IsIn(words, input.Name))];
 
-        var missing = Missing.Matches(message).Select(static match => match.Groups["name"].Value)
-            .Concat(named.Where(static input => input.Value is null).Select(static input => input.Name))
-            .Where(name => !Demands(name) && !fields.Any(input => input.Value is not null && input.Name == name))
-            .DistinctBy(Nouns.Plain).ToList();
-        Demanded.AddRange(missing);
-        if (missing.Count > 0) return true;
+        var omitted = named.Where(static input => input.Value is null).Select(static input => input.Name);
+        if (Demand(NamesIn(Missing, message).Concat(omitted), fields)) return true;
 
         Hints = [.. Listed.Match(message).Groups["value"].Captures.Select(static value => value.Value).Concat(Hints)];
         foreach (var name in named.Select(static input => input.Name).Distinct()) _blames[name] = BlamesOf(name) + 1;
         return named.Count > 0;
+
+        bool IsQuoted(string name) =>
+            "'\"".Any(quote => message.Contains($"{quote}{name}{quote}", StringComparison.Ordinal));
 
         static bool IsIn(string words, string name) => Nouns.WordsOf(name) is [_, ..] own
             && (words.Contains($" {string.Join(' ', own)} ", StringComparison.Ordinal)
@@ -101,11 +124,16 @@ internal sealed partial class Attempt
     private static partial Regex Envelope { get; }
 
     [GeneratedRegex("""
-        (?i)(?<name>\b(?!field\b|is\b)[a-z_]\w*)['"\]:]*\ ((is|are)\ )?(required(?!\ (field|prop))|missing(?!\ \w))
+        (?i)(?<name>\b(?!(field|is|for|a|missing)\b)[a-z_]\w*)['"\]:]*\ ((is|are)\ )?(required(?!\ (field|prop))|missing(?!\ \w))
         | (missing|required)\ (\w+\ )?(field|property|parameter|option|key)s?:?\ ['"]?(?<name>[a-z_]\w*)
         | \b(?<name>[a-z_]\w*)(?=(,\ \w+)*\ and\ \w+\ are\ required)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Missing { get; }
+
+    [GeneratedRegex("""
+        (?i:parameter|field|column|property|path)\ ['"`](?<name>[A-Za-z]\w*)['"`] | \b(?<name>[a-z]+(_id|_uuid|Id))\b
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Mentioned { get; }
 
     [GeneratedRegex(@"(?i)(one of|permitted|allowed values|values are|should be(?= '))\W+"
         + """((?<value>[\w-]+)['"]?[,|] ?['"]?){1,4}""")]

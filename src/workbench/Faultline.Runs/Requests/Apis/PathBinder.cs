@@ -36,6 +36,9 @@ internal sealed partial class PathBinder(Site site, ApiDocument document, string
     /// <summary>Gets a route without the names of its parameters.</summary>
     public static string ShapeOf(string route) => Parameter.Replace(route, "{}").TrimEnd('/');
 
+    /// <summary>Gets some path of a route. It need not exist.</summary>
+    public static string SampleOf(string route) => Parameter.Replace(route, "1");
+
     /// <summary>Gets the read of a route; null if the document has none.</summary>
     public ApiOperation? ReadOf(string route) => _reads[ShapeOf(route)].FirstOrDefault();
 

@@ -30,9 +30,11 @@ internal sealed partial class RequestMaker(
     public Step Complete(Step step)
     {
         var query = ParametersIn(ParameterLocation.Query);
+        if (operation is { IsGuessed: true, IsRead: true })
+            query.AddRange(MembersOf(new ApiSchema(null), 0).Select(static one => (one.Name, one.Value.Text)));
         step = step.WithDefaults(ParametersIn(ParameterLocation.Header));
         if (query.Count > 0) step = step with { Url = $"{step.Url}?{FormBody.UrlEncoded(query)}" };
-        var lacksBody = operation.Method is "POST" or "PUT" or "PATCH" && attempt.Demanded.Count > 0;
+        var lacksBody = (operation.Method != "DELETE" || operation.IsGuessed) && attempt.Demanded.Count > 0;
         if (operation.IsRead || (operation.MediaType is null && !lacksBody)) return step;
 
         var (type, body) = BodyOf(operation.MediaType ?? "application/json", new ApiSchema(operation.Schema));
@@ -86,7 +88,13 @@ internal sealed partial class RequestMaker(
         var members = new List<(string, ApiValue, ApiSchema)>();
         var properties = schema.Properties.Take(MaxFields).ToList();
         var requiresNothing = !properties.Exists(property => schema.Requires(property.Name));
-        if (properties.Count == 0) properties = attempt.Demanded.ConvertAll(static name => (name, new ApiSchema(null)));
+        var mayLackFields = depth == 0 && (operation.IsGuessed || attempt.Style == BodyStyle.Least);
+        if (properties.Count == 0 || mayLackFields)
+        {
+            var demanded = attempt.Demanded.Select(static name => (Name: name, new ApiSchema(null)));
+            properties = [.. properties.UnionBy(demanded, static property => property.Name)];
+        }
+
         foreach (var (name, own) in properties.TakeWhile(_ => depth < MaxDepth && Fields.Count < MaxFields))
         {
             if (own.IsReadOnly && !attempt.Demands(name)) continue;
@@ -103,11 +111,12 @@ internal sealed partial class RequestMaker(
     private bool Wants(string name, ApiSchema schema, bool isSmall) => attempt.Style switch
     {
         _ when NamesObject(name) => false,
+        BodyStyle.Usual when Queries.IsLikely(operation.Name) => false,
         BodyStyle.All => true,
         _ when IsFile(schema) || RequestKey.IsMatch(name) || VersionField.IsMatch(name) => true,
         BodyStyle.Least => name is "title" or "description" or "body",
         _ when name == "id" => false,
-        _ when schema.Type == JsonSchemaType.Boolean => IsEnabling(name),
+        _ when schema.Type == JsonSchemaType.Boolean => Enabling.IsMatch(name),
         _ when Nouns.WordsOf(name) is [_, _, _, ..] => isSmall && !SampleValues.IsFreeText(name),
         _ when SampleValues.IsFreeText(name) || Amount.IsMatch(name) || schema.Choices.Any() => true,
         BodyStyle.Examples => schema.Examples.Any() || isSmall,
@@ -120,8 +129,9 @@ internal sealed partial class RequestMaker(
         && path.Owner?.Fields.GetValueOrDefault(Nouns.Plain(name))?.Seen == value.Seen
         && SampleValues.IsOwn(value.Seen);
 
-    /// <summary>An active webhook would make each later request call a host that does not exist.</summary>
-    private bool IsEnabling(string name) => Enabling.IsMatch(name) && _noun is not ("hook" or "webhook");
+    /// <summary>An active webhook or automation would react to each later request, and perhaps to itself.</summary>
+    private bool IsEnabling(string name) =>
+        Enabling.IsMatch(name) && _noun is not ("hook" or "webhook" or "automation" or "trigger" or "monitor");
 
     /// <returns>The value; null to leave an optional field out.</returns>
     private ApiValue? ValueOf(string name, ApiSchema schema, int depth, bool isRequired)
@@ -174,7 +184,7 @@ internal sealed partial class RequestMaker(
         var references = Rotate(name, [.. ReferencesFor(name, schema)]);
         var examples = schema.Examples.OfType<JsonValue>().Select(ApiValue.Of).Take(1).ToList();
         var invented = Invent(name, schema);
-        var isOwnName = depth == 1 && !Nouns.IsId(name)
+        var isOwnName = depth == 1 && !Nouns.IsId(name) && !Nouns.IsAction(operation.Route)
             && (Nouns.Of(name) == _noun || Nouns.WordsOf(name) is ["new", ..]);
         IEnumerable<ApiValue> first = attempt.Style switch
         {
@@ -185,8 +195,27 @@ internal sealed partial class RequestMaker(
             _ => isOwnName || references.Count == 0 ? invented : references,
         };
         return [.. first.Take(1), .. attempt.Hints.Take(1)
-            .Select(ApiValue.Of), .. examples, .. references.Take(1), .. invented, .. references.Take(2)];
+            .Select(ApiValue.Of), .. examples, .. references.Take(1), .. MissedFor(name), .. invented,
+            .. references.Take(2)];
     }
+
+    /// <summary>In <c>/models/update</c>, a field names an object that <c>/models/create</c> has made.</summary>
+    private List<ApiValue> SubjectsFor(string name)
+    {
+        var isKey = Nouns.IsId(name) || name is "name" or "version" || operation.IsRead || Step.Deletes(operation.Name);
+        if (!isKey || operation.Depth > 0 || !Nouns.IsAction(operation.Route)) return [];
+        var folder = path.Seen[..(path.Seen.LastIndexOf('/') + 1)];
+        var near = objects.Created.Where(known => known.Collection.StartsWith(folder, StringComparison.Ordinal));
+        return [.. ValuesOf(near.OrderBy(known => known.Noun != _noun), name)];
+    }
+
+    /// <summary>After "model fl100007 not found", that field gets the same field of a model.</summary>
+    private IEnumerable<ApiValue> MissedFor(string name) =>
+        ValuesOf(attempt.Missed.SelectMany(objects.Named), name).Take(1);
+
+    private static IEnumerable<ApiValue> ValuesOf(IEnumerable<KnownObject> owners, string name) => owners
+        .Select(owner => owner.Fields.GetValueOrDefault(Nouns.Plain(name))).OfType<ApiValue>()
+        .DistinctBy(static value => value.Seen).Take(4);
 
     /// <summary>Two references in one request, such as the accounts of a transfer, get different objects.</summary>
     private List<ApiValue> Rotate(string name, List<ApiValue> references)
@@ -200,6 +229,7 @@ internal sealed partial class RequestMaker(
 
     private IEnumerable<ApiValue> ReferencesFor(string name, ApiSchema schema)
     {
+        if (SubjectsFor(name) is [_, ..] subjects) return subjects;
         if (RequestKey.IsMatch(name) || Nouns.Plain(name) is "email" or "content" or "body" or "message" or "key")
             return [];
         var owners = objects.Named(Nouns.Of(name)).ToList();
@@ -224,6 +254,7 @@ internal sealed partial class RequestMaker(
     private List<ApiValue> Invent(string name, ApiSchema schema)
     {
         var isUntyped = schema.First(static part => part.Type) is null;
+        if (isUntyped && PageSize.IsMatch(name)) return [ApiValue.OfJson("100"), ApiValue.OfJson("10")];
         if (schema.IsNumber || (isUntyped && Amount.IsMatch(name)))
         {
             var unique = double.Parse(values.Next().AsSpan(3), CultureInfo.InvariantCulture) + 100;
@@ -242,8 +273,12 @@ internal sealed partial class RequestMaker(
         if (Nouns.Of(name) == "key"
             && schema.First(static part => part.Description)?.Contains("SSH", StringComparison.Ordinal) == true)
             text = values.PublicKey();
-        return [ApiValue.Of(text), .. isUntyped ? [ApiValue.OfJson("1")] : Array.Empty<ApiValue>()];
+        if (!isUntyped) return [ApiValue.Of(text)];
+        return [ApiValue.Of(text), ApiValue.OfJson("1"), ApiValue.Of($"https://example.com/{text}")];
     }
+
+    [GeneratedRegex("(?i)^(limit|max_?results|page_?size|per_?page)$")]
+    private static partial Regex PageSize { get; }
 
     [GeneratedRegex("(?i)idempoten|request.?id")]
     private static partial Regex RequestKey { get; }

@@ -108,6 +108,7 @@ internal sealed partial class HttpFile
         {
             ["@name", var name, ..] => step with { Name = name },
             ["@alone"] => step with { IsAlone = true },
+            ["@read"] => step with { IsQuery = true },
             ["@login"] => step with { IsLogin = true },
             ["@setup"] => step with { IsSetup = true },
             ["@generated"] => step with { IsGenerated = true },

@@ -28,7 +28,7 @@ internal static partial class HttpFileWriter
         [
             (true, $"name {step.Name}"), (step.IsGenerated, "generated"), (step.IsLogin, "login"),
             (step.IsSetup, "setup"), (step.IsAlone, "alone"), (!step.FollowsRedirects, "no-redirect"),
-            (step.Delay > TimeSpan.Zero, $"delay {Duration.Format(step.Delay)}"),
+            (step.IsQuery, "read"), (step.Delay > TimeSpan.Zero, $"delay {Duration.Format(step.Delay)}"),
         ];
         string[] head =
         [

@@ -9,6 +9,9 @@ internal sealed class FormExplorer(Site site)
 {
     private const int MaxForms = 150, SmallSite = 10;
 
+    /// <summary>Shares of the time. Only the last stage gives writes to test, so the others must leave it some.</summary>
+    private const double FirstCrawlEnd = 0.25, CreationEnd = 0.45, SecondCrawlEnd = 0.75;
+
     private readonly SiteMap _map = new(site);
     private readonly HashSet<string> _tried = [], _kept = [];
 
@@ -19,14 +22,14 @@ internal sealed class FormExplorer(Site site)
     {
         string[] entries = ["/", (mayWrite ? new FormLogin(site, _map).Run() : null) ?? "/"];
         _map.Restart(entries);
-        _map.Crawl();
-        if (mayWrite && CreateObjects())
+        _map.Crawl(FirstCrawlEnd);
+        if (mayWrite && CreateObjects(CreationEnd) && !Explorer.IsPast(CreationEnd))
         {
             // Lists now have links that they lacked, and the ids must be those that the kept steps give.
             Explorer.Undo();
             _map.Restart(entries);
-            _map.Crawl();
-            CreateObjects();
+            _map.Crawl(SecondCrawlEnd);
+            CreateObjects(SecondCrawlEnd);
         }
 
         AddReads();
@@ -40,11 +43,12 @@ internal sealed class FormExplorer(Site site)
     private static bool HasEffect(SentStep sent) => sent.HasWorked && !Site.IsDenial(sent.Reply)
         && (sent.Reply.IsRedirected || sent.Calls.Count == 0 || sent.Calls.Any(CallEffects.IsWrite));
 
-    private bool CreateObjects()
+    private bool CreateObjects(double until)
     {
         var before = _kept.Count;
         while (_tried.Count < MaxForms && _map.Forms.Values.FirstOrDefault(IsUntriedCreator) is { } form)
         {
+            if (_kept.Count > 0 && Explorer.IsPast(until)) break;
             _tried.Add(form.Operation);
             if (Submit(form) is not { } sent) continue;
             if (!site.IsIntact())
@@ -57,7 +61,7 @@ internal sealed class FormExplorer(Site site)
             _map.Keep(form.Page);
             Explorer.Keep(sent.Step with { IsSetup = true });
             _map.Follow(sent.Reply);
-            _map.Crawl();
+            _map.Crawl(until);
         }
 
         _tried.IntersectWith(_kept);

@@ -21,7 +21,7 @@ internal sealed class FormLogin(Site site, SiteMap map)
     public string? Run()
     {
         map.Restart(site.Root.IsHtml ? ["/", .. UsualPages] : ["/"]);
-        map.Crawl(MaxPages);
+        map.Crawl(until: 1, MaxPages);
         if (site.Guard is not null) return null;
 
         var forms = map.Forms.Values.Where(static form => form.Passwords > 0).ToList();

@@ -34,7 +34,7 @@ internal sealed partial class SiteMap(Site site)
     /// <summary>Slugs look like routes, so the pages directly below one path are limited too.</summary>
     private const int MaxSiblings = 25, MaxSegments = 7;
 
-    private const int GuardCandidates = 12;
+    private const int GuardCandidates = 12, LeastPages = 15;
 
     private readonly Queue<(string Target, string Route, SitePage? Parent)> _due = [];
     private readonly HashSet<string> _routes = [], _harmful = [], _kept = [], _followed = [];
@@ -72,10 +72,17 @@ internal sealed partial class SiteMap(Site site)
     }
 
     /// <summary>Reads the pages that are due, and those to which they lead.</summary>
-    public void Crawl(int most = MaxPages)
+    /// <param name="until">The share of the time after which it stops, once it has a few pages.</param>
+    /// <param name="most">The most pages.</param>
+    public void Crawl(double until, int most = MaxPages)
     {
-        while (most-- > 0 && !Explorer.IsExhausted && _due.TryDequeue(out var next))
-            Visit(next.Target, next.Route, next.Parent);
+        while (most-- > 0 && _due.Count > 0 && !Explorer.IsExhausted && !IsLate())
+        {
+            var (target, route, parent) = _due.Dequeue();
+            Visit(target, route, parent);
+        }
+
+        bool IsLate() => Pages.Count >= LeastPages && Explorer.IsPast(until);
     }
 
     /// <summary>Goes on from the page that has followed a form, since it may show a new object.</summary>
@@ -112,7 +119,8 @@ internal sealed partial class SiteMap(Site site)
         var mayBeSlug = segments.Length > 1 && !Script.IsMatch(route) && !_followed.Contains(route);
         var isCrowded = mayBeSlug && _siblings.GetValueOrDefault(folder) >= MaxSiblings;
         if (IsStatic(target) || IsLogout(target) || _harmful.Contains(route) || isCrowded) return;
-        if (segments.Length > MaxSegments || _routes.Count >= MaxPages || !_routes.Add(route)) return;
+        if (segments.Length > MaxSegments || _routes.Count >= MaxPages || !_routes.Add(ActedOn.Replace(route, "")))
+            return;
         _siblings[folder] = _siblings.GetValueOrDefault(folder) + 1;
         _due.Enqueue((text, route, text == target ? null : from));
     }
@@ -162,8 +170,10 @@ internal sealed partial class SiteMap(Site site)
         }
 
         foreach (var form in WebForm.In(page, html))
-            if (!(Forms.GetValueOrDefault(form.Operation)?.Size >= form.Size))
-                Forms[form.Operation] = form;
+        {
+            if (Forms.TryGetValue(form.Operation, out var first)) form.SetApartFrom(first);
+            if (!(Forms.GetValueOrDefault(form.Operation)?.Size >= form.Size)) Forms[form.Operation] = form;
+        }
     }
 
     [GeneratedRegex(
@@ -178,6 +188,10 @@ internal sealed partial class SiteMap(Site site)
 
     [GeneratedRegex("(?<=[?&])(action|do|route|module|controller|page|tab|title|view|task|op|r)=[A-Za-z][A-Za-z_/:-]*")]
     private static partial Regex Routing { get; }
+
+    /// <summary>Beside an action, a title names an object. One object is enough for each action.</summary>
+    [GeneratedRegex("title=[^&]*&(?=action=)")]
+    private static partial Regex ActedOn { get; }
 
     [GeneratedRegex("""(\b(fetch|get|getJSON)\(|hx-get=)["'`](?<url>/[^"'`$\s]*)["'`]""")]
     private static partial Regex Fetched { get; }

@@ -40,6 +40,10 @@ internal sealed partial class WebForm
         _ => false,
     };
 
+    /// <summary>Gets the fixed fields that tell one target what to do, such as <c>action=add</c>.</summary>
+    private string Purpose => string.Join('&', _inputs.Where(static input => input.Type is "hidden" or "submit")
+        .Select(static input => $"{input.Name}={input.Value}").Where(static pair => Command.IsMatch(pair)).Take(2));
+
     public static IEnumerable<WebForm> In(SitePage page, Page html)
     {
         string[] tokens = ["//meta[@name='csrf-token']/@content", "//*/@data-csrf-token"];
@@ -63,6 +67,13 @@ internal sealed partial class WebForm
             form.Operation = $"{method.ToUpperInvariant()} {SiteMap.RouteOf(target)}";
             yield return form;
         }
+    }
+
+    /// <summary>Makes it an operation of its own, if another form posts to its target with another purpose.</summary>
+    public void SetApartFrom(WebForm other)
+    {
+        if (Purpose is "" || Purpose == other.Purpose) return;
+        Operation += (Operation.Contains('?', StringComparison.Ordinal) ? '&' : '?') + Purpose;
     }
 
     /// <summary>Fills it in. Style 0 has the texts, and each later one makes more or other choices.</summary>
@@ -134,6 +145,9 @@ internal sealed partial class WebForm
 
     [GeneratedRegex("(?i)[cx]srf|nonce")]
     private static partial Regex TokenName { get; }
+
+    [GeneratedRegex(@"^(_?action|do|op|task|cmd|intent|[a-z]+_page|form_(id|name|type))=[A-Za-z][A-Za-z_.-]{0,40}\z")]
+    private static partial Regex Command { get; }
 
     private sealed record Input(string Name, string Type, string Value)
     {

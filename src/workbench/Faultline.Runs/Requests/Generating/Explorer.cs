@@ -9,8 +9,8 @@ namespace Faultline.Workbench.Requests.Generating;
 /// <summary>Tries requests on a branch of a project, and collects those that belong in its workload.</summary>
 /// <param name="branches">Opens the branches.</param>
 /// <param name="given">The variables of the user's own requests.</param>
-/// <param name="isLate">Says whether the time for generating is over.</param>
-internal sealed class Explorer(Branches branches, RequestList given, Func<bool> isLate) : IDisposable
+/// <param name="spent">Gets the share of the time for generating that has passed.</param>
+internal sealed class Explorer(Branches branches, RequestList given, Func<double> spent) : IDisposable
 {
     public const int MaxRequests = 6_000, MaxUndos = 200;
 
@@ -29,6 +29,9 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<bool> 
     /// <summary>Gets whether it has reached one of its limits. It then sends nothing more.</summary>
     public bool IsExhausted { get; private set; }
 
+    /// <summary>Gets whether a stage has ended early, to leave time for the later ones.</summary>
+    public bool IsHurried { get; private set; }
+
     /// <summary>Gets the steps that make the state, then the reads, then the steps that run alone.</summary>
     public IEnumerable<Step> Steps => _kept.Concat(_added.OrderBy(static step => step.IsAlone));
 
@@ -38,6 +41,14 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<bool> 
     public RequestClient Client => Branch.Client;
 
     private Branch Branch => _branch ??= Restore();
+
+    /// <summary>Gets whether a stage must end, because a share of the time has passed.</summary>
+    public bool IsPast(double share)
+    {
+        var isPast = spent() > share;
+        IsHurried |= isPast;
+        return isPast;
+    }
 
     /// <summary>Gets a name for the next step of an operation, such as <c>postOrder2</c>.</summary>
     public string NameFor(string operation)
@@ -59,13 +70,13 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<bool> 
 
     public SentStep Send(Step step)
     {
-        IsExhausted |= step.IsGenerated && (++_requests > MaxRequests || _undos > MaxUndos || isLate());
+        IsExhausted |= step.IsGenerated && (++_requests > MaxRequests || _undos > MaxUndos || IsPast(1));
         if (IsExhausted) return new SentStep(step, null, new Reply(0, "generating has reached its limit"), []);
         var sent = Branch.Send(step);
         Branch.Session.Calls.Clear();
         var hasKilledServer = sent is { Reply.Status: 0, Request.Node: var node } && !Branch.Session.IsUp(node);
         if (Branch.Session.HasEnded || hasKilledServer) Undo();
-        return sent;
+        return Queries.IsProven(sent) ? sent with { Step = step with { IsQuery = true } } : sent;
     }
 
     /// <summary>Sends a step as a stranger, without cookies and credentials.</summary>

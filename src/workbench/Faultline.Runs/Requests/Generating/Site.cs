@@ -51,6 +51,11 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
         form.QuerySelectorAll("input[type=password]").Length == 1
         && form.QuerySelectorAll("input[type=text], input[type=email], input:not([type])").Length is 1 or 2);
 
+    /// <summary>Gets whether a reply is the start page, which many servers send for any unknown path.</summary>
+    public bool IsFallback(SentStep sent) =>
+        sent is { Request.Http.Target: not "/", Reply: { IsHtml: true, IsRedirected: false } }
+        && sent.Reply.Body == Root.Body;
+
     public Step Get(string target, string? route = null) => Request("GET", target, route);
 
     public Step Request(string method, string target, string? route = null)
