@@ -25,7 +25,7 @@ internal sealed class BoxProject : IDisposable
         eval "$HANDLER"
         """;
 
-    private const string Applets = "cat date httpd mkdir mv nc rm seq sh sleep touch tr true wc wget";
+    private const string Applets = "cat chmod date httpd mkdir mv nc rm seq sh sleep stat touch tr true wc wget";
 
     private readonly ClusterFile _file = new();
     private readonly ProgramSystem _system;

@@ -30,6 +30,16 @@ public sealed class ChangedMachineTests : IDisposable
         Assert.Equal([$"{Faultline.Programs.ProgramDate.Usual.ToUnixTimeSeconds()}", "7"], first[..2]);
     }
 
+    /// <summary>A project begins within an hour of its image's build, so virtual and real dates often meet.</summary>
+    [Fact]
+    public void A_snapshot_shows_no_real_time_of_a_folder_at_the_real_date()
+    {
+        var now = Faultline.Programs.ProgramDate.Format(TimeProvider.System.GetUtcNow());
+        using var project = new BoxProject("correct/folder-times", more: $"x-faultline: {{ date: '{now}' }}");
+
+        project.Expect(Faultline.Checking.Verdicts.Verdict.Held, "pause.app.3s");
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -153,7 +153,7 @@ internal static class AsyncCalls
             long written;
             fixed (byte* first = bytes)
                 written = Libc.Call(SystemCall.pwrite64, open.DangerousGetHandle(), (long)first, bytes.Length, start);
-            FileTimes.Set(open, thread.Clock.Date);
+            FileTimes.Set(thread.Machine, open, thread.Clock.Date);
             return written < 0 ? -ENOSPC : written;
         }
 

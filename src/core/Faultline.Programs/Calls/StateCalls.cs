@@ -175,8 +175,7 @@ internal static class StateCalls
     {
         var run = thread.Machine.RealPeriod;
         ref var changed = ref At<TimeValue>(state, at.Changed);
-        var touched = At<TimeValue>(state, at.Touched);
-        bool IsReal(TimeValue time) => run.Contains(time) && !thread.Machine.IsVirtual(time, touched);
+        bool IsReal(TimeValue time) => run.Contains(time) && !thread.Machine.VirtualTimes.Contains(time);
 
         // A sandbox makes some folders anew, and which ones depends on the user and on the mounts.
         var isHidden = changed.Seconds == file?.HiddenTime || (isFolder && file is not null && IsReal(changed));

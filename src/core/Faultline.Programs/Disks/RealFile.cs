@@ -185,7 +185,7 @@ internal sealed partial class RealFile(ProgramHost host, SafeFileHandle place) :
         || SandboxFiles.StateOf(one.Tracee.DescriptorLink(writer.Descriptor), follows: true)?.Id != State.Id);
 
     /// <summary>Sets the time of its last change.</summary>
-    public void SetDate(long date) => FileTimes.Set(_place, date);
+    public void SetDate(long date) => FileTimes.Set(Host.Machine, _place, date);
 
     /// <summary>Holds it by another name from now on, or holds the copy that has taken its place.</summary>
     public void Become(SafeFileHandle other)

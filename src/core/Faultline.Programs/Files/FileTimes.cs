@@ -134,19 +134,23 @@ internal sealed class FileTimes
 
         // Any other time has been corrected before, or is the program's own wish.
         var (first, last) = (thread.Machine.RealStart, RealClock.Date);
-        var touched = new TimeValue(state.Touched.Seconds, state.Touched.Nanoseconds);
         TimeValue Corrected(TimeValue time) =>
-            time.Seconds >= first && time.Seconds <= last && !thread.Machine.IsVirtual(time, touched)
+            time.Seconds >= first && time.Seconds <= last && !thread.Machine.VirtualTimes.Contains(time)
                 ? TimeValue.Nanoseconds(change.Date)
                 : Kept;
         var (accessed, changed) = (Corrected(state.Times.Interval), Corrected(state.Times.Value));
-        if (accessed != Kept || changed != Kept)
-            thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, accessed, changed));
+        if (accessed == Kept && changed == Kept) return;
+        thread.Machine.VirtualTimes.Add(TimeValue.Nanoseconds(change.Date));
+        thread.Process.Host.RealFiles.Watcher.Hide(() => Set(file, accessed, changed));
     }
 
     /// <summary>Sets the time of a file, in nanoseconds since 1970.</summary>
-    public static void Set(SafeFileHandle file, long date) =>
-        Set(file, TimeValue.Nanoseconds(date), TimeValue.Nanoseconds(date));
+    public static void Set(Machine machine, SafeFileHandle file, long date)
+    {
+        var time = TimeValue.Nanoseconds(date);
+        machine.VirtualTimes.Add(time);
+        Set(file, time, time);
+    }
 
     private static unsafe void Set(SafeFileHandle file, TimeValue accessed, TimeValue changed)
     {

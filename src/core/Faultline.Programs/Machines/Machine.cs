@@ -29,9 +29,6 @@ namespace Faultline.Programs.Machines;
 /// <param name="log">Takes what happens.</param>
 internal sealed class Machine(World world, CallLog log)
 {
-    /// <summary>The seconds by which the clocks of hosts usually differ at most.</summary>
-    private const long MaxSkew = 600;
-
     public const long Microsecond = 1_000;
     public const long Second = 1_000_000_000;
 
@@ -75,12 +72,7 @@ internal sealed class Machine(World world, CallLog log)
     /// <inheritdoc cref="RecordedPlace.Private"/>
     public PrivateFolders Private { get; init; } = PrivateFolders.None;
 
-    /// <summary>Gets whether a time of a file, although it lies in the real run, is a virtual one.</summary>
-    /// <remarks>The two overlap in a run with today's date. The kernel writes a time together with ctime.</remarks>
-    /// <param name="time">The time.</param>
-    /// <param name="touched">The file's <c>ctime</c>.</param>
-    public bool IsVirtual(Calls.TimeValue time, Calls.TimeValue touched) => time != touched
-        && time.Seconds >= (Epoch / Second) - MaxSkew && time.Seconds <= ((Epoch + Now) / Second) + MaxSkew;
+    public Files.VirtualTimes VirtualTimes { get; } = new();
 
     /// <summary>Gets the folder for the results of the run, which programs do not see; null for none.</summary>
     public string? Results { get; init; }

@@ -10,6 +10,9 @@ namespace Faultline.Programs.Sandboxes.Tables;
 /// </remarks>
 internal static class AttributeCalls
 {
+    /// <summary>The positions of <c>atime</c> and <c>mtime</c> in the argument of <c>utime</c>.</summary>
+    private const ulong Accessed = 0, Modified = 1;
+
     /// <summary>Gets whether a call changes the mode or an extended attribute.</summary>
     public static bool SetsAttribute(SystemCall call) => SetsMode(call)
         || call is SystemCall.setxattr or SystemCall.lsetxattr or SystemCall.fsetxattr
@@ -24,9 +27,10 @@ internal static class AttributeCalls
     {
         var call = thread.Tracee.Registers.Call;
         if (!SetsAttribute(call) && !SetsTimes(call)) return null;
+        if (SetsTimes(call) && TimeOf(thread, Modified) is { } wish) thread.Machine.VirtualTimes.Add(wish);
         var path = FileOf(thread);
         if (!FileTable.Has(path)) return null;
-        var accessed = SetsTimes(call) ? AccessTimeOf(thread) : null;
+        var accessed = SetsTimes(call) ? TimeOf(thread, Accessed) : null;
         return _ =>
         {
             var file = thread.Sandbox.Table.InodeAt(path!);
@@ -60,17 +64,17 @@ internal static class AttributeCalls
         };
     }
 
-    /// <summary>Gets the <c>atime</c> that <c>utime</c> in any form asks for; null if it leaves that alone.</summary>
-    private static TimeValue? AccessTimeOf(ProgramThread thread)
+    /// <summary>Gets a time that <c>utime</c> in any form asks for; null if it leaves that alone.</summary>
+    private static TimeValue? TimeOf(ProgramThread thread, ulong position)
     {
         var call = thread.Tracee.Registers.Call;
         var times = thread.Tracee.Registers.Arguments[call is SystemCall.utime or SystemCall.utimes ? 1 : 2];
         var now = TimeValue.Nanoseconds(thread.Clock.Date);
         if (times == 0) return now;
-        var time = thread.Tracee.Read<TimeValue>(times);
+        if (call == SystemCall.utime) return new(thread.Tracee.Read<long>(times + (position * sizeof(long))), 0);
+        var time = thread.Tracee.Read<TimeValue>(times + (position * 2 * sizeof(long)));
         return (call, time.Fraction) switch
         {
-            (SystemCall.utime, _) => time with { Fraction = 0 },
             (SystemCall.utimensat, UTIME_NOW) => now,
             (SystemCall.utimensat, UTIME_OMIT) => null,
             (SystemCall.utimensat, _) => time,
