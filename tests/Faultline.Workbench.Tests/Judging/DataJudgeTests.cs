@@ -58,6 +58,20 @@ public sealed class DataJudgeTests
     }
 
     [Theory]
+    [InlineData("x7Kp2mQ9aZ", "true", true)]
+    [InlineData("qwErtyUiop", "true", true)]
+    [InlineData("qwErtyUiop", "false", false)]
+    public void A_new_id_may_be_a_key(string id, string mayRead, bool looksRight)
+    {
+        var once = Run(Owned("asDfghJklm", "true"), "");
+        var judge = DataJudge.Of(Run("", "").Data, once.Data, once.Data, []);
+
+        Assert.Equal(looksRight, judge.Judge(Run(Owned(id, mayRead), "").Data, [once], ifGivenUp: []).LooksRight);
+
+        static string Owned(string id, string mayRead) => $"{{'objectId':'{id}','readers':{{'{id}':{mayRead}}}}}";
+    }
+
+    [Theory]
     [InlineData("INSERT INTO a; SELECT FROM a; UPDATE b", "INSERT INTO a 1; UPDATE b 1")]
     [InlineData("BEGIN; SELECT FROM a; COMMIT; BEGIN; UPDATE a; UPDATE b; COMMIT", "COMMIT 2")]
     [InlineData("UPDATE a; BEGIN; UPDATE a; ROLLBACK", "UPDATE a 1")]

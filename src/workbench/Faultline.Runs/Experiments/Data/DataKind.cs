@@ -22,7 +22,7 @@ internal abstract class DataKind(string name) : ScriptKind(name)
         ? new ScriptResult { Gap = $"`{study.Step.Operation}` cannot be checked: {obstacle}" }
         : Perform(run, run.Study);
 
-    /// <summary>Gets whether a call belongs to a job inside a heavy server. A fault there needs the full wait.</summary>
+    /// <summary>Gets whether a call belongs to a job in a heavy server. A fault there needs the full wait.</summary>
     protected static bool IsCostlyJob(ProjectOutline project, OperationStudy study, MadeCall call) =>
         study.IsInBackground(call) && call.Point.Caller == study.Sent.Request!.Node
         && project.IsCostly(call.Point.Caller) && study.MayRepeatJob(call.Point.Caller);

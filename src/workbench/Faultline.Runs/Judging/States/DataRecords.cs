@@ -9,7 +9,7 @@ namespace Faultline.Workbench.Judging.States;
 /// <summary>Takes responses and rows apart into <see cref="DataRecord"/>s.</summary>
 internal static class DataRecords
 {
-    private const int PathLength = 4;
+    private const int PathLength = 4, ShortestId = 8;
 
     /// <summary>Parts of a page that tell of the last request, or of time.</summary>
     private const string Passing =
@@ -28,11 +28,30 @@ internal static class DataRecords
     /// <summary>An object is a record. A list is a field of its owner, and each object in it is a record.</summary>
     public static IEnumerable<DataRecord> Of(DataView view, string path, JsonElement value)
     {
+        var ids = new HashSet<string>();
+        CollectIds(value, ids);
+        return Of(view, path, value, ids);
+    }
+
+    /// <summary>An id can also be a key, as in a map of permissions, and need not look random.</summary>
+    private static void CollectIds(JsonElement value, HashSet<string> ids)
+    {
+        foreach (var item in value.Items()) CollectIds(item, ids);
+        foreach (var member in value.Members())
+        {
+            if (member.Value.ValueKind != JsonValueKind.String) CollectIds(member.Value, ids);
+            else if (Nouns.IsId(member.Name) && member.Value.Text() is { Length: >= ShortestId } id) ids.Add(id);
+        }
+    }
+
+    private static IEnumerable<DataRecord> Of(DataView view, string path, JsonElement value, HashSet<string> ids)
+    {
+        string NameOf(string key) => ids.Contains(key) ? DataMasks.Any : Names.Table(key);
         var members = value.ValueKind == JsonValueKind.Object
-            ? value.Members().Select(static member => (Name: Names.Table(member.Name), member.Value)).ToList()
+            ? value.Members().Select(member => (Name: NameOf(member.Name), member.Value)).ToList()
             : [("", value)];
         var nested = members.SelectMany(
-            member => ObjectsIn(member.Value).SelectMany(inner => Of(view, $"{path}.{member.Name}", inner)));
+            member => ObjectsIn(member.Value).SelectMany(inner => Of(view, $"{path}.{member.Name}", inner, ids)));
         return
         [
             new DataRecord(view, path, members.ConvertAll(static member => (member.Name, Summarize(member.Value)))),

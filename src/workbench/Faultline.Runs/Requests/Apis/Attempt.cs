@@ -124,7 +124,8 @@ internal sealed partial class Attempt
     private static partial Regex Envelope { get; }
 
     [GeneratedRegex("""
-        (?i)(?<name>\b(?!(field|is|for|a|missing)\b)[a-z_]\w*)['"\]:]*\ ((is|are)\ )?(required(?!\ (field|prop))|missing(?!\ \w))
+        (?i)(?<name>\b(?!(field|is|for|a|missing)\b)[a-z_]\w*)['"\]:]*\ ((is|are)\ )?
+          (required(?!\ (field|prop))|missing(?!\ \w))
         | (missing|required)\ (\w+\ )?(field|property|parameter|option|key)s?:?\ ['"]?(?<name>[a-z_]\w*)
         | \b(?<name>[a-z_]\w*)(?=(,\ \w+)*\ and\ \w+\ are\ required)
         """, RegexOptions.IgnorePatternWhitespace)]

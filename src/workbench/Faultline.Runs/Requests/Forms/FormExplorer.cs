@@ -9,7 +9,7 @@ internal sealed class FormExplorer(Site site)
 {
     private const int MaxForms = 150, SmallSite = 10;
 
-    /// <summary>Shares of the time. Only the last stage gives writes to test, so the others must leave it some.</summary>
+    /// <summary>Shares of the time. Only the last stage gives writes to test, so the others leave it some.</summary>
     private const double FirstCrawlEnd = 0.25, CreationEnd = 0.45, SecondCrawlEnd = 0.75;
 
     private readonly SiteMap _map = new(site);

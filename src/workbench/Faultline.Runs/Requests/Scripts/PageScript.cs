@@ -111,7 +111,8 @@ internal sealed partial class PageScript
         if (RouteOf(_values.TextOf(url)) is not { } route) return;
 
         var chosen = options.Find(static option => option.Name is "method" or "type").Value;
-        var method = named ?? MethodOf(_values.TextOf(chosen)) ?? (function == "fetch" && chosen is null ? "GET" : null);
+        var usual = function == "fetch" && chosen is null ? "GET" : null;
+        var method = named ?? MethodOf(_values.TextOf(chosen)) ?? usual;
         if (method is null && chosen is null && !route.Contains("api/", StringComparison.Ordinal)) return;
 
         var body = named is not null && !hasOnlyOptions

@@ -54,7 +54,7 @@ internal sealed class ScriptValues
     {
         if (node is CallExpression { Arguments: [var inner, ..] } call && NameOf(call.Callee) == "stringify")
             node = inner;
-        if (node is Identifier name && _objects.TryGetValue(name.Name, out var known) && node.Start - known.End < Nearby)
+        if (node is Identifier && _objects.TryGetValue(NameOf(node), out var known) && node.Start - known.End < Nearby)
             node = known;
         if (node is not ObjectExpression literal) return [];
         return literal.Properties.OfType<Property>().Where(static member => !member.Computed)
