@@ -127,18 +127,19 @@ internal sealed partial class PageScript
             .DistinctBy(static member => member.Name).ToList();
         return members.Count == 0 ? null : new OpenApiSchema
         {
-            Properties = members.ToDictionary(static member => member.Name, member => SchemaOf(member.Value, depth)),
+            Properties = members.ToDictionary(
+                static member => member.Name, IOpenApiSchema (member) => SchemaOf(member.Value, depth)),
             Required = members.Select(static member => member.Name).ToHashSet(),
         };
     }
 
-    private IOpenApiSchema SchemaOf(Node value, int depth) => value switch
+    private OpenApiSchema SchemaOf(Node value, int depth) => value switch
     {
         StringLiteral { Value: not "" } text => new OpenApiSchema { Const = text.Value },
         ArrayExpression list => new OpenApiSchema
         {
             Type = JsonSchemaType.Array,
-            Items = ObjectOf(list.Elements.FirstOrDefault(), depth + 1),
+            Items = list.Elements is [var first, ..] ? ObjectOf(first, depth + 1) : null,
         },
         _ => ObjectOf(value as ObjectExpression, depth + 1) ?? new OpenApiSchema { Type = TypeOf(value) },
     };
