@@ -7,6 +7,8 @@ using Faultline.Systems.Chat;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace Faultline.Chat.Api;
 
@@ -84,6 +86,9 @@ public static class ChatApi
     private static async Task<IResult> EventsAsync(
         string room, long? from, HttpRequest http, IChatStore store, TimeProvider time, CancellationToken cancellation)
     {
+        // A stream never finishes, so it must not hold up a server that stops.
+        var lifetime = http.HttpContext.RequestServices.GetRequiredService<IHostApplicationLifetime>();
+        http.HttpContext.Response.RegisterForDispose(lifetime.ApplicationStopping.Register(http.HttpContext.Abort));
         var first = long.TryParse(http.Headers["Last-Event-ID"], out var last) && last is >= 0 and < long.MaxValue ? last + 1 : from ?? 1;
         var read = new ChatHistory(TokenOf(http), room, Math.Max(1, first), ChatLimits.PageMessages);
         var page = await store.AskAsync(read, cancellation).ConfigureAwait(false);

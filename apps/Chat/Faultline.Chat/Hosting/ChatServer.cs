@@ -25,8 +25,12 @@ public sealed class ChatServer : IAsyncDisposable
     /// <summary>The maximum size of a character in JSON, in bytes.</summary>
     private const int BytesOfCharacter = 6;
 
+    /// <summary>The time for open requests when it stops. Docker kills a container after ten seconds.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+
     private readonly WebApplication _app;
     private readonly IAsyncDisposable[] _behind;
+    private bool _isStopping;
 
     private ChatServer(WebApplication app, IAsyncDisposable[] behind) => (_app, _behind) = (app, behind);
 
@@ -92,11 +96,19 @@ public sealed class ChatServer : IAsyncDisposable
         return StartAsync(OpenStore(cluster, log, clients), [], listen, AboutOf(cluster, servers), log);
     }
 
-    /// <summary>Stops the server, then its store or replica.</summary>
+    /// <summary>Lets open requests finish, and stops the server, then its store or replica.</summary>
     public async ValueTask DisposeAsync()
     {
+        await FinishRequestsAsync().ConfigureAwait(false);
         await _app.DisposeAsync().ConfigureAwait(false);
         foreach (var one in _behind) await one.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private async Task FinishRequestsAsync()
+    {
+        if (Interlocked.Exchange(ref _isStopping, true)) return;
+        using var patience = new CancellationTokenSource(Grace);
+        await _app.StopAsync(patience.Token).ConfigureAwait(false);
     }
 
     private static ChatAbout AboutOf(NodeConfig cluster, IReadOnlyList<Uri>? servers) =>
