@@ -5,6 +5,8 @@
 . "$(dirname "$0")/../harness.sh" || exit 2
 # shellcheck source=../applications.sh
 . "$(dirname "$0")/../applications.sh" || exit 2
+# shellcheck source=../gitea.sh
+. "$(dirname "$0")/../gitea.sh" || exit 2
 needs gitea git initdb postgres psql curl jq
 
 trial() {
