@@ -19,7 +19,7 @@ public sealed class MistakeTests
     public async Task A_mistake_fails_its_stage(string mistake)
     {
         using var student = Make(mistake);
-        var stage = StageOf(mistake);
+        var stage = StagesOf(mistake)[^1];
 
         var (_, failure) = await student.GradeAsync((stage - 1)..stage);
 
@@ -32,7 +32,7 @@ public sealed class MistakeTests
     {
         using var student = Make(mistake);
 
-        var (stage, failure) = await student.GradeAsync(..(StageOf(mistake) - 1));
+        var (stage, failure) = await student.GradeAsync(..(StagesOf(mistake)[0] - 1));
 
         Assert.True(failure is null, $"stage {stage}: {failure?.Reason}");
     }
@@ -41,14 +41,15 @@ public sealed class MistakeTests
     public async Task A_mistake_fails_its_stage_with_another_seed(string mistake)
     {
         using var student = Make(mistake);
-        var stage = StageOf(mistake);
+        var stage = StagesOf(mistake)[^1];
 
         var (_, failure) = await student.GradeAsync((stage - 1)..stage, Seeds.First + 1);
 
         Assert.IsType<BrokenRule>(failure);
     }
 
-    private static int StageOf(string mistake) => int.Parse(mistake.Split(" | ")[1], CultureInfo.InvariantCulture);
+    private static int[] StagesOf(string mistake) =>
+        [.. mistake.Split(" | ")[1].Split('-').Select(static stage => int.Parse(stage, CultureInfo.InvariantCulture))];
 
     private static Student Make(string mistake)
     {
