@@ -35,7 +35,7 @@ public sealed class OlderServiceTests
         [
             "publish", Path.Combine(Checkout.Root, "tests", "Programs", "OnNet8"), "--self-contained", "-o", folder,
             $"-p:ArtifactsPath={folder}/build", $"-p:NuGetLockFilePath={folder}/build/packages.lock.json",
-            "-p:RestoreLockedMode=false", $"-p:TargetFramework=net{runtime}.0",
+            "-p:RestoreLockedMode=false", $"-p:MajorRuntime={runtime}",
         ];
         using var publish = Process.Start("dotnet", words);
         await publish.WaitForExitAsync();
