@@ -7,7 +7,7 @@ internal static class ScenarioSymptom
 {
     private const string Comment = "# shows: ";
 
-    /// <summary>Reads the pattern. It describes a text of the form <c>GUARANTEE: DETAIL</c>.</summary>
+    /// <summary>Reads the pattern. It describes <c>GUARANTEE: DETAIL</c>, or a log of an undecided run.</summary>
     public static Regex Of(string scenario)
     {
         var line = File.ReadLines(scenario)

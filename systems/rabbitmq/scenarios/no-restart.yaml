@@ -1,5 +1,5 @@
 summary: A server is killed between emptying and writing its file of feature flags, and then cannot start
-# shows: n1 .*exit
+# shows: rabbit_feature_flags:try_to_read_enabled_feature_flags_list
 system: rabbitmq
 options:
   script: 12s c1 add

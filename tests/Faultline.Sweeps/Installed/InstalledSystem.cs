@@ -29,11 +29,11 @@ public abstract class InstalledSystem(string name)
         // Some seeds draw no fault in that time.
         var settings = Enumerable.Range(0, MaxSeeds).Select(more => brief with { Seed = Seeds.First + (ulong)more })
             .First(static run => SetupOf(run, null).Plan.Faults.Count > 0);
-        var report = Run(settings);
+        var report = Run(settings).Report;
 
         Assert.True(report.Verdict == Verdict.Held, $"{report.Command}: {string.Join('\n', ReasonsOf(report))}");
         Assert.True(report.ServiceLevels.Ok > 0, $"no operation has succeeded: {report.Command}");
-        Assert.Equal(report.TraceHash, Run(settings).TraceHash);
+        Assert.Equal(report.TraceHash, Run(settings).Report.TraceHash);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public abstract class InstalledSystem(string name)
         var scenario = Scenario.Read(path);
 
         var report = scenario.Expect == "held"
-            ? Run(scenario.Settings, scenario.Plan)
+            ? Run(scenario.Settings, scenario.Plan).Report
             : RunUntil(scenario, ScenarioSymptom.Of(path));
 
         Assert.True(scenario.Expects(report.Verdict), string.Join('\n', ReasonsOf(report)));
@@ -102,21 +102,25 @@ public abstract class InstalledSystem(string name)
         var reasons = new HashSet<string>();
         for (var more = 0UL; more < MaxSeeds; more++)
         {
-            var report = Run(scenario.Settings with { Seed = scenario.Settings.Seed + more }, scenario.Plan);
-            if (scenario.Expects(report.Verdict) && ReasonsOf(report).Any(symptom.IsMatch)) return report;
-            reasons.UnionWith(ReasonsOf(report));
+            var run = Run(scenario.Settings with { Seed = scenario.Settings.Seed + more }, scenario.Plan);
+            if (scenario.Expects(run.Report.Verdict) && Shows(run, symptom)) return run.Report;
+            reasons.UnionWith(ReasonsOf(run.Report));
         }
 
         throw FailException.ForFailure($"no seed shows \"{symptom}\":\n{string.Join('\n', reasons)}");
     }
+
+    /// <summary>If a run is undecided because a server stays down, only its log may tell why.</summary>
+    private static bool Shows(CompletedRun run, Regex symptom) => ReasonsOf(run.Report).Any(symptom.IsMatch)
+        || (run.Report.Verdict == Verdict.Undecided && run.Logs.Values.Any(symptom.IsMatch));
 
     /// <summary>Gets the guarantees that have the verdict of the run, each with its detail.</summary>
     private static IEnumerable<string> ReasonsOf(RunReport report) => report.Promises
         .Where(promise => promise.Result.Verdict == report.Verdict)
         .Select(static promise => $"{promise.Name}: {promise.Result.Detail}");
 
-    private static RunReport Run(RunSettings settings, FaultPlan? plan = null) => Runner.Run(
-        SetupOf(settings, plan), new RunOptions { Cancellation = TestContext.Current.CancellationToken }).Report;
+    private static CompletedRun Run(RunSettings settings, FaultPlan? plan = null) => Runner.Run(
+        SetupOf(settings, plan), new RunOptions { Cancellation = TestContext.Current.CancellationToken });
 
     private static RunSetup SetupOf(RunSettings settings, FaultPlan? plan)
     {
