@@ -36,7 +36,7 @@ public sealed class BitcoinSweeps
         var report = Sweep.HoldsInAll(Churn, seeds);
 
         var effect = Assert.Single(report.FaultKinds).Effect;
-        Assert.Matches("[0-9]+ restarts, [0-9]+ joined, [0-9]+ left", effect);
+        Assert.Matches("[0-9,]+ restarts, [0-9,]+ joined, [0-9,]+ left", effect);
     }
 
     private static RunSettings Churn => Workbench.Scenarios.Scenario.Read(Path.Combine(AppContext.BaseDirectory, "scenarios", "bitcoin-churn.yaml")).Settings;
