@@ -61,7 +61,7 @@ public sealed class BlockingTests
             var done = false;
             simulation.AddHost("host", async host =>
             {
-                await Codes[simulation.Options.Seed - 1](host);
+                await Codes[(simulation.Options.Seed - 1) % (ulong)Codes.Length](host);
                 done = true;
             });
             await simulation.Delay(TimeSpan.FromMinutes(50));

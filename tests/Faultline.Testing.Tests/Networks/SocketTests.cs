@@ -100,7 +100,7 @@ public sealed class SocketTests
             simulation.AddHost("client", async host =>
             {
                 await Task.Delay(10);
-                await Codes[simulation.Options.Seed - 1](host);
+                await Codes[(simulation.Options.Seed - 1) % (ulong)Codes.Length](host);
                 isDone = true;
             });
             await simulation.Delay(TimeSpan.FromMinutes(1));
