@@ -1,5 +1,7 @@
 using Faultline.Model.Nodes;
+using Faultline.Simulation.Faults;
 using Faultline.Systems.Pbft;
+using Faultline.Workbench.Runs;
 using static Faultline.Systems.Tests.Nodes.Ids;
 
 namespace Faultline.Systems.Tests.Pbft;
@@ -7,6 +9,32 @@ namespace Faultline.Systems.Tests.Pbft;
 public sealed class RetransmissionTests
 {
     private readonly Cast _cast = new();
+
+    /// <summary>While n4 is down, every vote is needed. The losses fall between the reports at various times.</summary>
+    [Theory]
+    [InlineData(1_000)]
+    [InlineData(1_125)]
+    [InlineData(1_250)]
+    [InlineData(1_375)]
+    public void Lost_messages_are_sent_again_well_before_the_view_times_out(int lossMilliseconds)
+    {
+        var settings = RunSetup.DefaultsOf("kv-pbft") with { Duration = TimeSpan.FromSeconds(3), Rate = 200 };
+        var crash = new CrashFault { Start = TimeSpan.FromSeconds(0.5), End = TimeSpan.FromSeconds(2.5), Nodes = [N4] };
+        var loss = new PartitionFault
+        {
+            Start = TimeSpan.FromMilliseconds(lossMilliseconds),
+            End = TimeSpan.FromMilliseconds(lossMilliseconds + 40),
+            Side = [N2],
+            Other = [N1, N3],
+        };
+
+        var report = Runner.Run(RunSetup.Create(settings, new FaultPlan([crash, loss])), new RunOptions()).Report;
+
+        var longest = report.History.Entries
+            .Where(entry => entry.Invoked.Time < crash.End)
+            .Max(static entry => entry.Completed.Time - entry.Invoked.Time);
+        Assert.InRange(longest.TotalMilliseconds, 40, 300);
+    }
 
     /// <summary>n4 has not executed the batch. It needs the commits of n1 and n3, and these need each other's votes in the new view.</summary>
     [Fact]

@@ -30,6 +30,9 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     private int _awaited;
     private (long Executed, long View) _seen;
 
+    /// <summary>Since when the replica has waited without executing a batch, and what it had executed then.</summary>
+    private (long Since, long Executed) _stall;
+
     /// <summary>Whether the replica has made no progress since its last report.</summary>
     public bool IsStuck => _seen == (state.Executed, state.View);
 
@@ -48,7 +51,9 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     public void OnTick(NodeContext context, bool isWaiting)
     {
         var now = context.Clock.GetTimestamp();
-        var pause = !IsStuck ? IsCatchingUp ? MinPause : Later : isWaiting || state.IsChanging ? Soon : Later;
+        var expectsProgress = isWaiting || state.IsChanging;
+        if (!expectsProgress || _stall.Executed != state.Executed) _stall = (now, state.Executed);
+        var pause = Pause(expectsProgress, context.Clock.GetElapsedTime(_stall.Since));
         if (_said != long.MinValue && now - _said < pause.Ticks) return;
         _seen = (state.Executed, state.View);
         SendStatus(context);
@@ -126,6 +131,16 @@ internal sealed class Retransmission(ReplicaState state, ViewChanges viewChanges
     public void OnBatch(NodeContext context)
     {
         if (--_awaited == 0) AskForBatches(context);
+    }
+
+    /// <summary>Gets the time from the last report to the next.</summary>
+    private TimeSpan Pause(bool expectsProgress, TimeSpan stalledFor)
+    {
+        if (IsStuck) return expectsProgress ? Soon : Later;
+        if (IsCatchingUp) return MinPause;
+
+        // A message can be lost just after some progress. By the next regular report, the view may have timed out.
+        return stalledFor >= Soon ? Soon : Later;
     }
 
     /// <summary>The recent reports of the other replicas that take part in this view.</summary>
