@@ -41,6 +41,9 @@ public sealed class Searches
         new SearchOptions
         {
             Runs = runs,
+
+            // With more threads, the order in which runs end affects the search, and a failure cannot be reproduced.
+            Threads = 1,
             TimeLimit = TimeSpan.FromHours(1),
             LeaderDecidesWithin = leaderDecidesWithin,
             Cancellation = TestContext.Current.CancellationToken,
