@@ -9,10 +9,12 @@ internal abstract class HealthCheck : MemberCheck
 {
     private const int MaxUnanswered = 1;
 
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan While = TimeSpan.FromSeconds(LocalHealth.Window);
 
     private readonly Dictionary<NodeId, (TimeSpan Since, TimeSpan Last, int Answered)> _signs = [];
+
+    /// <summary>The longest time without a sign of life from a member that works well.</summary>
+    protected static TimeSpan LongestPause { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The total running time of all members.</summary>
     protected TimeSpan RunTime { get; private set; }
@@ -74,12 +76,17 @@ internal sealed class FalseDeaths : HealthCheck
 }
 
 /// <summary>No member that works well suspects another one again and again that works well.</summary>
+/// <remarks>
+/// A member that has just crashed or been cut off still looks healthy. So a suspicion counts only if both members still
+/// work well after the time in which such a failure shows.
+/// </remarks>
 internal sealed class FalseAlarms : HealthCheck
 {
     /// <summary>The number of cases that counts as too many.</summary>
     public const int Limit = 5;
 
     private readonly Dictionary<(NodeId, NodeId), int> _alarms = [];
+    private readonly Queue<(NodeId Node, TimeSpan Time, NodeId Member)> _recent = new();
     private long _all;
 
     public override CheckResult Conclude(History history) =>
@@ -87,7 +94,21 @@ internal sealed class FalseAlarms : HealthCheck
 
     protected override void OnAccusation(NodeId node, TimeSpan time, NodeId member)
     {
-        if (!Works(node, time) || !Works(member, time)) return;
+        if (Works(node, time) && Works(member, time)) _recent.Enqueue((node, time, member));
+    }
+
+    protected override void OnPackets(NodeId node, TimeSpan time, long packets, int answered)
+    {
+        base.OnPackets(node, time, packets, answered);
+        while (_recent.TryPeek(out var alarm) && time - alarm.Time > LongestPause)
+        {
+            _recent.Dequeue();
+            if (Works(alarm.Node, time) && Works(alarm.Member, time)) Count(alarm.Node, alarm.Time, alarm.Member);
+        }
+    }
+
+    private void Count(NodeId node, TimeSpan time, NodeId member)
+    {
         _all++;
         var alarms = _alarms[(node, member)] = _alarms.GetValueOrDefault((node, member)) + 1;
         if (alarms == Limit) Violations.Add(time, () => $"{node} suspected {member} {Limit} times, although both worked well");
