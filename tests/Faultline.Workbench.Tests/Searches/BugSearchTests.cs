@@ -125,6 +125,18 @@ public sealed class BugSearchTests
         Assert.Equal(2, with.Features.Except(without.Features).Count());
     }
 
+    /// <summary>Delayed votes can elect a node in a term that the others have left. It can decide nothing.</summary>
+    [Fact]
+    public void The_winner_of_a_superseded_term_does_not_count_as_elected()
+    {
+        var features = new RunFeatures(ReflectedShape.Of);
+
+        foreach (var term in new[] { 1, 3, 2, 4 })
+            features.OnNodeEvent(TimeSpan.Zero, NodeId.Node(term), new NodeEvent(NodeEventKind.BecameLeader, term));
+
+        Assert.Equal(["n1", "n3", "n4"], features.Elections.Select(static election => election.Node.ToString()));
+    }
+
     /// <summary>With the bug it never adopts the values with which its view begins, and is replaced.</summary>
     [Theory, Slow]
     [InlineData("none", 0)]

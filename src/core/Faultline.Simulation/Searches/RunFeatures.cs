@@ -56,7 +56,7 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
 
     public override bool WantsTrace => true;
 
-    /// <summary>The elections in this run, in order.</summary>
+    /// <summary>The elections in this run, in order, without those of terms that a later one had superseded.</summary>
     public IReadOnlyList<Election> Elections => _elections;
 
     /// <summary>The features of the run, with their counts.</summary>
@@ -172,10 +172,11 @@ public sealed class RunFeatures(Func<Type, MessageShape> shapeOf) : WorldObserve
         }
 
         _said[(int)kind]++;
-        if (kind == NodeEventKind.BecameLeader) _elections.Add(new Election(time, node, _highestOfAll[(int)NodeEventKind.Decided]));
 
         // Promises and acceptances of a whole log name no index: they are ordered by their ballots.
         var number = nodeEvent.Index == 0 ? unchecked((long)nodeEvent.Digest) : nodeEvent.Index;
+        if (kind == NodeEventKind.BecameLeader && number >= _highestOfAll[(int)kind])
+            _elections.Add(new Election(time, node, _highestOfAll[(int)NodeEventKind.Decided]));
         var relation = Relation(ref _highestOfAll[(int)kind], number);
         ref var place = ref _placesOfSaid[((((int)kind * Roles) + host.Situation.Role) * Relations) + (int)relation];
         if (place == 0) place = _counts.PlaceOf(200 + (ulong)kind, (ulong)host.Situation.Role, relation);
