@@ -36,7 +36,7 @@ internal static class GervaisBenchmark
             while (Interlocked.Increment(ref next) is var place && place < rows.Length)
             {
                 var watch = Stopwatch.StartNew();
-                results[place] = (GervaisStudy.Measure(rows[place], GervaisStudy.BlocksFor(rows[place]), Seed), watch.Elapsed);
+                results[place] = (GervaisStudy.MeasureAndConfirm(rows[place], Seed), watch.Elapsed);
             }
         }
     }

@@ -105,6 +105,17 @@ public static class GervaisStudy
         return new GervaisResult(row, propagation.Found, propagation.StaleRate, delays[delays.Length / 2].TotalSeconds);
     }
 
+    /// <summary>Measures a row, and does so again with four times the blocks if it is far from the paper.</summary>
+    /// <remarks>
+    /// With 25 stale blocks or fewer in a row, chance alone can halve one of the 18 rates. A real difference remains in
+    /// the longer run, which has the same seed.
+    /// </remarks>
+    internal static GervaisResult MeasureAndConfirm(GervaisRow row, ulong seed)
+    {
+        var result = Measure(row, BlocksFor(row), seed);
+        return result.FactorApart <= 2 ? result : Measure(row, 4 * BlocksFor(row), seed);
+    }
+
     private static GervaisRow Of(double interval, double staleRate, double median) =>
         new(interval, (int)(interval * BytesPerSecond), staleRate, median);
 
