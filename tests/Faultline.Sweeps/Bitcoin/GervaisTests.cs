@@ -40,7 +40,7 @@ public sealed class GervaisTests(ITestOutputHelper output)
         AssertRise([rates[1], rates[5], rates[7], rates[8], rates[9], rates[10]]);
     }
 
-    /// <summary>The study does not reproduce the row of 8 MB, so its rate only has to rise: see bench/README.md.</summary>
+    /// <summary>The study does not reproduce the row of 8 MB, which only has to rise: see bench/README.md.</summary>
     [Fact(Explicit = true)]
     public void Stale_rates_by_size_are_within_a_factor_of_two_of_the_table_up_to_4_MB()
     {
