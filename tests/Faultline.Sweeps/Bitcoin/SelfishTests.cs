@@ -12,6 +12,12 @@ namespace Faultline.Sweeps.Bitcoin;
 public sealed class SelfishTests(ITestOutputHelper output)
 {
     private const int Nodes = 6;
+    private const ulong FirstSeed = 2014;
+
+    /// <summary>
+    /// Nodes regularly save all coins, and each block adds one, so a run's cost grows with the square of its length.
+    /// </summary>
+    private const int MaxBlocksPerRun = 10_000;
 
     /// <summary>Within three standard errors, and above the share of honest mining.</summary>
     /// <remarks>
@@ -23,7 +29,7 @@ public sealed class SelfishTests(ITestOutputHelper output)
     [InlineData(350, true, 800)]
     public void It_earns_what_the_formula_says(int perMille, bool isHeardFirst, int blocks) => Check(perMille, isHeardFirst, blocks, 1);
 
-    /// <summary>With this many blocks the standard error is at most 0.0017, so that 0.005 is three of them.</summary>
+    /// <summary>With this many blocks the standard error is below 0.002.</summary>
     [Theory(Explicit = true)]
     [InlineData(250, false)]
     [InlineData(350, false)]
@@ -33,11 +39,15 @@ public sealed class SelfishTests(ITestOutputHelper output)
 
     private void Check(int perMille, bool isHeardFirst, int blocks, double maxApart)
     {
-        var network = Run(perMille, isHeardFirst, blocks, out var mined);
-        var chain = network.ChainOf(2);
-        var selfish = KeyHash.Of(BitcoinNetwork.From(network.Cluster).KeyOf(AttackPlan.Attacker).PublicKey);
+        var mined = 0;
         var isOwn = new List<bool>();
-        for (var at = chain.Tip; at.Parent is not null; at = at.Parent) isOwn.Add(chain.Find(at)!.Transactions[0].Outputs[0].Lock == selfish);
+        var seed = FirstSeed;
+        for (var left = blocks; left > 0; left -= MaxBlocksPerRun)
+        {
+            var network = Run(perMille, isHeardFirst, Math.Min(left, MaxBlocksPerRun), seed++);
+            mined += network.Count(NodeEventKind.Mined);
+            isOwn.AddRange(WhichBlocksAreOwn(network));
+        }
 
         var earned = isOwn.Count(static own => own) / (double)isOwn.Count;
         var followers = isHeardFirst ? (Nodes - 2.0) / (Nodes - 1) : 0;
@@ -47,6 +57,15 @@ public sealed class SelfishTests(ITestOutputHelper output)
         Assert.Equal(blocks, mined, 4 * Math.Sqrt(blocks));
         Assert.Equal(expected, earned, Math.Min(maxApart, 3 * error));
         if (followers > 0 || perMille > 333) Assert.True(earned > perMille / 1_000.0, "and that is more than honest mining would give");
+    }
+
+    /// <summary>For each block in the chain of an honest node, whether it pays the selfish miner.</summary>
+    private static IEnumerable<bool> WhichBlocksAreOwn(Town network)
+    {
+        var chain = network.ChainOf(2);
+        var selfish = KeyHash.Of(BitcoinNetwork.From(network.Cluster).KeyOf(AttackPlan.Attacker).PublicKey);
+        for (var at = chain.Tip; at.Parent is not null; at = at.Parent)
+            yield return chain.Find(at)!.Transactions[0].Outputs[0].Lock == selfish;
     }
 
     /// <summary>
@@ -59,7 +78,7 @@ public sealed class SelfishTests(ITestOutputHelper output)
         return Math.Sqrt(shares.Sum(share => (share - mean) * (share - mean)) / (shares.Length - 1) / shares.Length);
     }
 
-    private static Town Run(int perMille, bool isHeardFirst, int blocks, out int mined)
+    private static Town Run(int perMille, bool isHeardFirst, int blocks, ulong seed)
     {
         var hours = blocks / 6.0;
         var (quick, slow) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(200));
@@ -69,9 +88,8 @@ public sealed class SelfishTests(ITestOutputHelper output)
             To = NodeId.Node(other),
             Latency = LatencyDistribution.Constant(isHeardFirst ? quick : slow),
         });
-        var town = new Town(
-            Nodes, $"attack=selfish first-share={perMille} retarget=0", seed: 2014, latency: isHeardFirst ? slow : quick, links: [.. own]).Until(hours);
-        mined = town.Count(NodeEventKind.Mined);
-        return town;
+        var options = $"attack=selfish first-share={perMille} retarget=0";
+        var town = new Town(Nodes, options, seed: seed, latency: isHeardFirst ? slow : quick, links: [.. own]);
+        return town.Until(hours);
     }
 }
