@@ -31,11 +31,17 @@ public sealed class ShortageTests
         await cluster.StartWithAsync(command);
         await cluster.AcknowledgesAsync();
         var (stored, value) = (new ConcurrentBag<string>(), new string('v', valueBytes));
-        await using (var clients = RealClients.Open(cluster.Cluster.Folder, Clients))
-            await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => FillAsync(clients, client)));
+
+        // A shortage can end when a snapshot replaces the log or another node leads. It lasts when the state is large.
+        for (var round = 1; await SaysItServesAsync(cluster.Cluster); round++)
+        {
+            var storedBefore = stored.Count;
+            await using var clients = RealClients.Open(cluster.Cluster.Folder, Clients);
+            await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => FillAsync(clients, client, round)));
+            Assert.True(stored.Count > storedBefore, "All writes are refused, but the status does not say so.");
+        }
 
         Assert.NotEmpty(stored);
-        Assert.False(ClusterSummary.From(await ClusterView.OfAsync(cluster.Cluster, Cancellation)).CanServe);
         await HoldsAllAsync();
 
         // A killed node leaves a torn record, for which it writes its whole journal again.
@@ -44,12 +50,11 @@ public sealed class ShortageTests
         await HoldsAllAsync();
         Assert.All(cluster.Cluster.Nodes, node => Assert.NotNull(cluster.Cluster.ProcessOf(node)));
 
-        async Task FillAsync(ClientPool clients, int client)
+        async Task FillAsync(ClientPool clients, int client, int round)
         {
-            // Memory is short for a moment while a snapshot replaces the log, and for good when the state fills it.
             for (var (number, refusals) = (0, 0); refusals < 5;)
             {
-                var key = $"{client} {number}";
+                var key = $"{round} {client} {number}";
                 var ending = await clients.AskAsync(client, new KvPut(key, value));
                 if (ending.Outcome == OperationOutcome.Ok) stored.Add(key);
                 refusals = ending.Reason == "refused: memory is short" ? refusals + 1 : 0;
@@ -109,5 +114,18 @@ public sealed class ShortageTests
 
         foreach (var node in (NodeId[])[NodeId.Node(1), NodeId.Node(2)]) await operators.SetQuotaAsync(node, null, Cancellation);
         await cluster.AcknowledgesAsync();
+    }
+
+    /// <summary>Waits for a leader, which decides whether writes are refused. Load can cause an election.</summary>
+    private static async Task<bool> SaysItServesAsync(LocalCluster cluster)
+    {
+        var serves = false;
+        await Until.TrueAsync("a node leads", async () =>
+        {
+            var view = await ClusterView.OfAsync(cluster, Cancellation);
+            serves = ClusterSummary.From(view).CanServe;
+            return view.Nodes.Any(static node => node is { Status.Leads: true, Details: not null });
+        });
+        return serves;
     }
 }
