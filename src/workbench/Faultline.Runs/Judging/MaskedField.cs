@@ -37,6 +37,12 @@ public enum MaskReason
 
     /// <summary>The services had restarted before the request, and so drew other random numbers.</summary>
     RandomNumbers,
+
+    /// <summary>Equal requests have changed different ones of the existing objects, so only the total counts.</summary>
+    Choice,
+
+    /// <summary>A counter has advanced with each restart, and not with each request.</summary>
+    Blocks,
 }
 
 /// <summary>Words the reasons for masks.</summary>
@@ -51,6 +57,8 @@ internal static class MaskReasons
         MaskReason.Age => "it changes with time",
         MaskReason.Restart => "a restart changes it",
         MaskReason.FailedTry => "a failed try uses up a value",
+        MaskReason.Choice => "equal requests change different objects, so only the total is compared",
+        MaskReason.Blocks => "each start of the service reserves a block of its numbers",
         _ => "it is random",
     };
 }

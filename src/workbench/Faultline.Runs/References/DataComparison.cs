@@ -38,6 +38,9 @@ internal sealed class DataComparison
     /// <inheritdoc cref="GivenUpWork.Halfway"/>
     public Lazy<Observation?> Halfway { get; init; } = new((Observation?)null);
 
+    /// <inheritdoc cref="BatchedWork.Hasty"/>
+    public IEnumerable<SerialRun>? Hasty { get; init; }
+
     private OperationStudy Study => _trial.Study;
 
     /// <summary>Compares data with references, without waiting for it.</summary>
@@ -82,8 +85,19 @@ internal sealed class DataComparison
 
         Blindness = BlindnessOf(data, verdict);
         if (Blindness is not null || verdict is { LooksRight: true } or { Excuse: not null }) return verdict;
+
+        // These masks would only make the sentence of a finding vague, so they stay only if they explain all.
+        foreach (var masks in MasksOfLastDoubts(verdict))
+        {
+            var judge = _judge with { Masks = masks };
+            if (judge.Judge(data, allowed) is not { LooksRight: true } explained) continue;
+            _judge = judge;
+            return explained;
+        }
+
+        var batch = Hasty is null ? null : new BatchedWork(_judge, Study.Never.Data, Hasty).Explain(data, verdict);
         var givenUp = new GivenUpWork(_judge, [.. allowed, Study.Once, Study.Twice], Halfway);
-        return verdict with { Excuse = givenUp.Explain(data, [.. ifGivenUp]) };
+        return verdict with { Excuse = batch ?? givenUp.Explain(data, [.. ifGivenUp]) };
     }
 
     /// <summary>A restart costs much, and can explain only values that have nothing in common.</summary>
@@ -106,6 +120,16 @@ internal sealed class DataComparison
         if (_judge.HasFailure && values.Count > 0) yield return MaskReason.FailedTry;
         if (verdict.Visible.All(static change => change.Surplus == 0) && values.Exists(MayBeRandom))
             yield return MaskReason.RandomNumbers;
+    }
+
+    /// <summary>Measures whether a request chooses among objects, or takes numbers from a block.</summary>
+    private IEnumerable<DataMasks> MasksOfLastDoubts(DataVerdict verdict)
+    {
+        if (!verdict.Visible.All(static change => change.Field is [_, ..])) yield break;
+        yield return _judge.Masks.WithChoices(Study.Once.Data, Study.Often.Value);
+
+        var blocks = new ReservedBlocks(_judge, Study.Never, Study.Once, Study.Twice, Study.Restarted);
+        yield return _judge.Masks.WithCounters(blocks.FindIn(verdict.Visible));
     }
 
     private IReadOnlyList<Move> MovesToVary(DataVerdict verdict) =>

@@ -44,6 +44,7 @@ internal sealed partial class OperationStudy
         Success = new SuccessShape([sent.Reply], sent.Request?.Http.Body ?? "");
         Varied = new VariedReferences(this);
         Often = new(Varied.LookAfterMany);
+        Restarted = new(Varied.LookAfterRestarts);
         PassingColumns = new(Varied.FindPassingColumns);
         _client = client;
     }
@@ -102,6 +103,9 @@ internal sealed partial class OperationStudy
 
     /// <inheritdoc cref="VariedReferences.LookAfterMany"/>
     public Lazy<Observation> Often { get; }
+
+    /// <inheritdoc cref="ReservedBlocks.Restarted"/>
+    public Lazy<Observation?> Restarted { get; }
 
     public SerialRun Never => Run([]);
 
@@ -162,6 +166,10 @@ internal sealed partial class OperationStudy
     /// <inheritdoc cref="VariedReferences.Run"/>
     public SerialRun Run(IReadOnlyList<Move> moves, MaskReason? variation = null) =>
         _runs.GetOrAdd(KeyOf(moves, variation), _ => new(() => Varied.Run(moves, variation))).Value;
+
+    /// <inheritdoc cref="VariedReferences.RunHastily"/>
+    public SerialRun RunHastily(IReadOnlyList<Move> moves) =>
+        _runs.GetOrAdd($"hasty{KeyOf(moves, null)}", _ => new(() => Varied.RunHastily(moves))).Value;
 
     private static SentStep SendAndSettle(Rehearsal rehearsal, Branch branch, Step step)
     {

@@ -50,6 +50,32 @@ internal sealed class VariedReferences(OperationStudy study)
         return trial.Conclude().Data;
     }
 
+    /// <summary>Sends each request right after the response to the one before, and then waits for the jobs.</summary>
+    public SerialRun RunHastily(IReadOnlyList<Move> moves)
+    {
+        using var branch = study.Rehearsal.Open(study.Step);
+        var trial = new DataTrial(study, branch, moves);
+        foreach (var move in moves) trial.Send(move);
+        trial.Settle(study.Rehearsal.Branches.Idle.Horizon);
+        return trial.Conclude();
+    }
+
+    /// <inheritdoc cref="ReservedBlocks.Restarted"/>
+    public Observation? LookAfterRestarts()
+    {
+        const int requests = 2;
+        using var branch = study.Rehearsal.Open(study.Step);
+        var trial = new DataTrial(study, branch, []);
+        for (var sent = 0; sent < requests; sent++)
+        {
+            trial.RestartWriters();
+            if (!study.Success.Fits(trial.Retry(study.Move))) return null;
+            trial.Settle(TimeSpan.Zero);
+        }
+
+        return trial.Conclude().Data;
+    }
+
     /// <summary>Gets the columns that one request changes, but no longer on the next day.</summary>
     public IReadOnlySet<Column> FindPassingColumns()
     {

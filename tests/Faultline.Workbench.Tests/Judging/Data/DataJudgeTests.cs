@@ -78,6 +78,112 @@ public sealed class DataJudgeTests
             $"[{string.Join(',', loads.Select((load, id) => $"{{'id':{id},'name':'n{id}','load':{load}}}"))}]";
     }
 
+    [Theory]
+    [InlineData("9,3", "0,1", true)]
+    [InlineData("9,3", "0,0", false)]
+    [InlineData("9,3", "1,1", false)]
+    [InlineData("12,0", "0,1", false)]
+    public void Only_the_total_counts_if_many_requests_choose_different_objects(
+        string often, string actual, bool looksRight)
+    {
+        var judge = Judge(Tallies("0,0"), Tallies("1,0"), Tallies("2,0"));
+        var once = Run(Tallies("1,0"));
+
+        judge = judge with { Masks = judge.Masks.WithChoices(once.Data, Run(Tallies(often)).Data) };
+
+        Assert.Equal(looksRight, judge.Judge(Run(Tallies(actual)).Data, [once]).LooksRight);
+
+        static string Tallies(string counts) =>
+            $"[{string.Join(',', counts.Split(',').Select((count, id) => $"{{'id':{id},'n':{count}}}"))}]";
+    }
+
+    [Theory]
+    [InlineData("a,a,b,a", "b", true)]
+    [InlineData("a,a,b,a", "c", false)]
+    [InlineData("a,a,a,a", "b", false)]
+    public void A_new_record_may_have_any_value_that_many_requests_give_it(string often, string actual, bool looksRight)
+    {
+        var judge = Judge("[]", Arms("a"), Arms("a,a"));
+        var once = Run(Arms("a"));
+
+        judge = judge with { Masks = judge.Masks.WithChoices(once.Data, Run(Arms(often)).Data) };
+
+        Assert.Equal(looksRight, judge.Judge(Run(Arms(actual)).Data, [once]).LooksRight);
+
+        static string Arms(string arms) => $"[{string.Join(',', arms.Split(',').Select(arm => $"{{'arm':'{arm}'}}"))}]";
+    }
+
+    /// <summary>Each state is the number of tickets, and then the counter.</summary>
+    [Theory]
+    [InlineData("0 100,1 104,2 104", "2 108", "1 108", true)]
+    [InlineData("0 100,1 100,2 104", "2 108", "1 104", true)]
+    [InlineData("0 100,1 104,2 104", "2 104", "1 108", false)]
+    [InlineData("0 100,1 104,2 104", "2 108", "1 100", false)]
+    [InlineData("0 100,1 104,2 104", "2 108", "2 108", false)]
+    [InlineData("0 100,1 104,2 104", "1 108", "1 108", false)]
+    [InlineData("0 100,1 104,2 108", "2 112", "1 108", false)]
+    [InlineData("0 100,1 104,1 104", "1 108", "1 108", false)]
+    public void A_counter_may_be_ahead_if_restarts_advance_it_and_not_each_request(
+        string references, string restarted, string actual, bool isExplained)
+    {
+        var runs = Array.ConvertAll(references.Split(','), State);
+        var judge = DataJudge.Of(runs[0].Data, runs[1].Data, runs[2].Data, looks: null);
+        var blocks = new ReservedBlocks(judge, runs[0], runs[1], runs[2], new(State(restarted).Data));
+
+        var counters = blocks.FindIn(judge.Judge(State(actual).Data, [runs[1]]).Visible);
+
+        judge = judge with { Masks = judge.Masks.WithCounters(counters) };
+        Assert.Equal(isExplained, judge.Judge(State(actual).Data, [runs[1]]).LooksRight);
+
+        static SerialRun State(string state) => Run($"{{'tickets':{state.Replace(" ", ",'reserved':")}}}");
+    }
+
+    [Theory]
+    [InlineData("[{'kg':8}]", "[{'kg':8}]", true)]
+    [InlineData("[{'kg':8}]", "[{'kg':4},{'kg':4}]", false)]
+    [InlineData("[{'kg':4}]", "[{'kg':4}]", false)]
+    [InlineData("[{'kg':4,'by':'ann'}]", "[{'kg':4,'by':'ann'}]", false)]
+    [InlineData("[]", "[]", false)]
+    public void A_job_may_batch_two_requests_if_it_loses_nothing_and_does_so_without_a_race(
+        string actual, string hasty, bool isBatch)
+    {
+        const string twice = "[{'kg':4},{'kg':4}]";
+        var judge = Judge("[]", "[{'kg':4}]", twice);
+        var batches = new BatchedWork(judge, Run("[]").Data, [Run(hasty)]);
+
+        var reason = batches.Explain(Run(actual).Data, judge.Judge(Run(actual).Data, [Run(twice)]));
+
+        Assert.Equal(isBatch, reason is not null);
+    }
+
+    [Theory]
+    [InlineData("b,c,a", "b,c,a", "`3 entries in the order b, c, a` instead of `3 entries in the order c, a, b`")]
+    [InlineData("b,c,a", "a,c,b", null)]
+    [InlineData("b,c,a'.'n':'1", "b,c,a'.'n':'1", null)]
+    public void A_list_of_objects_keeps_its_order_if_the_write_changes_only_that_and_references_agree(
+        string once, string later, string? words)
+    {
+        var twice = once.Replace("b,c,", "c,") + ",b";
+        var judge = Judge(Roster("a,b,c"), Roster(once), Roster(twice));
+        var masks = judge.Masks.With(Run(Roster(once)).Data, Run(Roster(later)).Data, MaskReason.Clock);
+
+        var verdict = (judge with { Masks = masks }).Judge(Run(Roster(once)).Data, [Run(Roster(twice))]);
+
+        Assert.Equal(words, verdict.Visible.Select(static change => $"{change}".Split(" shows ")[1]).SingleOrDefault());
+
+        static string Roster(string names) =>
+            $"[{string.Join(',', names.Split(',').Select(name => $"{{'name':'{name}'}}"))}]".Replace('.', ',');
+    }
+
+    [Fact]
+    public void Two_lines_of_a_page_are_paired_by_their_positions()
+    {
+        var changes = DataChange.Between(
+            Run("<p>(4)</p><p>(3)</p>").Data.Records, Run("<p>(3)</p><p>(2)</p>").Data.Records);
+
+        Assert.EndsWith("`(4)` instead of `(3)`", $"{Assert.Single(changes)}");
+    }
+
     [Fact]
     public void Two_equal_times_are_no_duplicate_once_the_clock_has_been_varied()
     {

@@ -98,6 +98,28 @@ public sealed class WriteCheckTests
     }
 
     [Theory]
+    [InlineData("{'n':2,'x':1}", true, 200, "note: one request has collided")]
+    [InlineData("{'n':2,'x':1}", false, 409, "note: one request has collided")]
+    [InlineData("{'n':2,'x':1}", false, 200, "finding")]
+    [InlineData("{'n':2,'x':7}", true, 200, "finding")]
+    [InlineData("{'n':3,'x':0}", true, 200, "finding")]
+    [InlineData("{'n':1,'x':1}", true, 200, "finding")]
+    public void A_number_that_no_request_changes_may_count_a_collision(
+        string body, bool hasRepeatedCall, int status, string expected)
+    {
+        var (never, once, twice) = (Run("{'n':0,'x':0}"), Run("{'n':1,'x':0}"), Run("{'n':2,'x':0}"));
+        var verdict = DataJudge.Of(never.Data, once.Data, twice.Data, looks: null).Judge(Run(body).Data, [twice]);
+        var first = new Rival(Order, new Reply(200, ""), IsAcknowledged: true);
+        var second = new Rival(Order, new Reply(status, ""), IsAcknowledged: status == 200);
+
+        AssertResult(expected, new RacedWrite(Write, first, second, verdict)
+        {
+            HasRepeatedCall = hasRepeatedCall,
+            ConstantColumns = DataColumns.OfConstants(never.Data, [once.Data, twice.Data]),
+        });
+    }
+
+    [Theory]
     [InlineData("{'status':'ok'}", "{'status':'ok'}", true)]
     [InlineData("{'status':'ok'}", "{'status':'xyzzy'}", false)]
     [InlineData("{'data':{'id':1}}", "{'data':null,'why':'no'}", false)]

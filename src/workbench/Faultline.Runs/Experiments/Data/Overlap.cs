@@ -34,8 +34,10 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         foreach (var move in _lead) trial.SendAndSettle(move);
         if (trial.RequestOf(_first) is not { } firstRequest || trial.RequestOf(_second) is not { } secondRequest)
             return ScriptEvidence.NoEffect;
+        var start = Session.Now;
         if (SendBoth(firstRequest, secondRequest) is not var (firstReply, secondReply)) return ScriptEvidence.NoEffect;
 
+        var hasRepeatedCall = HasRepeatedCall(Session.Calls.Since(start));
         var first = RivalOf(_first, trial.Take(_first, firstReply));
         var second = RivalOf(_second, trial.Take(_second, secondReply));
         trial.Settle(_second.Step == _first.Step ? TimeSpan.Zero : run.Rehearsal.Branches.Idle.Horizon);
@@ -44,13 +46,17 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         var writes = sent.Where(static one => !one.Rival.Step.IsRead).Select(static one => one.Move).ToArray();
         var acknowledged = sent.Where(static one => one.Rival.IsAcknowledged).Select(static one => one.Move).ToList();
         var orders = OrdersOf(writes);
-        var allowed = RunsOf(orders.Where(order => Contains(order, acknowledged)));
+        var complete = orders.Where(order => Contains(order, acknowledged)).ToList();
+        var allowed = RunsOf(complete);
 
         // An acknowledged request can give up only in its job.
         var mayGiveUp = acknowledged.Count < writes.Length || _study.Durable.Exists(_study.IsInBackground);
         var shorter = orders.Where(order => mayGiveUp && order.Length < writes.Length);
         var hasFailure = firstReply.IsFailure || secondReply.IsFailure || pause > TimeSpan.Zero;
-        var comparison = new DataComparison(trial, hasFailure);
+        var comparison = new DataComparison(trial, hasFailure)
+        {
+            Hasty = complete.Select(order => _study.RunHastily([.. _lead, .. order])),
+        };
         var verdict = comparison.Await(allowed, ifGivenUp: RunsOf(shorter));
         if (comparison.Blindness is { } gap) return ScriptEvidence.Missing(gap);
 
@@ -60,6 +66,9 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
             HasLead = _lead.Length > 0,
             Pause = pause,
             SerialRefusal = acknowledged.Count == 2 ? RefusalIn(allowed) : null,
+            HasRepeatedCall = hasRepeatedCall,
+            ConstantColumns =
+                DataColumns.OfConstants(_study.Never.Data, [_study.Once.Data, _study.Twice.Data, verdict.Nearest.Data]),
             Advice = advice,
             Masked = comparison.Masked,
         };
@@ -73,6 +82,13 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         order.Length >= moves.Count && moves.TrueForAll(order.Contains);
 
     private Step StepOf(Move move) => run.Rehearsal.StepOf(move.Step);
+
+    /// <summary>Gets whether two requests have made a write more often than two of the operation do.</summary>
+    private bool HasRepeatedCall(IEnumerable<MadeCall> calls)
+    {
+        var usual = _study.Sent.Calls.Where(_study.Matters).CountBy(static call => call.Name);
+        return usual.Any(write => calls.Count(call => call.Name == write.Key) > 2 * write.Value);
+    }
 
     private IEnumerable<SerialRun> RunsOf(IEnumerable<Move[]> orders) =>
         orders.Select(order => _study.Run([.. _lead, .. order]));

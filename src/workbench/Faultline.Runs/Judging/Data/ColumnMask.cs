@@ -22,6 +22,12 @@ internal sealed record ColumnMask(MaskReason Reason)
     /// <summary>Gets whether no value says anything, as with a counter of views.</summary>
     public bool HidesAll { get; init; }
 
+    /// <summary>Gets whether it is compared by its total, whichever records have the values.</summary>
+    public bool ShowsOnlyTotal { get; init; }
+
+    /// <summary>Gets the only values that it hides; null if it hides any new one.</summary>
+    public ImmutableHashSet<string>? Alternatives { get; init; }
+
     private ImmutableHashSet<string> Steady { get; init; } = [];
 
     private ImmutableHashSet<string> Unsteady { get; init; } = [];
@@ -41,6 +47,7 @@ internal sealed record ColumnMask(MaskReason Reason)
     {
         if (HidesAll || Unsteady.Contains(value)) return false;
         if (value == DataRecord.Null) return true;
+        if (Alternatives is not null) return !Alternatives.Contains(value);
         if (Recurs) return false;
         return (isOld && !ChangesByItself) || Steady.Contains(value);
     }

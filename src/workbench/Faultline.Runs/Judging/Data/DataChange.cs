@@ -94,7 +94,7 @@ internal sealed record DataChange(DataView View, string Path, string? Field, str
             var nearest = missing.MinBy(other => record.Fields.Except(other.Fields).Count())!;
             extra.RemoveAt(0);
             missing.Remove(nearest);
-            changes.AddRange(InFields(record, nearest));
+            changes.AddRange(InFields(record, LineInPlaceOf(record, actual, expected) ?? nearest));
         }
 
         // The id of an object that a failed request has made is not always known.
@@ -112,6 +112,17 @@ internal sealed record DataChange(DataView View, string Path, string? Field, str
         }
 
         return changes.Select(change => change with { Extra = allExtra });
+    }
+
+    /// <summary>
+    /// Lines have no names. If <c>(3)</c> becomes <c>(4)</c> and <c>(2)</c> becomes <c>(3)</c>, only their positions
+    /// tell which belong together.
+    /// </summary>
+    private static DataRecord? LineInPlaceOf(DataRecord line, List<DataRecord> actual, List<DataRecord> expected)
+    {
+        if (line.View.Kind != ViewKind.Page || actual.Count != expected.Count) return null;
+        var usual = expected[actual.FindIndex(other => ReferenceEquals(other, line))];
+        return usual.Fields[0].Value == line.Fields[0].Value ? null : usual;
     }
 
     private static IEnumerable<DataChange> InFields(DataRecord actual, DataRecord expected)

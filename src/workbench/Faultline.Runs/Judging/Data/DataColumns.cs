@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Faultline.Workbench.Judging.Data;
@@ -55,8 +56,34 @@ internal sealed partial class DataColumns
         return [.. first.All.Where(column => first.HasGrown(column, none) && second.HasGrown(column, first))];
     }
 
+    /// <summary>
+    /// Gets the columns that keep their values in some references, or that get the same value in each new record.
+    /// </summary>
+    public static HashSet<Column> OfConstants(Observation never, IEnumerable<Observation> references)
+    {
+        var old = new DataColumns(never.Records);
+        var all = references.Select(static data => new DataColumns(data.Records)).ToList();
+        return [.. all[0].All.Where(IsConstant)];
+
+        bool IsConstant(Column column)
+        {
+            if (all.TrueForAll(data => data.Agrees(old, column))) return true;
+            var values = all.Append(old).SelectMany(data => data[column].Keys);
+            return values.Distinct().Count() == 1;
+        }
+    }
+
     public static bool AreEqual(IReadOnlyDictionary<string, int> first, IReadOnlyDictionary<string, int> second) =>
         first.Count == second.Count && first.All(value => second.GetValueOrDefault(value.Key) == value.Value);
+
+    /// <summary>Reads a number that is small enough to be added to many others; null for any other text.</summary>
+    public static decimal? NumberIn(string value)
+    {
+        const NumberStyles plain = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
+        const decimal largest = 1e20m;
+        var isNumber = decimal.TryParse(value, plain, CultureInfo.InvariantCulture, out var number);
+        return isNumber && Math.Abs(number) < largest ? number : null;
+    }
 
     /// <summary>Gets whether other data has the same values in a column.</summary>
     public bool Agrees(DataColumns other, Column column) => AreEqual(this[column], other[column]);
@@ -66,6 +93,32 @@ internal sealed partial class DataColumns
     public int CountOf(Column column, string value) => this[column].GetValueOrDefault(value);
 
     public bool Has(Column column, string value) => CountOf(column, value) > 0;
+
+    /// <summary>Gets the sum of a column; null unless it has numbers, and nothing else.</summary>
+    public decimal? SumOf(Column column)
+    {
+        if (SizeOf(column) == 0) return null;
+        var sum = 0m;
+        foreach (var (value, count) in this[column])
+        {
+            if (NumberIn(value) is not { } number) return null;
+            sum += number * count;
+        }
+
+        return sum;
+    }
+
+    /// <summary>Gets a text that stays the same if the values of a column are spread over other records.</summary>
+    public string TotalOf(Column column)
+    {
+        if (SumOf(column) is { } sum) return sum.ToString("0.######", CultureInfo.InvariantCulture);
+        var counts = this[column].Select(static value => $"{value.Key} {value.Value}");
+        return string.Join(", ", counts.Order(StringComparer.Ordinal));
+    }
+
+    /// <summary>Gets how many values of a column other data no longer has.</summary>
+    public int CountMissingIn(DataColumns other, Column column) =>
+        this[column].Sum(value => Math.Max(0, value.Value - other.CountOf(column, value.Key)));
 
     /// <summary>Gets whether a column still has all values that it has in earlier data, and more.</summary>
     public bool HasGrown(Column column, DataColumns earlier) => SizeOf(column) > earlier.SizeOf(column)

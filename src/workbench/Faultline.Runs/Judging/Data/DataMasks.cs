@@ -26,6 +26,8 @@ internal sealed record DataMasks
     /// <summary>Gets the lists whose order the operation changes, and on whose order the references agree.</summary>
     private ImmutableHashSet<Column> Ordered { get; init; } = [];
 
+    private ObjectOrders Orders { get; init; } = ObjectOrders.None;
+
     /// <summary>Lists what it hides.</summary>
     public IEnumerable<MaskedField> List(string operation)
     {
@@ -56,7 +58,12 @@ internal sealed record DataMasks
                 columns[column] = new ColumnMask(MaskReason.EachRequest).With(ofFirst, ofSecond);
         }
 
-        return this with { Columns = columns.ToImmutable(), Ordered = [.. Reordered(never, once)] };
+        return this with
+        {
+            Columns = columns.ToImmutable(),
+            Ordered = [.. Reordered(never, once)],
+            Orders = ObjectOrders.ChangedBy(never, once),
+        };
     }
 
     /// <summary>
@@ -77,6 +84,40 @@ internal sealed record DataMasks
 
         static int MostCopies(DataColumns data, Column column) => data[column]
             .Where(static value => value.Key != DataRecord.Null).Select(static value => value.Value).Append(1).Max();
+    }
+
+    /// <summary>
+    /// Also hides which of several objects a request has chosen, if many equal requests do not all choose the same.
+    /// One or two requests often do, by chance.
+    /// </summary>
+    public DataMasks WithChoices(Observation once, Observation often)
+    {
+        var (first, many) = (new DataColumns(once.Records), new DataColumns(often.Records));
+        var columns = Columns.ToBuilder();
+        foreach (var column in first.All.Where(column => !IsOfText(column) && !Columns.ContainsKey(column)))
+        {
+            var hasSameRecords = first.SizeOf(column) == _old.SizeOf(column)
+                && many.SizeOf(column) == _old.SizeOf(column);
+            var changedByOne = _old.CountMissingIn(first, column);
+            if (hasSameRecords && changedByOne > 0 && _old.CountMissingIn(many, column) > changedByOne)
+                columns[column] = new ColumnMask(MaskReason.Choice) { ShowsOnlyTotal = true };
+
+            // A new record names the chosen object.
+            var drawn = Added(many[column], _old[column]).Keys;
+            if (first.HasGrown(column, _old) && drawn.Count > 1)
+                columns[column] = new ColumnMask(MaskReason.EachRequest) { Alternatives = [.. drawn], Recurs = true };
+        }
+
+        return this with { Columns = columns.ToImmutable() };
+    }
+
+    /// <summary>Also hides the counters that <see cref="ReservedBlocks"/> has found.</summary>
+    public DataMasks WithCounters(IEnumerable<Column> counters)
+    {
+        var columns = Columns.ToBuilder();
+        foreach (var counter in counters)
+            columns[counter] = new ColumnMask(MaskReason.Blocks) { HidesAll = true, Recurs = true };
+        return this with { Columns = columns.ToImmutable() };
     }
 
     /// <summary>Gets whether a column is masked, and its duplicates and old values still count.</summary>
@@ -114,6 +155,7 @@ internal sealed record DataMasks
             Columns = columns.ToImmutable(),
             Unsteady = unsteady.ToImmutable(),
             Ordered = Ordered.Except(Reordered(usual, varied)),
+            Orders = Orders.AgreedBy(usual, varied),
         };
         return CanExplain(reason, hasSameSize: true, isAdded: false) ? masks.WithMoved(first, second, reason) : masks;
 
@@ -232,7 +274,9 @@ internal sealed record DataMasks
                 return new(field.Name, text, isOnlyNumber ? FieldKind.Masked : FieldKind.Text);
             }
 
-            if (Keeps(column, field.Value)) return field;
+            if (masks.Columns.GetValueOrDefault(column) is { ShowsOnlyTotal: true })
+                return new(field.Name, $"<{data.TotalOf(column)} in all>", FieldKind.Masked);
+            if (Keeps(column, field.Value)) return masks.Orders.Show(column, field);
             var kind = CopiesOf(column, field.Value) > 1 ? FieldKind.Duplicate : FieldKind.Masked;
             return new(field.Name, TextOf(column, field.Value), kind);
         }

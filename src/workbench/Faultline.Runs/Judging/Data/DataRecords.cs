@@ -59,9 +59,24 @@ internal static class DataRecords
         JsonValueKind.Object => new(name, "{…}", FieldKind.Summary),
         JsonValueKind.Array when value.Items().All(JsonText.IsScalar) =>
             DataField.ListOf(name, [.. value.Items().Select(JsonText.Text)]),
-        JsonValueKind.Array => new(name, Figures.Count(value.GetArrayLength(), "entry", "entries"), FieldKind.Summary),
+        JsonValueKind.Array => new(name, Figures.Count(value.GetArrayLength(), "entry", "entries"), FieldKind.Summary)
+        {
+            Keys = KeysOf([.. value.Items()]),
+        },
         _ => new(name, value.Text()),
     };
+
+    /// <summary>Gets the values of the first member in which all objects differ; null if there is none.</summary>
+    private static List<string>? KeysOf(List<JsonElement> objects)
+    {
+        foreach (var member in objects[0].Members().Where(static member => member.Value.IsScalar()))
+        {
+            var keys = objects.ConvertAll(item => item.Member(member.Name)?.Text() ?? "");
+            if (keys.Distinct().Count() == keys.Count) return keys;
+        }
+
+        return null;
+    }
 
     private static IEnumerable<(string, string)> TextsOf(Page page)
     {

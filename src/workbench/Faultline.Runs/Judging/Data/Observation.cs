@@ -46,7 +46,7 @@ internal sealed record DataView(ViewKind Kind, string Name)
 
 /// <summary>A row, an object of JSON without its nested ones, a line of text, or a received request.</summary>
 /// <param name="View">Where it shows.</param>
-/// <param name="Path">Its place in there, without positions: lists of objects have no order.</param>
+/// <param name="Path">Its place in there, without positions.</param>
 /// <param name="Fields">Its values.</param>
 internal sealed record DataRecord(DataView View, string Path, IReadOnlyList<DataField> Fields)
 {
@@ -61,6 +61,9 @@ internal sealed record DataField(string Name, string Value, FieldKind Kind = Fie
 {
     /// <summary>Gets the items of a list of scalars, in their order. A masked record has only their text.</summary>
     public IReadOnlyList<string>? Items { get; init; }
+
+    /// <summary>Gets a value of each object in a list that tells it from the others, in their order.</summary>
+    public IReadOnlyList<string>? Keys { get; init; }
 
     public static DataField ListOf(string name, IReadOnlyList<string> items) =>
         new(name, $"[{string.Join(", ", items)}]", FieldKind.Summary) { Items = items };

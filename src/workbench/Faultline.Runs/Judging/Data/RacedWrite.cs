@@ -38,6 +38,12 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
     /// </summary>
     public string? Advice { get; init; }
 
+    /// <summary>Gets whether a call was made again, as after a conditional write that has missed.</summary>
+    public bool HasRepeatedCall { get; init; }
+
+    /// <summary>Gets the columns that get no new value from any request of a serial order.</summary>
+    public IReadOnlySet<Column> ConstantColumns { get; init; } = new HashSet<Column>();
+
     private IEnumerable<Rival> Writes => new[] { First, Second }.Where(static rival => !rival.Step.IsRead);
 
     private string Contrast => SerialRefusal switch
@@ -57,6 +63,9 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
         if (Writes.Any(static rival => rival.Reply.IsFailure))
             return WriteFacts.Note(
                 Verdict, events, "a request has failed, and the experiments with faults check its retry");
+        if (Verdict.Visible.All(CountsCollisions))
+            return WriteFacts.Note(
+                Verdict, events, "one request has collided with the other, and this value only counts that");
 
         var sentence = $"{events}, and then {WriteFacts.Clearest(Verdict)}{Contrast}";
         var isAcknowledged = Writes.All(static rival => rival.IsAcknowledged);
@@ -65,6 +74,15 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
 
     private static IEnumerable<string> IdsIn(Reply reply) =>
         JsonText.Leaves(reply.Body).Where(static leaf => leaf.Path == "$.id").Select(static leaf => leaf.Value);
+
+    /// <summary>A request has tried again or was refused, and a number that no request changes counts that.</summary>
+    private bool CountsCollisions(DataChange change)
+    {
+        if (change.Column is not { } column || !ConstantColumns.Contains(column)) return false;
+        var hasCollided = HasRepeatedCall || Writes.Any(static rival => !rival.IsAcknowledged);
+        var excess = DataColumns.NumberIn(change.Actual) - DataColumns.NumberIn(change.Expected);
+        return hasCollided && excess == 1;
+    }
 
     /// <summary>Two equal requests that both get the same success, and leave the data of one, harm nobody.</summary>
     private bool AreExclusive()
