@@ -34,14 +34,47 @@ public sealed class PlantedCrashTests
         ];
         using var project = Twin();
 
-        var report = project.Test(kinds);
+        AssertEachCrashes(kinds, project.Test(kinds));
+    }
 
+    [Fact, Variant]
+    public void A_crash_breaks_each_kind_that_needs_a_lock_a_cache_or_a_job()
+    {
+        string[] kinds =
+        [
+            "data.post-likes.stall.*", "data.post-likes.race-with-read.*", "data.post-likes.crash-before.*",
+            "data.post-likes.stop-during-job.*", "graceful-stop.*",
+        ];
+        using var project = WithJob(replicas: 1);
+
+        AssertEachCrashes(kinds, project.Test(kinds));
+    }
+
+    [Fact, Variant]
+    public void A_crash_breaks_a_start_of_replicas_and_an_upgrade()
+    {
+        string[] kinds = ["start-together.*", "upgrade.*"];
+        var old = new Dictionary<string, string> { ["app"] = "./old.tar" };
+        using var project = WithJob(replicas: 2);
+
+        AssertEachCrashes(kinds, project.Test(new TestOptions { Only = kinds, UpgradeFrom = old }));
+    }
+
+    private static void AssertEachCrashes(string[] kinds, TestReport report)
+    {
+        TestContext.Current.TestOutputHelper?.WriteLine(BoxProject.Describe(report));
         var crashed = report.Experiments.Where(static result => result.Victims.Any(IsCrash)).ToList();
         Assert.All(kinds, kind => Assert.Contains(
             crashed, result => result.Name.StartsWith(kind.TrimEnd('*'), StringComparison.Ordinal)));
 
         static bool IsCrash(Victim victim) => victim.Harm == HarmKind.Crash;
     }
+
+    private static BoxProject WithJob(int replicas) =>
+        new("twins/planted-crash-job", renaming: new() { ["replicas: 1"] = $"replicas: {replicas}" })
+        {
+            Checks = TestChecks.All,
+        };
 
     private static BoxProject Twin(bool isFixed = false, string more = "") =>
         new("twins/planted-crash", isFixed, more) { Checks = TestChecks.All };
