@@ -14,6 +14,18 @@ public sealed class ClusterViewTests
     public void A_cluster_that_is_well_gives_no_reason_to_speak() => Assert.Empty(View(Well, Well, Well).Findings);
 
     [Fact]
+    public void A_cluster_cannot_serve_while_its_followers_still_count_on_a_dead_leader()
+    {
+        var view = View(Well, Well, Well);
+        var dead = view.Nodes[0] with { Process = null, Status = null, Details = null };
+
+        var electing = view with { Nodes = [dead, view.Nodes[1], view.Nodes[2]] };
+
+        Assert.Equal((true, false), (view.CanServe, electing.CanServe));
+        Assert.Contains("no leader yet", electing.Findings);
+    }
+
+    [Fact]
     public void A_missing_majority_is_named_with_the_nodes_to_start() => Assert.Equal(
         ["no majority: 1 of 3 nodes respond, and 2 must: start n2, n3"], View(new NodeDetails(), null, null).Findings);
 
@@ -87,10 +99,13 @@ public sealed class ClusterViewTests
     private static ClusterView View(params NodeDetails?[] nodes)
     {
         var system = SystemCatalog.Find("kv-paxos")!;
-        return new ClusterView(system, system.RealOptions(), [.. nodes.Select(static (details, index) =>
+        var leader = Array.FindIndex(nodes, static details => details is { CanServe: true });
+        return new ClusterView(system, system.RealOptions(), [.. nodes.Select((details, index) =>
         {
             var node = NodeId.Node(index + 1);
-            var status = details is null ? null : new NodeStatus(node, 0, false, [], 0, 0, 0, 0, 0, 0, 0, 0, 0, default, 0);
+            var status = details is null
+                ? null
+                : new NodeStatus(node, 0, index == leader, [], 0, 0, 0, 0, 0, 0, 0, 0, 0, default, 0);
             return new NodeView(node, details is null ? null : 100 + index, status, details);
         })]);
     }

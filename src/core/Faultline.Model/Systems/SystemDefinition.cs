@@ -60,6 +60,9 @@ public abstract class SystemDefinition
     /// <summary>Whether the members can change during a run (<see cref="Operations.MemberOperation"/>). Default: false.</summary>
     public virtual bool HasMemberChanges => false;
 
+    /// <summary>Whether clients get responses only while an elected node leads. Default: false.</summary>
+    public virtual bool NeedsLeader => false;
+
     /// <summary>The options that users can set.</summary>
     public virtual IReadOnlyList<SystemOption> Options => [];
 

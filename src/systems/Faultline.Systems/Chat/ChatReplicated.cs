@@ -29,6 +29,8 @@ public sealed class ChatReplicated : SystemDefinition, IHasStatistics
 
     public override bool HasMemberChanges => true;
 
+    public override bool NeedsLeader => true;
+
     public override MessageCodec Codec => _log.Codec;
 
     public override IReadOnlyList<Promise> Promises(Cluster cluster) =>

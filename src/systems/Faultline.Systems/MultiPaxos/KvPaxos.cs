@@ -46,6 +46,8 @@ public sealed class KvPaxos : SystemDefinition
 
     public override bool HasMemberChanges => true;
 
+    public override bool NeedsLeader => true;
+
     public override MessageCodec Codec { get; } =
         MessageCodec.Combine(MessageCodec.For<ClientMessage>(), MessageCodec.For<PaxosMessage>());
 

@@ -28,6 +28,8 @@ public abstract class ReplicatedSystem : SystemDefinition
 
     public override bool HasMemberChanges => true;
 
+    public override bool NeedsLeader => true;
+
     public override MessageCodec Codec => Log.Codec;
 
     /// <summary>

@@ -50,7 +50,7 @@ public sealed record ClusterView(SystemDefinition System, SystemOptions Options,
     private const long MuchMissing = 1000;
 
     /// <summary>Whether clients get answers, as far as the nodes know.</summary>
-    public bool CanServe => Nodes.Any(static node => node.CanServe);
+    public bool CanServe => Nodes.Any(static node => node.CanServe) && !LacksLeader;
 
     /// <summary>Whether the leader refuses writes, because memory, disk space or the size of the store is short.</summary>
     public bool RefusesWrites => Nodes.Any(static node => node is { Status.Leads: true, Details.WriteRefusal: not null });
@@ -88,6 +88,9 @@ public sealed record ClusterView(SystemDefinition System, SystemOptions Options,
 
     /// <summary>The nodes of which a majority has to work: all but the learners.</summary>
     private IReadOnlyList<NodeView> Voters => [.. Nodes.Where(static node => node.Role == MemberRole.Voter)];
+
+    /// <summary>Followers count on their leader until their timeout, also if it has failed.</summary>
+    private bool LacksLeader => System.NeedsLeader && !Nodes.Any(static node => node.Status is { Leads: true });
 
     private int Needed =>
         Voters.Count - System.Tolerates(new Cluster([.. Voters.Select(static node => node.Node)], [], Options)).LostNodes;
