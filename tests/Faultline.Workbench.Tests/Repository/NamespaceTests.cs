@@ -69,7 +69,7 @@ public sealed class NamespaceTests
     [InlineData("Experiments.Recovery", "")]
     [InlineData("Experiments.Data", "")]
     [InlineData("Experiments.Deployments", "")]
-    [InlineData("Experiments.Running", "Campaigns Files Programs")]
+    [InlineData("Experiments.Running", "Campaigns Engines Files")]
     public void No_run_and_no_verdict_depends_on_the_test_of_a_project(string used, string users)
     {
         var outside = OfRuns.Value[$"Faultline.Workbench.{used}"].Where(static user => !user.Contains("Experiments"));

@@ -4,6 +4,7 @@ using Faultline.Programs;
 using Faultline.Simulation;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Moments;
+using Faultline.Workbench.Experiments.Running;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Images;
 using Faultline.Workbench.Programs;
@@ -27,6 +28,8 @@ internal sealed class ProgramEngine(ProgramSystem system) : RunEngine
         string.Create(CultureInfo.InvariantCulture, $"{BuildIdentity.Current}.{system.Digest:x16}");
 
     public override bool IsRecorded => true;
+
+    public override RunScript Script => ScriptRunner.Perform;
 
     public override string Invariants => system.Spec.Probes is null
         ? "no program crashes, fails or hangs"

@@ -35,6 +35,9 @@ internal abstract class RunEngine
     /// <summary>The maximum number of events of all <see cref="FaultTrials"/> of one run.</summary>
     public abstract long MaxTrialEvents { get; }
 
+    /// <summary>Performs the experiments that have a script; null if its runs have none.</summary>
+    public virtual RunScript? Script => null;
+
     /// <summary>How its runs are made smaller.</summary>
     public abstract ShrinkRules Shrinking { get; }
 

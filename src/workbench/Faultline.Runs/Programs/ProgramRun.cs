@@ -8,7 +8,6 @@ using Faultline.Simulation.Searches;
 using Faultline.Workbench.Assertions;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Checks;
-using Faultline.Workbench.Experiments.Running;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Recovery;
 using Faultline.Workbench.Runs;
@@ -242,7 +241,7 @@ internal sealed class ProgramRun : IDisposable
     private ScriptResult? PerformScript()
     {
         if (_setup.Settings.Experiment is not { Script: not null } spec) return null;
-        var result = ScriptRunner.Perform(this, spec, Controls.RehearsalOf(spec));
+        var result = _setup.Engine.Script!(this, spec, Controls.RehearsalOf(spec));
         _run.Probes.EndScript();
         return result;
     }

@@ -25,8 +25,7 @@ internal static class ScriptRunner
         return run.Finish();
     }
 
-    /// <summary>Performs an experiment on a run that has not got beyond its baseline.</summary>
-    /// <returns>The result; null if the baseline fails without any fault.</returns>
+    /// <inheritdoc cref="RunScript"/>
     public static ScriptResult? Perform(ProgramRun run, ExperimentSpec spec, Rehearsal rehearsal)
     {
         var branch = rehearsal.Branches.Lead(run, rehearsal.Requests);
