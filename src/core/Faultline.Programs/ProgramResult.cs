@@ -115,6 +115,9 @@ public sealed record ProgramExit(NodeId Host, int ExitCode, TimeSpan Time)
 {
     /// <summary>Gets whether it is not the program of a node that has ended, but the node's set-up.</summary>
     internal bool IsOfNodeSetup { get; init; }
+
+    /// <summary>Gets the time at which the program has started; zero if that is not known.</summary>
+    internal TimeSpan Started { get; init; }
 }
 
 /// <summary>Something that a program has used, and that does not do what it does on Linux.</summary>

@@ -195,7 +195,7 @@ public sealed class ProgramSystemTests : IDisposable
         var path = Path.Combine(_store.Folder, "late.yaml");
         File.WriteAllText(path, $$"""
             nodes:
-              command: sh -c 'test -f begun || { touch begun; sleep 5; echo up; }; sleep 100'
+              command: sh -c 'test -f begun || { touch begun; sleep 5; echo up; }; echo cannot go on; sleep 100'
               ready: output up
             clients:
               command: "true"
@@ -209,7 +209,8 @@ public sealed class ProgramSystemTests : IDisposable
         var report = Runner.Run(RunSetup.Create(scenario.Settings, scenario.Plan), new RunOptions()).Report;
 
         Assert.All(report.Promises, static promise => Assert.Equal(Verdict.Undecided, promise.Result.Verdict));
-        Assert.Contains("n1 did not get ready under faults", report.Promises[^1].Result.Detail, StringComparison.Ordinal);
+        Assert.Matches(
+            "n1 did not get ready under faults.*The log of n1 has: cannot go on", report.Promises[^1].Result.Detail);
     }
 
     [Theory]

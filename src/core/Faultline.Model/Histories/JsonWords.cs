@@ -8,6 +8,7 @@ public static class JsonWords
     /// <summary>The start of the framework's message for a value of the wrong type; the type's name follows.</summary>
     internal const string Converted = "The JSON value could not be converted to ";
 
+    private const string Date = "a date and a time, such as 2025-01-31T12:00:00Z";
     private const string Missing = " was missing required properties including: ";
     private const string Null = " doesn't allow null values";
     private const string Unmapped = " could not be mapped to any .NET member";
@@ -54,6 +55,7 @@ public static class JsonWords
         { } text when text.EndsWith("as a string.", StringComparison.Ordinal) => "a text",
         { } text when text.EndsWith("as a boolean.", StringComparison.Ordinal) => "true or false",
         { } text when text.EndsWith("as a number.", StringComparison.Ordinal) => "a number",
+        { } text when text.Contains(nameof(DateTime), StringComparison.Ordinal) => Date,
         _ => null,
     };
 
@@ -69,6 +71,7 @@ public static class JsonWords
             _ when type.EndsWith(nameof(HistoryLine), StringComparison.Ordinal) =>
                 "of the form that a line of a history has: a number, or a text",
             "System.String" => "a text",
+            "System.DateTime" or "System.DateTimeOffset" => Date,
             "System.Boolean" => "true or false",
             "System.Decimal" or "System.Double" or "System.Single" => "a number",
             "System.Byte" or "System.Int16" or "System.Int32" or "System.Int64" => "a whole number within its limits",

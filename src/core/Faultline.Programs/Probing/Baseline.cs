@@ -1,3 +1,4 @@
+using Faultline.Programs.Sessions;
 using Faultline.Programs.Supervision;
 
 namespace Faultline.Programs.Probing;
@@ -14,6 +15,7 @@ internal sealed class Baseline
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly ProbeOptions _options;
+    private readonly Supervisor[] _nodes;
     private readonly IReadOnlyList<Supervisor> _clients;
     private readonly TimeSpan _begun;
     private readonly PortFinder _ports;
@@ -23,6 +25,7 @@ internal sealed class Baseline
     {
         var machine = nodes[0].Host.Machine;
         _options = cluster.Probes!;
+        _nodes = nodes;
         _clients = clients;
         _begun = machine.World.Now;
         _ports = new PortFinder(cluster, nodes, Probes);
@@ -35,7 +38,7 @@ internal sealed class Baseline
 
         foreach (var (host, port, url) in _options.Urls)
             Probes.Add(new HttpProbe(nodes[host.Number - 1], port, url, isNamed: true));
-        if (_options.Requests is { } requests) Probes.Add(new RequestsProbe(nodes[requests.Node.Number - 1], requests));
+        if (_options.Requests is { } requests) Add(requests);
         Probes.AddRange(clients.Select(client => new CommandProbe(client, Survey, _options.Watcher)));
     }
 
@@ -48,6 +51,9 @@ internal sealed class Baseline
 
     /// <summary>Gets the probes that do not pass, although they have had their time.</summary>
     public List<Probe> Failed { get; } = [];
+
+    /// <summary>Adds requests to its probes.</summary>
+    public void Add(IRequestLoop requests) => Probes.Add(new RequestsProbe(_nodes[requests.Node.Number - 1], requests));
 
     /// <summary>Tries what is due.</summary>
     /// <returns>Whether all probes have passed.</returns>

@@ -167,7 +167,7 @@ internal sealed class ProbeDriver : IRunDriver
     }
 
     /// <summary>Adds requests to the probes of a run without clients, before their first poll.</summary>
-    public void Add(IRequestLoop requests) => Probes.Add(new RequestsProbe(_nodes[requests.Node.Number - 1], requests));
+    public void Add(IRequestLoop requests) => _baseline!.Add(requests);
 
     /// <summary>Begins the baseline.</summary>
     public void Prepare(Action prepared)

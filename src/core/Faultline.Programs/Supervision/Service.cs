@@ -17,6 +17,9 @@ internal sealed class Service(ProgramOptions options)
     /// </summary>
     public ProgramProcess? Process { get; set; }
 
+    /// <summary>Gets the time of this start.</summary>
+    public TimeSpan Started { get; init; }
+
     /// <summary>Gets what is called when it is ready for the first time.</summary>
     public Action? BecameReady { get; init; }
 
@@ -41,6 +44,9 @@ internal sealed class Service(ProgramOptions options)
     /// <summary>Gets the end of its first process; null while that runs.</summary>
     public ProgramExit? Exit => Process is { HasEnded: true } ended
         ? new ProgramExit(ended.Host.Host.Id, ended.ExitCode, TimeSpan.FromTicks(ended.EndedAt / Machine.Tick))
+        {
+            Started = Started,
+        }
         : null;
 
     /// <summary>

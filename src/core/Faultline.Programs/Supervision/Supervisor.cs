@@ -354,7 +354,7 @@ internal sealed class Supervisor
 
     private Service StartService(ProgramOptions options, bool isLate)
     {
-        var service = new Service(options) { BecameReady = () => OnReady(options) };
+        var service = new Service(options) { Started = _machine.World.Now, BecameReady = () => OnReady(options) };
         var process = service.Process = Commands.Start(isLate ? options.Later ?? options : options, Hear);
         process.Ended = () =>
         {

@@ -88,7 +88,7 @@ internal static class Culprits
             var program = command ?? $"the program of {run.NameOf(host)}";
             yield return End(
                 host, time, FindingKind.Exit, command ?? run.NameOf(host), code,
-                $"{program} ended at {Duration.Format(time)} with exit code {code}", run.Logs.Reason(host)) with
+                $"{program} ended at {Duration.Format(time)} with exit code {code}", run.Logs.Reason(exit)) with
             {
                 Name = host.IsClient || exit.IsOfNodeSetup ? null : Allowances.Exits,
             };

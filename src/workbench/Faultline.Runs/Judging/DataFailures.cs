@@ -27,7 +27,7 @@ internal static class DataFailures
             yield return new("finally", Symptom.WrongData, $"`finally` fails with exit code {exit.ExitCode}")
             {
                 Allowance = null,
-                Log = run.Logs.Reason(exit.Host),
+                Log = run.Logs.Reason(exit),
             };
         }
 

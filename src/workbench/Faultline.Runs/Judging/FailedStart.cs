@@ -32,8 +32,9 @@ internal static class FailedStart
         var (id, end) = (FindingId.OfEnd(FindingKind.NotStarted, run.NameOf(host)), run.Result.VirtualTime);
         if (hadFaults)
         {
+            var said = run.Logs.LastComplaint(host) is { } line ? $". The log of {run.NameOf(host)} has: {line}" : "";
             return Undecided(new(id, $"{what} under faults: try --faults none, or give the nodes more time without "
-                + "faults with the key `calm`"));
+                + $"faults with the key `calm`{said}"));
         }
 
         what += $" within {TimeWords.Of(end)}{more}";

@@ -52,18 +52,17 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
     public string Reason(NodeId host, TimeSpan since = default, TimeSpan? until = null)
     {
         var lines = LastLines(host, since, until);
-        var reason = Cause(lines) ?? LastOf(lines) ?? lines.LastOrDefault("");
+        if (ComplaintIn(lines) is { } complaint) return complaint;
 
-        // A program that ends silently would get another finding for each action that happened to run last.
-        return reason.StartsWith("faultline: the action ", StringComparison.Ordinal) ? "" : reason;
+        // A line of Faultline follows the output of other commands, such as an action. Neither is a reason.
+        return lines is [.., var last] && !ToolLines.Includes(last) ? last : "";
     }
+
+    /// <summary>Gets that line for an exit. What was printed before its program started does not count.</summary>
+    public string Reason(ProgramExit exit) => Reason(exit.Host, since: exit.Started);
 
     /// <summary>Gets such a line only if it names a problem in a program's own words; otherwise null.</summary>
-    public string? LastComplaint(NodeId host)
-    {
-        var lines = LastLines(host).FindAll(static line => !ToolLines.Includes(line));
-        return Cause(lines) ?? LastOf(lines);
-    }
+    public string? LastComplaint(NodeId host) => ComplaintIn(LastLines(host));
 
     /// <summary>Gets the lines in a period in which the programs of a host name a problem, the latest last.</summary>
     public List<(TimeSpan Time, string Text)> Complaints(NodeId host, TimeSpan since, TimeSpan until) =>
@@ -101,6 +100,12 @@ internal sealed partial class HostLogs(Action<NodeId, TimeSpan, string>? heard)
         var last = lines[Math.Max(0, lines.Count - ShownLines)..];
         var reason = Cause(lines) ?? lines.FindLast(Complaint.IsMatch);
         return reason is null || last.Contains(reason) ? last : [reason, "...", .. last];
+    }
+
+    private static string? ComplaintIn(List<string> lines)
+    {
+        var own = lines.FindAll(static line => !ToolLines.Includes(line));
+        return Cause(own) ?? LastOf(own);
     }
 
     /// <summary>Finds a panic, or else the innermost of the exceptions that Java has chained.</summary>

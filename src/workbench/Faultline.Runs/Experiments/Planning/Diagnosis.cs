@@ -20,6 +20,9 @@ internal sealed record Diagnosis(
     /// <summary>Gets whether a broken call was made again.</summary>
     public bool IsCallRepeated { get; init; }
 
+    /// <summary>Gets whether one of its experiments starts a service again.</summary>
+    public bool IsAfterRestart => Experiments.Any(static experiment => experiment.Restarted.Any());
+
     public bool IsOfData => Finding.Symptom is Symptom.WrongData or Symptom.HiddenFailure;
 
     /// <summary>Gets whether the culprit simply does not get back to the disturbed service.</summary>

@@ -26,17 +26,12 @@ internal static class FindingGroups
     /// <summary>Lists lost or doubled acknowledged work first.</summary>
     private static IEnumerable<TestFinding> OfScripts(IEnumerable<Sighting> sightings)
     {
-        var groups = new List<List<Sighting>>();
-        foreach (var sighting in sightings)
-        {
-            var story = sighting.Finding.Story!;
-            var group = groups.Find(group => group.Exists(other => story.HasSameCause(other.Finding.Story!)));
-            if (group is null) groups.Add([sighting]);
-            else group.Add(sighting);
-        }
-
+        var groups = Group(sightings, FindSameStory);
         return groups.OrderBy(static group => !group[0].Finding.Story!.IsOfAcknowledged).Select(DescribeScripted);
     }
+
+    private static List<Sighting>? FindSameStory(List<List<Sighting>> groups, Sighting sighting) =>
+        groups.Find(group => group.Exists(other => sighting.Finding.Story!.HasSameCause(other.Finding.Story!)));
 
     private static TestFinding DescribeScripted(List<Sighting> group)
     {
@@ -56,7 +51,7 @@ internal static class FindingGroups
     private static List<TestFinding> OfRecovery(ProjectOutline project, IEnumerable<Sighting> all)
     {
         var sightings = all.OrderBy(RankOf).ToLookup(static sighting => sighting.Finding.LacksRestartPolicy);
-        var groups = ByCause(sightings[false]).GroupBy(static group => AppearanceOf(group[0]))
+        var groups = Group(sightings[false], FindSameCause).GroupBy(static group => AppearanceOf(group[0]))
             .Select(static alike => alike.SelectMany(static group => group).ToList())
             .OrderBy(static group => group[0].Finding.IsDependency).ToList();
         if (sightings[true].Any()) groups.Add([.. sightings[true].OrderBy(static seen => seen.Finding.IsDependency)]);
@@ -76,16 +71,23 @@ internal static class FindingGroups
         return experiment.Targets.OrderBy(target => !ServiceLink.Leads(project.Links, node, target)).First();
     }
 
-    private static List<List<Sighting>> ByCause(IEnumerable<Sighting> sightings)
+    private static List<Sighting>? FindSameCause(List<List<Sighting>> groups, Sighting sighting)
+    {
+        var alike = groups.FindAll(group => group[0].Harm == sighting.Harm);
+
+        // A bug in the start of a service shows in each experiment that restarts it, whatever else happens.
+        return alike.Find(group => sighting.Cause is null || group[0].Cause == sighting.Cause)
+            ?? alike.Find(group => group[0].Cause is { } cause && sighting.Experiment.Restarted.Contains(cause));
+    }
+
+    /// <summary>Adds each sighting to the group that is found for it, or else to a new one.</summary>
+    private static List<List<Sighting>> Group(
+        IEnumerable<Sighting> sightings, Func<List<List<Sighting>>, Sighting, List<Sighting>?> find)
     {
         var groups = new List<List<Sighting>>();
         foreach (var sighting in sightings)
         {
-            var alike = groups.FindAll(group => group[0].Harm == sighting.Harm);
-
-            // A bug in the start of a service shows in each experiment that restarts it, whatever else happens.
-            var group = alike.Find(group => sighting.Cause is null || group[0].Cause == sighting.Cause)
-                ?? alike.Find(group => group[0].Cause is { } cause && sighting.Experiment.Restarted.Contains(cause));
+            var group = find(groups, sighting);
             if (group is null) groups.Add([sighting]);
             else group.Add(sighting);
         }

@@ -51,7 +51,7 @@ internal static class Remedies
         };
     }
 
-    private static string OfSymptom(Diagnosis diagnosis) => diagnosis switch
+    internal static string OfSymptom(Diagnosis diagnosis) => diagnosis switch
     {
         { Finding.Symptom: Symptom.Storm } => "wait before each retry, and longer after each failure",
         { Finding.Symptom: Symptom.Unanswered } =>
@@ -60,6 +60,8 @@ internal static class Remedies
             "make the call idempotent, or do not let the client library send it again",
         { IsOfData: true } => $"acknowledge a change only when {diagnosis.Disturbed} has stored it durably, "
             + "and let unfinished work be taken up again",
+        { IsOwnFault: true, IsAfterRestart: false } =>
+            $"give each wait of {diagnosis.Culprit} a timeout, so that one connection cannot block it",
         { IsOwnFault: true } => $"let {diagnosis.Culprit} start with what its last run has left, such as a PID file, "
             + "a lock or a finished migration",
         _ => $"let {diagnosis.Culprit} reconnect to {diagnosis.Disturbed} after an error, and keep trying",

@@ -21,7 +21,7 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
 {
     public ExperimentSchedule Schedule { get; } = new(Project.Start, RecurringCallCheck.WatchFor(Project.Control));
 
-    /// <summary>Gets the real time since its baseline began.</summary>
+    /// <summary>Gets the real time since its programs began to start, which may be in a shared boot.</summary>
     public required RealPeriod Lifetime { get; init; }
 
     /// <summary>Gets the passes of its commands, also of those that pass only once.</summary>
@@ -98,7 +98,7 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
             var probes = Setup.Settings.Probes! with { Requests = HttpFileWriter.Write(requests) };
             var probed = Start(Setup.Settings with { Probes = probes }, options with { SaveBaseline = null }, boot);
             if (probed.Project.Control.Probed.Probes.All(static probe => probe.Standing == Standing.Steady))
-                return probed;
+                return probed with { Lifetime = Lifetime };
         }
         catch (BadInputException)
         {
