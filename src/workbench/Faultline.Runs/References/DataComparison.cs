@@ -125,8 +125,9 @@ internal sealed class DataComparison
     /// <summary>Measures whether a request chooses among objects, or takes numbers from a block.</summary>
     private IEnumerable<DataMasks> MasksOfLastDoubts(DataVerdict verdict)
     {
-        if (!verdict.Visible.All(static change => change.Field is [_, ..])) yield break;
-        yield return _judge.Masks.WithChoices(Study.Once.Data, Study.Often.Value);
+        if (!verdict.Visible.Any(static change => change.Field is [_, ..])) yield break;
+        var often = Study.Often.Value;
+        yield return _judge.Masks.WithRecurrences(Study.Twice.Data, often).WithChoices(Study.Once.Data, often);
 
         var blocks = new ReservedBlocks(_judge, Study.Never, Study.Once, Study.Twice, Study.Restarted);
         yield return _judge.Masks.WithCounters(blocks.FindIn(verdict.Visible));

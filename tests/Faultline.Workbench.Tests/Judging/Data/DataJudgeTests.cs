@@ -93,8 +93,28 @@ public sealed class DataJudgeTests
 
         Assert.Equal(looksRight, judge.Judge(Run(Tallies(actual)).Data, [once]).LooksRight);
 
-        static string Tallies(string counts) =>
-            $"[{string.Join(',', counts.Split(',').Select((count, id) => $"{{'id':{id},'n':{count}}}"))}]";
+        static string Tallies(string counts)
+        {
+            var all = counts.Split(',').Select((count, id) => $"{{'id':{id},'n':{count}}}").ToList();
+            return $"{{'first':{all[0]},'all':[{string.Join(',', all)}]}}";
+        }
+    }
+
+    [Theory]
+    [InlineData("1,9,null", true)]
+    [InlineData("1,null,null", false)]
+    public void A_time_in_a_chosen_object_counts_only_as_being_there(string actual, bool looksRight)
+    {
+        var judge = Judge(Times("1,2,null"), Times("5,2,null"), Times("5,6,null"));
+        var once = Run(Times("5,2,null"));
+        var masks = judge.Masks.With(once.Data, Run(Times("65,2,null")).Data, MaskReason.Clock);
+
+        judge = judge with { Masks = masks.WithChoices(once.Data, Run(Times("7,8,9")).Data) };
+
+        Assert.Equal(looksRight, judge.Judge(Run(Times(actual)).Data, [once]).LooksRight);
+
+        static string Times(string times) =>
+            $"[{string.Join(',', times.Split(',').Select((time, id) => $"{{'id':{id},'at':{time}}}"))}]";
     }
 
     [Theory]

@@ -79,6 +79,23 @@ public sealed class WriteCheckTests
     }
 
     [Theory]
+    [InlineData("{'stock':8,'sales':[{'n':1}]}", "charges", "1", true)]
+    [InlineData("{'stock':9,'sales':[{'n':1}]}", "charges charges", "1", true)]
+    [InlineData("{'stock':9,'sales':[{'n':1}]}", "charges", "1", false)]
+    [InlineData("{'stock':9,'sales':[{'n':2}]}", "charges", "1", false)]
+    [InlineData("{'stock':8,'sales':[{'n':1}]}", "charges", "2", false)]
+    [InlineData("{'stock':8,'sales':[{'n':1},{'n':1}]}", "charges charges", "1", false)]
+    public void A_service_that_recognizes_a_key_must_not_repeat_part_of_the_work(
+        string body, string requests, string secondReply, bool isHalfRepeated)
+    {
+        var (never, once) = (Run("{'stock':10,'sales':[]}"), Run("{'stock':9,'sales':[{'n':1}]}", "charges"));
+        var twice = Run(body, requests) with { Replies = [new(201, "1"), new(201, secondReply)] };
+        var judge = DataJudge.Of(never.Data, once.Data, twice.Data, looks: null);
+
+        Assert.Equal(isHalfRepeated, KeyedRequest.IsHalfRepeated(judge, never, once, twice));
+    }
+
+    [Theory]
     [InlineData("{'n':2}", 200, false, true, "passed")]
     [InlineData("{'n':1}", 200, false, true, "finding")]
     [InlineData("{'n':1}", 500, false, true, "note: a request has failed")]

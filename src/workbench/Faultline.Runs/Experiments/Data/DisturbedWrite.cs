@@ -32,6 +32,9 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
     /// <summary>Gets whether that call has taken effect.</summary>
     public bool HasArrived { get; init; }
 
+    private bool IsHalfRepeated => _study.Sent.Request!.Http.Headers.Any(KeyedRequest.IsKey)
+        && KeyedRequest.IsHalfRepeated(_study.Judge, _study.Never, _study.Once, _study.Twice);
+
     /// <param name="reply">The reply to the request.</param>
     public ScriptEvidence Record(Reply reply)
     {
@@ -89,6 +92,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
             BeforeRetry = new(() => comparison.Compare(before, [_study.Never, _study.Once])),
             Passing = _study.PassingColumns,
             IsBlocked = isBlocked,
+            IsHalfRepeated = IsHalfRepeated,
         };
 
         bool IsBlocked() => retry.Status is 409 or 423 && verdict is { LooksRight: true, Nearest.Moves: [] }
@@ -106,6 +110,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
 
         var (never, once, twice) = (_study.Never, _study.Once, _study.Twice);
         SerialRun[] allowed = _study.Success.Fits(reply) ? [twice, once] : [once, never, twice];
+        if (IsHalfRepeated) allowed = [.. allowed.Except([twice])];
         return (reply, comparison.Await(allowed, ifGivenUp: [once, never]));
     }
 }

@@ -94,19 +94,26 @@ internal sealed record DataMasks
     {
         var (first, many) = (new DataColumns(once.Records), new DataColumns(often.Records));
         var columns = Columns.ToBuilder();
-        foreach (var column in first.All.Where(column => !IsOfText(column) && !Columns.ContainsKey(column)))
+        foreach (var column in first.All.Where(static column => !IsOfText(column)))
         {
+            var mask = Columns.GetValueOrDefault(column);
             var hasSameRecords = first.SizeOf(column) == _old.SizeOf(column)
                 && many.SizeOf(column) == _old.SizeOf(column);
             var changedByOne = _old.CountMissingIn(first, column);
             if (hasSameRecords && changedByOne > 0 && _old.CountMissingIn(many, column) > changedByOne)
-                columns[column] = new ColumnMask(MaskReason.Choice) { ShowsOnlyTotal = true };
+                columns[column] = (mask ?? new ColumnMask(MaskReason.Choice)) with { ShowsOnlyTotal = true };
 
             // A new record names the chosen object.
             var drawn = Added(many[column], _old[column]).Keys;
-            if (first.HasGrown(column, _old) && drawn.Count > 1)
+            if (mask is null && first.HasGrown(column, _old) && drawn.Count > 1)
                 columns[column] = new ColumnMask(MaskReason.EachRequest) { Alternatives = [.. drawn], Recurs = true };
         }
+
+        // The read of one object has no total, so the list that has this object decides.
+        var lists = columns.Where(static one => one.Value.ShowsOnlyTotal && one.Key.View.Kind != ViewKind.Table)
+            .Select(static one => one.Key).ToList();
+        foreach (var column in _old.All.Where(column => lists.Exists(list => IsOneOf(column, list))))
+            columns[column] = new ColumnMask(MaskReason.Choice) { HidesAll = true, Recurs = true };
 
         return this with { Columns = columns.ToImmutable() };
     }
@@ -218,6 +225,10 @@ internal sealed record DataMasks
             .ToLookup(static list => list.Key, static list => list.Value);
     }
 
+    /// <summary>Gets whether a column has one value, which a list shows under the same name.</summary>
+    private bool IsOneOf(Column column, Column list) =>
+        column.Name == list.Name && _old.SizeOf(column) == 1 && _old.Has(list, _old[column].Keys.Single());
+
     /// <summary>Also hides the columns that have the same values in both references, but in other records.</summary>
     private DataMasks WithMoved(List<DataRecord> first, List<DataRecord> second, MaskReason reason)
     {
@@ -274,12 +285,17 @@ internal sealed record DataMasks
                 return new(field.Name, text, isOnlyNumber ? FieldKind.Masked : FieldKind.Text);
             }
 
-            if (masks.Columns.GetValueOrDefault(column) is { ShowsOnlyTotal: true })
-                return new(field.Name, $"<{data.TotalOf(column)} in all>", FieldKind.Masked);
+            if (masks.Columns.GetValueOrDefault(column) is { ShowsOnlyTotal: true } mask)
+                return new(field.Name, $"<{TotalOf(column, mask)} in all>", FieldKind.Masked);
             if (Keeps(column, field.Value)) return masks.Orders.Show(column, field);
             var kind = CopiesOf(column, field.Value) > 1 ? FieldKind.Duplicate : FieldKind.Masked;
             return new(field.Name, TextOf(column, field.Value), kind);
         }
+
+        /// <summary>Values that vary for another reason too, such as times, have no sum.</summary>
+        private string TotalOf(Column column, ColumnMask mask) => mask.Reason == MaskReason.Choice
+            ? data.TotalOf(column)
+            : $"{data.CountOf(column, DataRecord.Null)} null";
 
         private string TextOf(Column column, string value)
         {

@@ -47,10 +47,7 @@ internal static class OutsideEffects
     private static string? KeyOf(SeenExchange exchange)
     {
         if (exchange.Method is "PUT" or "DELETE") return "";
-        return Reply.FieldsOf(exchange.Head).FirstOrDefault(IsKey).Value;
-
-        static bool IsKey((string Name, string) header) =>
-            header.Name.EndsWith("Idempotency-Key", StringComparison.OrdinalIgnoreCase);
+        return Reply.FieldsOf(exchange.Head).FirstOrDefault(KeyedRequest.IsKey).Value;
     }
 
     private static IEnumerable<(string Name, string Value)> FieldsOf(SeenExchange exchange)

@@ -20,6 +20,9 @@ internal sealed record RetriedWrite(WriteFacts Write, string Events, Reply Retry
     /// <summary>Gets whether the retry is refused as a conflict, although the request has had no effect.</summary>
     public bool IsBlocked { get; init; }
 
+    /// <inheritdoc cref="KeyedRequest.IsHalfRepeated"/>
+    public bool IsHalfRepeated { get; init; }
+
     public override ScriptResult Judge()
     {
         if (IsBlocked)
@@ -54,6 +57,7 @@ internal sealed record RetriedWrite(WriteFacts Write, string Events, Reply Retry
 
     private string Advise()
     {
+        if (IsHalfRepeated) return "if the idempotency key is known, return the stored response and do nothing else";
         if (Verdict.Visible.Any(static change => change.View.IsOfCallee))
             return "store the intent before the call, give the call an idempotency key that a retry repeats, "
                 + "and let a job finish what was begun";
