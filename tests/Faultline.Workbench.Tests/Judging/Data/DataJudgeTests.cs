@@ -100,6 +100,21 @@ public sealed class DataJudgeTests
         }
     }
 
+    [Fact]
+    public void The_newest_objects_of_a_long_list_are_no_choice()
+    {
+        var judge = Judge(Newest(1, 2, 3), Newest(2, 3, 4), Newest(3, 4, 5));
+        var (once, twice) = (Run(Newest(2, 3, 4)), Run(Newest(3, 4, 5)));
+        var masks = judge.Masks.With(once.Data, Run(Newest(2, 3, 41)).Data, MaskReason.Sequences);
+
+        judge = judge with { Masks = masks.WithChoices(once.Data, Run(Newest(13, 14, 15)).Data) };
+
+        Assert.False(judge.Judge(Run(Newest(3, 4, 4)).Data, [twice]).LooksRight);
+
+        static string Newest(params int[] numbers) =>
+            $"[{string.Join(',', numbers.Select(number => $"{{'n':{number},'paid':true}}"))}]";
+    }
+
     [Theory]
     [InlineData("1,9,null", true)]
     [InlineData("1,null,null", false)]

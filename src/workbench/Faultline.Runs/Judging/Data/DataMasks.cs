@@ -93,12 +93,15 @@ internal sealed record DataMasks
     public DataMasks WithChoices(Observation once, Observation often)
     {
         var (first, many) = (new DataColumns(once.Records), new DataColumns(often.Records));
+
+        // The first page of a long list keeps its size too, but not the keys of its objects.
+        var keys = _old.All.Where(column => _old[column].Count == _old.SizeOf(column) && _old.Agrees(many, column));
+        var keptPlaces = keys.Select(static key => (key.View, key.Path)).ToHashSet();
         var columns = Columns.ToBuilder();
         foreach (var column in first.All.Where(static column => !IsOfText(column)))
         {
             var mask = Columns.GetValueOrDefault(column);
-            var hasSameRecords = first.SizeOf(column) == _old.SizeOf(column)
-                && many.SizeOf(column) == _old.SizeOf(column);
+            var hasSameRecords = keptPlaces.Contains((column.View, column.Path));
             var changedByOne = _old.CountMissingIn(first, column);
             if (hasSameRecords && changedByOne > 0 && _old.CountMissingIn(many, column) > changedByOne)
                 columns[column] = (mask ?? new ColumnMask(MaskReason.Choice)) with { ShowsOnlyTotal = true };

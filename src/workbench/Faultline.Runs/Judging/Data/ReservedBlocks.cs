@@ -1,6 +1,6 @@
 namespace Faultline.Workbench.Judging.Data;
 
-/// <summary>Recognizes a counter from which a service reserves numbers in blocks, so that a fault wastes some.</summary>
+/// <summary>Recognizes a counter from which a service reserves numbers in blocks. A fault wastes some.</summary>
 /// <remarks>It advances with each start of the service. Unlike a stock, it does not change with each request.</remarks>
 /// <param name="Judge">The judge of the experiment.</param>
 /// <param name="Never">The reference without a request.</param>
