@@ -19,10 +19,10 @@ inputs:
 
 outputs:
   exit-code:
-    description: 0 if the project recovers, 1 with a finding, 2 for invalid input, 3 if an experiment is undecided.
+    description: 0 if the project recovers, 1 with a new finding, 2 for invalid input, 3 if it is undecided.
     value: ${{ steps.test.outputs.exit-code }}
   results:
-    description: Directory with test.html, test.md, junit.xml and the runs of the experiments.
+    description: Directory with test.html, test.md, test.json, junit.xml, faultline.sarif and the runs.
     value: ${{ steps.test.outputs.results }}
 
 runs:

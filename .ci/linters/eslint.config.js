@@ -9,4 +9,5 @@ export default [
   { rules: { "eqeqeq": ["error", "smart"], "max-len": ["error", 120], "no-var": "error", "prefer-const": "error" } },
   { files: browser, languageOptions: { globals: globals.browser } },
   { ignores: browser, languageOptions: { globals: globals.node } },
+  { files: ["**/*.cjs"], languageOptions: { globals: globals.node } },
 ];

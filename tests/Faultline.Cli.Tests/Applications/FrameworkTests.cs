@@ -113,6 +113,9 @@ public sealed class FrameworkTests : IDisposable
         Assert.Contains(faulty.Findings, static one => $"{one["sentence"]}".Contains("`POST /charges` twice"));
         var readme = File.ReadAllText(Path.Combine(Checkout.Root, "README.md")).ReplaceLineEndings(" ");
         Assert.All([0, 2], index => Assert.Contains($"{faulty.Findings[index]["sentence"]}"[1..], readme));
+        var places = faulty.Findings.Select(static one => one["lines"]!.AsArray().Select(LineTests.PlaceOf)).ToList();
+        Assert.Equal(["read Shop.cs:29", "write Shop.cs:33"], places[0]);
+        Assert.Equal(["write Shop.cs:45", "fault Shop.cs:48"], places[2]);
         Assert.All(correct.Json["operations"]!.AsArray(), static operation => Assert.Null(operation!["error"]));
     }
 

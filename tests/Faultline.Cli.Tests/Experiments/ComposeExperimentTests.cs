@@ -117,9 +117,14 @@ public sealed class ComposeExperimentTests : IDisposable
         // WalkthroughTests runs all experiments of both twins.
         string[] only = ["--only", "crash.db.3s", "--only", "crash.redis.3s", "--only", "new-address.api"];
 
+        var faulty = Test(1, only);
+
         Assert.Equal(
             ["api notServing crash.db.3s", "proxy notServing new-address.api", "worker exit crash.redis.3s"],
-            Test(1, only).Harms);
+            faulty.Harms);
+        var error = Assert.Single(faulty.Findings[2]["lines"]!.AsArray())!["at"]!;
+        Assert.StartsWith("raise ConnectionError", $"{error["text"]}");
+        Assert.True((bool)error["inProject"]!);
         Assert.Contains("<h1>tickets</h1>", File.ReadAllText(_project.Faultline.PathOf("out/test.html")));
         Assert.Empty(Test(0, ["-f", "compose.yaml", "-f", "compose.fixed.yaml", .. only]).Harms);
     }

@@ -40,6 +40,7 @@ internal static class FileCalls
         var fd = thread.Int(0);
         if (fd == VoidstarLibrary.Descriptor && thread.Call == SystemCall.write) return SdkCalls.Send(thread);
         var memory = Buffers(thread);
+        thread.Process.Host.Writes?.Invoke(thread, memory);
         if (thread.FileAt(fd) is { } file)
             return CheckBuffers(thread) ?? Transfers.Write(thread, file, memory, MessageFlags.None);
         if (memory.Length == 0) return Answer.Kernel;

@@ -98,6 +98,20 @@ internal sealed class CodeLayout
         }
     }
 
+    /// <summary>Gets the address of a function or a variable that the file exports; null if it does not.</summary>
+    public long? Export(string name)
+    {
+        foreach (var table in _sections.Where(one => one.Kind == SHT_DYNSYM && one.Link < _sections.Length))
+        {
+            var names = ContentOf(_sections[table.Link]);
+            foreach (var symbol in SymbolsOf(table))
+                if (symbol.Section != 0 && TextAt(names, symbol.Name) == name)
+                    return symbol.Address;
+        }
+
+        return null;
+    }
+
     /// <summary>Gets the sections that a program has in its memory. Their content is read on demand.</summary>
     public IEnumerable<(long Address, bool IsCode, bool IsRelocations, Func<byte[]> Content)> Sections()
     {

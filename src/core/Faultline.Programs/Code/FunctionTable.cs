@@ -71,6 +71,9 @@ internal sealed partial class FunctionTable
         return table ?? new FunctionTable(null);
     }
 
+    /// <summary>Gets whether a function in Go belongs to the runtime or the standard library.</summary>
+    public static bool IsOfGo(string function) => OfGo.IsMatch(function);
+
     /// <summary>Gets the names of the function that begins at a place; none if none does.</summary>
     public string[] NamesAt(long place) => _names.GetValueOrDefault(place) ?? [];
 

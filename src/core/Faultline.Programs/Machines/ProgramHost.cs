@@ -161,6 +161,9 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets or sets its thread that runs or ran last, or whose call is being answered.</summary>
     public ProgramThread? Running { get; set; }
 
+    /// <summary>Gets or sets what is told of each <c>write</c> and <c>writev</c>, with its memory.</summary>
+    public Action<ProgramThread, Block[]>? Writes { get; set; }
+
     /// <summary>Gets or sets what is called when any of its processes has ended.</summary>
     public Action<ProgramProcess>? ProcessEnded { get; set; }
 

@@ -3,6 +3,7 @@ using Faultline.Programs.Exchanges;
 using Faultline.Programs.Http;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Probing;
+using Faultline.Programs.Stacks;
 using Faultline.Programs.Supervision;
 using Faultline.Simulation.Faults;
 
@@ -111,6 +112,23 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
     public CallHold Hold(CallPoint point) => Do(() => new CallHold(Machine, point));
 
     public void Release(CallHold hold) => run.Hosts.Do(hold.Release);
+
+    /// <inheritdoc cref="StackTrap(Machine, CallPoint, IStackReader)"/>
+    public StackTrap Trap(CallPoint point, IStackReader? hooked) => Do(() => new StackTrap(Machine, point, hooked));
+
+    /// <summary>Gets the stack behind a call that has been caught. The run is of no use afterwards.</summary>
+    public StackReading ReadStack(StackTrap trap)
+    {
+        var (start, reading) = (Now, Do(trap.Ask));
+        for (var step = TimeSpan.FromMilliseconds(1); reading is null; step *= 2)
+        {
+            if (HasEnded || Now - start > trap.Reader!.Patience) return StackReading.Missing(StackGap.NoStack);
+            Wait(step);
+            reading = Do(trap.Read);
+        }
+
+        return reading;
+    }
 
     /// <summary>Begins a fault now, and ends it at its <see cref="Fault.End"/>.</summary>
     public void Inject(Fault fault) =>

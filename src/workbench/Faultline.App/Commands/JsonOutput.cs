@@ -13,6 +13,7 @@ public static class JsonOutput
         new("--json") { Description = "Print one JSON object on standard output and nothing else" };
 
     /// <summary>Prints a value as one JSON object.</summary>
-    public static void Write<T>(T value) =>
-        Terminal.Data(JsonSerializer.Serialize(value, typeof(T), FileJson.Readable));
+    public static void Write<T>(T value) => Terminal.Data(Serialize(value));
+
+    internal static string Serialize<T>(T value) => JsonSerializer.Serialize(value, typeof(T), FileJson.Readable);
 }

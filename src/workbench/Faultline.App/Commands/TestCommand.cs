@@ -24,12 +24,13 @@ internal static class TestCommand
           faultline test
           faultline test --time-limit 10m --junit faultline.xml
           faultline test --checks data --requests requests.http
+          faultline test --baseline main/test.json --sarif faultline.sarif
           faultline test --only crash.db.3s
           faultline test -- pytest tests/e2e
 
         Exit codes:
           0  No experiment that ran has found anything.
-          1  There is a finding.
+          1  There is a finding that is not in the baseline.
           2  The input is invalid, or the project fails without any fault.
           3  The test is undecided, and says why.
         """;
@@ -55,14 +56,23 @@ internal static class TestCommand
         var list = new Option<bool>("--list") { Description = "Print the experiments, and run none" };
         var junit = CommandOption.Create<string?>(
             "--junit", "FILE", "File for the result as JUnit XML, with a test for each experiment");
-        foreach (var option in (Option[])[urls, service, .. arguments.Options, list, junit]) command.Add(option);
+        var sarif = CommandOption.Create<string?>(
+            "--sarif", "FILE", "File for the findings as SARIF 2.1.0, with their lines of code");
+        var baseline = CommandOption.Create<string?>(
+            "--baseline", "FILE", "The test.json of an earlier test; only new findings fail the command");
+        Option[] own = [urls, service, .. arguments.Options, list, baseline, junit, sarif];
+        foreach (var option in own) command.Add(option);
         what.AddForTest(command);
         var farm = new FarmOptions(command, hasNights: false);
         command.SetAction((parsed, cancellation) =>
         {
             CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
             if (words is []) throw new BadInputException("no command follows --: write one, such as `-- pytest tests`");
-            var options = arguments.Read(parsed) with { Cancellation = cancellation };
+            var options = arguments.Read(parsed) with
+            {
+                Baseline = parsed.GetValue(baseline),
+                Cancellation = cancellation,
+            };
             var on = farm.Read(parsed);
             var request = what.Read(parsed, (name, profiles) => ProjectTest.Read(name, new ProbeChoice
             {
@@ -72,7 +82,7 @@ internal static class TestCommand
                 Folder = words is not null && parsed.GetValue(service) is null ? FolderFrom(name) : null,
             }, profiles));
             if (parsed.GetValue(list)) return Task.FromResult(List(request, options));
-            return RunAsync(request with { JUnit = parsed.GetValue(junit) }, options, on);
+            return RunAsync(request with { JUnit = parsed.GetValue(junit) }, options, on, parsed.GetValue(sarif));
         });
         return command;
     }
@@ -99,10 +109,11 @@ internal static class TestCommand
         return ExitCode.Of(Verdict.Held);
     }
 
-    private static async Task<int> RunAsync(RunRequest request, TestOptions options, FarmChoice? farm)
+    private static async Task<int> RunAsync(RunRequest request, TestOptions options, FarmChoice? farm, string? sarif)
     {
         using var reserved = await request.ReserveAsync(Name, options.Cancellation).ConfigureAwait(false);
-        var output = new TestOutput(request);
+        var output = new TestOutput(request) { Sarif = sarif };
+        output.Protect(options.Baseline);
         output.DeleteEarlierVerdict();
         using var line = new ProgressLine();
         line.ShowStage("starting the project without faults");

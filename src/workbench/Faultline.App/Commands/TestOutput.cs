@@ -27,16 +27,28 @@ internal sealed class TestOutput(RunRequest request)
     /// <summary>Gets whether the page and the other files of the result exist.</summary>
     public bool IsWritten { get; private set; }
 
+    /// <summary>Gets the file for SARIF; null for none.</summary>
+    public string? Sarif { get; init; }
+
+    private string Json => Path.ChangeExtension(Page, ".json");
+
     private string Summary => Path.ChangeExtension(Page, ".md");
 
     /// <summary>Moves an earlier result aside, unless the user has named the directory.</summary>
     public void MakeRoom() => ResultFolder.Of(request.Out, request.FolderName(TestCommand.Name));
 
+    /// <summary>Refuses a baseline that this test would replace. The next test would accept its new findings.</summary>
+    public void Protect(string? baseline)
+    {
+        if (baseline is not null && Path.GetFullPath(baseline) == Path.GetFullPath(Json))
+            throw new BadInputException($"this test would replace its baseline {baseline}: move that directory first");
+    }
+
     /// <summary>Deletes the verdict of an earlier test, which a killed command would leave in its place.</summary>
     public void DeleteEarlierVerdict()
     {
-        if (request.Out is null) return;
-        foreach (var path in new[] { Page, Summary }.Where(File.Exists))
+        string?[] paths = request.Out is null ? [Sarif] : [Sarif, Page, Summary, Json];
+        foreach (var path in paths.OfType<string>().Where(File.Exists))
         {
             try
             {
@@ -44,7 +56,8 @@ internal sealed class TestOutput(RunRequest request)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                throw new BadInputException($"{path} cannot be replaced: give --out another directory", error);
+                var remedy = path == Sarif ? "--sarif another file" : "--out another directory";
+                throw new BadInputException($"{path} cannot be replaced: give {remedy}", error);
             }
         }
     }
@@ -85,6 +98,8 @@ internal sealed class TestOutput(RunRequest request)
     {
         if (request.JUnit is { } junit) Write(junit, TestFiles.JUnit(report));
         Write(Summary, TestFiles.Summary(report));
+        Write(Json, Mask.Json(JsonOutput.Serialize(report)) + "\n");
+        if (Sarif is not null) Write(Sarif, TestFiles.Sarif(report));
         if (Requests is not null) Write(RequestsPath, Requests);
         using var html = new StringWriter();
         await HtmlReport.RenderAsync(report, html, CancellationToken.None).ConfigureAwait(false);

@@ -20,6 +20,7 @@ internal static class TestScreen
         var shown = isVerbose ? int.MaxValue : MaxFindings;
         foreach (var (place, finding) in report.Findings.Take(shown).Index()) Show(finding, place + 1, isVerbose);
         if (report.Findings.Count > shown) Screen.EndOfRows(report.Findings.Count, shown);
+        ShowBaseline(report, shown);
         ShowWrites(report, isVerbose ? int.MaxValue : MaxReasons);
         foreach (var table in report.Matrix) Show(table, isVerbose);
         if (report.Matrix.Any()) Terminal.Paragraph(LegendOf(report), Terminal.Grey);
@@ -58,13 +59,27 @@ internal static class TestScreen
         Terminal.Paragraph(
             $"#{number} {char.ToUpperInvariant(finding.Sentence[0])}{finding.Sentence[1..]}.", ConsoleColor.Red);
         var (facts, names) = (new PlainTable(), finding.Experiments);
-        foreach (var (label, text) in finding.Facts) facts.Add(label, text);
+        foreach (var (label, text) in finding.LineFacts.Concat(finding.Facts)) facts.Add(label, text);
         foreach (var (place, command) in finding.Reproduce.Index())
             facts.Add(place == 0 ? "reproduce" : "", Cell.Command(command));
         facts.Add("seen in", isVerbose || names.Count <= MaxNames + 1
             ? string.Join(", ", names)
             : $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more");
         facts.Show();
+    }
+
+    private static void ShowBaseline(TestReport report, int most)
+    {
+        if (report.Baseline is not { Counts: not "" } baseline) return;
+        Terminal.Paragraph($"Findings of {baseline.File}, which do not fail the test:");
+        var table = new PlainTable();
+        foreach (var same in baseline.Rows.GroupBy(static row => row.Label, static row => row.Sentence))
+        {
+            foreach (var sentence in same.Take(most)) table.Add(same.Key, sentence);
+            if (same.Count() > most) table.Add("", $"and {same.Count() - most} more (see --verbose)");
+        }
+
+        table.Show();
     }
 
     /// <summary>Prints the most common reasons for the writes that are not checked.</summary>

@@ -1,4 +1,5 @@
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Experiments.Locating;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Experiments.Reporting;
 using Faultline.Workbench.Experiments.Running;
@@ -19,6 +20,7 @@ internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, Camp
 {
     private readonly Dictionary<string, ChosenExperiment> _proven = [];
     private readonly HashSet<string> _announced = [];
+    private readonly LineFinder _lines = new(plan.Used);
     private bool _hasRepeated;
 
     public TestOptions Options => options;
@@ -48,6 +50,7 @@ internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, Camp
         }
 
         ConfirmFindings();
+        FindLines();
     }
 
     /// <summary>Repeats the first scripted finding from nothing, and all others if that one runs differently.</summary>
@@ -116,33 +119,51 @@ internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, Camp
     private void Announce(ChosenExperiment chosen)
     {
         var name = chosen.Experiment.Name;
-        foreach (var finding in FindingGroups.Of(plan.Probed.Project, plan.Chosen))
+        foreach (var finding in FindingGroups.Of(plan.Probed.Project, plan.Chosen, options.Earlier))
         {
             var isNew = finding.Experiments.Contains(name) && !finding.Experiments.Any(_announced.Contains);
-            if (isNew) options.Announce?.Invoke($"found: {finding.Sentence}");
+            if (isNew) Announce(finding);
         }
 
         _announced.Add(name);
     }
+
+    private void Announce(TestFinding finding) =>
+        options.Announce?.Invoke($"{(finding.IsKnown ? "known" : "found")}: {finding.Sentence}");
 
     /// <summary>
     /// Announces new findings. The first is repeated from nothing, which shows that snapshots can be trusted.
     /// </summary>
     private void ConfirmFindings()
     {
-        while (FindingGroups.Of(plan.Probed.Project, plan.Chosen).Find(IsNew) is { } finding)
+        while (FindingGroups.Of(plan.Probed.Project, plan.Chosen, options.Earlier).Find(IsNew) is { } finding)
         {
-            var chosen = plan.Chosen.First(one => one.Experiment.Name == finding.Experiments[0]);
+            var chosen = FirstOf(finding);
             var isFromNothing = chosen.Experiment.Script is null && (!_hasRepeated || Notes.Count > 0);
             _hasRepeated |= isFromNothing;
             var isKnown = finding.Experiments.Any(_announced.Contains);
             _announced.Add(chosen.Experiment.Name);
             if (isFromNothing || farm is not null) chosen.Trial = Repeat(chosen, isFromNothing);
-            if (!isKnown && chosen.Trial.Findings.Count > 0) options.Announce?.Invoke($"found: {finding.Sentence}");
+            if (!isKnown && chosen.Trial.Findings.Count > 0) Announce(finding);
         }
 
         bool IsNew(TestFinding finding) => !_announced.Contains(finding.Experiments[0]);
     }
+
+    /// <summary>Looks for the lines of each bug, in the first experiment that shows it.</summary>
+    private void FindLines()
+    {
+        while (FindingGroups.Of(plan.Probed.Project, plan.Chosen, options.Earlier).Find(LacksLines) is { } finding)
+        {
+            var chosen = FirstOf(finding);
+            foreach (var own in chosen.Trial.Findings) chosen.Lines.TryAdd(own.Subject, _lines.Find(chosen, own));
+        }
+
+        bool LacksLines(TestFinding finding) => !FirstOf(finding).Lines.ContainsKey(finding.Victim.Name);
+    }
+
+    private ChosenExperiment FirstOf(TestFinding finding) =>
+        plan.Chosen.First(chosen => chosen.Experiment.Name == finding.Experiments[0]);
 
     private ExperimentTrial Repeat(ChosenExperiment chosen, bool isFromNothing)
     {

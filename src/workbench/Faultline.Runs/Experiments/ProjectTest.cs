@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using Faultline.Workbench.Campaigns;
+using Faultline.Workbench.Experiments.Baselines;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Experiments.Reporting;
 using Faultline.Workbench.Experiments.Running;
@@ -74,7 +75,9 @@ public sealed class ProjectTest
     {
         ArgumentNullException.ThrowIfNull(settings);
         ArgumentNullException.ThrowIfNull(options);
-        var test = new ProjectTest(settings, options);
+        var earlier = options.Baseline is { } path ? new BaselineFile(path).Read() : null;
+        earlier?.CheckServices(TestSummary.ServicesOf(settings));
+        var test = new ProjectTest(settings, options with { Earlier = earlier });
         test.WithinLimit(() => test.Plan = ProgramRun.Guard(test.MakePlan));
         options.Cancellation.ThrowIfCancellationRequested();
         return test;
@@ -152,6 +155,7 @@ public sealed class ProjectTest
 
         _options.Stage?.Invoke("finding requests that work");
         used = used.WithWorkload(given, HalfOfRest());
+        if (_options.Earlier is { } earlier) used = EarlierWorkload.Restore(earlier, used, given, HalfOfRest());
         var probed = boot is null ? used : used.WithRequestProbes(_options, boot);
         boot?.Forget();
         var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, HalfOfRest());

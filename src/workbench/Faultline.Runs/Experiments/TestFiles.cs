@@ -21,9 +21,11 @@ public static class TestFiles
             $"{Markdown.Code(report.Sentence)}\n",
             .. report.Findings.Select(static (finding, place) => $"### Finding {place + 1}\n\n" + Markdown.Block(
             [
-                finding.Sentence, .. finding.Facts.Select(static fact => $"{fact.Label}: {fact.Text}"),
+                finding.Sentence,
+                .. finding.LineFacts.Concat(finding.Facts).Select(static fact => $"{fact.Label}: {fact.Text}"),
                 .. finding.Reproduce,
             ])),
+            .. BaselineLines(report),
             .. WriteLines(report).Select(static line => $"{Markdown.Code(line)}\n"),
             .. report.Matrix.Select(static table => Markdown.Table([table.Title, .. table.Columns], table.Rows.Select(
                 static row => (string[])[Markdown.Code(row.Name), .. row.Cells.Select(Code)]))),
@@ -49,6 +51,21 @@ public static class TestFiles
         return CampaignFiles.JUnit(report.Tally, [.. cases]);
     }
 
+    /// <summary>Gets the findings in SARIF 2.1.0, with paths from the top of the project's Git checkout.</summary>
+    /// <param name="report">The result.</param>
+    /// <returns>The text.</returns>
+    public static string Sarif(TestReport report)
+    {
+        ArgumentNullException.ThrowIfNull(report);
+        return new SarifFile(report).Write();
+    }
+
+    private static IEnumerable<string> BaselineLines(TestReport report)
+    {
+        string[] rows = [.. report.Baseline?.Rows.Select(static row => $"{row.Label}: {row.Sentence}") ?? []];
+        return rows is [] ? [] : [$"### Baseline\n\n{Markdown.Block(rows)}"];
+    }
+
     /// <summary>Gets the counts of the writes, and then the reasons for those that are not checked.</summary>
     private static IEnumerable<string> WriteLines(TestReport report) => report.ShowsWrites
         ? [report.Writes.Counts, .. report.WriteGaps.Select(static gap => $"{gap.Label}, {gap.Explanation}")]
@@ -65,6 +82,7 @@ public static class TestFiles
     private static XElement? OutcomeOf(TestReport report, ExperimentResult result) => result.Outcome switch
     {
         ExperimentOutcome.Recovered => null,
+        ExperimentOutcome.Broken when IsKnown(report, result) => Outcome("skipped", $"known: {Failure(result)}"),
         ExperimentOutcome.Broken => Outcome("failure", Failure(result)),
         ExperimentOutcome.Accepted => Outcome("skipped", $"accepted: {Failure(result)}"),
         ExperimentOutcome.Undecided => Outcome(report.Findings.Count > 0 ? "skipped" : "failure", result.Reason!),
@@ -73,6 +91,9 @@ public static class TestFiles
         ExperimentOutcome.Covered => Outcome("skipped", $"covered by {result.CoveredBy}"),
         _ => Outcome("skipped", "it did not run"),
     };
+
+    private static bool IsKnown(TestReport report, ExperimentResult result) =>
+        report.Baseline is not null && !report.Findings.Any(finding => finding.Experiments.Contains(result.Name));
 
     private static string Failure(ExperimentResult result) =>
         (result.Victims is [{ IsSentence: true }] ? "" : $"after {result.Fault}, ")

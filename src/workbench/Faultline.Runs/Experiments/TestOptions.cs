@@ -50,6 +50,12 @@ public sealed record TestOptions
     /// <summary>The headers of all requests, each as <c>Name: value</c>.</summary>
     public IReadOnlyList<string> Headers { get; init; } = [];
 
+    /// <summary>The <c>test.json</c> of an earlier test, whose findings do not fail this one; null for none.</summary>
+    public string? Baseline { get; init; }
+
+    /// <summary>The content of that file, once the test has read it.</summary>
+    internal Baselines.EarlierTest? Earlier { get; init; }
+
     /// <summary>The old image of each service whose upgrade is tested.</summary>
     internal IReadOnlyDictionary<string, string> UpgradeFrom { get; init; } = new Dictionary<string, string>();
 

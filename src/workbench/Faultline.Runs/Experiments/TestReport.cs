@@ -18,6 +18,9 @@ public sealed record TestReport
     /// <summary>The seed of all its runs.</summary>
     public required ulong Seed { get; init; }
 
+    /// <summary>The names of its services.</summary>
+    public IReadOnlyList<string> Services { get; init; } = [];
+
     /// <summary>
     /// Broken with a finding. Otherwise undecided if it was stopped, has shown too little, or an experiment is.
     /// </summary>
@@ -35,7 +38,7 @@ public sealed record TestReport
 
     /// <summary>The result in one sentence.</summary>
     public string Sentence => Findings.Count > 0
-        ? $"{Figures.Count(Findings.Count, "finding")} in {Count(ExperimentOutcome.Broken)} of {Done}"
+        ? $"{Figures.Count(Findings.Count, FindingNoun)} in {Failing} of {Done}{BaselineCounts}"
         : Doubt ?? DescribeHeld();
 
     /// <summary>The first line of the result, such as <c>HELD for 12 of 164 writes: …</c>.</summary>
@@ -57,7 +60,11 @@ public sealed record TestReport
     public double VirtualSeconds => Experiments.Sum(static one => one.VirtualSeconds);
 
     /// <summary>The findings, with wrong data first, and dependencies and missing restart policies last.</summary>
+    /// <remarks>With a <see cref="Baseline"/>, these are only the new ones.</remarks>
     public required IReadOnlyList<TestFinding> Findings { get; init; }
+
+    /// <summary>What has become of the findings of an earlier test; null if none was given.</summary>
+    public BaselineResult? Baseline { get; init; }
 
     /// <summary>The experiments: those of recovery, of deployments, and of data.</summary>
     public required IReadOnlyList<ExperimentResult> Experiments { get; init; }
@@ -104,6 +111,12 @@ public sealed record TestReport
     /// <summary>The name of the compose project; null for a cluster file.</summary>
     internal string? ProjectName { get; init; }
 
+    /// <summary>The directory of the project, and the path of its file.</summary>
+    internal string Folder { get; init; } = ".";
+
+    /// <inheritdoc cref="Folder"/>
+    internal string FirstFile { get; init; } = "compose.yaml";
+
     internal string Title => ProjectName ?? System;
 
     internal IReadOnlyList<RunNote> AllNotes { get; init; } = [];
@@ -132,6 +145,14 @@ public sealed record TestReport
 
     internal CampaignTally Tally { get; init; } = new("");
 
+    private string FindingNoun => Baseline is null ? "finding" : "new finding";
+
+    private string BaselineCounts => Baseline is { Counts: [_, ..] counts } ? $" (baseline: {counts})" : "";
+
+    private int Failing => Baseline is null
+        ? Count(ExperimentOutcome.Broken)
+        : Findings.SelectMany(static finding => finding.Experiments).Distinct().Count();
+
     private string Done =>
         Figures.Count(
             Experiments.Count - Count(ExperimentOutcome.NotRun) - Count(ExperimentOutcome.Covered), "experiment")
@@ -144,7 +165,7 @@ public sealed record TestReport
         {
             if (Count(ExperimentOutcome.Undecided) is > 0 and var open) return $"{open} of {Done} decided nothing";
             if (Tally is { Runs: 0, IsStopped: false, Error: null }) return Gap;
-            return Tally.Unfinished is { } reason ? $"{reason}; no finding in {Done}" : Gap;
+            return Tally.Unfinished is { } reason ? $"{reason}; no {FindingNoun} in {Done}" : Gap;
         }
     }
 
@@ -155,8 +176,10 @@ public sealed record TestReport
         if (accepted > 0) exceptions.Add($"{accepted} that the file accepts");
         if (idle > 0) exceptions.Add($"{idle} that {(idle == 1 ? "was" : "were")} not exercised");
         var apart = exceptions.Count > 0 ? $", apart from {string.Join(" and ", exceptions)}" : "";
-        var result = $"{(HasRecovery ? "recovers" : "no finding")} in {Done}{apart}";
-        if (!HasHistory) return $"{result}; {Writes.Describe()}";
+        var hasKnown = Baseline is { Known.Count: > 0 };
+        var outcome = HasRecovery && !hasKnown ? "recovers" : $"no {FindingNoun}";
+        var result = $"{outcome} in {Done}{apart}{BaselineCounts}";
+        if (!HasHistory || hasKnown) return $"{result}; {Writes.Describe()}";
         return $"{result}, and keeps its data{(Writes.Tested > 0 ? $"; {Writes.Describe()}" : "")}";
     }
 
@@ -181,6 +204,28 @@ public sealed record TestFinding(Victim Victim, string Fault, IReadOnlyList<stri
         ? Victim.Symptom
         : $"after {Fault}, {(Repeater is null ? "" : $"{Repeater} sends it again, and ")}{Victim}";
 
+    /// <summary>A hash of its first key. With a baseline, a known finding keeps its ID.</summary>
+    public string Id { get => field ?? IdOf(Keys is [var first, ..] ? first : Sentence); init; }
+
+    /// <summary>Its causes, without line numbers and values. A later finding with one of them is the same.</summary>
+    public IReadOnlyList<string> Keys { get; init; } = [];
+
+    /// <summary>The lines of code of its decisive calls, or of its error. Uncertain ones are left out.</summary>
+    public IReadOnlyList<FindingLine> Lines { get; init; } = [];
+
+    /// <summary>Why some or all of those are missing; null if none is.</summary>
+    public string? MissingLines { get; init; }
+
+    /// <summary>Its lines in words. For a finding about requests, it also says why any are missing.</summary>
+    internal IEnumerable<(string Label, string Text)> LineFacts => Lines.Select(static line => (line.Label, $"{line}"))
+        .Concat(MissingLines is not null && Story.Count > 0 ? [("no line", MissingLines)] : []);
+
+    /// <summary>Whether the baseline has it too.</summary>
+    internal bool IsKnown { get; init; }
+
+    /// <summary>Whether it needs no fault, only requests that overlap.</summary>
+    internal bool IsRace { get; init; }
+
     /// <summary>The service that has made the broken call again; null for none.</summary>
     internal string? Repeater { get; init; }
 
@@ -203,4 +248,10 @@ public sealed record TestFinding(Victim Victim, string Fault, IReadOnlyList<stri
 
     /// <summary>The shell commands that inject the fault under Docker; none if it has no such commands.</summary>
     public IReadOnlyList<string> Reproduce { get; init; } = [];
+
+    internal static string IdOf(string key) => FormattableString.Invariant($"{StableHash.Of(key):x16}");
+
+    /// <summary>Gets the line that has made a call of its story; null if that is not known.</summary>
+    internal FindingLine? LineOf(StoryLine step) =>
+        step.Course is null ? null : Lines.FirstOrDefault(line => line.Course == step.Course);
 }

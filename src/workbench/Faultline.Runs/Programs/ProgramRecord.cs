@@ -3,6 +3,7 @@ using Faultline.Checking.Verdicts;
 using Faultline.Programs;
 using Faultline.Programs.Points;
 using Faultline.Programs.Snapshots;
+using Faultline.Programs.Stacks;
 using Faultline.Simulation.Disks;
 using Faultline.Simulation.Faults;
 using Faultline.Simulation.Searches;
@@ -93,6 +94,7 @@ internal sealed class ProgramRecord
             Observer = Steps,
             Progress = future.Progress,
         };
+        if (options.LoadsStackHooks) programs = programs with { Nodes = [.. programs.Nodes.Select(StackHook.AddAll)] };
         return setup.Settings.Probes is null ? programs : ProbedCluster.Of(cluster, programs, setup.Settings, Liveness);
     }
 

@@ -60,6 +60,9 @@ public sealed record RunOptions
     /// <summary>How Linux programs run on the real kernel; null to simulate it.</summary>
     internal Faultline.Programs.Live.LiveRun? Live { get; init; }
 
+    /// <summary>Whether nodes load the hooks that show stacks. These change a run, so it must decide nothing.</summary>
+    internal bool LoadsStackHooks { get; init; }
+
     /// <summary>The limits of each check. Default: <see cref="SearchLimits.Default"/>.</summary>
     public SearchLimits CheckLimits { get; init; } = SearchLimits.Default;
 

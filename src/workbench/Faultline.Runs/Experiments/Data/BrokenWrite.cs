@@ -85,7 +85,7 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
         session.Wait(TimeSpan.FromMilliseconds(10));
         var story = new DataStory(run);
         story.Tell(1, trial.RequestOf(study.Move) ?? study.Sent.Request!);
-        story.Tell(session.Calls.Since(start), static _ => 1, Column);
+        story.Tell(session.Calls.Since(start), request: 1, Column);
         var usual = study.Sent.Calls.FirstOrDefault(call => call.Point == run.Call);
         return new DisturbedWrite(run, trial, story, fault)
         {

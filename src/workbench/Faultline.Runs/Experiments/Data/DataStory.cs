@@ -3,6 +3,7 @@ using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging.Data;
 using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.Workloads;
 
 namespace Faultline.Workbench.Experiments.Data;
 
@@ -10,7 +11,7 @@ namespace Faultline.Workbench.Experiments.Data;
 /// <param name="run">The experiment.</param>
 internal sealed class DataStory(ScriptedRun run)
 {
-    private const int MaxCalls = 12, MaxText = 90;
+    private const int MaxCalls = 12, MaxText = 90, MaxCourse = 200;
 
     private readonly List<StoryLine> _lines = [];
 
@@ -34,6 +35,12 @@ internal sealed class DataStory(ScriptedRun run)
         }
     }
 
+    private Interleaving Requests => field ??= new([UsualCallsOf(1), UsualCallsOf(2)]);
+
+    /// <inheritdoc cref="StoryLine.Course"/>
+    public static string CourseOf(string operation, IEnumerable<MadeCall> before, MadeCall call) =>
+        string.Join('\n', before.Append(call).TakeLast(MaxCourse).Select(static one => one.Name).Prepend(operation));
+
     public void Tell(int request, string text) => _lines.Add(new StoryLine(request, text));
 
     public void Tell(int number, NodeRequest request) =>
@@ -41,18 +48,38 @@ internal sealed class DataStory(ScriptedRun run)
             $"{request.Http.Method} {request.Http.Target} {Page.OneLine(request.Http.Body)}", 2 * MaxText));
 
     /// <summary>Adds calls to the story. Of many, it keeps those that are no reads, and the last ones.</summary>
-    public void Tell(IEnumerable<MadeCall> calls, Func<MadeCall, int> requestOf, string? mark = null)
+    /// <param name="calls">The calls.</param>
+    /// <param name="request">The request that has made them; null if both requests were running.</param>
+    /// <param name="mark">What has happened to the call of the experiment; null if it is not among them.</param>
+    public void Tell(IEnumerable<MadeCall> calls, int? request, string? mark = null)
     {
-        var all = calls.Where(call => !run.Rehearsal.Branches.Idle.Has(call) || IsMarked(call)).ToList();
-        var shown = all.Index().OrderBy(one => (!IsMarked(one.Item), CallEffects.IsRead(one.Item.Name), -one.Index))
-            .Take(MaxCalls).OrderBy(static one => one.Index);
-        foreach (var (_, call) in shown)
+        var lines = new List<(MadeCall Call, StoryLine Line)>();
+        foreach (var call in calls.Where(call => !IsIdle(call) || IsMarked(call)))
         {
+            var owner = request ?? Requests.RequestOf(call);
             var hosts = $"{run.Cluster.NameOf(call.Point.Caller)} → {run.Cluster.NameOf(call.Point.Callee)}";
-            var text = call.Text.Length > MaxText ? call.Name : call.Text;
-            Tell(requestOf(call), $"{hosts}: {text}{(IsMarked(call) ? $" ({mark})" : "")}");
+            var text = $"{hosts}: {(call.Text.Length > MaxText ? call.Name : call.Text)}";
+            var course = CourseOf(StepOf(owner).Key, Requests.CallsOf(owner), call);
+            lines.Add((call, new StoryLine(owner, IsMarked(call) ? $"{text} ({mark})" : text) { Course = course }));
+            if (!IsIdle(call)) Requests.Add(owner, call);
         }
+
+        var shown = lines.Index()
+            .OrderBy(one => (!IsMarked(one.Item.Call), CallEffects.IsRead(one.Item.Call.Name), -one.Index))
+            .Take(MaxCalls).OrderBy(static one => one.Index);
+        _lines.AddRange(shown.Select(static one => one.Item.Line));
 
         bool IsMarked(MadeCall call) => mark is not null && call.Point == run.Script.Call;
     }
+
+    private bool IsIdle(MadeCall call) => run.Rehearsal.Branches.Idle.Has(call);
+
+    private Step StepOf(int request) =>
+        run.Script.Moves is [.., var first, var second]
+            ? run.Rehearsal.StepOf((request == 1 ? first : second).Step)
+            : run.Study.Step;
+
+    private List<string>? UsualCallsOf(int request) => StepOf(request).Key == run.Study.Step.Key
+        ? [.. run.Study.Sent.Calls.Where(call => !IsIdle(call)).Select(static call => call.Name)]
+        : null;
 }

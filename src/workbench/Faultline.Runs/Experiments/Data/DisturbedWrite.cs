@@ -104,7 +104,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
         var start = trial.Session.Now;
         var reply = trial.Retry(_study.Move);
         story.Tell(2, "the same request again");
-        story.Tell(trial.Session.Calls.Since(start), static _ => 2);
+        story.Tell(trial.Session.Calls.Since(start), request: 2);
         story.Tell(2, $"gets {reply.Outcome}");
         trial.Settle(TimeSpan.Zero);
 

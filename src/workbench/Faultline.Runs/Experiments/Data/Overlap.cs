@@ -124,14 +124,13 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         var replies = (First: Session.Await(held), Second: Session.Await(other));
 
         var after = Session.Calls.Since(start).Skip(before.Count + between.Count).ToList();
-        var ownConnection = (before.LastOrDefault() ?? after.FirstOrDefault())?.Connection;
         _story.Tell(1, first);
-        _story.Tell(before, static _ => 1, "held");
+        _story.Tell(before, request: 1, "held");
         _story.Tell(2, second);
-        _story.Tell(between, static _ => 2);
+        _story.Tell(between, request: 2);
         if (hasOtherEnded) _story.Tell(2, $"gets {replies.Second.Outcome}");
         if (hold is not null) _story.Tell(1, "the held call arrives");
-        _story.Tell(after, later => hasOtherEnded || later.Connection == ownConnection ? 1 : 2);
+        _story.Tell(after, request: hasOtherEnded ? 1 : null);
         _story.Tell(1, $"gets {replies.First.Outcome}");
         if (!hasOtherEnded) _story.Tell(2, $"gets {replies.Second.Outcome}");
         return replies;

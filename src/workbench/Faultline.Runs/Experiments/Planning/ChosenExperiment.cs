@@ -1,3 +1,4 @@
+using Faultline.Workbench.Experiments.Locating;
 using Faultline.Workbench.Experiments.Running;
 using Faultline.Workbench.Runs;
 
@@ -29,6 +30,9 @@ internal sealed class ChosenExperiment
 
     /// <summary>Gets or sets the experiment that runs in its place; null for none.</summary>
     public ChosenExperiment? Cover { get; set; }
+
+    /// <summary>Gets the lines of its findings, by their subjects. Only a bug's first experiment has any.</summary>
+    public Dictionary<string, FoundLines> Lines { get; } = [];
 
     /// <summary>Gets whether it has still to run.</summary>
     public bool IsDue => Cover is null && Trial.Result.Outcome == ExperimentOutcome.NotRun;

@@ -48,8 +48,8 @@ internal sealed class TestPlan
             Deployments.AddRange(Deal(Choose(Catalog.ListDeployments(used.Project), used, patterns)));
 
         Subjects = options.Checks == TestChecks.Recovery ? [] : DataSubject.AllOf(used.Project);
-        _subjects = new(
-            Subjects.Where(subject => (patterns.Length == 0 || patterns.Any(subject.MayMatch)) && IsInShard()));
+        var own = Subjects.Where(subject => (patterns.Length == 0 || patterns.Any(subject.MayMatch)) && IsInShard());
+        _subjects = new(own.OrderBy(subject => !HasChanged(subject)));
         _hasManyOperations = _subjects.Count > ManyOperations;
         if (_subjects.Count == 0) RefuseIfEmpty();
     }
@@ -160,6 +160,9 @@ internal sealed class TestPlan
         var first = workload.Study(earlier.Step);
         return first.Obstacle is null || !study.Sent.HasWorked ? first : study;
     });
+
+    private bool HasChanged(DataSubject subject) =>
+        _options.Earlier?.HasChanged(subject.Step.Key, Used.Project.Reach?.Operations ?? []) == true;
 
     private void RefuseIfEmpty()
     {

@@ -1,5 +1,7 @@
 using Faultline.Programs.Probing;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Baselines;
+using Faultline.Workbench.Experiments.Locating;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Experiments.Recovery;
 using Faultline.Workbench.Judging;
@@ -11,13 +13,31 @@ namespace Faultline.Workbench.Experiments.Reporting;
 internal static class FindingGroups
 {
     /// <summary>Gets one finding for each bug: wrong data first, then failed recoveries, then deployments.</summary>
-    public static List<TestFinding> Of(ProjectOutline project, IEnumerable<ChosenExperiment> all)
+    /// <param name="project">The project.</param>
+    /// <param name="all">Its experiments.</param>
+    /// <param name="earlier">The baseline; null for none.</param>
+    public static List<TestFinding> Of(ProjectOutline project, IEnumerable<ChosenExperiment> all, EarlierTest? earlier)
     {
-        var sightings = all.SelectMany(static chosen => chosen.Trial.Findings, (chosen, finding) =>
-            new Sighting(finding, chosen.Experiment, CauseOf(project, chosen.Experiment, finding))
-            {
-                IsCallRepeated = chosen.Result.CallRepeated,
-            });
+        var sightings = all.SelectMany(
+            static chosen => chosen.Trial.Findings, (chosen, finding) => SightingOf(project, chosen, finding));
+        if (earlier is null) return Of(project, sightings);
+        var byChange = sightings.ToLookup(sighting => KnownFindings.IsRegression(project, earlier, sighting));
+        var others = Of(project, byChange[false]).Select(finding => KnownFindings.Recognize(earlier, finding));
+        return [.. Of(project, byChange[true]), .. others];
+    }
+
+    private static Sighting SightingOf(ProjectOutline project, ChosenExperiment chosen, Finding finding)
+    {
+        var sighting = new Sighting(finding, chosen.Experiment, CauseOf(project, chosen.Experiment, finding))
+        {
+            IsCallRepeated = chosen.Result.CallRepeated,
+            Code = chosen.Lines.GetValueOrDefault(finding.Subject, FoundLines.Stopped),
+        };
+        return sighting with { Key = KnownFindings.KeyOf(project, sighting) };
+    }
+
+    private static List<TestFinding> Of(ProjectOutline project, IEnumerable<Sighting> sightings)
+    {
         var told = sightings.ToLookup(static sighting => sighting.Finding.Story is not null);
         var others = OfScripts(told[true]).ToLookup(static finding => finding.Victim.Harm == HarmKind.WrongData);
         return [.. others[true], .. OfRecovery(project, told[false]), .. others[false]];
@@ -27,7 +47,32 @@ internal static class FindingGroups
     private static IEnumerable<TestFinding> OfScripts(IEnumerable<Sighting> sightings)
     {
         var groups = Group(sightings, FindSameStory);
-        return groups.OrderBy(static group => !group[0].Finding.Story!.IsOfAcknowledged).Select(DescribeScripted);
+        return JoinSameLines(groups).OrderBy(static group => !group[0].Finding.Story!.IsOfAcknowledged)
+            .Select(DescribeScripted);
+    }
+
+    private static List<List<Sighting>> JoinSameLines(List<List<Sighting>> groups)
+    {
+        var joined = new List<List<Sighting>>();
+        foreach (var group in groups)
+        {
+            if (joined.Find(other => other[0].Code.AreSameAs(group[0].Code)) is { } same) same.AddRange(group);
+            else joined.Add(group);
+        }
+
+        return joined;
+    }
+
+    private static TestFinding Create(List<Sighting> group)
+    {
+        var (finding, experiment, _) = group[0];
+        var names = group.Select(static sighting => sighting.Experiment.Name).Distinct();
+        return new TestFinding(Victim.Of(finding), experiment.Description, [.. names])
+        {
+            Keys = [.. group.Select(static sighting => sighting.Key).Distinct()],
+            Lines = group[0].Code.Lines,
+            MissingLines = group[0].Code.Gap,
+        };
     }
 
     private static List<Sighting>? FindSameStory(List<List<Sighting>> groups, Sighting sighting) =>
@@ -35,13 +80,13 @@ internal static class FindingGroups
 
     private static TestFinding DescribeScripted(List<Sighting> group)
     {
-        var (finding, experiment, _) = group[0];
+        var finding = group[0].Finding;
         var operations = group.Select(static sighting => sighting.Experiment.Cell)
             .Where(static cell => cell.Table == MatrixCell.Operations).Select(static cell => cell.Row);
-        var names = group.ConvertAll(static sighting => sighting.Experiment.Name);
-        return new TestFinding(Victim.Of(finding), experiment.Description, names)
+        return Create(group) with
         {
             Remedy = finding.Story!.Advice,
+            IsRace = finding.Story.Symptom?.Bug == DataBug.Race,
             Story = finding.Story.Lines,
             OtherOperations = [.. operations.Except(finding.Story.Operations)],
         };
@@ -102,9 +147,8 @@ internal static class FindingGroups
 
     private static TestFinding Describe(ProjectOutline project, List<Sighting> group)
     {
-        var (finding, experiment, _) = group[0];
-        var names = group.Select(static sighting => sighting.Experiment.Name).Distinct();
-        return new TestFinding(Victim.Of(finding), experiment.Description, [.. names])
+        var experiment = group[0].Experiment;
+        return Create(group) with
         {
             Repeater = group[0].IsCallRepeated && experiment.Targets is [_, var caller] ? project.NameOf(caller) : null,
             Remedy = Remedies.For(project, group),
@@ -121,6 +165,11 @@ internal sealed record Sighting(Finding Finding, Experiment Experiment, NodeId? 
 {
     /// <inheritdoc cref="ExperimentResult.CallRepeated"/>
     public bool IsCallRepeated { get; init; }
+
+    /// <inheritdoc cref="KnownFindings.KeyOf"/>
+    public string Key { get; init; } = "";
+
+    public FoundLines Code { get; init; } = FoundLines.Stopped;
 
     public bool IsOfData => Finding.Symptom == Symptom.WrongData;
 

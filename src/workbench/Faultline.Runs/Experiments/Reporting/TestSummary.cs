@@ -27,6 +27,10 @@ internal static class TestSummary
             DataChecked = false,
             Gap = "the test stopped before its first experiment. Give a longer --time-limit",
             Tally = tally,
+            Services = ServicesOf(settings),
+            FirstFile = settings.Programs!.Path,
+            Folder = settings.Programs.Spec.Folder,
+            Baseline = options.Earlier?.Compare(known: [], experiments: [], isComplete: false),
         };
         if (plan is null) return report;
 
@@ -35,11 +39,14 @@ internal static class TestSummary
         var hasHistory = plan.Recovery.Count > 0 && BaselineNotes.ChecksData(project.Baseline, plan.Probed.Setup);
         var recovery = BaselineNotes.Of(project, plan.Probed.Setup.Settings)
             .Where(note => plan.Recovery.Count > 0 || note.Kind is NoteKind.Ignored or NoteKind.Happened).ToList();
+        var findings = FindingGroups.Of(project, chosen, options.Earlier).ToLookup(static finding => finding.IsKnown);
+        var results = chosen.ConvertAll(static one => one.Result);
         return report with
         {
             ProjectName = project.Cluster.Spec.ProjectName,
-            Findings = FindingGroups.Of(project, chosen),
-            Experiments = chosen.ConvertAll(static one => one.Result),
+            Findings = [.. findings[false]],
+            Baseline = options.Earlier?.Compare([.. findings[true]], results, isComplete: options.Only.Count == 0),
+            Experiments = results,
             Operations = [.. plan.Used.Project.Reach?.Operations ?? []],
             Availability = [.. chosen.SelectMany(static one => one.Trial.Availability)],
             Masked = [.. chosen.SelectMany(static one => one.Trial.Masked).DistinctBy(WithoutReason)],
@@ -58,6 +65,13 @@ internal static class TestSummary
             ShowsWrites = writes.Known > 0 && (UntestedData.IsExpected(options) || plan.Studied.Count > 0),
             Gap = GapOf(plan, options, writes, hasHistory),
         };
+    }
+
+    public static List<string> ServicesOf(RunSettings settings)
+    {
+        var cluster = settings.Programs!.With(settings);
+        var nodes = cluster.Programs.Hosts.Nodes.Where(node => cluster.SpecOf(node).Stub is null);
+        return [.. nodes.Select(cluster.ServiceOf).Distinct()];
     }
 
     private static (string, string, string) WithoutReason(MaskedField masked) =>

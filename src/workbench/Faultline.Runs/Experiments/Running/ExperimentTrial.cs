@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Faultline.Checking.Verdicts;
 using Faultline.Programs.Probing;
+using Faultline.Programs.Stacks;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Runs;
@@ -30,6 +31,11 @@ internal sealed record ExperimentTrial(ExperimentResult Result, PlannedRun Plann
 
     /// <inheritdoc cref="ScriptEvidence.Masked"/>
     public IReadOnlyList<MaskedField> Masked { get; init; } = [];
+
+    /// <inheritdoc cref="LoggedErrors.StacksOf"/>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, IReadOnlyList<CodeFrame>> ErrorStacks { get; init; } =
+        new Dictionary<string, IReadOnlyList<CodeFrame>>();
 
     /// <summary>Whether it was brief, and has seen something that only an ordinary run can judge.</summary>
     [JsonIgnore]
@@ -64,6 +70,7 @@ internal sealed record ExperimentTrial(ExperimentResult Result, PlannedRun Plann
         return new(result, planned)
         {
             Findings = judgement.Findings,
+            ErrorStacks = LoggedErrors.StacksOf(judgement.Findings, run.Logs),
             NewCalls = judgement.NewCalls,
             Suspicion = judgement.Suspicion,
             Remarks = judgement.Remarks,

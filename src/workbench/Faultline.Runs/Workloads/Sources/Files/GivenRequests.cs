@@ -33,6 +33,11 @@ internal sealed partial record GivenRequests(RequestList Requests, IReadOnlyList
         return path is null ? given : InputFile.ReadRecorded(path, text => given.With(text, path, values));
     }
 
+    /// <summary>Takes the requests that an earlier test has written, in place of the user's own.</summary>
+    /// <exception cref="BadInputException">The file is missing or invalid.</exception>
+    public GivenRequests Reusing(string path, bool isComplete) =>
+        this with { Path = path, Requests = Read(path, []).Requests with { IsComplete = isComplete } };
+
     private static (string, string) ReadHeader(string text, int index) => Header.Match(text) is { Success: true } header
         ? (header.Groups[1].Value, header.Groups[2].Value.Trim())
         : throw new BadInputException($"--header number {index + 1} is invalid: write one line such as 'Name: value'");
