@@ -79,6 +79,12 @@ if (args is [ExperimentsBenchmark.Name, var project])
     return ExperimentsBenchmark.Run(project) ? Met : Missed;
 }
 
+if (args is [HarBenchmark.Name])
+{
+    Console.WriteLine($"{HarBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    return HarBenchmark.Run() ? Met : Missed;
+}
+
 if (args is [DataBenchmark.Name, var application, var stride])
 {
     Console.WriteLine($"{DataBenchmark.Name}: {Machine.Description}, {Machine.Load}");

@@ -26,7 +26,7 @@ public sealed class RequestSecretTests : IDisposable
     [InlineData("Authorization: Custom {{$guid}}", "Custom order", "Custom order")]
     public void A_value_of_the_option_header_is_masked_whatever_its_name(string header, string log, string shown)
     {
-        GivenRequests.Read(null, [header], _values);
+        GivenRequests.Read([], [header], _values);
 
         Assert.Equal(shown, Mask.Given(log, _values));
     }
@@ -117,7 +117,7 @@ public sealed class RequestSecretTests : IDisposable
         File.WriteAllText(PathOf("requests.http"), HttpFileWriter.WriteForUsers(given.Requests, _values));
         File.Delete(PathOf("browser.har"));
 
-        var error = Assert.Throws<BadInputException>(() => GivenRequests.Read(PathOf("requests.http"), [], new()));
+        var error = Assert.Throws<BadInputException>(() => GivenRequests.Read([PathOf("requests.http")], [], new()));
 
         Assert.Contains("which has no value: set it in your shell to the cookie me of entry 2", error.Message);
     }
@@ -158,7 +158,7 @@ public sealed class RequestSecretTests : IDisposable
         File.WriteAllText(path, text.Replace(_folder.FullName + Path.DirectorySeparatorChar, ""));
         var later = new KnownValues();
 
-        var requests = GivenRequests.Read(path, [], later).Requests;
+        var requests = GivenRequests.Read([path], [], later).Requests;
 
         Assert.Equal(HttpFileWriter.Write(given.Requests), HttpFileWriter.Write(requests));
         Assert.Equal(ValuesOf(_values), ValuesOf(later));
@@ -172,6 +172,6 @@ public sealed class RequestSecretTests : IDisposable
     private GivenRequests Read(string name, string text)
     {
         File.WriteAllText(PathOf(name), text);
-        return GivenRequests.Read(PathOf(name), [], _values);
+        return GivenRequests.Read([PathOf(name)], [], _values);
     }
 }

@@ -4,11 +4,14 @@ using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging.Data;
-using Faultline.Workbench.References;
 using Faultline.Workbench.Workloads;
+using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Generating;
 using Faultline.Workbench.Workloads.Sending;
+using Faultline.Workbench.Workloads.Sources.Apis;
+using Faultline.Workbench.Workloads.Sources.Files;
 using Faultline.Workbench.Workloads.Sources.Forms;
+using Faultline.Workbench.Workloads.Sources.GraphQl;
 using Faultline.Workbench.Workloads.Sources.JavaScript;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Faultline.Workbench.Workloads.Sources.Recording;
@@ -98,6 +101,27 @@ public sealed class ForeignTextTests
     [InlineData(YamlDocument)]
     public void A_damaged_document_gives_requests(string sample) => Fuzz(sample, ReadDocument);
 
+    [Theory]
+    [InlineData(GraphQlTests.Schema)]
+    [InlineData(GraphQlTests.Introspection)]
+    public void A_damaged_schema_gives_requests(string sample) => Fuzz(sample, static text =>
+    {
+        var types = GraphTypes.OfIntrospection(text) ?? new GraphTypes();
+        if (Record.Exception(() => types.Read(text)) is not (null or FormatException) and var error) throw error;
+        MakeRequests(new GraphOperations(types, "/graphql").All());
+        MakeRequests(ScriptedOperations.In([text], "/graphql"));
+    });
+
+    [Fact]
+    public void A_damaged_mail_is_read() => Fuzz(
+        "Content-Transfer-Encoding: base64\n\nYQ==\n--b1\n"
+            + "Content-Transfer-Encoding: quoted-printable\n\nhttp://a/b=3D%41",
+        static text => _ = new MailText(text).Tokens.Count());
+
+    [Fact]
+    public void A_damaged_file_of_an_editor_is_read() => Fuzz(DialectTests.Http, static text =>
+        HttpFile.Parse(HttpFileWriter.Write(HttpFile.Parse(text, new RequestFolder("/none/a.http", new())))));
+
     [Fact]
     public void A_damaged_page_is_read() => Fuzz(Html, ReadPage);
 
@@ -110,7 +134,7 @@ public sealed class ForeignTextTests
     public void A_damaged_request_of_a_program_is_read() => Fuzz(Request, static text =>
     {
         var step = new Step("a", "POST", "http://app/api") { Body = text };
-        GraphQlNames.TellApart([step, step with { Body = Request }]);
+        SharedRoutes.TellApart([step, step with { Body = Request }]);
         var exchange = new SeenExchange("POST", "/charges", text, text, new Reply(201, text));
         var call = new MadeCall(new(default, default, "POST /charges"), "", default) { Http = exchange };
         _ = OutsideEffects.In([call], static _ => new(ViewKind.Outside, "stub")).Count();
@@ -121,7 +145,7 @@ public sealed class ForeignTextTests
     [InlineData("PGSQL", "items|{\"id\":1,\"tags\":[\"a|b\"]}\norders|{\"id\":null}")]
     [InlineData("MySQL", "#\tid\tname\nitems\t1\tNULL\n#\tid\norders\t2")]
     public void The_damaged_output_of_a_database_client_is_read(string server, string sample) =>
-        Fuzz(sample, text => _ = SqlTables.RowsIn(text, isPostgres: server == "PGSQL").Sum(row => row.Fields.Count()));
+        Fuzz(sample, text => _ = SqlClient.RowsIn(text, isPostgres: server == "PGSQL").Sum(row => row.Fields.Count()));
 
     [Theory]
     [InlineData("a = ", "[", "]")]
@@ -229,9 +253,11 @@ public sealed class ForeignTextTests
         }
     }
 
-    private static void ReadDocument(string text)
+    private static void ReadDocument(string text) => MakeRequests(ApiDocument.Parse(text));
+
+    private static void MakeRequests(ApiDocument? document)
     {
-        foreach (var operation in ApiDocument.Parse(text)?.Operations ?? [])
+        foreach (var operation in OperationGraph.Order(document?.Operations ?? []))
         {
             var attempt = new Attempt();
             do
@@ -261,10 +287,12 @@ public sealed class ForeignTextTests
         var reply = new Reply(200, text) { Head = $"Content-Type: {type}\nLocation: /a/1\n", Url = "http://app/" };
         var sent = new SentStep(new Step("list", "GET", "http://app/items"), null, reply, []);
         _ = Page.Describe(reply);
+        _ = KnownObjects.TypedIn(sent).Count + Page.StatusOf(reply);
         _ = RecordedTest.ContentOf(reply);
-        _ = ApiLogin.TokensOf(sent).Count();
+        _ = SessionTokens.InBody(sent).Count();
         new KnownObjects().AddListed(sent, "/items");
-        new Attempt().Learn(reply with { Status = 422 }, [("title", null), ("kind", "fl100007")], isGuessed: true);
+        var refusal = sent with { Reply = reply with { Status = 422 } };
+        new Attempt().Learn(refusal, [("title", null), ("kind", "fl100007")], isGuessed: true);
         foreach (var leaf in JsonText.Leaves(text))
         {
             _ = JsonText.Find(text, leaf.Path);

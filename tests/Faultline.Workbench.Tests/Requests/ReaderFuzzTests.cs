@@ -116,7 +116,7 @@ public sealed class ReaderFuzzTests : IDisposable
         File.WriteAllText(PathOf(file), text);
         var given = EnvironmentFile.PrivateNames.Contains(file) ? "own.http" : file;
 
-        var error = Assert.Throws<BadInputException>(() => GivenRequests.Read(PathOf(given), [], new()));
+        var error = Assert.Throws<BadInputException>(() => GivenRequests.Read([PathOf(given)], [], new()));
 
         Assert.Contains(expected, error.Message);
         Assert.DoesNotContain("M4de", error.Message);
@@ -129,7 +129,7 @@ public sealed class ReaderFuzzTests : IDisposable
         var text = Har.Replace("{ \"request\"", $"{{ \"_initiator\": {stack}, \"request\"");
         File.WriteAllText(PathOf("browser.har"), text);
 
-        Assert.Equal(2, GivenRequests.Read(PathOf("browser.har"), [], new()).Requests.Steps.Count);
+        Assert.Equal(2, GivenRequests.Read([PathOf("browser.har")], [], new()).Requests.Steps.Count);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
@@ -198,7 +198,7 @@ public sealed class ReaderFuzzTests : IDisposable
             File.WriteAllText(PathOf(damaged), Damage(sample, new Prng(seed)));
             var values = new KnownValues();
 
-            var error = Record.Exception(() => Store(GivenRequests.Read(PathOf(given), [], values).Requests, values));
+            var error = Record.Exception(() => Store(GivenRequests.Read([PathOf(given)], [], values).Requests, values));
 
             if (error is null) read++;
             var isSentence = error is BadInputException && Regex.IsMatch(error.Message, @"^\S*faultline-fuzz-.*\z");

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Faultline.Model.Randomness;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads;
+using Faultline.Workbench.Workloads.Sources.Apis;
 using Faultline.Workbench.Workloads.Sources.Files;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Faultline.Workbench.Workloads.Sources.Recording;
@@ -157,7 +158,7 @@ public sealed class RequestFileTests : IDisposable
     [Fact]
     public void An_invalid_and_cyclic_document_gives_the_operations_that_can_be_read()
     {
-        var document = Read(Yaml).Document!;
+        var document = DocumentOf(Read(Yaml))!;
 
         Assert.Equal("/v1", document.BasePath);
         Assert.Equal(["POST /trees", "POST /bushes", "PUT /loops"], document.Operations.Select(static one => one.Name));
@@ -170,7 +171,7 @@ public sealed class RequestFileTests : IDisposable
     [Fact]
     public void A_request_keeps_the_limits_of_its_schema()
     {
-        var document = Read(Json).Document!;
+        var document = DocumentOf(Read(Json))!;
 
         var step = RequestFor(Assert.Single(document.Operations));
 
@@ -189,7 +190,7 @@ public sealed class RequestFileTests : IDisposable
 
         Assert.Equal(
             ApiDocument.MaxOperations,
-            Read($"openapi: 3.0.0\npaths:\n{string.Concat(paths)}").Document!.Operations.Count);
+            DocumentOf(Read($"openapi: 3.0.0\npaths:\n{string.Concat(paths)}"))!.Operations.Count);
         Assert.Throws<BadInputException>(() => Read($"openapi: 3.0.0\n{string.Concat(aliases)}"));
         Assert.Throws<BadInputException>(() => Read(string.Concat(variables) + "GET http://app/{{a0}}"));
     }
@@ -214,7 +215,7 @@ public sealed class RequestFileTests : IDisposable
             {
                 var given = Read(string.Concat(words));
                 HttpFile.Parse(HttpFileWriter.Write(given.Requests));
-                given.Document?.Operations.ForEach(static operation => RequestFor(operation));
+                DocumentOf(given)?.Operations.ForEach(static operation => RequestFor(operation));
             });
             Assert.True(
                 error is null || (error is BadInputException && !error.Message.Contains('\n')), $"{seed}: {error}");
@@ -233,9 +234,9 @@ public sealed class RequestFileTests : IDisposable
         {
             try
             {
-                var given = GivenRequests.Read(path, []);
-                var steps = given.Document?.Operations.ConvertAll(RequestFor) ?? given.Requests.Steps;
-                var skipped = given.Document?.Skipped ?? given.Requests.Skipped;
+                var given = GivenRequests.Read([path], []);
+                var steps = DocumentOf(given)?.Operations.ConvertAll(RequestFor) ?? given.Requests.Steps;
+                var skipped = DocumentOf(given)?.Skipped ?? given.Requests.Skipped;
                 output.WriteLine($"read {path}: {steps.Count} requests. {string.Join("; ", skipped)}");
                 Assert.NotEmpty(steps);
             }
@@ -252,6 +253,8 @@ public sealed class RequestFileTests : IDisposable
     private static IEnumerable<string> LinesOf(RequestList requests) =>
         requests.Steps.Select(static step => $"{step.Method} {string.Join(' ', step.Texts)}".TrimEnd());
 
+    private static ApiDocument? DocumentOf(GivenRequests given) => given.Documents.FirstOrDefault().Document;
+
     private static Step RequestFor(ApiOperation operation) =>
         new RequestMaker(operation, new("", ""), new(), new(), new()).Complete(new Step("a", operation.Method, ""));
 
@@ -259,6 +262,6 @@ public sealed class RequestFileTests : IDisposable
     {
         var path = Path.Combine(_folder.FullName, "requests");
         File.WriteAllText(path, text);
-        return GivenRequests.Read(path, [], new());
+        return GivenRequests.Read([path], [], new());
     }
 }

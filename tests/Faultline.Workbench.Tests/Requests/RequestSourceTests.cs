@@ -2,6 +2,7 @@ using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads;
 using Faultline.Workbench.Workloads.Generating;
+using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Forms;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 
@@ -41,10 +42,57 @@ public sealed class RequestSourceTests
         var steps = queries.Split('|').Select(
             static query => new Step("", "POST", "http://app/api") { Body = $$"""{ "query": "{{query}}" }""" });
 
-        var names = GraphQlNames.TellApart([.. steps])
+        var names = SharedRoutes.TellApart([.. steps])
             .Select(static step => step.Operation["POST /api".Length..] + (step.IsRead ? " read" : ""));
 
         Assert.Equal(expected, string.Join('|', names));
+    }
+
+    [Theory]
+    [InlineData("""{"jsonrpc":"2.0","method":"notes.add"}|{"jsonrpc":"2.0","method":"pay"}""", "#notes.add|#pay")]
+    [InlineData("""{"action":"like","id":1}|{"action":"buy"}""", "#like|#buy")]
+    [InlineData("""{"operationName":"Like","extensions":{}}|{"operationName":"Buy"}""", "#Like|#Buy")]
+    [InlineData("id=1&action=like|action=buy", "?action=like|?action=buy")]
+    [InlineData("""{"method":"card"}|{"method":"cash"}""", "|")]
+    [InlineData("""{"query":"mutation { login(password: 1) }"}""", "#login")]
+    public void Other_operations_of_one_route_get_names(string bodies, string expected)
+    {
+        var steps = bodies.Split('|').Select(static body => new Step("", "POST", "http://app/api") { Body = body });
+
+        var names = SharedRoutes.TellApart([.. steps]).Select(static step => step.Operation["POST /api".Length..]);
+
+        Assert.Equal(expected, string.Join('|', names));
+    }
+
+    [Theory]
+    [InlineData("""{"data":{"pay":{"__typename":"NoActiveOrderError"}}}""", 400)]
+    [InlineData("""{"data":{"pay":{"userErrors":[{"message":"no such order: not found"}]}}}""", 404)]
+    [InlineData("""{"data":{"shop":{"pay":{"success":false}}}}""", 400)]
+    [InlineData("""{"errors":[{"extensions":{"code":"UNAUTHENTICATED"}}],"data":null}""", 401)]
+    [InlineData("""{"jsonrpc":"2.0","id":1,"error":{"code":-32603}}""", 500)]
+    [InlineData("""[{"result":{}},{"error":{"message":"FORBIDDEN"}}]""", 401)]
+    [InlineData("""{"data":{"pay":{"__typename":"Order","userErrors":[]}}}""", 200)]
+    [InlineData("""{"id":1,"state":"failed","error":{"message":"a job's own"}}""", 200)]
+    [InlineData("""{"jsonrpc":"2.0","id":1,"result":1,"error":null}""", 200)]
+    public void An_error_with_status_200_stands_for_another_status(string body, int status)
+    {
+        var reply = new Reply(200, body);
+
+        Assert.Equal((status, status == 200), (Page.StatusOf(reply), Page.Acknowledges(reply)));
+    }
+
+    [Theory]
+    [InlineData("Subject: a\n\nOpen http://app/ok?key=Zx81Qw72Er63Ty54Ui45.\nhttp://app/help\n")]
+    [InlineData(
+        "Content-Transfer-Encoding: quoted-printable\n\nhttp://app/ http://app/ok?key=3DZx81Qw72=\nEr63Ty54Ui45")]
+    [InlineData("Content-Type: multipart/mixed; boundary=b1\n\n--b1\nContent-Transfer-Encoding: base64\n\n"
+        + "PGEgaHJlZj0iaHR0cDovL2FwcC9vaz9rZXk9Wng4MVF3NzJF\ncjYzVHk1NFVpNDUiPg==\n--b1--\n")]
+    public void A_mail_gives_its_link_and_its_token(string text)
+    {
+        var mail = new MailText(text);
+
+        Assert.Equal("http://app/ok?key=Zx81Qw72Er63Ty54Ui45", mail.Find("link", "1"));
+        Assert.Equal("Zx81Qw72Er63Ty54Ui45", mail.Find("token", "1"));
     }
 
     [Theory]

@@ -12,25 +12,31 @@ internal sealed class CookieJar
 
     private readonly List<Cookie> _cookies = [];
 
+    public IEnumerable<string> Names => _cookies.Select(static cookie => cookie.Name);
+
     /// <summary>Stores and removes the cookies that a response sets.</summary>
-    public void Take(Uri url, HttpMessage response)
+    /// <param name="url">The URL of its request.</param>
+    /// <param name="response">The response.</param>
+    /// <param name="service">The service that the URL names. It gets its cookies under all its names.</param>
+    public void Take(Uri url, HttpMessage response, NodeId? service = null)
     {
         var now = DateOf(response["Date"]) ?? ProgramDate.Usual;
         foreach (var (name, value) in response.Fields)
         {
-            if (name.Equals("Set-Cookie", StringComparison.OrdinalIgnoreCase)) Set(url, value, now);
+            if (name.Equals("Set-Cookie", StringComparison.OrdinalIgnoreCase)) Set(url, service, value, now);
         }
     }
 
     /// <summary>Gets the value of the header <c>Cookie</c> for a URL; null if it has no cookies.</summary>
-    public string? HeaderFor(Uri url)
+    public string? HeaderFor(Uri url, NodeId? service = null)
     {
-        var pairs = _cookies.Where(cookie => cookie.IsFor(url)).OrderByDescending(static cookie => cookie.Path.Length)
+        var pairs = _cookies.Where(cookie => cookie.IsFor(url, service))
+            .OrderByDescending(static cookie => cookie.Path.Length)
             .Select(static cookie => $"{cookie.Name}={cookie.Value}").ToList();
         return pairs.Count == 0 ? null : string.Join("; ", pairs);
     }
 
-    private void Set(Uri url, string text, DateTimeOffset now)
+    private void Set(Uri url, NodeId? service, string text, DateTimeOffset now)
     {
         var parts = text.Split(';').Select(static part => part.Split('=', 2, StringSplitOptions.TrimEntries)).ToList();
         if (parts[0] is not [{ Length: > 0 } name, var value] || text.Any(char.IsControl)) return;
@@ -45,9 +51,11 @@ internal sealed class CookieJar
         {
             HasSubdomains = domain is not "",
             IsSecure = attributes.ContainsKey("Secure"),
+            Service = service,
         };
 
-        _cookies.RemoveAll(old => old.Name == name && old.Domain == cookie.Domain && old.Path == path);
+        _cookies.RemoveAll(
+            old => old.Name == name && old.Path == path && (old.Domain == cookie.Domain || old.IsOf(service)));
         if (!IsExpired(attributes, now)) _cookies.Add(cookie);
         if (_cookies.Count > MaxCookies) _cookies.RemoveAt(0);
     }
@@ -76,13 +84,17 @@ internal sealed class CookieJar
 
         public bool IsSecure { get; init; }
 
-        public bool IsFor(Uri url)
+        public NodeId? Service { get; init; }
+
+        public bool IsOf(NodeId? service) => service is not null && service == Service;
+
+        public bool IsFor(Uri url, NodeId? service)
         {
             var isSafe = url.Scheme == Uri.UriSchemeHttps || url.IsLoopback || IsIn(url.Host, "localhost");
             var hasHost = HasSubdomains ? IsIn(url.Host, Domain) : url.Host == Domain;
             var hasPath = PathOf(url) == Path
                 || PathOf(url).StartsWith(Path.TrimEnd('/') + '/', StringComparison.Ordinal);
-            return hasHost && hasPath && (isSafe || !IsSecure);
+            return hasPath && (IsOf(service) || (hasHost && (isSafe || !IsSecure)));
         }
     }
 }

@@ -17,6 +17,8 @@ internal sealed partial class OutsideWorld
     /// <summary>Gets all that the stubs have received so far, in that order.</summary>
     public List<StubRequest> Requests { get; } = [];
 
+    public IEnumerable<StubRequest> Mails => Requests.Where(static request => request.Method == StubRequest.Mail);
+
     /// <summary>Gets or sets what takes a connection of a host to the socket of the container engine.</summary>
     public Action<ProgramHost, IOwnSocket> ServeEngine { get; set; } = static (_, socket) => socket.Close();
 

@@ -9,6 +9,12 @@ internal sealed record NodeRequest(NodeId Node, int Port, HttpRequest Http)
 {
     public bool FollowsRedirects { get; init; } = true;
 
+    /// <summary>Gets who sends it; empty for the first user. Each user has cookies of their own.</summary>
+    public string User { get; init; } = "";
+
+    /// <summary>Gets the service whose cookies it shares; null if its host is none of that service's names.</summary>
+    public NodeId? Service { get; init; }
+
     /// <summary>Gets the time after which the client gives up.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
@@ -71,7 +77,7 @@ internal sealed class Fetch
 
     private HttpRequest WithCookies(HttpRequest request)
     {
-        if (_cookies.HeaderFor(request.Url) is not { } stored) return request;
+        if (_cookies.HeaderFor(request.Url, _request.Service) is not { } stored) return request;
         var written = request.Headers
             .ToLookup(static header => header.Name.Equals("Cookie", StringComparison.OrdinalIgnoreCase));
         var cookies = written[true].SelectMany(static header => header.Value.Split("; ")).Concat(stored.Split("; "))
@@ -91,7 +97,7 @@ internal sealed class Fetch
             return;
         }
 
-        _cookies.Take(request.Url, response);
+        _cookies.Take(request.Url, response, _request.Service);
         var next = _request.FollowsRedirects && _redirects < MaxRedirects ? Redirects.Next(request, response) : null;
         if (next is null || (next.Url.Scheme, next.Url.Authority) != (request.Url.Scheme, request.Url.Authority))
         {

@@ -2,6 +2,7 @@ using System.Text;
 using Faultline.Programs.Exchanges;
 using Faultline.Programs.Http;
 using Faultline.Programs.Machines;
+using Faultline.Programs.Outside;
 using Faultline.Programs.Probing;
 using Faultline.Programs.Stacks;
 using Faultline.Programs.Supervision;
@@ -27,6 +28,9 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
     public long Work => Machine.Hosts.Sum(static host => host.Work);
 
     public CallJournal Calls => probes.Journal;
+
+    /// <summary>Gets the mails that stubs have received so far.</summary>
+    public IEnumerable<StubRequest> Mails => Machine.Outside.Mails;
 
     /// <summary>Gets whether the run has ended, as at a busy loop. No more time passes then.</summary>
     public bool HasEnded => run.IsOver;

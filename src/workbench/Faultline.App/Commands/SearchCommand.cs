@@ -36,7 +36,7 @@ internal static class SearchCommand
         var slo = ObjectiveOptions.Slo();
         slo.Description = "Objective that every run must meet, such as \"p99<50ms\"; may be repeated";
         var junit = CampaignOutput.JUnitOption();
-        var requests = CommandOption.Create<string?>(
+        var requests = CommandOption.Create<string[]>(
             "--requests", "FILE", "Requests that must work again after the faults, as for `faultline test`");
         var command = new Command("search", Help);
         what.AddTo(command, "--seeds", "--keep-going", "--vary", "--threads", "--shrink");
@@ -47,7 +47,7 @@ internal static class SearchCommand
         command.SetAction((parsed, cancellation) =>
         {
             CampaignOutput.DeleteJUnit(parsed.GetValue(junit));
-            var file = parsed.GetValue(requests);
+            var file = parsed.GetValue(requests) is [_, ..] sources ? sources : null;
             var request =
                 what.Read(parsed, probes: file is null ? null : new()) with { JUnit = parsed.GetValue(junit) };
             var options = new SearchOptions
@@ -110,7 +110,8 @@ internal static class SearchCommand
         // A search would replace a run that is not possible.
         RunSetup.Create(request.Settings, plan);
         string[] kinds = [.. plan.Faults.Select(static fault => fault.Kind).Distinct()];
-        var settings = request.Settings with { Faults = kinds.Length == 0 ? "none" : string.Join(',', kinds), Profile = null };
+        var settings =
+            request.Settings with { Faults = kinds.Length == 0 ? "none" : string.Join(',', kinds), Profile = null };
         return (settings, [new Trial(settings, plan)]);
     }
 }

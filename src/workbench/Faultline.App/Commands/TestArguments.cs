@@ -8,8 +8,8 @@ namespace Faultline.App.Commands;
 /// <summary>The options of <c>faultline test</c> that choose its requests and its experiments.</summary>
 internal sealed class TestArguments
 {
-    private readonly Option<string?> _requests = CommandOption.Create<string?>(
-        "--requests", "FILE", "An .http file, HAR file or OpenAPI document with requests to send");
+    private readonly Option<string[]> _requests = CommandOption.Create<string[]>(
+        "--requests", "FILE", "An .http, HAR, OpenAPI or GraphQL file, or a URL of an API or page; may be repeated");
 
     private readonly Option<string[]> _headers = CommandOption.Create<string[]>(
         "--header", "LINE", "Header for all requests, such as 'Authorization: Bearer TOKEN'; may be repeated");
@@ -43,7 +43,7 @@ internal sealed class TestArguments
     /// <exception cref="BadInputException">A value is invalid.</exception>
     public TestOptions Read(ParseResult parsed) => new()
     {
-        Requests = parsed.GetValue(_requests),
+        MoreRequests = parsed.GetValue(_requests) ?? [],
         Headers = parsed.GetValue(_headers) ?? [],
         Checks = (parsed.GetValue(_checks) ?? "all").Split(',').Select(GroupOf)
             .Aggregate(static (all, one) => all | one),

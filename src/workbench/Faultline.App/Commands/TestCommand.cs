@@ -131,8 +131,8 @@ internal static class TestCommand
         output.MakeRoom();
 
         // The user may have edited the file of an earlier test in its place.
-        var isUsersFile = options.Requests is { } given
-            && Path.GetFullPath(given) == Path.GetFullPath(output.RequestsPath);
+        var isUsersFile = options.RequestSources
+            .Any(given => Path.GetFullPath(given) == Path.GetFullPath(output.RequestsPath));
         output.Requests = isUsersFile && File.Exists(output.RequestsPath) ? null : test.RequestsFile;
         StoppableCommand.SavesResults = true;
         try

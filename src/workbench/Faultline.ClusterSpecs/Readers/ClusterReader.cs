@@ -19,7 +19,8 @@ internal static class ClusterReader
     public static readonly string[] Keys =
     [
         "summary", "nodes", "clients", "setup", "finally", "check", "model", "initial", "options", "install", "stubs",
-        "variables", "calm", "quiet", "recovery", "mayLose", "allow", "undecided", "accept", "search", .. OfScenario,
+        "variables", "calm", "quiet", "recovery", "mayLose", "allow", "undecided", "accept", "search", "requests",
+        .. OfScenario,
     ];
 
     /// <summary>The time for nodes with health checks to start. Each check can take half a minute.</summary>
@@ -150,6 +151,7 @@ internal static class ClusterReader
                 == "minority",
             Allowed = new Allowances(file.Choices("allow", Allowances.All)),
             Accepted = file.Templates("accept"),
+            Requests = [.. file.Words("requests")],
             Undecided = new Allowances(file.Choices("undecided", Allowances.Findings)),
         };
     }

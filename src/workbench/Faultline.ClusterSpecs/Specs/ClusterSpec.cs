@@ -119,6 +119,9 @@ internal sealed record ClusterSpec(
     /// <summary>Whether the built-in client's counter must be complete only in the final read.</summary>
     public bool MayCounterLag { get; init; }
 
+    /// <summary>The files and URLs from which a test takes requests.</summary>
+    public IReadOnlyList<string> Requests { get; init; } = [];
+
     /// <summary>The patterns of the experiments whose findings are known.</summary>
     public IReadOnlyList<Template> Accepted { get; init; } = [];
 

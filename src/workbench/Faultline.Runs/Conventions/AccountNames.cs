@@ -8,8 +8,18 @@ internal static partial class AccountNames
     /// <summary>The user of a password for which no variable names one.</summary>
     public const string UsualUser = "admin";
 
+    private const string UsualEmail = "admin@example.com";
+
     /// <summary>Gets the fields of a login or a sign-up that no document describes.</summary>
     public static IReadOnlyList<string> UsualFields { get; } = ["email", "username", "password"];
+
+    /// <summary>Gets the accounts with which applications often come. They are tried only inside a run.</summary>
+    /// <param name="service">The name of the service, which some take as the password.</param>
+    public static (string User, string Email, string Password)[] DefaultsOf(string service) =>
+    [
+        (UsualUser, UsualUser, "admin"), (UsualUser, UsualEmail, "password"), (UsualEmail, UsualEmail, "admin"),
+        (UsualUser, UsualEmail, "changeme"), (UsualUser, UsualEmail, service), ("root", "root@example.com", "root"),
+    ];
 
     /// <summary>Gets whether a field takes a password, as <c>user[password]</c> and <c>pwd</c> do.</summary>
     public static bool IsPassword(string field) =>

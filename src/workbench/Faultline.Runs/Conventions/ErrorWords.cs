@@ -29,14 +29,29 @@ internal static partial class ErrorWords
     /// <summary>
     /// Gets the type of input that an error asks for: <c>date</c> of <c>Start is not a valid date</c>; null for none.
     /// </summary>
-    public static string? FormatIn(string message) =>
-        Array.Find(Nouns.WordsOf(message), static word => word is "date" or "number" or "url" or "email");
+    public static string? FormatIn(string message) => Array.Find(
+        Nouns.WordsOf(message), static word => word is "date" or "number" or "url" or "email" or "domain" or "uuid");
+
+    /// <summary>Gets whether an error may be about the format of a value, as <c>slug is invalid</c> is.</summary>
+    public static bool IsAboutFormat(string message) => AboutFormat.IsMatch(message);
+
+    /// <summary>Gets whether an error asks for the headers by which a browser names its page.</summary>
+    public static bool AsksForOrigin(string message) => Origin.IsMatch(message);
 
     private static IEnumerable<string> NamesIn(Regex pattern, string message) =>
         pattern.Matches(message).Select(static match => match.Groups["name"].Value);
 
-    [GeneratedRegex(
-        @"\.(input|ctx)\b|^\$\.(url|type|title|path|status|statusCode|code|stack|trace\w*)$|\]\.(url|type|loc\[0\])$")]
+    [GeneratedRegex(@"(?i)valid|format|pattern|match|malformed|pars(e|ing)|unknown|unsupported|must (be|have|contain)")]
+    private static partial Regex AboutFormat { get; }
+
+    [GeneratedRegex(@"(?i)\b(origin|referr?er)\b")]
+    private static partial Regex Origin { get; }
+
+    [GeneratedRegex("""
+        \.(input|ctx)\b | ^\$\.(url|type|title|path|status|statusCode|code|stack|trace\w*|jsonrpc|id)$
+        | \]\.(url|type|loc\[0\])$ | \.(__typename|errorCode|error\.code)$
+        | ^\$\.errors\[\d+\]\.(locations|path\[|extensions\.(code|stack|exception))
+        """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Frame { get; }
 
     [GeneratedRegex(@"(?i)\.(message|msg|errors?|detail|loc|description|reason)(\[\d+\])?$")]

@@ -25,6 +25,14 @@ internal static partial class FieldNames
     /// <summary>Gets whether a field is an amount, as <c>quantity</c> is.</summary>
     public static bool IsAmount(string field) => Amount.IsMatch(field);
 
+    /// <summary>Gets whether a field has the state of an object, as <c>order_status</c> has.</summary>
+    public static bool IsState(string field) => Nouns.WordsOf(field) is [.., "state" or "status"];
+
+    /// <summary>
+    /// Gets whether a field of JSON says which operation is meant, as <c>action</c> does and <c>type</c> does not.
+    /// </summary>
+    public static bool IsCommand(string field) => field is "action" or "op" or "operation" or "cmd" or "command";
+
     /// <summary>Gets whether a field names one of two parties, as <c>from_account_id</c> does.</summary>
     public static bool IsParty(string field) => Party.IsMatch(field);
 
@@ -77,7 +85,9 @@ internal static partial class FieldNames
     [GeneratedRegex("(?i)init|^(is_?)?(active|enabled|published)$|agree|accept")]
     private static partial Regex Enabling { get; }
 
-    [GeneratedRegex("(?i)^(stock|quantity|qty|amount|balance|price|count|seats|capacity|total|credits?)$")]
+    [GeneratedRegex(
+        "(?i)^(stock(_?(on_?hand|quantity|count|level))?|quantity|qty|amount|balance|price|count|seats|capacity"
+        + "|total|credits?)$")]
     private static partial Regex Amount { get; }
 
     [GeneratedRegex(

@@ -52,11 +52,14 @@ internal static partial class JsonText
     /// <inheritdoc cref="Leaves(string)"/>
     public static IEnumerable<JsonLeaf> Leaves(JsonElement root) => Leaves(root, "$", "");
 
+    /// <summary>Gets whether a JSONPath has only names and indexes, and so can be followed.</summary>
+    public static bool IsPath(string path) => PathPart.Replace(WithoutRoot(path), "") is "";
+
     /// <summary>Follows a JSONPath of names and indexes; null if it leads nowhere.</summary>
     public static JsonElement? Find(string text, string path)
     {
         var value = Parse(text);
-        foreach (Match part in PathPart.Matches(path.StartsWith('$') ? path[1..] : $".{path}"))
+        foreach (Match part in PathPart.Matches(WithoutRoot(path)))
         {
             value = int.TryParse(part.Groups["index"].ValueSpan, CultureInfo.InvariantCulture, out var index)
                 ? value?.Items().Cast<JsonElement?>().ElementAtOrDefault(index < 0 ? ^-index : index)
@@ -65,6 +68,9 @@ internal static partial class JsonText
 
         return value is { ValueKind: JsonValueKind.Null } ? null : value;
     }
+
+    private static string WithoutRoot(string path) =>
+        (path.StartsWith('$') ? path[1..] : $".{path}").Replace(".[", "[", StringComparison.Ordinal);
 
     private static IEnumerable<JsonLeaf> Leaves(JsonElement value, string path, string key) => value.ValueKind switch
     {
@@ -80,7 +86,7 @@ internal static partial class JsonText
     [GeneratedRegex(@"^[\w-]+\z")]
     private static partial Regex Plain { get; }
 
-    [GeneratedRegex(@"\[(?<index>-?[0-9]{1,8}):?\]|\['(?<name>[^']*)'\]|\.(?<name>[^.\[]+)")]
+    [GeneratedRegex("""\[(?<index>-?[0-9]{1,8}):?\]|\['(?<name>[^']*)'\]|\["(?<name>[^"]*)"\]|\.(?<name>[^.\[*(]+)""")]
     private static partial Regex PathPart { get; }
 }
 

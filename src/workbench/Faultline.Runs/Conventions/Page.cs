@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
@@ -36,8 +35,23 @@ internal sealed partial class Page
     public string? Error => Document.QuerySelectorAll(Errors).Where(static element => element.Closest(Hidden) is null)
         .Select(static element => OneLine(element.TextContent)).FirstOrDefault(static text => text.Length > 0);
 
+    /// <summary>Gets the texts that a reader sees, each as one line.</summary>
+    public IEnumerable<string> Texts => Document.Descendants<IText>()
+        .Where(static text => text.ParentElement?.LocalName is not ("script" or "style"))
+        .Select(static text => OneLine(text.Data)).Where(static text => text.Length > 0);
+
     /// <summary>Gets whether a write has worked. A form often reports its failure on the next page.</summary>
     public static bool Acknowledges(Reply reply) => reply.IsSuccess && ErrorIn(reply) is null;
+
+    /// <summary>Gets the status of a reply, or the one for which an error in its JSON stands.</summary>
+    public static int StatusOf(Reply reply) =>
+        reply is { IsSuccess: true, IsHtml: false } && ApiErrors.In(reply.Body) is { } error
+            ? ApiErrors.StatusOf(error)
+            : reply.Status;
+
+    /// <summary>Gets words such as <c>409</c>, or <c>200 with an error</c>.</summary>
+    public static string OutcomeOf(Reply reply) =>
+        StatusOf(reply) == reply.Status ? reply.Outcome : $"{reply.Outcome} with an error";
 
     /// <summary>Describes a reply that is no success in one line.</summary>
     public static string Describe(Reply reply)
@@ -99,13 +113,7 @@ internal sealed partial class Page
         }
     }
 
-    private static string? ErrorIn(Reply reply)
-    {
-        if (reply.IsHtml) return new Page(reply.Body).Error;
-        if (JsonText.Parse(reply.Body) is not { } json) return null;
-        var saysNo = (json.Member("success") ?? json.Member("ok"))?.ValueKind == JsonValueKind.False;
-        return saysNo || json.Member("errors")?.Items().Any() == true ? reply.Body : null;
-    }
+    private static string? ErrorIn(Reply reply) => reply.IsHtml ? new Page(reply.Body).Error : ApiErrors.In(reply.Body);
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces { get; }

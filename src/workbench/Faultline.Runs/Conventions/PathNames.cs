@@ -16,10 +16,40 @@ internal static partial class PathNames
         "/api-docs", "/api/openapi.json", "/api/v1/openapi.json", "/api/schema/", "/api/docs", "/openapi.yaml",
         "/swagger", "/api/swagger", "/swagger/doc.json", "/api-json", "/documentation/json", "/v2/api-docs",
         "/q/openapi", "/openapi", "/apispec_1.json", "/server/specs/oas", "/api/swagger.json", "/swagger.yaml",
+        "/openapi/", "/openapi.yml", "/docs/openapi.json", "/docs/swagger.json", "/docs/json", "/redoc", "/schema/",
+        "/api/openapi", "/api/openapi.yaml", "/api/docs.json", "/api-docs.json", "/api-docs/v1/swagger.yaml",
+        "/v1/openapi.json", "/api/v1/docs", "/api/v1/schema", "/api/v1/swagger.json", "/api/v2/openapi.json",
+        "/api/v2/schema",
     ];
+
+    /// <summary>Gets the same below the path of an application that is not at the root.</summary>
+    public static IReadOnlyList<string> NearDocuments { get; } =
+        ["openapi.json", "swagger.json", "docs", "v3/api-docs", "api/openapi.json", "swagger/v1/swagger.json"];
+
+    /// <summary>Gets the usual paths of a GraphQL endpoint.</summary>
+    public static IReadOnlyList<string> GraphQlEndpoints { get; } =
+        ["/graphql", "/graphql/", "/api/graphql", "/v1/graphql", "/gql", "/query"];
+
+    /// <summary>Gets the usual paths of an application that leaves the root to something else.</summary>
+    public static IReadOnlyList<string> StartPages { get; } = ["/admin/", "/app/", "/ui/", "/dashboard/", "/web/"];
 
     /// <summary>Gets the usual prefixes of the routes of an API.</summary>
     public static IReadOnlyList<string> ApiPrefixes { get; } = ["/api", "/api/v1"];
+
+    /// <summary>Gets whether a path is named after GraphQL, as <c>/api/graphql</c> is.</summary>
+    public static bool IsGraphQl(string path) => GraphQl.IsMatch(path);
+
+    /// <summary>Gets whether a path may have an OpenAPI document, as <c>/api/v2/schema</c> may.</summary>
+    public static bool MayBeDocument(string path) => Document.IsMatch(path);
+
+    /// <summary>Gets the paths in source code that may have a document or an endpoint.</summary>
+    public static IEnumerable<string> ApisIn(string source) =>
+        ApiInSource.Matches(source).Select(static path => path.Value);
+
+    /// <summary>
+    /// Gets whether a route is one that a framework generates for each table, as <c>/admin/auth/user/add/</c> is.
+    /// </summary>
+    public static bool IsAdministration(string route) => Administration.IsMatch(route);
 
     /// <summary>Gets whether a target is a file without data, as <c>/app.css?v=2</c> is.</summary>
     public static bool IsStatic(string target) => StaticFile.IsMatch(target);
@@ -58,6 +88,20 @@ internal static partial class PathNames
     [GeneratedRegex(
         @"(?i)^[^?]*\.(css|m?js|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf|pdf|zip|gz|atom|rss|csv|mp[34]|wasm)(\?|$)")]
     private static partial Regex StaticFile { get; }
+
+    [GeneratedRegex(@"(?i)^/[\w/.-]{0,60}(graphql|gql)/?\z")]
+    private static partial Regex GraphQl { get; }
+
+    [GeneratedRegex("(?i)openapi|swagger|docs?\\b|schema|spec\\b")]
+    private static partial Regex Document { get; }
+
+    [GeneratedRegex("""
+        (?<=["'`\ ])/[\w/.-]{0,60}?(graphql|gql|[-_]api|(openapi|swagger)(\.json|\.ya?ml)?|schema)/?(?=["'`])
+        """)]
+    private static partial Regex ApiInSource { get; }
+
+    [GeneratedRegex(@"^([A-Z]+ )?(/[\w-]+)?/([a-z]+_|django-)?admin/[^/?]+/[^/?]")]
+    private static partial Regex Administration { get; }
 
     [GeneratedRegex(@"^[^?]*\.(php|cgi|pl|jsp|do|action|aspx)(\?|$)")]
     private static partial Regex ServerScript { get; }

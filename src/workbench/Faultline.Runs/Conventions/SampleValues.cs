@@ -19,6 +19,13 @@ internal sealed partial class SampleValues
     [GeneratedRegex("fl[1-9][0-9]{5}")]
     public static partial Regex Text { get; }
 
+    /// <summary>Gets the formats to try for a field whose error does not say which one it needs.</summary>
+    public static IReadOnlyList<string> Formats { get; } =
+    [
+        "domain", "letters", "number", "capitals", "url", "email", "date", "date-time", "uuid", "json", "rooted",
+        "semver", "phone", "color", "ip", "cron",
+    ];
+
     public static bool IsOwn(string value) => value == Password || Text.IsMatch(value);
 
     /// <summary>Gets whether a field has free text, which nearly any object accepts.</summary>
@@ -53,6 +60,13 @@ internal sealed partial class SampleValues
             "phone" or "tel" => "+12025550147",
             "image" or "avatar" => Pixel,
             "ipv4" or "ip" => "192.0.2.1",
+            "domain" or "host" or "hostname" or "fqdn" => $"{Next()}.example.com",
+            "letters" => Matching("[a-z]{8}"),
+            "capitals" => Matching("[A-Z]{3}"),
+            "json" => "{}",
+            "rooted" => $"/{Next()}",
+            "semver" => $"1.0.{Next()[2..]}",
+            "cron" => "0 0 1 1 *",
             "currency" => "EUR",
             "country" => "US",
             "language" or "locale" or "lang" => "en",

@@ -32,6 +32,16 @@ internal static partial class ScriptNames
     /// </summary>
     public static bool IsApiRoute(string route) => route.Contains("api/", StringComparison.Ordinal);
 
+    /// <summary>
+    /// Gets the method of a call by tRPC's client: <c>POST</c> for <c>useMutation</c>; null for none.
+    /// </summary>
+    public static string? TrpcMethodOf(string function) => function switch
+    {
+        "mutate" or "useMutation" or "mutationOptions" => "POST",
+        "query" or "useQuery" or "queryOptions" => "GET",
+        _ => null,
+    };
+
     /// <summary>Gets whether a variable is true or false, as <c>done</c> is.</summary>
     public static bool IsBoolean(string variable) => variable is "checked" or "done" or "completed";
 
@@ -44,7 +54,7 @@ internal static partial class ScriptNames
     [GeneratedRegex("""(\b(fetch|get|getJSON)\(|hx-get=)["'`](?<url>/[^"'`$\s]*)["'`]""")]
     private static partial Regex Fetched { get; }
 
-    [GeneratedRegex("(?i)^(base|api|prefix)_?(url|path)$")]
+    [GeneratedRegex("(?i)^(base|api|prefix)_?(url|path)$|^(api_?)?(root|base|prefix)$")]
     private static partial Regex BaseSetting { get; }
 
     [GeneratedRegex("^(url|relativeUrl|path|endpoint)$")]

@@ -118,9 +118,11 @@ public sealed class ProjectTest
 
     /// <summary>Gets the settings of runs that send the requests of a file as a probe, under any faults.</summary>
     /// <exception cref="BadInputException">The file is invalid, or none of its requests can be a probe.</exception>
-    internal static RunSettings WithRequests(RunSettings settings, string file, CancellationToken cancellation)
+    internal static RunSettings WithRequests(RunSettings settings, string[] sources, CancellationToken cancellation)
     {
-        var options = new TestOptions { Checks = TestChecks.Recovery, Requests = file, Cancellation = cancellation };
+        var file = string.Join(" or ", sources);
+        var options =
+            new TestOptions { Checks = TestChecks.Recovery, MoreRequests = sources, Cancellation = cancellation };
         return Prepare(settings, options).Plan!.Probed.Setup.Settings.Probes is { Requests: not null } probes
             ? settings with { Probes = probes }
             : throw new BadInputException(
@@ -143,10 +145,10 @@ public sealed class ProjectTest
     private TestPlan MakePlan()
     {
         // Mistakes in these must not cost a baseline.
-        var given = GivenRequests.Read(_options.Requests, _options.Headers);
+        var given = ReadGiven();
         var oldSettings = WithOldImages();
 
-        var wantsWorkload = _options.Checks != TestChecks.Recovery || given is not { Path: null, Headers: [] };
+        var wantsWorkload = _options.Checks != TestChecks.Recovery || !given.IsEmpty;
         var wantsRecovery = _options.Checks.HasFlag(TestChecks.Recovery)
             && (_options.Only.Count == 0 || !_options.Only.All(Catalog.IsScripted));
         var boot = wantsWorkload && wantsRecovery ? new SavedBoot() : null;
@@ -160,6 +162,19 @@ public sealed class ProjectTest
         boot?.Forget();
         var old = oldSettings is null ? null : Testbed.Start(oldSettings, _options).WithWorkload(given, HalfOfRest());
         return new TestPlan(used, probed, old, _options);
+    }
+
+    /// <summary>
+    /// Reads the sources of the project's file, and those of the options. A whole workload needs no others.
+    /// </summary>
+    private GivenRequests ReadGiven()
+    {
+        var given = GivenRequests.Read(_options.RequestSources, _options.Headers);
+        var spec = _settings.Programs!.With(_settings).Spec;
+        if (given.IsComplete || spec.Requests.Count == 0) return given;
+        var ofProject = spec.Requests.Select(source =>
+            GivenRequests.IsUrl(source) ? source : Path.GetRelativePath(".", Path.Combine(spec.Folder, source)));
+        return GivenRequests.Read([.. ofProject, .. _options.RequestSources], _options.Headers);
     }
 
     /// <summary>Gets a function that rises from 0 to 1 during half of the time that is left now.</summary>

@@ -44,8 +44,14 @@ public sealed record TestOptions
     /// <summary>Whether the user has asked for the group of data by its name, and not as one of all.</summary>
     internal bool NamesData { get => field || (Checks.HasFlag(TestChecks.Data) && Checks != TestChecks.All); init; }
 
-    /// <summary>The file with the user's requests; null for none.</summary>
+    /// <summary>A file with requests or an API, or the URL of a document or a start page; null for none.</summary>
     public string? Requests { get; init; }
+
+    /// <summary>Further such files and URLs, which are used after <see cref="Requests"/>. Default: none.</summary>
+    public IReadOnlyList<string> MoreRequests { get; init; } = [];
+
+    /// <summary>All files and URLs with requests, in order.</summary>
+    internal IReadOnlyList<string> RequestSources => Requests is null ? MoreRequests : [Requests, .. MoreRequests];
 
     /// <summary>The headers of all requests, each as <c>Name: value</c>.</summary>
     public IReadOnlyList<string> Headers { get; init; } = [];

@@ -94,7 +94,7 @@ internal sealed class DataObserver
             foreach (var reply in Read(branch, view, step, replies))
             {
                 records.AddRange(DataRecords.Of(view, reply));
-                if (reply.IsFailure || reply.Status == 429 || Site.IsDenial(reply)) failed.Add(view);
+                if (reply.IsFailure || Page.StatusOf(reply) is 429 or 500 || Site.IsDenial(reply)) failed.Add(view);
             }
 
             calls.AddRange(branch.Session.Calls.Since(before).Select(call => (view, call)));
@@ -139,6 +139,15 @@ internal sealed class DataObserver
 
     private static (NodeId, string, string) KeyOf(NodeRequest read) => (read.Node, read.Http.Target, read.Http.Body);
 
+    /// <summary>Gets an ending such as <c>#order(7)</c>, which tells the reads of one target apart.</summary>
+    private static string ProcedureOf(SentStep read)
+    {
+        if (read.Step.Procedure is not { } name) return "";
+        var variables = JsonText.Parse(read.Request!.Http.Body)?.Member("variables");
+        var values = variables is { } given ? JsonText.Leaves(given).Select(static leaf => leaf.Value).ToList() : [];
+        return values.Count == 0 ? $"#{name}" : $"#{name}({string.Join(", ", values)})";
+    }
+
     private static bool IsLoginPage(Reply reply) => reply.IsSuccess && Site.IsDenial(reply);
 
     private bool IsOfNewObject(Step read) =>
@@ -182,6 +191,7 @@ internal sealed class DataObserver
             .Where(sent =>
                 sent is { Step.IsRead: true, Reply: { IsFailure: false, IsCut: false } } && !IsOfNewObject(sent.Step))
             .Where(sent => !ChangesRows(sent) && !IsLoginPage(sent.Reply))
+            .Where(static sent => sent.Step is { IsLogin: false, User: "", NeedsMail: false })
             .Select(sent => sent with { Request = client.Prepare(sent.Step) })
             .Where(static sent => sent.Request is not null)
             .DistinctBy(static sent => KeyOf(sent.Request!))
@@ -205,8 +215,8 @@ internal sealed class DataObserver
     /// <summary>Counts the shared beginning of two paths, and the objects that both requests name.</summary>
     private double NearnessOf(SentStep read, NodeRequest write)
     {
-        var path = Routes.SegmentsOf(read.Request!.Http.Target);
-        var shared = path.AsSpan().CommonPrefixLength(Routes.SegmentsOf(write.Http.Target));
+        var path = read.Step.SegmentsOf(read.Request!.Http.Target);
+        var shared = path.AsSpan().CommonPrefixLength(_step.SegmentsOf(write.Http.Target));
         var objects = read.Step.Objects.ToList();
         var isSpecial = !read.Step.IsGenerated || _callees.Contains(read.Request.Node);
         return shared + objects.Intersect(_step.Objects).Count() - (0.6 * (path.Length - shared))
@@ -216,11 +226,11 @@ internal sealed class DataObserver
     private void Add(SentStep read, NodeRequest write)
     {
         var (node, _, http) = read.Request!;
-        var path = Routes.SegmentsOf(http.Target);
-        var shared = path.AsSpan().CommonPrefixLength(Routes.SegmentsOf(write.Http.Target));
+        var path = read.Step.SegmentsOf(http.Target);
+        var shared = path.AsSpan().CommonPrefixLength(_step.SegmentsOf(write.Http.Target));
         var server = node == write.Node ? "" : $"{http.Url.Scheme}://{_rehearsal.Cluster.NameOf(node)}";
-        var name = $"{http.Method} {server}{http.Target}";
-        var subject = SiteMap.RouteOf(http.Target).TrimEnd('/').Split('/')[^1];
+        var name = $"{http.Method} {server}{http.Target}{ProcedureOf(read)}";
+        var subject = read.Step.Procedure ?? SiteMap.RouteOf(http.Target).TrimEnd('/').Split('/')[^1];
         var view = new DataView(read.Reply.IsHtml ? ViewKind.Page : ViewKind.Read, name)
         {
             IsDirect = !read.Step.IsGenerated || (shared == path.Length && shared > 0)

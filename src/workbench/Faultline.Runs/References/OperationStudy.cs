@@ -192,12 +192,14 @@ internal sealed partial class OperationStudy
     {
         var second = branch.Send(Sent.Request!);
         var (last, count) = (second, 1);
-        for (; last.IsSuccess && Step.Method == "POST" && count < MaxRepeats && count * Sent.Work < WorkOfRepeats;
-            count++)
+        for (; Page.StatusOf(last) is >= 200 and < 400 && IsWorthRepeating(count); count++)
             last = branch.Send(Sent.Request!);
-        Limit = last is { IsRefusal: true, Status: not 429 } ? count : null;
+        Limit = Page.StatusOf(last) is >= 400 and < 500 and not 429 ? count : null;
         return second;
     }
+
+    private bool IsWorthRepeating(int count) =>
+        Step.Method == "POST" && count < MaxRepeats && count * Sent.Work < WorkOfRepeats;
 
     private void RunFirstReferences()
     {

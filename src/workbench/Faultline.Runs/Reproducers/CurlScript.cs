@@ -14,7 +14,8 @@ internal sealed class CurlScript
 {
     private const string Functions = """
         type curl jq >/dev/null || undecided "this script needs curl and jq"
-        send() { $how -gksm 60 -b "$dir/jar" -c "$dir/jar" -o "$dir/$1" -D "$dir/$1.head" -w "$code" "${@:2}"; }
+        jar=jar
+        send() { $how -gksm 60 -b "$dir/$jar" -c "$dir/$jar" -o "$dir/$1" -D "$dir/$1.head" -w "$code" "${@:2}"; }
         json() { jq -r "$2" "$dir/$1"; }
         html() { xmllint --html --xpath "string($2)" "$dir/$1" 2>/dev/null; }
         header() { grep -i "^$2:" "$dir/$1.head" | tail -n 1 | cut -d ' ' -f 2- | tr -d '\r'; }
@@ -79,6 +80,9 @@ internal sealed class CurlScript
 
         var requests = HttpFile.Parse(script.Requests);
         var step = requests[script.Step];
+        if (requests.Before(step).Exists(static earlier => earlier.User is "" && earlier.NeedsMail))
+            return new(Text: null) { Obstacle = "its login needs a mail, which `faultline confirm` can read" };
+
         var writer = new CurlScript(requests, new RequestClient(cluster, settings, "requests"), step);
         var story = run.Report.Judgement?.Findings is [var finding, ..] ? finding.Story : null;
         string[] lines =
@@ -135,7 +139,8 @@ internal sealed class CurlScript
             read is null ? "look() { :; }" : $"look() {{ {CommandOf(read)}; json {FileOf(read.Name)} {filter}; }}",
         ];
 
-        bool IsOwn(Step other) => Routes.OriginOf(other.Url) == _origin;
+        bool IsOwn(Step other) =>
+            Routes.OriginOf(other.Url) == _origin && (other.User is "" || sources.Contains(other.Name));
     }
 
     private string CommandOf(Step step)
@@ -144,7 +149,8 @@ internal sealed class CurlScript
         var body = type.StartsWith("multipart/", StringComparison.Ordinal)
             ? $"{step.Body}\n".ReplaceLineEndings("\r\n")
             : step.Body;
-        var words = new List<string> { "send", FileOf(step.Name), step.Method == "GET" ? "-L" : $"-X {step.Method}" };
+        var send = step.User is "" ? "send" : "jar=other send";
+        var words = new List<string> { send, FileOf(step.Name), step.Method == "GET" ? "-L" : $"-X {step.Method}" };
         words.Add("\"$base\"" + WordOf(step.Url[Routes.OriginOf(step.Url).Length..]));
         words.AddRange(step.Headers.Select(header =>
             header.Value.Split(' ', 2) is ["Basic", var login] && login.Contains(':', StringComparison.Ordinal)

@@ -9,6 +9,9 @@ internal static partial class Expressions
 {
     public const string Response = ".response.";
 
+    /// <summary>Begins an expression such as <c>$mail ann@example.com link 1</c>.</summary>
+    public const string Mail = "$mail ";
+
     /// <summary>Creates the expression for a JSONPath or an XPath in the response to a step.</summary>
     public static string OfBody(string step, string path) => Of($"{step}{Response}body.{path}");
 

@@ -20,7 +20,7 @@ internal static class Siblings
             && SampleValues.Text.Replace(write.Url, "") == SampleValues.Text.Replace(creator.Url, ""));
         if (sibling is null) return null;
 
-        var texts = TextsOf(creator).Zip(TextsOf(sibling)).DistinctBy(static pair => pair.First).ToDictionary();
+        var texts = creator.Samples.Zip(sibling.Samples).DistinctBy(static pair => pair.First).ToDictionary();
         var result = step.Map(text => SampleValues.Text.Replace(
             Expressions.Redirect(text, creator.Name, sibling.Name),
             own => texts.GetValueOrDefault(own.Value, own.Value)));
@@ -33,8 +33,5 @@ internal static class Siblings
             ? Expressions.SourcesIn(Expressions.Of(part.Text))
             : SampleValues.Text.Matches(part.Text).Select(static text => text.Value));
 
-    private static bool Creates(Step write, string name) => write.Name == name || TextsOf(write).Contains(name);
-
-    private static IEnumerable<string> TextsOf(Step step) =>
-        SampleValues.Text.Matches(step.Url + step.Body).Select(static text => text.Value);
+    private static bool Creates(Step write, string name) => write.Name == name || write.Samples.Contains(name);
 }

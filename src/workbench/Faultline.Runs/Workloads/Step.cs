@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs.Protocols;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Sending;
 
 namespace Faultline.Workbench.Workloads;
 
@@ -32,6 +33,15 @@ internal sealed partial record Step(string Name, string Method, string Url)
     /// <summary>Gets whether Faultline has made it up, so that nobody has said that it matters.</summary>
     public bool IsGenerated { get; init; }
 
+    /// <summary>Gets who sends it; empty for the first user. Each user has cookies of their own.</summary>
+    public string User { get; init; } = "";
+
+    /// <summary>Gets how it differs from an earlier step of its operation; null if it is no variant of one.</summary>
+    public StepVariant? Variant { get; init; }
+
+    /// <summary>Gets its name at an address with many operations: <c>buy</c> of <c>POST /api#buy</c>.</summary>
+    public string? Procedure => OperationNames.ProcedureOf(Operation);
+
     public bool FollowsRedirects { get; init; } = true;
 
     /// <summary>Gets the time to wait before it is sent.</summary>
@@ -40,7 +50,10 @@ internal sealed partial record Step(string Name, string Method, string Url)
     /// <summary>Gets whether it only reads, although its method is <c>POST</c> or the like.</summary>
     public bool IsQuery { get; init; }
 
-    public bool IsRead => IsQuery || Method is "GET" or "HEAD" or "OPTIONS";
+    public bool IsRead => IsQuery || Method is "GET" or "HEAD" or "OPTIONS" or "QUERY";
+
+    /// <summary>Gets whether it takes a link or a token from a mail.</summary>
+    public bool NeedsMail => Text.Contains(Expressions.Mail, StringComparison.Ordinal);
 
     public bool IsDeletion => OperationNames.IsDeletion(Operation);
 
@@ -57,8 +70,10 @@ internal sealed partial record Step(string Name, string Method, string Url)
     public IEnumerable<string> Sources => Texts.SelectMany(Expressions.SourcesIn).Distinct();
 
     /// <summary>Gets what tells the objects that its URL and its body name: their steps, or their texts.</summary>
-    public IEnumerable<string> Objects => SampleValues.Text.Matches(Url + Body).Select(static text => text.Value)
-        .Union(Expressions.SourcesIn(Url + Body));
+    public IEnumerable<string> Objects => Samples.Union(Expressions.SourcesIn(Url + Body));
+
+    /// <summary>Gets the made-up texts in its URL and its body.</summary>
+    public IEnumerable<string> Samples => SampleValues.Text.Matches(Url + Body).Select(static text => text.Value);
 
     /// <summary>Gets the value of a header; null for none.</summary>
     public string? this[string name] =>
@@ -70,6 +85,10 @@ internal sealed partial record Step(string Name, string Method, string Url)
     /// <summary>Gets the path of a URL, with <c>*</c> for each id.</summary>
     public static string RouteOf(string url) =>
         Names.OfPath(Expressions.Replace(url, static _ => "0")) is [_, ..] path ? path : "/";
+
+    /// <summary>Gets the segments of its target, and then what its procedure is about.</summary>
+    public string[] SegmentsOf(string target) =>
+        [.. Routes.SegmentsOf(target), .. OperationNames.SubjectOf(Procedure ?? "")];
 
     /// <summary>Changes each of its <see cref="Texts"/>.</summary>
     public Step Map(Func<string, string> change) => this with
@@ -103,6 +122,28 @@ internal sealed record RequestList(IReadOnlyList<Step> Steps)
     /// <exception cref="BadInputException">The file of a run names a step that its workload lacks.</exception>
     public Step this[string? name] => Steps.FirstOrDefault(step => step.Name == name)
         ?? throw new BadInputException("the experiment of this run lacks a request: run `faultline test` again");
+
+    /// <summary>Gives an ending to each step and variable whose name another list has too.</summary>
+    public RequestList WithoutNamesOf(RequestList other, string ending)
+    {
+        var taken = NamesIn(other).Intersect(NamesIn(this)).ToHashSet();
+        return taken.Count == 0 ? this : this with
+        {
+            Steps = [.. Steps.Select(step => step.Map(InText) with { Name = Rename(step.Name) })],
+            Variables = [.. Variables.Select(variable => (Rename(variable.Name), InText(variable.Value)))],
+        };
+
+        static IEnumerable<string> NamesIn(RequestList list) =>
+            list.Steps.Select(static step => step.Name).Concat(list.Variables.Select(static variable => variable.Name));
+
+        string Rename(string name) => taken.Contains(name) ? name + ending : name;
+
+        string InText(string text) => Expressions.Replace(text, content =>
+        {
+            var name = content.Split(Expressions.Response)[0];
+            return Expressions.Of(Rename(name) + content[name.Length..]);
+        });
+    }
 
     /// <summary>Gets the steps that lead to the state in which a step is sent; all such steps for null.</summary>
     public List<Step> Before(Step? step) =>

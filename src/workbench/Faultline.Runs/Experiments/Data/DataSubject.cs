@@ -25,7 +25,8 @@ internal sealed record DataSubject(Step Step, string Prefix, bool IsRepetition)
         var groups = project.Workload.Requests.Steps
             .Where(step => step is { IsRead: false, IsSetup: false } && !failed.Contains(step.Name)
                 && !OperationNames.IsLogout(step.Operation))
-            .GroupBy(static step => (step.IsGenerated, Routes.OriginOf(step.Url), step.Key));
+            .Where(static step => step.Variant is null or StepVariant.AllFields)
+            .GroupBy(static step => (step.IsGenerated, Routes.OriginOf(step.Url), step.Key, step.Variant));
         var subjects = new List<DataSubject>();
         var counts = new Dictionary<string, int>();
         foreach (var group in groups)
@@ -44,7 +45,8 @@ internal sealed record DataSubject(Step Step, string Prefix, bool IsRepetition)
         [
             .. subjects.Where(static subject => !subject.Step.IsGenerated),
             .. alike.SelectMany(static same => same.Index()).Where(static one => one.Item.Step.IsGenerated)
-                .OrderBy(one => (!one.Item.Step.IsAlone, one.Index > 0, Distance(one.Item)))
+                .OrderBy(static one => PathNames.IsAdministration(one.Item.Step.Operation))
+                .ThenBy(one => (!one.Item.Step.IsAlone, one.Index > 0, Distance(one.Item)))
                 .Select(static one => one.Item),
         ];
 

@@ -1,5 +1,6 @@
 using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
+using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Data;
@@ -38,12 +39,12 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
     /// <param name="reply">The reply to the request.</param>
     public ScriptEvidence Record(Reply reply)
     {
-        story.Tell(1, $"gets {reply.Outcome}");
+        story.Tell(1, $"gets {Page.OutcomeOf(reply)}");
         if (IsOfJob && _study.MayRepeatJob(run.Call.Caller)) trial.Session.Wait(RecoveryWatch.UsualPatience);
         trial.Settle(AfterFault);
 
         var comparison = new DataComparison(trial, hasFailure: true) { Halfway = new(LookHalfway) };
-        var events = $"after {fault}, `{_study.Step.Operation}` gets {reply.Outcome}";
+        var events = $"after {fault}, `{_study.Step.Operation}` gets {Page.OutcomeOf(reply)}";
         ScriptEvidence evidence = _study.Success.Fits(reply)
             ? AwaitData(comparison, events)
             : RetryAndAwaitData(comparison, events);
@@ -60,7 +61,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
 
     private AcknowledgedWrite AwaitData(DataComparison comparison, string events)
     {
-        if (IsOfJob) events = $"`{_study.Step.Operation}` gets {_study.Sent.Reply.Outcome}, and then {fault}";
+        if (IsOfJob) events = $"`{_study.Step.Operation}` gets {Page.OutcomeOf(_study.Sent.Reply)}, and then {fault}";
         var verdict = comparison.Await([_study.Once], ifGivenUp: [_study.Never]);
         var data = new Lazy<Observation>(() => trial.Look());
         return new AcknowledgedWrite(story.Facts, events, verdict)
@@ -105,7 +106,7 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
         var reply = trial.Retry(_study.Move);
         story.Tell(2, "the same request again");
         story.Tell(trial.Session.Calls.Since(start), request: 2);
-        story.Tell(2, $"gets {reply.Outcome}");
+        story.Tell(2, $"gets {Page.OutcomeOf(reply)}");
         trial.Settle(TimeSpan.Zero);
 
         var (never, once, twice) = (_study.Never, _study.Once, _study.Twice);

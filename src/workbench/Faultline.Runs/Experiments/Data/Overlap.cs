@@ -128,11 +128,11 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         _story.Tell(before, request: 1, "held");
         _story.Tell(2, second);
         _story.Tell(between, request: 2);
-        if (hasOtherEnded) _story.Tell(2, $"gets {replies.Second.Outcome}");
+        if (hasOtherEnded) _story.Tell(2, $"gets {Page.OutcomeOf(replies.Second)}");
         if (hold is not null) _story.Tell(1, "the held call arrives");
         _story.Tell(after, request: hasOtherEnded ? 1 : null);
-        _story.Tell(1, $"gets {replies.First.Outcome}");
-        if (!hasOtherEnded) _story.Tell(2, $"gets {replies.Second.Outcome}");
+        _story.Tell(1, $"gets {Page.OutcomeOf(replies.First)}");
+        if (!hasOtherEnded) _story.Tell(2, $"gets {Page.OutcomeOf(replies.Second)}");
         return replies;
     }
 }

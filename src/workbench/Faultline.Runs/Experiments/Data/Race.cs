@@ -4,7 +4,6 @@ using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.References;
 using Faultline.Workbench.Workloads;
-using Faultline.Workbench.Workloads.Sending;
 
 namespace Faultline.Workbench.Experiments.Data;
 
@@ -48,6 +47,8 @@ internal sealed class Race() : DataKind("race")
             pairs.Add(("other-values", [study.Move, same with { IsVaried = true }]));
         else if (study.Obstacle is null && ForOtherObject(study) is { } otherObject)
             pairs.Add(("other-object", [study.Move, otherObject]));
+        pairs.AddRange(VariantsOf(study).Select(
+            variant => (variant.Variant!.Value.Word(), new[] { study.Move, Elsewhere(study, variant) })));
         pairs.AddRange(PartnersOf(project, study).Select(
             other => (Slug(other.Key), new[] { study.Move, Elsewhere(study, other) })));
 
@@ -89,17 +90,24 @@ internal sealed class Race() : DataKind("race")
             && study.Prepare(other) is { Http: var http } && (http.Target, http.Body) != (own.Target, own.Body);
     }
 
+    /// <summary>Gets the requests of the operation that were made up to race with this one.</summary>
+    private static IEnumerable<Step> VariantsOf(OperationStudy study) => study.Rehearsal.Requests.Steps
+        .Where(other => study is { Obstacle: null, Step.Variant: null } && other.Key == study.Step.Key)
+        .Where(other => other.Variant is StepVariant.OtherFields or StepVariant.Swapped)
+        .Where(other => other.IsGenerated == study.Step.IsGenerated)
+        .DistinctBy(static other => other.Variant);
+
     private static IEnumerable<Step> PartnersOf(ProjectOutline project, OperationStudy study)
     {
         var step = study.Step;
         if (step.IsDeletion || study.Obstacle is not null) return [];
-        var path = Routes.SegmentsOf(study.Sent.Request!.Http.Target);
+        var path = step.SegmentsOf(study.Sent.Request!.Http.Target);
         var others = study.Rehearsal.Requests.Steps
-            .Where(other => other is { IsRead: false, IsSetup: false } && other.Key != step.Key
+            .Where(other => other is { IsRead: false, IsSetup: false, Variant: null } && other.Key != step.Key
                 && !OperationNames.IsHazard(other.Key))
             .Select(other => (Step: other, Request: study.Prepare(other)))
             .Where(static other => other.Request is not null)
-            .Select(static other => (other.Step, Path: Routes.SegmentsOf(other.Request!.Http.Target)))
+            .Select(static other => (other.Step, Path: other.Step.SegmentsOf(other.Request!.Http.Target)))
             .Select(other => (other.Step, other.Path, Shared: path.AsSpan().CommonPrefixLength(other.Path)))
             .Where(other => other.Shared > 0 || other.Step.Objects.Intersect(step.Objects).Any())
             .OrderByDescending(other =>

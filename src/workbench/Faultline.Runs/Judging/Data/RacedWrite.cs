@@ -49,7 +49,7 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
     private string Contrast => SerialRefusal switch
     {
         null => "",
-        { IsSuccess: false } reply => $". One after the other, the second gets {reply.Outcome}",
+        { IsSuccess: false } reply => $". One after the other, the second gets {Page.OutcomeOf(reply)}",
         { IsRedirected: true, IsHtml: false } => ". One after the other, the second is redirected",
         _ => ". One after the other, the second is refused",
     };
@@ -100,9 +100,9 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
         var requests = First.Step.Key == Second.Step.Key
             ? $"two `{First.Step.Operation}`{(AreEqual ? "" : " with different values")}"
             : $"`{First.Step.Operation}` and `{Second.Step.Operation}`";
-        var statuses = First.Reply.Status == Second.Reply.Status
-            ? $"both get {First.Reply.Outcome}"
-            : $"get {First.Reply.Outcome} and {Second.Reply.Outcome}";
+        var statuses = Page.OutcomeOf(First.Reply) == Page.OutcomeOf(Second.Reply)
+            ? $"both get {Page.OutcomeOf(First.Reply)}"
+            : $"get {Page.OutcomeOf(First.Reply)} and {Page.OutcomeOf(Second.Reply)}";
         var timing =
             Pause > TimeSpan.Zero ? $", of which the first stalls for {Pause.TotalMinutes} minutes," : " at once";
         return $"{requests}{timing} {statuses}";

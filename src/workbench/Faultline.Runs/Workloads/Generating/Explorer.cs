@@ -14,6 +14,8 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
 {
     public const int MaxRequests = 6_000, MaxUndos = 200;
 
+    private static readonly TimeSpan MailPatience = TimeSpan.FromSeconds(65);
+
     private readonly HashSet<string> _names = [.. given.Steps.Select(static step => step.Name)];
     private readonly List<Step> _kept = [], _added = [];
     private Branch? _branch;
@@ -33,7 +35,9 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
     public bool IsHurried { get; private set; }
 
     /// <summary>Gets the steps that make the state, then the reads, then the steps that run alone.</summary>
-    public IEnumerable<Step> Steps => _kept.Concat(_added.OrderBy(static step => step.IsAlone));
+    public IEnumerable<Step> Steps =>
+        _kept.Where(static step => step is not { IsGenerated: true, IsAlone: true, IsSetup: true })
+        .Concat(_added.OrderBy(static step => step.IsAlone));
 
     /// <summary>Gets whether a step that runs alone was kept, and has not been undone yet.</summary>
     public bool HasUnkeptEffect { get; private set; }
@@ -54,6 +58,26 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
     public void Try(string source, Action use)
     {
         if (!RequestSource.Try(source, use, Reach.Gaps)) Undo();
+    }
+
+    /// <summary>Gets what a node has printed so far.</summary>
+    public string LogOf(NodeId node) => Branch.Run.Record.Log.Logs.Texts.GetValueOrDefault($"{node}", "");
+
+    /// <summary>Waits for a mail to an address, which a job may send.</summary>
+    /// <returns>The mail, and the time that has passed; null if none comes.</returns>
+    public (MailText Mail, TimeSpan Delay)? AwaitMail(string address)
+    {
+        var session = Branch.Session;
+        var start = session.Now;
+        var hasCome = session.WaitFor(() => MailText.LatestTo(address, session.Mails) is not null, MailPatience);
+        return hasCome ? (MailText.LatestTo(address, session.Mails)!, session.Now - start) : null;
+    }
+
+    /// <summary>Gets the first rows of a table in the database to which a call went.</summary>
+    public List<List<(string Name, string Value)>> ReadRows(MadeCall call, string table, int count)
+    {
+        var rows = SqlClient.IsPlain(table) ? new SqlClient(Cluster, call).Read(Branch.Session, [table], count) : null;
+        return [.. (rows ?? []).Select(static row => row.Fields.ToList())];
     }
 
     /// <summary>Gets a name for the next step of an operation, such as <c>postOrder2</c>.</summary>
@@ -102,19 +126,71 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
         _names.Add(step.Name);
     }
 
+    public bool IsKept(Step step) => _kept.Exists(kept => kept.Name == step.Name);
+
     /// <summary>Adds a read, or a step that runs alone, to the end of the workload.</summary>
     public void Add(Step step)
     {
-        if (step is { IsRead: true, IsAlone: false } && _added.Exists(other => other.IsRead && other.Url == step.Url))
-            return;
+        if (step is { IsRead: true, IsAlone: false } && _added.Exists(IsSameRead)) return;
         _added.Add(step);
         _names.Add(step.Name);
+
+        bool IsSameRead(Step other) => other.IsRead && other.Url == step.Url && other.Body == step.Body;
+    }
+
+    /// <summary>Puts a request in the place of the added step with its name.</summary>
+    public void Replace(Step step, SentStep sent)
+    {
+        _added[_added.FindIndex(added => added.Name == step.Name)] = step;
+        Reach.Describe(sent);
+    }
+
+    /// <summary>Keeps the writes and logins that some work keeps only if it succeeds.</summary>
+    public bool KeepIf(Func<bool> succeeds)
+    {
+        var (count, saved) = (_kept.Count, _saved);
+        if (succeeds()) return true;
+
+        // Objects refer to the listings.
+        var listings = _kept.Skip(count).Where(static step => step is { IsRead: true, IsLogin: false, User: "" })
+            .ToList();
+        if (listings.Count == _kept.Count - count) return false;
+        _kept.RemoveRange(count, _kept.Count - count);
+        _kept.AddRange(listings);
+        _saved = saved;
+        Undo();
+        return false;
+    }
+
+    /// <summary>
+    /// Takes kept steps out of the state if something works without them, and no other step needs them.
+    /// </summary>
+    /// <remarks>They stay in their places, where <see cref="Promote"/> lets them run alone.</remarks>
+    public bool DropIf(IReadOnlyList<Step> steps, Func<bool> works)
+    {
+        var names = steps.Select(static step => step.Name).ToHashSet();
+        var places = Enumerable.Range(0, _kept.Count).Where(index => names.Contains(_kept[index].Name)).ToList();
+        if (places.Count == 0 || _kept.Exists(step => step.Sources.Any(names.Contains))) return false;
+
+        var saved = _saved;
+        if (places[0] < saved.Steps) _saved = default;
+        places.ForEach(index => _kept[index] = _kept[index] with { IsAlone = true });
+        Undo();
+        var hasWorked = works();
+        if (!hasWorked)
+        {
+            places.ForEach(index => _kept[index] = _kept[index] with { IsAlone = false });
+            _saved = saved;
+        }
+
+        Undo();
+        return hasWorked;
     }
 
     /// <summary>Lets the first kept step of an operation be tested, because it does not work later on.</summary>
     public void Promote(string operation)
     {
-        var index = _kept.FindIndex(step => step.Operation == operation && !step.IsLogin);
+        var index = _kept.FindIndex(step => step.Operation == operation && step is { IsLogin: false, User: "" });
         if (index >= 0) _kept[index] = _kept[index] with { IsSetup = false };
     }
 

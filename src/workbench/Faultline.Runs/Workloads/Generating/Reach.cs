@@ -9,7 +9,7 @@ namespace Faultline.Workbench.Workloads.Generating;
 /// <summary>Records how far the requests have got with each operation.</summary>
 internal sealed class Reach(BoundCluster cluster)
 {
-    private const int MaxCalls = 12;
+    private const int MaxCalls = 12, MaxNamed = 25;
 
     private readonly OrderedDictionary<string, ReachedOperation> _operations = [];
 
@@ -29,20 +29,30 @@ internal sealed class Reach(BoundCluster cluster)
     /// <summary>Gets the distinct writes of each operation, by its <see cref="Step.Key"/>.</summary>
     public Dictionary<string, MadeCall[]> Writes { get; } = [];
 
+    /// <summary>Notes why some parts of a source were left out, if any were.</summary>
+    public void NoteSkipped(string what, IEnumerable<string> reasons)
+    {
+        var distinct = reasons.Distinct().ToList();
+        var more = distinct.Count > MaxNamed ? $"; and {distinct.Count - MaxNamed} more" : "";
+        if (distinct.Count > 0) Gaps.Add($"{what}: {string.Join("; ", distinct.Take(MaxNamed))}{more}");
+    }
+
+    public void NoteNotGenerated(string protocol, string place) =>
+        Gaps.Add($"{protocol} at {place}: such requests are not generated, so run a test after --");
+
     /// <summary>Adds an operation that exists, and whose turn is still to come.</summary>
-    public void Expect(NodeId node, string operation)
+    public void Expect(NodeId node, string operation, bool isRead = false)
     {
         var key = KeyOf(node, operation);
-        var writes = !new Step("", operation.Split(' ')[0], "").IsRead;
-        if (!_operations.TryAdd(key, new(cluster.NameOf(node), operation, writes))) return;
+        if (!_operations.TryAdd(key, new(cluster.NameOf(node), operation, !isRead))) return;
         _waiting.Add(key);
         Explain(key, WriteGap.SearchEnded);
     }
 
     /// <summary>Says why an operation is not sent, unless it has been.</summary>
-    public void Skip(NodeId node, string operation, WriteGap gap)
+    public void Skip(NodeId node, string operation, WriteGap gap, bool isRead = false)
     {
-        Expect(node, operation);
+        Expect(node, operation, isRead);
         var key = KeyOf(node, operation);
         if (_waiting.Remove(key)) Explain(key, gap);
     }
@@ -62,8 +72,13 @@ internal sealed class Reach(BoundCluster cluster)
         if (sent.HasWorked && !step.IsRead)
             Backends.UnionWith(
                 sent.Calls.Where(static call => call.Http is not null).Select(static call => call.Point.Callee));
-        if (_operations.GetValueOrDefault(KeyOf(node, step.Operation)) is { Worked: true }) return;
+        if (_operations.GetValueOrDefault(KeyOf(node, step.Operation)) is not { Worked: true }) Describe(sent);
+    }
 
+    /// <summary>Lets a request stand for its operation.</summary>
+    public void Describe(SentStep sent)
+    {
+        var (step, node) = (sent.Step, sent.Request!.Node);
         Writes[step.Key] = [.. sent.Calls.Where(CallEffects.IsWrite).DistinctBy(static call => call.Site)];
         var calls = sent.Calls.OrderBy(static call => !call.IsWrite())
             .Select(call => $"{cluster.NameOf(call.Point.Callee)}: {call.Name}");

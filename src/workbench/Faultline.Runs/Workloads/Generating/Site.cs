@@ -1,6 +1,7 @@
 using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Sending;
 
 namespace Faultline.Workbench.Workloads.Generating;
@@ -8,6 +9,8 @@ namespace Faultline.Workbench.Workloads.Generating;
 /// <summary>A port of a service that speaks HTTP, with the headers that each request to it needs.</summary>
 internal sealed class Site(Explorer explorer, NodeId node, string origin)
 {
+    private IReadOnlyList<Reply>? _startPages;
+
     public Explorer Explorer => explorer;
 
     public NodeId Node => node;
@@ -20,6 +23,18 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
     public string OwnOrigin => Get("/")["Host"] is { } host ? $"{origin.Split(':')[0]}://{host}" : origin;
 
     public IReadOnlyList<(string Name, string Value)> Headers { get; set; } = [];
+
+    /// <summary>Gets who sends its requests; empty for the first user.</summary>
+    public string User { get; private init; } = "";
+
+    /// <summary>Gets or sets the tokens of the session that go into bodies.</summary>
+    public SessionTokens Tokens { get; set; } = new();
+
+    /// <summary>Gets the paths that the user has given for it, and those that the project mentions.</summary>
+    public Leads Leads { get; set; } = new([], [], []);
+
+    /// <summary>Gets the pages at which an application may begin.</summary>
+    public IReadOnlyList<Reply> StartPages => _startPages ??= Generating.StartPages.Of(this);
 
     /// <summary>Gets or sets a read that works only with a session, and shows whether that is still valid.</summary>
     public SentStep? Guard { get; set; }
@@ -38,16 +53,17 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
         var authority = Routes.AuthorityOf(explorer.Cluster, probe.Host, probe.Port);
         var site = new Site(explorer, probe.Host, $"{url.Scheme}://{authority}") { Headers = [.. headers] };
         if (url.Authority != authority) site.Headers = site.Get("/").WithDefaults([("Host", url.Authority)]).Headers;
-        site.Root = explorer.Send(site.Get("/")).Reply;
+        site.Reload();
         return site;
     }
 
     /// <summary>Gets whether a reply asks for a login.</summary>
     public static bool IsDenial(Reply reply) =>
-        reply.Status is 401 or 403 || (reply is { IsRedirected: true, IsHtml: true } && HasLoginForm(reply));
+        Page.StatusOf(reply) is 401 or 403 || (reply is { IsRedirected: true, IsHtml: true } && HasLoginForm(reply));
 
     /// <summary>Gets whether a reply shows a login. Servers of files also send 403, as for a directory.</summary>
-    public static bool AsksForLogin(Reply reply) => reply.Status == 401 || (reply.IsHtml && HasLoginForm(reply));
+    public static bool AsksForLogin(Reply reply) =>
+        Page.StatusOf(reply) == 401 || (reply.IsHtml && HasLoginForm(reply));
 
     /// <summary>Gets whether a page asks for little more than a name and a password.</summary>
     public static bool HasLoginForm(Reply reply) => new Page(reply.Body).Document.Forms.Any(static form =>
@@ -59,6 +75,52 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
         sent is { Request.Http.Target: not "/", Reply: { IsHtml: true, IsRedirected: false } }
         && sent.Reply.Body == Root.Body;
 
+    /// <summary>Reads the start pages again, since a session may change them.</summary>
+    public void Reload()
+    {
+        Root = Read("/");
+        _startPages = null;
+    }
+
+    /// <summary>Gets the same site for another user, who has no session yet.</summary>
+    public Site For(string user) => new(explorer, node, origin)
+    {
+        User = user,
+        Headers = [.. Headers.Where(static one => !HeaderNames.IsCredential(one.Name) && !TokenNames.IsCsrf(one.Name))],
+        Root = Root,
+        Leads = Leads,
+        _startPages = StartPages,
+    };
+
+    /// <summary>Sets headers for all later requests.</summary>
+    public void Set(params IEnumerable<(string Name, string Value)> headers) =>
+        Headers = (Get("/") with { Headers = [.. headers] }).WithDefaults(Headers).Headers;
+
+    /// <summary>Names the site as the origin of its requests from now on, if a refusal asks for that.</summary>
+    public bool LearnOrigin(Reply refusal)
+    {
+        if (refusal.Status is not (400 or 403) || Get("/")["Origin"] is not null) return false;
+        if (!ErrorWords.AsksForOrigin(refusal.IsHtml ? string.Join(' ', new Page(refusal.Body).Texts) : refusal.Body))
+            return false;
+        Set(("Origin", OwnOrigin), ("Referer", $"{OwnOrigin}/"));
+        return true;
+    }
+
+    /// <summary>Keeps the steps and the session that some work makes only if it succeeds.</summary>
+    public bool KeepIf(Func<bool> succeeds)
+    {
+        var before = (Headers, Tokens);
+        if (explorer.KeepIf(succeeds)) return true;
+        (Headers, Tokens) = before;
+        return false;
+    }
+
+    /// <summary>Sends a <c>GET</c> that is no part of the workload.</summary>
+    public Reply Read(string target) => Check(Get(target));
+
+    /// <summary>Sends a step again, so that no later one takes values from this reply.</summary>
+    public Reply Check(Step step) => explorer.Send(step with { Name = "check" }).Reply;
+
     public Step Get(string target, string? route = null) => Request("GET", target, route);
 
     public Step Request(string method, string target, string? route = null)
@@ -68,6 +130,7 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
         {
             Operation = operation,
             Headers = Headers,
+            User = User,
             IsGenerated = true,
         };
     }
@@ -82,8 +145,18 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
     }
 
     /// <summary>Gets whether the session has outlived the last request.</summary>
-    public bool IsIntact() => Guard is null
-        || (explorer.Send(Guard.Step with { Name = "check" }).Reply is { IsSuccess: true } reply && !IsDenial(reply));
+    public bool IsIntact() => Guard is null || (Check(Guard.Step) is { IsSuccess: true } reply && !IsDenial(reply));
+
+    /// <summary>Gets whether the last request has ended the session, or has moved or removed an object.</summary>
+    /// <param name="proofs">The reads that have shown the object and its owners.</param>
+    public bool IsSpoiled(IReadOnlyList<Step> proofs)
+    {
+        if (!IsIntact()) return true;
+        if (proofs is not [.., var read]) return false;
+        var reply = Check(read);
+        return reply.IsRedirected || !reply.IsSuccess
+            || (read.IsQuery && (Page.StatusOf(reply) == 404 || ApiErrors.HasNoResult(reply.Body)));
+    }
 
     /// <summary>Takes a read that has worked as the <see cref="Guard"/>, if a stranger is denied it.</summary>
     public void OfferAsGuard(SentStep read)

@@ -1,10 +1,7 @@
-using Faultline.Programs.Http;
 using Faultline.Programs.Probing;
 using Faultline.Workbench.Binding;
-using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Files;
-using Faultline.Workbench.Workloads.Sources.Forms;
 using Faultline.Workbench.Workloads.Sources.JavaScript;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Faultline.Workbench.Workloads.Sources.Recording;
@@ -16,37 +13,42 @@ namespace Faultline.Workbench.Workloads.Generating;
 /// </summary>
 internal sealed class WorkloadGenerator
 {
-    /// <summary>An API with so many writes is the application, and its pages would repeat it.</summary>
-    private const int WholeApi = 20;
-
-    private const int MaxNamed = 3;
-
     private readonly Explorer _explorer;
     private readonly ProjectPorts _project;
     private readonly GivenRequests _given;
-    private readonly Dictionary<NodeId, List<(string Name, string Value)>> _sessions = [];
-    private readonly HashSet<string> _documents = [];
+    private readonly GivenSender _sender;
+
+    /// <summary>The ports that speak HTTP. Those that users talk to come first.</summary>
+    private readonly List<ProbeState> _ports;
+
+    /// <summary>The targets of the user's URLs, each with its port.</summary>
+    private readonly List<(ProbeState Port, string Target)> _targets = [];
+
+    private readonly HashSet<string> _explored = [];
+    private bool? _hasDocument;
 
     private WorkloadGenerator(Explorer explorer, ProjectPorts project, GivenRequests given)
     {
         _explorer = explorer;
         _project = project;
         _given = given;
+        _ports =
+        [
+            .. project.Baseline.Probes.Concat(project.Baseline.Dropped).Where(static probe => probe.Responses.Count > 0)
+                .DistinctBy(probe => (Cluster.ServiceOf(probe.Host), probe.Port, new Uri(probe.Url!).Host))
+                .OrderBy(probe => project.Needs.Any(pair => pair.Callee == probe.Host))
+                .ThenBy(probe => !Routes.Published(Cluster).Any(port => port.Node == probe.Host))
+                .ThenBy(probe => project.Needs.All(pair => pair.Caller != probe.Host)),
+        ];
+        _sender = new GivenSender(explorer, _ports, given.Headers);
     }
 
     private BoundCluster Cluster => _explorer.Cluster;
 
-    /// <summary>Gets the ports that speak HTTP. Those that users talk to come first.</summary>
-    private IEnumerable<ProbeState> Ports => _project.Baseline.Probes.Concat(_project.Baseline.Dropped)
-        .Where(static probe => probe.Responses.Count > 0)
-        .DistinctBy(probe => (Cluster.ServiceOf(probe.Host), probe.Port, new Uri(probe.Url!).Host))
-        .OrderBy(probe => _project.Needs.Any(pair => pair.Callee == probe.Host))
-        .ThenBy(probe => !Routes.Published(Cluster).Any(port => port.Node == probe.Host))
-        .ThenBy(probe => _project.Needs.All(pair => pair.Caller != probe.Host));
+    private ProjectFiles Files => field ??= new ProjectFiles(Cluster.Spec.Folder, _given.Paths);
 
-    private IEnumerable<Site> OwnSites => Ports
-        .Where(port => Cluster.SpecOf(port.Host).GetsRequests && !IsThirdParty(port.Host))
-        .Select(port => Site.Of(_explorer, port, _given.Headers));
+    private IReadOnlyList<Site> OwnSites => field ??=
+        [.. _ports.Where(port => IsAsked(port) || IsOwn(port)).Select(port => SiteAt(port, _given.Headers))];
 
     private ScriptApi Scripts => field ??= new ScriptApi(OwnSites);
 
@@ -55,7 +57,7 @@ internal sealed class WorkloadGenerator
     /// <param name="given">What the user has given.</param>
     /// <param name="readTest">Reads the user's test; it returns null for none.</param>
     /// <param name="spent">Gets the share of the time for generating that has passed.</param>
-    /// <exception cref="BadInputException">No request of the user's file works.</exception>
+    /// <exception cref="BadInputException">No request of a user's file works, or a URL leads nowhere.</exception>
     public static (RequestList Requests, Reach Reach) Run(
         Branches branches, ProjectPorts project, GivenRequests given, Func<RecordedTest?> readTest,
         Func<double> spent)
@@ -63,7 +65,7 @@ internal sealed class WorkloadGenerator
         const string test = "the test";
         RequestList? recorded = null;
         var gaps = new List<string>();
-        if (!given.Requests.IsComplete) RequestSource.Try(test, () => recorded = readTest()?.Requests, gaps);
+        if (!given.IsComplete) RequestSource.Try(test, () => recorded = readTest()?.Requests, gaps);
         var own = new RequestList([.. given.Requests.Steps, .. recorded?.Steps ?? []])
         {
             Variables = [.. given.Requests.Variables, .. recorded?.Variables ?? []],
@@ -71,9 +73,9 @@ internal sealed class WorkloadGenerator
         using var explorer = new Explorer(branches, own, spent);
         var generator = new WorkloadGenerator(explorer, project, given);
         explorer.Reach.Gaps.AddRange(gaps);
-        generator.SendFile();
-        if (recorded is not null) explorer.Try(test, () => generator.Send(recorded, test));
-        if (!given.Requests.IsComplete) generator.Generate();
+        foreach (var (path, requests) in given.Files) generator._sender.SendFile(path, requests);
+        if (recorded is not null) explorer.Try(test, () => generator._sender.Send(recorded, test));
+        if (!given.IsComplete) generator.Generate();
         return (own with { Steps = WithoutUnusedPages([.. explorer.Steps]) }, explorer.Reach);
     }
 
@@ -82,99 +84,38 @@ internal sealed class WorkloadGenerator
         var used = new HashSet<string>();
         for (var index = steps.Count - 1; index >= 0; index--)
         {
-            var isSource = used.Contains(steps[index].Name) || steps.ElementAtOrDefault(index + 1)?.IsLogin == true;
-            if (steps[index] is { IsRead: true, IsSetup: true, IsGenerated: true } && !isSource) steps.RemoveAt(index);
-            else used.UnionWith(steps[index].Sources);
+            var step = steps[index];
+            var isOfSession = step.IsLogin || step.User is not "" || step.NeedsMail;
+            var isSource = used.Contains(step.Name) || steps.ElementAtOrDefault(index + 1)?.IsLogin == true;
+            if (step is { IsRead: true, IsSetup: true, IsGenerated: true } && !isSource && !isOfSession)
+                steps.RemoveAt(index);
+            else used.UnionWith(step.Sources);
         }
 
         // The page of a form is a read too.
         var last = steps.Skip(steps.FindLastIndex(static step => step is { IsRead: false, IsAlone: false }) + 1);
-        var pages = last.Where(static step => step is { IsRead: true, IsSetup: true }).Select(static step => step.Url)
-            .ToHashSet();
+        var pages = last.Where(static step => step is { IsRead: true, IsSetup: true, User: "" })
+            .Select(static step => (step.Url, step.Body)).ToHashSet();
         return steps.FindAll(step => step is not { IsRead: true, IsGenerated: true, IsSetup: false, IsAlone: false }
-            || !pages.Contains(step.Url));
-    }
-
-    private void SendFile()
-    {
-        if (_given.Requests.Steps.Count == 0) return;
-        var sent = Send(_given.Requests, _given.Path!);
-        if (sent.Exists(static step => step.HasWorked)) return;
-        throw new BadInputException(sent is [var first, ..]
-            ? $"no request of {_given.Path} works: correct `{first.Step.Operation}`, "
-                + $"which gets {Page.Describe(first.Reply)}"
-            : $"no request of {_given.Path} goes to a service: use the hosts {Routes.Describe(Cluster)}");
-    }
-
-    private List<SentStep> Send(RequestList requests, string source)
-    {
-        var all = new List<SentStep>();
-        var skipped = requests.Skipped.ToList();
-        foreach (var written in GraphQlNames.TellApart(requests.Steps))
-        {
-            if (InRun(written) is { } step) all.Add(Send(step.WithDefaults(_given.Headers)));
-            else skipped.Add($"{Printable.Line(Routes.OriginOf(written.Url).Split('@')[^1])} is not in the project");
-        }
-
-        NoteSkipped($"some requests of {source}", skipped);
-        return all;
-    }
-
-    private SentStep Send(Step step)
-    {
-        var isLogin = !step.IsRead && OperationNames.IsLogin(step.Operation) && AccountNames.IsPassword(step.Body);
-        if (isLogin || step.IsLogin) step = step with { IsLogin = true, IsSetup = true };
-        if (OperationNames.IsLogout(step.Operation)) step = step with { IsAlone = true };
-
-        // A read that runs alone belongs to the write before it.
-        var followsAlone = _explorer.HasUnkeptEffect && !(step.IsAlone && step.IsRead);
-        if (followsAlone) _explorer.Undo();
-        var sent = _explorer.Send(step);
-        _explorer.Keep(sent.Step);
-        _explorer.Reach.Take(sent);
-        if (sent.Request is null && !step.IsRead && Routes.NodeOf(Cluster, step) is { } server)
-            _explorer.Reach.Skip(server, step.Operation, WriteGap.NoObject);
-        if (sent is { HasWorked: true, Request.Node: var node } && SessionOf(sent) is [_, ..] headers)
-            _sessions[node] = headers;
-        return sent;
-    }
-
-    /// <summary>Gets the headers by which generated requests go on in the session of a step.</summary>
-    private static List<(string, string)> SessionOf(SentStep sent) =>
-    [
-        .. ApiLogin.TokensOf(sent).Where(_ => sent.Step.IsLogin).Take(1)
-        .Select(static token => (Name: "Authorization", $"Bearer {token}"))
-            .Concat(sent.Step.Headers.Where(
-                static header => HeaderNames.IsCredential(header.Name) || header.Name == "Host"))
-            .DistinctBy(static header => header.Name.ToLowerInvariant()),
-    ];
-
-    /// <summary>A file for a program on the user's machine has <c>localhost</c> and the program's own port.</summary>
-    private Step? InRun(Step step)
-    {
-        var origin = Routes.OriginOf(step.Url);
-        if (origin is "") return step;
-        if (HttpRequest.UrlOf(origin) is not { } url) return null;
-        if (Routes.Find(Cluster, url) is not null) return step;
-        if (!url.IsLoopback || Ports.FirstOrDefault(probe => probe.Port == url.Port) is not { } server) return null;
-        var moved = $"{url.Scheme}://{Cluster.NameOf(server.Host)}:{url.Port}{step.Url[origin.Length..]}";
-        return (step with { Url = moved }).WithDefaults([("Host", url.Authority)]);
+            || !pages.Contains((step.Url, step.Body)));
     }
 
     private void Generate()
     {
         if (_explorer.HasUnkeptEffect) _explorer.Undo();
-        foreach (var port in Ports)
+        _targets.AddRange(_given.Urls.Select(TargetOf));
+        var files = new UnplacedFiles(_given, Files, () => OwnSites);
+        foreach (var port in _ports.OrderBy(port => !IsAsked(port)))
         {
-            var isBackend = _explorer.Reach.Backends.Contains(port.Host);
-            if (!Cluster.SpecOf(port.Host).GetsRequests || (!isBackend && IsThirdParty(port.Host))) continue;
+            var isBackend = _explorer.Reach.Backends.Contains(port.Host) && !IsAsked(port);
+            if (!IsAsked(port) && !IsOwn(port) && !(isBackend && Cluster.SpecOf(port.Host).GetsRequests)) continue;
             var headers = _given.Headers.UnionBy(
-                _sessions.GetValueOrDefault(port.Host, []), static one => one.Name.ToLowerInvariant());
+                _sender.Sessions.GetValueOrDefault(port.Host, []), static one => one.Name.ToLowerInvariant());
             _explorer.Try(
-                Cluster.NameOf(port.Host),
-                () => Explore(Site.Of(_explorer, port, isBackend ? [] : headers), mayWrite: !isBackend));
+                Cluster.NameOf(port.Host), () => Explore(SiteAt(port, isBackend ? [] : headers), files, isBackend));
         }
 
+        files.NoteGaps(_explorer.Reach);
         NoteOtherPorts();
         if (_explorer.IsHurried)
         {
@@ -189,36 +130,47 @@ internal sealed class WorkloadGenerator
         }
     }
 
-    /// <summary>A proxy leads to the application. The console of a database or a broker does not.</summary>
-    private bool IsThirdParty(NodeId node) => Cluster.SpecOf(node).IsDependency
-        && !_project.Needs.Any(pair => pair.Caller == node && !Cluster.SpecOf(pair.Callee).IsDependency);
-
-    private void Explore(Site site, bool mayWrite)
+    /// <exception cref="BadInputException">No service has the URL.</exception>
+    private (ProbeState Port, string Target) TargetOf(string url)
     {
-        Api? api = null;
-        _explorer.Try($"the OpenAPI document of {site.Name}", () => api = FindApi(site));
-        if (api is null && mayWrite && _documents.Count == 0)
-            _explorer.Try($"the scripts that call {site.Name}", () => api = GuessApi(site));
-        if (api is not null)
-        {
-            if (!_documents.Add(string.Concat(api.Document.Operations.Select(static one => one.Name)))) return;
-            NoteSkipped($"some operations in the OpenAPI document of {site.Name}", api.Document.Skipped);
-            _explorer.Try($"the API of {site.Name}", () => new ApiExplorer(api).Run(mayWrite));
-        }
-
-        var writes = _explorer.Reach.Operations.Count(
-            one => one is { Worked: true, Writes: true } && one.Service == site.Name);
-        if (api is null || (writes < WholeApi && site.Root.IsHtml))
-            _explorer.Try($"the pages of {site.Name}", () => new FormExplorer(site).Run(mayWrite));
-        if (mayWrite) NoteOtherProtocols(site);
+        var shown = Printable.Line(url.Split('?')[0]);
+        var request = _sender.InRun(new Step("check", "GET", url)) is { } step ? _explorer.Client.Prepare(step) : null;
+        var port = _ports.Find(port => request is not null && port.Port == request.Port
+            && Cluster.ServiceOf(port.Host) == Cluster.ServiceOf(request.Node));
+        if (request is not null && port is not null) return (port, request.Http.Target);
+        var origins = _ports.Select(port => Routes.AuthorityOf(Cluster, port.Host, port.Port)).Distinct();
+        throw new BadInputException(
+            $"no service responds at {shown}: give a URL at one of {string.Join(", ", origins)}");
     }
 
-    private Api? FindApi(Site site) =>
-        _given.Document is { } given && _documents.Count == 0 ? ApiFinder.At(site, given) : ApiFinder.Find(site);
+    private Site SiteAt(ProbeState port, IEnumerable<(string, string)> headers)
+    {
+        var site = Site.Of(_explorer, port, headers);
+        site.Leads = new Leads(
+            [.. _targets.Where(given => given.Port == port).Select(static given => given.Target)],
+            [.. _sender.Endpoints.Where(given => given.Node == port.Host).Select(static given => given.Path)],
+            [.. Leads.MentionedBy(site).Union(Files.MentionedPaths)]);
+        return site;
+    }
+
+    private bool IsAsked(ProbeState port) => _targets.Exists(given => given.Port == port);
+
+    /// <summary>A proxy leads to the application. The console of a database or a broker does not.</summary>
+    private bool IsOwn(ProbeState port) => Cluster.SpecOf(port.Host) is { GetsRequests: true } spec
+        && (!spec.IsDependency
+            || _project.Needs.Any(pair => pair.Caller == port.Host && !Cluster.SpecOf(pair.Callee).IsDependency));
+
+    private void Explore(Site site, UnplacedFiles files, bool isBackend)
+    {
+        var survey = new ApiSurvey(site, files, () => HasDocument(site) ? null : Scripts);
+        var explorer = new SiteExplorer(site, survey, _explored);
+        if (isBackend) explorer.OnlyRead();
+        else explorer.Run(_sender.Logins.GetValueOrDefault(site.Node));
+    }
 
     /// <summary>A document says more than scripts, also if only the service behind a proxy serves it.</summary>
-    private Api? GuessApi(Site site) =>
-        Scripts.At(site) is { } api && OwnSites.All(static other => ApiFinder.Find(other) is null) ? api : null;
+    private bool HasDocument(Site without) => _explored.Count > 0 || (_hasDocument ??=
+        OwnSites.Any(other => other.Origin != without.Origin && new ApiFinder(other).Find().Count > 0));
 
     /// <summary>Names the ports that only users can be meant to call, in another protocol than HTTP/1.</summary>
     private void NoteOtherPorts()
@@ -228,25 +180,7 @@ internal sealed class WorkloadGenerator
         {
             if (Cluster.SpecOf(probe.Host).IsDependency || _project.Links.Any(link => link.Callee == probe.Host))
                 continue;
-            NoteNotGenerated("gRPC or another protocol", $"{Cluster.NameOf(probe.Host)}:{probe.Port}");
+            _explorer.Reach.NoteNotGenerated("gRPC or another protocol", $"{Cluster.NameOf(probe.Host)}:{probe.Port}");
         }
-    }
-
-    private void NoteOtherProtocols(Site site)
-    {
-        var graph = _explorer.Send(site.Get("/graphql?query=%7B__typename%7D")).Reply;
-        if (!graph.IsHtml && graph.Status != 404 && ProtocolSigns.IsGraphQl(graph.Body))
-            NoteNotGenerated("GraphQL", site.Name);
-        if (ProtocolSigns.UsesWebSockets(site.Root.Body)) NoteNotGenerated("WebSockets", site.Name);
-    }
-
-    private void NoteNotGenerated(string protocol, string place) =>
-        _explorer.Reach.Gaps.Add($"{protocol} at {place}: such requests are not generated, so run a test after --");
-
-    private void NoteSkipped(string what, IEnumerable<string> reasons)
-    {
-        var distinct = reasons.Distinct().ToList();
-        var more = distinct.Count > MaxNamed ? $"; and {distinct.Count - MaxNamed} more" : "";
-        if (distinct.Count > 0) _explorer.Reach.Gaps.Add($"{what}: {string.Join("; ", distinct.Take(MaxNamed))}{more}");
     }
 }

@@ -34,7 +34,7 @@ internal sealed class Branch(ProgramRun run, RequestClient client) : IDisposable
         return sent;
     }
 
-    public Fetch Begin(NodeRequest request) => Session.Begin(request, client.Cookies);
+    public Fetch Begin(NodeRequest request) => Session.Begin(request, client.CookiesOf(request.User));
 
     public Reply Send(NodeRequest request) => Session.Await(Begin(request));
 
@@ -81,6 +81,7 @@ internal sealed class Branch(ProgramRun run, RequestClient client) : IDisposable
     {
         Session.Wait(delay);
         var (start, work) = (Session.Now, Session.Work);
+        client.ReadMails(step, Session.Mails);
         var request = client.Prepare(step);
         var reply = request is null ? SentStep.NotSent : SendPatiently(request);
         client.Take(step, reply);
@@ -97,7 +98,11 @@ internal sealed record SentStep(Step Step, NodeRequest? Request, Reply Reply, IR
 {
     public static Reply NotSent { get; } = new(0, "it needs a value that no earlier response has had");
 
-    public bool HasWorked { get; init; } = Step.IsRead ? Reply.IsSuccess : Page.Acknowledges(Reply);
+    public bool HasWorked { get; init; } =
+        Step is { IsRead: true, IsQuery: false } ? Reply.IsSuccess : Page.Acknowledges(Reply);
+
+    /// <summary>Gets whether one of its calls has changed data, or may have.</summary>
+    public bool HasWritten => Calls.Any(CallEffects.IsWrite);
 
     /// <summary>Gets the counted work that it has caused.</summary>
     public long Work { get; init; }

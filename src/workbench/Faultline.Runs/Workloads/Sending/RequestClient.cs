@@ -3,6 +3,7 @@ using System.Text;
 using Faultline.Exploring.Copies;
 using Faultline.Programs;
 using Faultline.Programs.Http;
+using Faultline.Programs.Outside;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Conventions;
@@ -10,7 +11,7 @@ using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Workloads.Sending;
 
-/// <summary>The state of one user: cookies, variables and earlier responses. It turns steps into requests.</summary>
+/// <summary>The state of the users: cookies, variables and earlier responses. It turns steps into requests.</summary>
 /// <param name="cluster">The project. A URL that leads to none of its nodes gives no request.</param>
 /// <param name="settings">Its seed and its date.</param>
 /// <param name="name">Selects the random values, so that two clients do not draw the same.</param>
@@ -20,9 +21,9 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
     private readonly DateTimeOffset _date = settings.Date ?? ProgramDate.Usual;
     private readonly Dictionary<string, Reply> _replies = [];
     private readonly Dictionary<string, string> _variables = [];
+    private readonly Dictionary<string, CookieJar> _cookies = [];
+    private List<StubRequest> _mails = [];
     private string _written = "";
-
-    public CookieJar Cookies { get; private set; } = new();
 
     public RequestClient Copy() =>
         (RequestClient)GraphCopy.Of(this, static part => part is BoundCluster or Uri ? part : null).Copy;
@@ -34,7 +35,15 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
         foreach (var (variable, value) in requests.Variables) _variables[variable] = Fill(value);
     }
 
-    public void ForgetCookies() => Cookies = new();
+    public CookieJar CookiesOf(string user) => _cookies.GetValueOrDefault(user) ?? (_cookies[user] = new());
+
+    public void ForgetCookies() => _cookies.Clear();
+
+    /// <summary>Looks at the mails that stubs have received, if a step takes a value from one.</summary>
+    public void ReadMails(Step step, IEnumerable<StubRequest> mails)
+    {
+        if (step.NeedsMail) _mails = [.. mails];
+    }
 
     /// <summary>Lets later steps take their values from the reply to a step, unless it has failed.</summary>
     public void Take(Step step, Reply reply)
@@ -44,18 +53,20 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
     }
 
     /// <summary>Fills in the expressions of a text that have a value.</summary>
-    public string Fill(string text) => Expressions.Replace(text, expression => ValueOf(expression, url: null));
+    public string Fill(string text) => Expressions.Replace(text, expression => ValueOf(expression));
 
     /// <summary>Fills in a step.</summary>
     /// <returns>The request; null if it lacks a value, or its host is not in the run.</returns>
     public NodeRequest? Prepare(Step step)
     {
         var lacksValue = false;
+        NodeId? service = null;
         Uri? url = null;
         var address = FillWith(step.Url, (value, position) => InUrl(value, step.Url[..position]));
         url = HttpRequest.UrlOf(string.Concat(address.EnumerateRunes().Select(InRequestLine)));
         if (url is null || Routes.Find(cluster, url) is not var (node, port)) return null;
         if (step["Host"] is { } host) url = HttpRequest.UrlOf($"{url.Scheme}://{host}{url.PathAndQuery}") ?? url;
+        if (url.IsLoopback || Routes.NamesOf(cluster, node).Contains(url.Host)) service = node;
 
         var type = step["Content-Type"] ?? "";
         var body = FillWith(step.Body, (value, _) => InBody(value, type));
@@ -64,7 +75,13 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
         var headers = step.Headers.Where(static header => !IsSetByClient(header.Name)).Select(FillHeader);
         var request = new HttpRequest(step.Method, url) { Headers = [.. headers], Body = body };
         if (lacksValue) return null;
-        return new(node, port, request) { FollowsRedirects = step.FollowsRedirects, Watcher = secrets.Take };
+        return new(node, port, request)
+        {
+            FollowsRedirects = step.FollowsRedirects,
+            User = step.User,
+            Service = service,
+            Watcher = secrets.Take,
+        };
 
         (string, string) FillHeader((string Name, string Value) header)
         {
@@ -79,11 +96,21 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
 
         string FillWith(string text, Func<string, int, string> escape) => Expressions.Replace(text, (expression, at) =>
         {
-            var value = ValueOf(expression, url);
-            lacksValue |= value is null && expression.Contains(Expressions.Response, StringComparison.Ordinal);
+            var value = expression.Split(' ') is ["$cookie", var cookie] && url is not null
+                ? CookieIn(CookiesOf(step.User).HeaderFor(url, service), cookie)
+                : ValueOf(expression);
+            lacksValue |= value is null && IsReceived(expression);
             return value is null ? null : escape(value, at);
         });
     }
+
+    private static bool IsReceived(string expression) =>
+        expression.Contains(Expressions.Response, StringComparison.Ordinal)
+        || expression.StartsWith(Expressions.Mail, StringComparison.Ordinal);
+
+    private static string CookieIn(string? header, string cookie) => (header ?? "").Split("; ")
+        .Select(static pair => pair.Split('=', 2)).Where(pair => pair[0] == cookie)
+        .Select(static pair => Uri.UnescapeDataString(pair[^1])).FirstOrDefault("");
 
     private static bool IsSetByClient(string header) =>
         header.ToLowerInvariant() is "host" or "content-length" or "connection" or "transfer-encoding" or "expect";
@@ -127,13 +154,13 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
         _ => null,
     };
 
-    private string? ValueOf(string expression, Uri? url)
+    private string? ValueOf(string expression)
     {
         if (expression.Split(Expressions.Response, 2) is [var step, var place])
             return _replies.TryGetValue(step, out var reply) ? ValueIn(reply, place) : null;
         return expression.Split(' ') switch
         {
-            ["$cookie", var cookie] => url is null ? null : CookieOf(url, cookie),
+            ["$mail", var address, var part, var number] => MailText.LatestTo(address, _mails)?.Find(part, number),
             ["$serviceEnv", var service, var variable] => cluster.Programs.Hosts.Nodes
                 .Where(node => cluster.NameOf(node) == service)
                 .Select(node => cluster.Programs.Nodes[node.Number - 1].Environment.GetValueOrDefault(variable))
@@ -141,8 +168,4 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
             _ => _variables.GetValueOrDefault(expression) ?? DynamicValues.Of(expression, _random, _date),
         };
     }
-
-    private string CookieOf(Uri url, string cookie) => (Cookies.HeaderFor(url) ?? "").Split("; ")
-        .Select(static pair => pair.Split('=', 2)).Where(pair => pair[0] == cookie)
-        .Select(static pair => Uri.UnescapeDataString(pair[^1])).FirstOrDefault("");
 }

@@ -18,15 +18,15 @@ internal static class Routes
                 return (node, target);
 
         foreach (var node in cluster.Programs.Hosts.Nodes)
-        {
-            var policy = cluster.Programs.Containers[node];
-            string[] names = [.. policy.Aliases, cluster.NameOf(node), $"{node}"];
-            if (names.Contains(url.Host, StringComparer.OrdinalIgnoreCase))
-                return (policy.Network?.SharedWith ?? node, url.Port);
-        }
+            if (NamesOf(cluster, node).Contains(url.Host))
+                return (cluster.Programs.Containers[node].Network?.SharedWith ?? node, url.Port);
 
         return null;
     }
+
+    /// <summary>Gets the host names of a node, in lower case.</summary>
+    public static IEnumerable<string> NamesOf(BoundCluster cluster, NodeId node) => cluster.Programs.Containers[node]
+        .Aliases.Concat([cluster.NameOf(node), $"{node}"]).Select(static name => name.ToLowerInvariant());
 
     public static IEnumerable<(NodeId Node, int Published, int Target)> Published(BoundCluster cluster) =>
         from node in cluster.Programs.Hosts.Nodes

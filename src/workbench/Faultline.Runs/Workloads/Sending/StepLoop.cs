@@ -6,6 +6,8 @@ namespace Faultline.Workbench.Workloads.Sending;
 /// <summary>Sends steps one after another from within the simulation, for a probe.</summary>
 internal abstract class StepLoop(RequestList requests, RequestClient client, NodeId node) : IRequestLoop
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
     private readonly Queue<Step> _due = [];
     private int _pass;
 
@@ -48,8 +50,9 @@ internal abstract class StepLoop(RequestList requests, RequestClient client, Nod
     {
         if (pass != _pass) return;
         var step = _due.Peek();
+        client.ReadMails(step, machine.Outside.Mails);
         if (client.Prepare(step) is not { } request) OnReply(null);
-        else _ = new Fetch(machine, request with { Timeout = TimeSpan.FromSeconds(30) }, client.Cookies, OnReply);
+        else _ = new Fetch(machine, request with { Timeout = Patience }, client.CookiesOf(step.User), OnReply);
 
         void OnReply(Reply? reply)
         {

@@ -20,11 +20,27 @@ internal static partial class HarFile
         var isMeant = Beginning.IsMatch(text) || path.EndsWith(".har", StringComparison.OrdinalIgnoreCase);
         var root = isMeant ? JsonFile.Parse(text, path, remedy) : JsonText.Parse(text);
         if (root?.Member("log")?.Member("entries") is { ValueKind: JsonValueKind.Array } entries)
-            return new Recorder("har").Read(entries.Items().Select(Read).OfType<RecordedRequest>());
+            return Read(entries);
         return isMeant ? throw new BadInputException($"{path} has no list `log.entries`: {remedy}") : null;
     }
 
-    private static RecordedRequest? Read(JsonElement entry, int index)
+    private static RequestList Read(JsonElement entries)
+    {
+        var recorded = new List<RecordedRequest>();
+        var skipped = new List<string>();
+        foreach (var (index, entry) in entries.Items().Index())
+        {
+            var place = FormattableString.Invariant($"entry {index + 1}");
+            if (Read(entry, place) is { } request) recorded.Add(request);
+            else if (!InBrowser.IsMatch(TextOf(entry.Member("request"), "url")))
+                skipped.Add($"{place} is no HTTP request");
+        }
+
+        var requests = new Recorder("har").Read(recorded);
+        return requests with { Skipped = [.. skipped, .. requests.Skipped] };
+    }
+
+    private static RecordedRequest? Read(JsonElement entry, string place)
     {
         var request = entry.Member("request");
         var response = entry.Member("response");
@@ -37,11 +53,10 @@ internal static partial class HarFile
         var reply = new Reply(status, BodyOf(content)) { Head = HeadOf(response, content) };
         var sent = request?.Member("postData");
         var head = HeadOf(request, sent) + CookieLineOf(request);
-        var exchange = new SeenExchange(method, url.PathAndQuery, head, BodyOf(sent), reply);
-        return new RecordedRequest($"{url.Scheme}://{url.Authority}", exchange, TimeSpan.Zero)
-        {
-            Place = FormattableString.Invariant($"entry {index + 1}"),
-        };
+        var boundary = Boundary.Match(head).Groups[1].Value;
+        var body = boundary is not "" && TextOf(sent, "text") is "" ? PartsOf(sent, boundary) : BodyOf(sent);
+        var exchange = new SeenExchange(method, url.PathAndQuery, head, body, reply);
+        return new RecordedRequest($"{url.Scheme}://{url.Authority}", exchange, TimeSpan.Zero) { Place = place };
     }
 
     private static string TextOf(JsonElement? parent, string name) =>
@@ -68,6 +83,21 @@ internal static partial class HarFile
         return cookies is "" ? "" : $"Cookie: {cookies.ReplaceLineEndings("")}\n";
     }
 
+    /// <summary>Some browsers list the parts of an upload, and leave out its text.</summary>
+    private static string PartsOf(JsonElement? content, string boundary)
+    {
+        var body = new StringBuilder();
+        foreach (var part in content?.Member("params")?.Items() ?? [])
+        {
+            var file = TextOf(part, "fileName") is [_, ..] name ? $"; filename=\"{name}\"" : "";
+            var type = TextOf(part, "contentType") is [_, ..] own ? $"\r\nContent-Type: {own}" : "";
+            var head = $"Content-Disposition: form-data; name=\"{TextOf(part, "name")}\"{file}{type}";
+            body.AppendJoin("\r\n", $"--{boundary}", head, "", TextOf(part, "value"), "");
+        }
+
+        return $"{body}--{boundary}--";
+    }
+
     private static string BodyOf(JsonElement? content)
     {
         var text = TextOf(content, "text");
@@ -78,4 +108,11 @@ internal static partial class HarFile
 
     [GeneratedRegex("""^\s*\{\s*"log"\s*:""")]
     private static partial Regex Beginning { get; }
+
+    [GeneratedRegex("""(?im)^content-type: multipart/.*boundary="?([^";\s]+)""")]
+    private static partial Regex Boundary { get; }
+
+    /// <summary>A URL that reaches no server.</summary>
+    [GeneratedRegex("^(data|blob|about|[a-z]+-extension):")]
+    private static partial Regex InBrowser { get; }
 }

@@ -5,20 +5,19 @@ namespace Faultline.Workbench.Workloads.Sources.Files;
 /// <summary>Reads the <c>.http</c> files of Visual Studio, VS Code and JetBrains' editors.</summary>
 internal sealed partial class HttpFile
 {
-    /// <summary>Variables that refer to each other must not fill the memory.</summary>
-    private const int MaxExpanded = 32 << 20, MaxNesting = 8;
-
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(10);
 
-    private readonly OrderedDictionary<string, string> _constants = [], _variables = [];
-    private readonly List<Step> _steps = [];
-    private readonly HashSet<string> _names = [];
+    private readonly OrderedDictionary<string, Step> _steps = [];
     private readonly List<string> _skipped = [];
     private readonly RequestFolder? _folder;
+    private readonly FileVariables _variables;
     private bool _isComplete;
-    private long _expanded;
 
-    private HttpFile(RequestFolder? folder) => _folder = folder;
+    private HttpFile(RequestFolder? folder)
+    {
+        _folder = folder;
+        _variables = new FileVariables(folder, _steps);
+    }
 
     /// <param name="text">The file.</param>
     /// <param name="folder">What lies around a user's file; null for a text that Faultline has written.</param>
@@ -29,8 +28,7 @@ internal sealed partial class HttpFile
         var lines = LineEnd.Split(text.TrimStart('\uFEFF'));
 
         // A variable can be used above its definition.
-        foreach (var definition in lines.Select(static line => Definition.Match(line)).Where(static one => one.Success))
-            file._constants.TryAdd(definition.Groups[1].Value, definition.Groups[2].Value.Trim());
+        for (var index = lines.Length - 1; index >= 0; index--) file.TryDefine(lines[index]);
         foreach (var secret in lines.Select(static line => Secret.Match(line)).Where(static one => one.Success))
             folder?.Sources.TryAdd(secret.Groups["name"].Value, secret.Groups["source"].Value.Trim());
 
@@ -40,9 +38,9 @@ internal sealed partial class HttpFile
             file.ReadBlock(new Queue<string>(lines[start..end]), lastLine: end);
         }
 
-        return new RequestList(file._steps)
+        return new RequestList([.. file._steps.Values])
         {
-            Variables = [.. file._variables.Select(static pair => (pair.Key, pair.Value))],
+            Variables = [.. file._variables.Changing],
             IsComplete = file._isComplete,
             Skipped = file._skipped,
         };
@@ -67,6 +65,14 @@ internal sealed partial class HttpFile
         var step = ReadPreamble(lines);
         if (!lines.TryDequeue(out var first)) return;
         var place = $"line {lastLine - lines.Count}";
+        if (first.TrimStart().StartsWith("curl ", StringComparison.Ordinal))
+        {
+            var command = string.Join('\n', lines.Where(static line => !IsComment(line)).Prepend(first));
+            if (CurlCommand.Read(command, step) is { } sent) Add(sent with { Place = place });
+            else _skipped.Add($"{place} gives curl an option that is not understood: write it as a plain request");
+            return;
+        }
+
         while (lines.TryPeek(out var more) && UrlPart.IsMatch(more)) first = first.TrimEnd() + lines.Dequeue().Trim();
         var start = RequestLine.Match(Version.Replace(first.Trim(), ""));
         if (!start.Success)
@@ -83,24 +89,29 @@ internal sealed partial class HttpFile
             Place = place,
         };
         if (ReadBody(lines, step) is not { } body) _skipped.Add($"{place} sends a file that cannot be read as text");
-        else Add((step with { Body = body }).Map(text => Expand(text, depth: 0)), place);
-        ReadHandler(string.Join('\n', lines), step);
+        else Add(step with { Body = body });
+        ReadScripts(lines, step);
     }
 
     private Step ReadPreamble(Queue<string> lines)
     {
         var step = new Step($"request{_steps.Count + 1}", "GET", "");
+        var script = new List<string>();
         var isInScript = false;
         while (lines.TryPeek(out var line))
         {
             if (isInScript || line.StartsWith("< {%", StringComparison.Ordinal))
+            {
+                script.Add(line);
                 isInScript = !line.Contains("%}", StringComparison.Ordinal);
+            }
             else if (IsComment(line)) step = Annotate(step, line);
             else if (!TryDefine(line) && !string.IsNullOrWhiteSpace(line)) break;
             lines.Dequeue();
         }
 
-        return _names.Contains(step.Name) ? step with { Name = $"{step.Name}_{_steps.Count + 1}" } : step;
+        ReadScripts(script, step);
+        return _steps.ContainsKey(step.Name) ? step with { Name = $"{step.Name}_{_steps.Count + 1}" } : step;
     }
 
     private Step Annotate(Step step, string comment)
@@ -116,6 +127,8 @@ internal sealed partial class HttpFile
             ["@login"] => step with { IsLogin = true },
             ["@setup"] => step with { IsSetup = true },
             ["@generated"] => step with { IsGenerated = true },
+            ["@user", var user] => step with { User = user },
+            ["@variant", var variant] => step with { Variant = StepVariants.Parse(variant) },
             ["@no-redirect"] => step with { FollowsRedirects = false },
             ["@delay", var time] when Duration.TryParse(time, out var delay) =>
                 step with { Delay = TimeSpan.FromTicks(Math.Clamp(delay.Ticks, 0, MaxDelay.Ticks)) },
@@ -126,7 +139,7 @@ internal sealed partial class HttpFile
     private bool TryDefine(string line)
     {
         var definition = Definition.Match(line);
-        if (definition.Success) _constants[definition.Groups[1].Value] = definition.Groups[2].Value.Trim();
+        if (definition.Success) _variables.Define(definition.Groups[1].Value, definition.Groups[2].Value.Trim());
         return definition.Success;
     }
 
@@ -145,45 +158,31 @@ internal sealed partial class HttpFile
         return isForm ? string.Concat(body.Select(static line => line!.Trim())) : string.Join('\n', body).Trim();
     }
 
-    /// <summary>Scripts do not run, but the usual way to keep a value of the response is understood.</summary>
-    private void ReadHandler(string script, Step step)
+    private void ReadScripts(IEnumerable<string> lines, Step step)
     {
-        foreach (Match kept in KeptValue.Matches(script))
-        {
-            _constants[kept.Groups["name"].Value] = kept.Groups["header"].Success
-                ? Expressions.OfHeader(step.Name, kept.Groups["header"].Value)
-                : Expressions.OfBody(step.Name, kept.Groups["path"].Value is [_, ..] path ? '$' + path : "*");
-        }
+        var text = string.Join('\n', lines);
+        var inline = text.Split("{%").Skip(1).Select(static rest => rest.Split("%}")[0]);
+        var files = ScriptFile.Matches(text).Select(file => _folder?.Read(file.Groups[1].Value) ?? "");
+        foreach (var script in inline.Concat(files))
+            foreach (var (name, value) in new HandlerScript(step.Name).VariablesIn(script))
+                _variables.Define(name, value);
     }
 
-    private string Expand(string text, int depth) => Expressions.Replace(text, name =>
+    private void Add(Step written)
     {
-        if (_variables.ContainsKey(name) || depth > MaxNesting || _expanded > MaxExpanded) return null;
-        if ((_constants.GetValueOrDefault(name) ?? _folder?.ValueOf(name)) is not { } written) return null;
-        _expanded += written.Length + name.Length;
-        var value = Expand(written, depth + 1);
-        if (!Dynamic.IsMatch(value) || value.Contains(Expressions.Response, StringComparison.Ordinal)) return value;
-        _variables[name] = value;
-        return null;
-    });
-
-    private void Add(Step step, string place)
-    {
-        var unknown = step.Sources.FirstOrDefault(name => !_names.Contains(name) && !_variables.ContainsKey(name))
-            ?? step.Texts.Select(static text => FromShell.Match(text).Groups[1].Value).Max(StringComparer.Ordinal);
-        if (_folder is not null && unknown is [_, ..])
+        var step = GraphQlBody.Convert(written.Map(_variables.Expand));
+        if (_folder is not null && _variables.FindUnknown(step) is { } unknown)
         {
             var remedy = _folder.Sources.TryGetValue(unknown, out var source)
                 ? $": set it in your shell to the {Printable.Line(source)}"
                 : "";
-            _skipped.Add($"{place} needs `{Printable.Line(unknown)}`, which has no value{remedy}");
+            _skipped.Add($"{step.Place} needs `{Printable.Line(unknown)}`, which has no value{remedy}");
             return;
         }
 
         var url = step.Url.StartsWith('/') ? (step["Host"] ?? "localhost") + step.Url : step.Url;
         var hasScheme = url.StartsWith('{') || url.Split('?')[0].Contains("://", StringComparison.Ordinal);
-        _steps.Add(step with { Url = hasScheme ? url : $"http://{url}" });
-        _names.Add(step.Name);
+        _steps[step.Name] = step with { Url = hasScheme ? url : $"http://{url}" };
     }
 
     [GeneratedRegex(@"\r\n?|\n")]
@@ -198,7 +197,11 @@ internal sealed partial class HttpFile
     [GeneratedRegex(@"^### ([A-Z]+ /[!-~]*)\s*$")]
     private static partial Regex Title { get; }
 
-    [GeneratedRegex(@"(?i)^((?<method>GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)\s+|(?=https?://|\{\{))(?<url>\S.*)")]
+    [GeneratedRegex("""
+        ^( (?<method>(?i:GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE|GRAPHQL))\s+
+         | (?!WEBSOCKET|GRPC)(?<method>[A-Z]{3,16})\s+(?=https?://|\{\{|/)
+         | (?=(?i:https?)://|\{\{) ) (?<url>\S.*)
+        """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex RequestLine { get; }
 
     [GeneratedRegex(@"\s+HTTP/[\d.]+", RegexOptions.NonBacktracking)]
@@ -216,15 +219,6 @@ internal sealed partial class HttpFile
     [GeneratedRegex(@"^\s*(> ?\{%|> .*\.js|>>!? |<> |\?\? )")]
     private static partial Regex AfterBody { get; }
 
-    [GeneratedRegex(@"\{\{ *\$(?!processEnv|dotenv|env\.|cookie)")]
-    private static partial Regex Dynamic { get; }
-
-    [GeneratedRegex(@"\{\{ *\$(?:processEnv +|dotenv +|env\.)([^{} ]+)")]
-    private static partial Regex FromShell { get; }
-
-    [GeneratedRegex("""
-        client\.global\.set\(\s*["'](?<name>[\w.-]+)["']\s*,\s*response\.
-        (body(?<path>[\w.\[\]']*)|headers\.valueOf\(["'](?<header>[\w-]+))
-        """, RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex KeptValue { get; }
+    [GeneratedRegex(@"(?m)^> (\S+\.js) *$")]
+    private static partial Regex ScriptFile { get; }
 }

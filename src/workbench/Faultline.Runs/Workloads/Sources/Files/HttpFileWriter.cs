@@ -55,6 +55,7 @@ internal static partial class HttpFileWriter
             (true, $"name {step.Name}"), (step.IsGenerated, "generated"), (step.IsLogin, "login"),
             (step.IsSetup, "setup"), (step.IsAlone, "alone"), (!step.FollowsRedirects, "no-redirect"),
             (step.IsQuery, "read"), (step.Delay > TimeSpan.Zero, $"delay {Duration.Format(step.Delay)}"),
+            (step.User is not "", $"user {step.User}"), (step.Variant is not null, $"variant {step.Variant?.Word()}"),
         ];
         string[] head =
         [

@@ -8,20 +8,26 @@ namespace Faultline.Workbench.Workloads.Sources.Forms;
 /// <summary>Generates the workload of a site from its links and forms.</summary>
 internal sealed class FormExplorer(Site site)
 {
-    private const int MaxForms = 150, SmallSite = 10;
+    private const int MaxForms = 150, SmallSite = 10, MaxComplaints = 5, MaxFormats = 8;
 
     /// <summary>Shares of the time. Only the last stage gives writes to test, so the others leave it some.</summary>
     private const double FirstCrawlEnd = 0.25, CreationEnd = 0.45, SecondCrawlEnd = 0.75;
 
     private readonly SiteMap _map = new(site);
-    private readonly HashSet<string> _tried = [], _kept = [];
+    private readonly HashSet<string> _tried = [], _kept = [], _reads = [], _withFormats = [];
+
+    /// <summary>The format with which each form has worked, if it needs one.</summary>
+    private readonly Dictionary<string, string> _formats = [];
 
     private Explorer Explorer => site.Explorer;
 
+    /// <param name="arrival">The target at which a user arrives after the login.</param>
     /// <param name="mayWrite">False for a service that only other services should change.</param>
-    public void Run(bool mayWrite)
+    public void Run(string arrival, bool mayWrite)
     {
-        string[] entries = ["/", (mayWrite ? new FormLogin(site, _map).Run() : null) ?? "/"];
+        var starts = site.StartPages.Where(page => page != site.Root)
+            .Select(static page => Site.TargetOf(page.Url, page));
+        string[] entries = ["/", .. starts.OfType<string>(), arrival];
         _map.Restart(entries);
         _map.Crawl(FirstCrawlEnd);
         if (mayWrite && CreateObjects(CreationEnd) && !Explorer.IsPast(CreationEnd))
@@ -35,6 +41,8 @@ internal sealed class FormExplorer(Site site)
 
         AddReads();
         if (mayWrite) AddForms();
+        if (_map.OmitsAdministration)
+            Explorer.Reach.Gaps.Add($"further pages of the administration of {site.Name}: its own pages come first");
     }
 
     private static bool IsLogin(WebForm form) =>
@@ -42,12 +50,28 @@ internal sealed class FormExplorer(Site site)
 
     /// <summary>A form that only comes back has changed nothing, whether or not its error is recognized.</summary>
     private static bool HasEffect(SentStep sent) => sent.HasWorked && !Site.IsDenial(sent.Reply)
-        && (sent.Reply.IsRedirected || sent.Calls.Count == 0 || sent.Calls.Any(CallEffects.IsWrite));
+        && (sent.Reply.IsRedirected || sent.Calls.Count == 0 || sent.HasWritten);
+
+    /// <summary>A filter or a preview reads from the database, has no input to refuse, and writes nothing.</summary>
+    private static bool OnlyReads(WebForm form, SentStep sent) =>
+        !form.TakesInput && sent is { HasWorked: true, HasWritten: false }
+        && sent.Calls.Any(static call => call.IsSql) && !Site.IsDenial(sent.Reply)
+        && !OperationNames.IsLogout(form.Operation);
+
+    /// <summary>Few errors are marked as such, but each is a text that the page of the form did not have.</summary>
+    private static string ComplaintIn(Reply reply, WebForm form)
+    {
+        if (!reply.IsHtml || new Page(reply.Body) is not { Error: null } page) return Page.Describe(reply);
+        return string.Join(' ', page.Texts.Except(new Page(form.Page.Reply.Body).Texts).Take(MaxComplaints));
+    }
+
+    private IEnumerable<WebForm> OwnFirst() =>
+        _map.Forms.Values.OrderBy(static form => PathNames.IsAdministration(form.Operation));
 
     private bool CreateObjects(double until)
     {
         var before = _kept.Count;
-        while (_tried.Count < MaxForms && _map.Forms.Values.FirstOrDefault(IsUntriedCreator) is { } form)
+        while (_tried.Count < MaxForms && OwnFirst().FirstOrDefault(IsUntriedCreator) is { } form)
         {
             if (_kept.Count > 0 && Explorer.IsPast(until)) break;
             _tried.Add(form.Operation);
@@ -70,24 +94,47 @@ internal sealed class FormExplorer(Site site)
     }
 
     private bool IsUntriedCreator(WebForm form) => form is { Creates: true, HasChoices: true } && !IsLogin(form)
-        && !_tried.Contains(form.Operation) && !OperationNames.IsHazard(form.Operation)
+        && !_tried.Contains(form.Operation) && !_reads.Contains(form.Operation)
+        && !OperationNames.IsHazard(form.Operation)
         && !OperationNames.IsSignUp(form.Page.Step.Operation) && !OperationNames.IsDeletion(form.Operation);
 
     private SentStep? Submit(WebForm form)
     {
         _map.Refresh(form.Page);
-        var error = "";
+        var tries = new List<SentStep>();
+        var complaints = new List<string>();
         for (var style = 0; style < (form.HasChoices ? WebForm.Styles : 1); style++)
         {
-            var sent = Explorer.Send(form.Fill(site, style, error: error));
-            var hasEffect = HasEffect(sent) || (sent.HasWorked && OperationNames.IsLogout(form.Operation));
-            Explorer.Reach.Take(sent with { HasWorked = hasEffect });
-            if (hasEffect) return sent;
-            error = Page.Describe(sent.Reply);
+            if (Works(style, ErrorWords.FormatIn(complaints.LastOrDefault("")))) return tries[^1];
+            complaints.Add(ComplaintIn(tries[^1].Reply, form));
         }
 
+        if (tries.TrueForAll(sent => OnlyReads(form, sent)))
+        {
+            _reads.Add(form.Operation);
+            Explorer.Reach.Describe(tries[0] with { Step = tries[0].Step with { IsQuery = true } });
+            return null;
+        }
+
+        // One field whose format is unknown must not close all that follows from this form.
+        var isWorthMore = form is { Creates: true, Texts: > 0 } && ErrorWords.IsAboutFormat(complaints[0]);
+        if (isWorthMore && _withFormats.Add(form.Operation)
+            && SampleValues.Formats.Take(MaxFormats).Any(format => Works(0, format)))
+            return tries[^1];
         if (!Explorer.IsExhausted) Explorer.Reach.Skip(site.Node, form.Operation, WriteGap.NoObject);
         return null;
+
+        bool Works(int style, string? format)
+        {
+            format ??= _formats.GetValueOrDefault(form.Operation);
+            var sent = Explorer.Send(form.Fill(site, style, format: format));
+            var hasEffect = !OnlyReads(form, sent)
+                && (HasEffect(sent) || (sent.HasWorked && OperationNames.IsLogout(form.Operation)));
+            Explorer.Reach.Take(sent with { HasWorked = hasEffect });
+            tries.Add(sent);
+            if (hasEffect && format is not null) _formats[form.Operation] = format;
+            return hasEffect;
+        }
     }
 
     /// <summary>
@@ -112,7 +159,7 @@ internal sealed class FormExplorer(Site site)
     /// </summary>
     private void AddForms()
     {
-        var known = _map.Forms.Values.Where(static form => !IsLogin(form)).ToList();
+        var known = OwnFirst().Where(form => !IsLogin(form) && !_reads.Contains(form.Operation)).ToList();
         foreach (var form in known) Explorer.Reach.Expect(site.Node, form.Operation);
         var forms = known.Take(MaxForms).ToLookup(static form => OperationNames.IsDeletion(form.Operation));
         foreach (var form in forms.SelectMany(static some => some)) _map.Keep(form.Page);
@@ -120,10 +167,12 @@ internal sealed class FormExplorer(Site site)
 
         Explorer.Undo();
         var isChanged = false;
-        foreach (var form in forms[false].OrderBy(static form => !form.Creates).Concat(forms[true].Reverse()))
+        var inOrder = forms[false].OrderBy(static form => (PathNames.IsAdministration(form.Operation), !form.Creates));
+        foreach (var form in inOrder.Concat(forms[true].Reverse()))
         {
             var sent = Submit(form);
-            if (sent is null && (isChanged || !site.IsIntact()))
+            var isFilter = form.HasChoices && _reads.Contains(form.Operation);
+            if (sent is null && !isFilter && (isChanged || !site.IsIntact()))
             {
                 Explorer.Undo();
                 isChanged = false;

@@ -34,10 +34,14 @@ internal sealed class SiteMap(Site site)
 
     private const int GuardCandidates = 12, LeastPages = 15;
 
-    private readonly Queue<(string Target, string Route, SitePage? Parent)> _due = [];
-    private readonly HashSet<string> _routes = [], _harmful = [], _kept = [], _followed = [];
+    /// <summary>A framework's administration has the same pages for each table. These few stand for them.</summary>
+    private const int MaxAdministration = 40, LeastOwnForms = 5;
+
+    private readonly Queue<(string Target, string Route, SitePage? Parent)> _due = [], _ofAdministration = [];
+    private readonly HashSet<string> _routes = [], _harmful = [], _followed = [];
     private readonly Dictionary<string, int> _siblings = [];
     private string _lastRoute = "";
+    private int _ownRoutes, _administrationPages;
 
     /// <summary>Gets the largest form of each operation.</summary>
     public OrderedDictionary<string, WebForm> Forms { get; } = [];
@@ -47,6 +51,12 @@ internal sealed class SiteMap(Site site)
 
     /// <summary>Gets the first operation that has asked for a login; null for none.</summary>
     public string? Denied { get; private set; }
+
+    /// <summary>
+    /// Gets whether pages of a framework's administration are left, since the application has its own.
+    /// </summary>
+    public bool OmitsAdministration => _ofAdministration.Count > 0 && _administrationPages >= MaxAdministration
+        && Forms.Keys.Count(static operation => !PathNames.IsAdministration(operation)) >= LeastOwnForms;
 
     private Explorer Explorer => site.Explorer;
 
@@ -64,6 +74,8 @@ internal sealed class SiteMap(Site site)
     public void Restart(params IEnumerable<string> targets)
     {
         _due.Clear();
+        _ofAdministration.Clear();
+        _ownRoutes = _administrationPages = 0;
         _routes.Clear();
         _siblings.Clear();
         Forms.Clear();
@@ -76,9 +88,10 @@ internal sealed class SiteMap(Site site)
     /// <param name="most">The most pages.</param>
     public void Crawl(double until, int most = MaxPages)
     {
-        while (most-- > 0 && _due.Count > 0 && !Explorer.IsExhausted && !IsLate())
+        while (most-- > 0 && !Explorer.IsExhausted && _due.Count + _ofAdministration.Count > 0 && !IsLate())
         {
-            var (target, route, parent) = _due.Dequeue();
+            if (_due.Count == 0 && (OmitsAdministration || ++_administrationPages > MaxPages)) break;
+            var (target, route, parent) = _due.Count > 0 ? _due.Dequeue() : _ofAdministration.Dequeue();
             Visit(target, route, parent);
         }
 
@@ -98,7 +111,7 @@ internal sealed class SiteMap(Site site)
     /// <summary>Makes a page a part of the workload, because a step takes values from it.</summary>
     public void Keep(SitePage? page)
     {
-        if (page is null || !_kept.Add(page.Step.Name)) return;
+        if (page is null || Explorer.IsKept(page.Step)) return;
         Keep(page.Parent);
         Explorer.Keep(page.Step with { IsSetup = true });
     }
@@ -106,7 +119,7 @@ internal sealed class SiteMap(Site site)
     /// <summary>Reads a page again, as a user does before sending its form.</summary>
     public void Refresh(SitePage? page)
     {
-        if (page is null || _kept.Contains(page.Step.Name)) return;
+        if (page is null || Explorer.IsKept(page.Step)) return;
         Refresh(page.Parent);
         Explorer.Send(page.Step);
     }
@@ -123,9 +136,11 @@ internal sealed class SiteMap(Site site)
         var isCrowded = mayBeSlug && _siblings.GetValueOrDefault(folder) >= MaxSiblings;
         if (PathNames.IsStatic(target) || OperationNames.IsLogout(target)) return;
         if (_harmful.Contains(route) || isCrowded) return;
-        if (segments.Length > MaxSegments || _routes.Count >= MaxPages || !_routes.Add(KeyOf(target))) return;
+        var isOwn = !PathNames.IsAdministration(route);
+        if (segments.Length > MaxSegments || (isOwn && _ownRoutes >= MaxPages) || !_routes.Add(KeyOf(target))) return;
+        if (isOwn) _ownRoutes++;
         _siblings[folder] = _siblings.GetValueOrDefault(folder) + 1;
-        _due.Enqueue((text, route, text == target ? null : from));
+        (isOwn ? _due : _ofAdministration).Enqueue((text, route, text == target ? null : from));
     }
 
     private void Visit(string target, string route, SitePage? parent)

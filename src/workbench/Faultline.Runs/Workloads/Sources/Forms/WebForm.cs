@@ -1,5 +1,6 @@
 using AngleSharp.Dom;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Generating;
 
 namespace Faultline.Workbench.Workloads.Sources.Forms;
@@ -30,6 +31,14 @@ internal sealed class WebForm
     public bool HasChoices => _inputs.Exists(static input => input.Type is not ("hidden" or "submit" or "button"));
 
     public int Passwords => _inputs.Count(static input => input.Type == "password");
+
+    /// <summary>Gets the number of its fields for text.</summary>
+    public int Texts => _inputs.Count(static input => input.IsText);
+
+    public bool AsksOnlyForEmail => Texts == 1 && _inputs.Exists(static input => input.Type == "email");
+
+    /// <summary>Gets whether it takes anything that the application could find invalid, apart from choices.</summary>
+    public bool TakesInput => Texts + Passwords > 0 || _inputs.Exists(static input => input.Type is "file" or "number");
 
     /// <summary>Gets whether it probably makes a new object: its first text is still empty.</summary>
     public bool Creates => _inputs.Find(static input => input.IsText) is var first && Operation.Split(' ')[0] switch
@@ -73,18 +82,20 @@ internal sealed class WebForm
     }
 
     /// <summary>Chooses its values. Style 0 has the texts, and each later one makes more or other choices.</summary>
-    /// <remarks>The error of the last try may name the format that a plain field of text needs.</remarks>
+    /// <remarks>The format is that of the plain fields of text whose names say nothing.</remarks>
     public List<(string Name, string Value, bool IsFile)> FieldsFor(
-        int style, SampleValues values, Account? account = null, string error = "")
+        int style, SampleValues values, Account? account = null, string? format = null)
     {
-        var format = ErrorWords.FormatIn(error);
+        var oldPassword = Passwords > 2 ? account?.OldPassword : null;
         var fields = new List<(string Name, string Value, bool IsFile)>();
         foreach (var input in _inputs)
         {
             var isTaken = fields.Exists(other => other.Name == input.Name && other.Value is not "");
-            var value = input.IsText || input.Type == "password" ? account?.ValueOf(input.Name) : null;
+            var meaning = input.Type == "email" ? input.Type : input.Name;
+            var value = input.IsText || input.Type == "password" ? account?.ValueOf(meaning) : null;
+            if (input.Type == "password" && oldPassword is not null) (value, oldPassword) = (oldPassword, null);
             var isVague = input.Type == "text" && !SampleValues.IsFreeText(input.Name);
-            var typed = isVague ? input with { Type = format ?? input.Type } : input;
+            var typed = isVague && format is not null ? input with { Type = format } : input;
             value ??= typed.ValueFor(style, isTaken, values, isNew: Creates);
             if (value is not null) fields.Add((input.Name, value, input.Type == "file"));
         }
@@ -93,14 +104,14 @@ internal sealed class WebForm
     }
 
     /// <summary>Gets its request with the values of <see cref="FieldsFor"/>.</summary>
-    public Step Fill(Site site, int style, Account? account = null, string error = "")
+    public Step Fill(Site site, int style, Account? account = null, string? format = null)
     {
-        var fields = FieldsFor(style, site.Explorer.Values, account, error);
+        var fields = FieldsFor(style, site.Explorer.Values, account, format);
         var hasFile = _isMultipart && fields.Exists(static input => input.IsFile);
         List<(string, string)> headers =
         [
-            .. site.Headers, ("Content-Type", hasFile ? FormBody.MultipartType : FormBody.UrlEncodedType),
-            ("Origin", site.OwnOrigin),
+            .. site.Headers.Where(static header => header.Name != "Origin" && !TokenNames.IsCsrf(header.Name)),
+            ("Content-Type", hasFile ? FormBody.MultipartType : FormBody.UrlEncodedType), ("Origin", site.OwnOrigin),
         ];
         if (_token is not null) headers.Add(("X-CSRF-Token", _token));
         return site.Request(_method, _target, Operation.Split(' ')[^1]) with

@@ -11,26 +11,32 @@ namespace Faultline.Workbench.Workloads.Sources.JavaScript;
 /// <param name="Method">Its method; null if a function of the application's own hides that.</param>
 /// <param name="Route">Its route, such as <c>/items/{id}</c>. It may lack a prefix.</param>
 /// <param name="Body">The fields of its body; null if they are unknown.</param>
-internal sealed record ScriptCall(string? Method, string Route, OpenApiSchema? Body);
+internal sealed record ScriptCall(string? Method, string Route, OpenApiSchema? Body)
+{
+    /// <summary>Gets the constant in its body that says which operation is meant; null for none.</summary>
+    public string? Procedure => Body?.Properties?
+        .Where(input => FieldNames.IsCommand(input.Key)
+            || (input.Key == "method" && Body.Properties.ContainsKey("params")))
+        .Select(static input => input.Value.Const)
+        .FirstOrDefault(static name => name?.All(static letter => letter is > ' ' and <= '~') == true);
+}
 
 /// <summary>The JavaScript of a page, which is parsed and never run.</summary>
 internal sealed partial class PageScript
 {
-    private const int MaxDepthOfBody = 3, MaxFields = 40;
+    private const int MaxDepthOfBody = 3, MaxFields = 40, MaxArguments = 5, MaxNamesOfProcedure = 4;
 
     private readonly ScriptValues _values = new();
 
     /// <summary>Reads a script or a module. One that cannot be parsed has no calls.</summary>
     public PageScript(string text)
     {
-        if (Parse(text) is not { } program) return;
+        if (ScriptSyntax.NodesOf(text) is not { } nodes) return;
         IsParsed = true;
-        var due = new Stack<Node>([program]);
-        while (due.TryPop(out var node))
+        foreach (var node in nodes)
         {
             _values.Learn(node);
             Read(node);
-            foreach (var child in node.ChildNodes.Reverse()) due.Push(child);
         }
     }
 
@@ -44,24 +50,14 @@ internal sealed partial class PageScript
     /// <summary>Gets the paths that its HTTP clients put before each route.</summary>
     public List<string> BasePaths { get; } = [];
 
-    /// <summary>Only a module can export, and only a script can break the rules of strict mode.</summary>
-    private static Node? Parse(string text)
-    {
-        var parser = new Parser(new ParserOptions { Tolerant = true });
-        return Try(() => parser.ParseModule(text)) ?? Try(() => parser.ParseScript(text));
+    /// <summary>Gets its calls by the client of tRPC, each with a route such as <c>/notes.add</c>.</summary>
+    public List<ScriptCall> Procedures { get; } = [];
 
-        static Node? Try(Func<Node> parse)
-        {
-            try
-            {
-                return parse();
-            }
-            catch (Exception error) when (error is ParseErrorException or InsufficientExecutionStackException)
-            {
-                return null;
-            }
-        }
-    }
+    /// <summary>Gets the paths in it that are named after GraphQL or tRPC.</summary>
+    public List<string> Endpoints { get; } = [];
+
+    /// <summary>Gets the texts in it that look like GraphQL.</summary>
+    public List<string> Documents { get; } = [];
 
     private static string? MethodOf(string word) =>
         word.ToUpperInvariant() is ("GET" or "POST" or "PUT" or "PATCH" or "DELETE") and var method ? method : null;
@@ -98,9 +94,40 @@ internal sealed partial class PageScript
                 ReadBasePath(setting.Left, setting.Right);
                 break;
             case CallExpression call:
-                ReadCall(ScriptValues.NameOf(call.Callee), [.. call.Arguments.Take(3)]);
+                ReadCall(ScriptValues.NameOf(call.Callee), [.. call.Arguments.Take(MaxArguments)]);
+                ReadProcedure(call);
+                break;
+            case StringLiteral text:
+                ReadText(text.Value);
+                break;
+            case TemplateLiteral template:
+                ReadText(string.Concat(template.Quasis.Select(static part => part.Value.Cooked)));
                 break;
         }
+    }
+
+    private void ReadText(string text)
+    {
+        if (Endpoint.Match(text) is { Success: true } endpoint) Endpoints.Add(endpoint.Groups["path"].Value);
+        else if (GraphQl.IsMatch(text)) Documents.Add(text);
+    }
+
+    /// <summary>Reads <c>client.notes.add.mutate(input)</c> and the like.</summary>
+    private void ReadProcedure(CallExpression call)
+    {
+        if (call.Callee is not MemberExpression { Object: var owner } function) return;
+        if (ScriptNames.TrpcMethodOf(ScriptValues.NameOf(function)) is not { } method) return;
+        var names = new List<string>();
+        while (owner is MemberExpression { Computed: false } member && names.Count < MaxNamesOfProcedure)
+        {
+            names.Insert(0, ScriptValues.NameOf(member));
+            owner = member.Object;
+        }
+
+        // A bundler reaches the client through the short names of its module.
+        var path = string.Join('.', names.SkipWhile(static name => name.Length <= 2 || name is "trpc" or "api"));
+        var input = ScriptValues.NameOf(function) == "mutate" && call.Arguments is [var first, ..] ? first : null;
+        if (path is not "") Procedures.Add(new ScriptCall(method, $"/{path}", ObjectOf(input, depth: 0)));
     }
 
     private void ReadBasePath(Node name, Node value)
@@ -115,8 +142,10 @@ internal sealed partial class PageScript
     {
         if (arguments.Count == 0 || function == "concat") return;
         var named = MethodOf(function);
-        if (arguments is [StringLiteral first, _, ..] && MethodOf(first.Value) is { } given)
-            (named, arguments) = (given, arguments[1..]);
+        var place =
+            arguments.FindIndex(static argument => argument is StringLiteral word && MethodOf(word.Value) is not null);
+        if (place >= 0 && place + 1 < arguments.Count && RouteOf(_values.TextOf(arguments[place + 1])) is not null)
+            (named, arguments) = (MethodOf(((StringLiteral)arguments[place]).Value), arguments[(place + 1)..]);
 
         var hasOnlyOptions = arguments[0] is ObjectExpression;
         var options = _values.MembersOf(arguments.ElementAtOrDefault(hasOnlyOptions ? 0 : 1)).ToList();
@@ -171,4 +200,10 @@ internal sealed partial class PageScript
         (?<path>[A-Za-z][A-Za-z0-9_-]* (/([A-Za-z0-9_][A-Za-z0-9_.:-]*|\{\})){0,9} /?) (\{\})? (\?|\z)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex OwnUrl { get; }
+
+    [GeneratedRegex(@"^(https?://[\w.:-]{1,60})?(?<path>(/[\w-]{1,30}){0,3}/(graphql|gql|trpc))/?\z")]
+    private static partial Regex Endpoint { get; }
+
+    [GeneratedRegex(@"^\s{0,200}((mutation|query)\s{0,9}\w{0,100}\s{0,9}[({]|fragment \w{1,100} on )")]
+    private static partial Regex GraphQl { get; }
 }

@@ -1,6 +1,7 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
+using Faultline.Workbench.Workloads.Sources.Apis;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Microsoft.OpenApi;
 
@@ -10,23 +11,41 @@ namespace Faultline.Workbench.Workloads.Sources.JavaScript;
 /// <remarks>One service often serves the page and another the API, so each site is asked which routes it has.</remarks>
 internal sealed class ScriptApi
 {
-    private const int MaxScripts = 40, MaxText = 12 << 20, MaxCalls = 200, MaxLooks = 6, MaxBasePaths = 5;
+    private const int MaxScripts = 40, MaxText = 32 << 20, MaxCalls = 200, MaxLooks = 6, MaxBasePaths = 5;
     private const int LongestName = 80;
 
-    private readonly List<ScriptCall> _calls = [];
-    private readonly List<string> _basePaths = [];
+    private readonly List<ScriptCall> _calls = [], _procedures = [];
+    private readonly List<string> _basePaths = [], _endpoints = [];
+    private readonly HashSet<string> _read = [];
     private int _length;
 
     public ScriptApi(IEnumerable<Site> sites)
     {
-        foreach (var site in sites.Where(static site => site.Root.IsHtml)) ReadScripts(site);
+        foreach (var site in sites) Read(site);
+    }
+
+    /// <summary>Gets the paths at which the scripts may use GraphQL.</summary>
+    public IEnumerable<string> Endpoints => _endpoints.Where(PathNames.IsGraphQl).Distinct();
+
+    /// <summary>Gets the texts in the scripts that look like GraphQL.</summary>
+    public List<string> Documents { get; } = [];
+
+    /// <summary>Reads the scripts of a site's start pages that are not known yet.</summary>
+    public void Read(Site site)
+    {
+        foreach (var page in site.StartPages) ReadScripts(site, page);
     }
 
     /// <summary>Gets the API that the scripts call at a site; null if they write nothing there.</summary>
-    public Api? At(Site site)
+    /// <param name="site">The site.</param>
+    /// <param name="graphQl">Its GraphQL endpoints, whose operations are found in another way.</param>
+    public Api? At(Site site, IReadOnlyList<string> graphQl)
     {
-        var calls = _calls.Where(static call => !PathNames.IsStatic(call.Route))
-            .GroupBy(static call => (call.Method, call.Route))
+        var trpc = _endpoints.Find(static path => !PathNames.IsGraphQl(path));
+        var procedures = trpc is null ? [] : _procedures.Select(call => call with { Route = trpc + call.Route });
+        var calls = _calls.Concat(procedures)
+            .Where(call => !PathNames.IsStatic(call.Route) && call.Route != trpc && !graphQl.Contains(call.Route))
+            .GroupBy(static call => (call.Method, call.Route, call.Procedure))
             .Select(static same => same.MaxBy(static call => call.Body?.Properties?.Count ?? 0)!)
             .Take(MaxCalls).ToList();
         if (calls.TrueForAll(static call => call.Method == "GET") || BasePathAt(site, calls) is not { } basePath)
@@ -54,7 +73,7 @@ internal sealed class ScriptApi
 
     private static ApiOperation OperationOf(ScriptCall call, string method)
     {
-        var operation = new ApiOperation(method, call.Route, []) { IsGuessed = true };
+        var operation = new ApiOperation(method, call.Route, []) { IsGuessed = true, Procedure = call.Procedure };
         if (method is "GET" or "DELETE") return operation;
         var end = call.Route[call.Route.TrimEnd('/').LastIndexOf('/')..];
         var isAboutAccount = OperationNames.IsLogin(end) || OperationNames.IsSignUp(end);
@@ -77,24 +96,25 @@ internal sealed class ScriptApi
             Send(site, "GET", route) is { Status: 405 } or { Status: not (0 or 404), IsHtml: false };
     }
 
-    private void ReadScripts(Site site)
+    private void ReadScripts(Site site, Reply page)
     {
         var targets = new List<string>();
-        foreach (var element in new Page(site.Root.Body).Document.Scripts)
+        foreach (var element in new Page(page.Body).Document.Scripts)
         {
-            if (element.GetAttribute("src") is { } link) Follow([link], site.Root);
+            if (element.GetAttribute("src") is { } link) Follow([link], page);
             else site.Explorer.Try($"a script in the start page of {site.Name}", () => ReadInline(element.Text));
         }
 
         for (var next = 0; next < Math.Min(targets.Count, MaxScripts); next++)
         {
+            if (!_read.Add(site.Origin + targets[next])) continue;
             var name = $"the script `{Page.Excerpt(targets[next], LongestName)}` of {site.Name}";
-            var reply = site.Explorer.Send(site.Get(targets[next]) with { Name = "check" }).Reply;
+            var reply = site.Read(targets[next]);
             if (reply is { IsSuccess: true, IsHtml: false }) site.Explorer.Try(name, () => ReadFile(name, reply));
         }
 
         // A script element can also have a template or data, so one that cannot be parsed needs no note.
-        void ReadInline(string text) => Follow(Read(text)?.Imports ?? [], site.Root);
+        void ReadInline(string text) => Follow(Read(text)?.Imports ?? [], page);
 
         void ReadFile(string name, Reply reply)
         {
@@ -124,7 +144,10 @@ internal sealed class ScriptApi
         _length += text.Length;
         var script = new PageScript(text);
         _calls.AddRange(script.Calls);
+        _procedures.AddRange(script.Procedures);
         _basePaths.AddRange(script.BasePaths);
+        _endpoints.AddRange(script.Endpoints);
+        Documents.AddRange(script.Documents);
         return script;
     }
 }

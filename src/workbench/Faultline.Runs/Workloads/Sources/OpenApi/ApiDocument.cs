@@ -1,40 +1,21 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Faultline.Programs.Http;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Sending;
+using Faultline.Workbench.Workloads.Sources.Apis;
 using Microsoft.OpenApi;
 using Microsoft.OpenApi.Reader;
 
 namespace Faultline.Workbench.Workloads.Sources.OpenApi;
 
-/// <summary>An operation of an OpenAPI document, with its route such as <c>/orders/{id}</c>.</summary>
-internal sealed record ApiOperation(string Method, string Route, IReadOnlyList<IOpenApiParameter> Parameters)
-{
-    public string Name => $"{Method} {Route}";
-
-    public bool IsRead => Method == "GET";
-
-    /// <summary>Gets whether a script is its source, so that it may have any other parameters and fields.</summary>
-    public bool IsGuessed { get; init; }
-
-    public int Depth => Route.AsSpan().Count('{');
-
-    /// <summary>Gets the type of its body; null if it has none.</summary>
-    public string? MediaType { get; init; }
-
-    public IOpenApiSchema? Schema { get; init; }
-
-    /// <summary>Gets an example of the whole body; null for none.</summary>
-    public JsonNode? Example { get; init; }
-}
-
-/// <summary>An OpenAPI document of version 2, 3.0 or 3.1, as far as it can be read. Nothing else is loaded.</summary>
+/// <summary>The operations of an API, as far as they can be read from OpenAPI 2 to 3.2 or another source.</summary>
 internal sealed partial class ApiDocument
 {
     public const int MaxOperations = 5_000;
 
     private static readonly Uri Location = new("http://document.invalid/");
-    private static readonly string[] Methods = ["get", "post", "put", "patch", "delete"];
+    private static readonly string[] Methods = ["get", "post", "put", "patch", "delete", "query"];
 
     public List<ApiOperation> Operations { get; } = [];
 
@@ -50,16 +31,21 @@ internal sealed partial class ApiDocument
     /// <summary>Gets the path of its first server, such as <c>/api/v1</c>. The host does not count.</summary>
     public string BasePath { get; private set; } = "";
 
+    /// <summary>Gets the host of its first server; null for none.</summary>
+    public string? Host { get; private set; }
+
     /// <summary>Gets the headers in which it takes API keys.</summary>
     public IReadOnlyList<string> KeyHeaders { get; private set; } = [];
 
     /// <summary>Reads JSON or YAML.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="readBeside">Gets the text of a file to which it refers, by a relative path; null for none.</param>
     /// <returns>The document; null if the text does not claim to be one.</returns>
-    public static ApiDocument? Parse(string text)
+    public static ApiDocument? Parse(string text, Func<string, string?>? readBeside = null)
     {
         if (!Signature.IsMatch(text)) return null;
         var document = new ApiDocument { Length = text.Length };
-        document.Try("the document", () => document.Read(ApiText.Parse(text)));
+        document.Try("the document", () => document.Read(ApiText.Parse(text, readBeside)));
         return document;
     }
 
@@ -72,16 +58,18 @@ internal sealed partial class ApiDocument
         _ => 4,
     };
 
-    private static ApiOperation OperationOf(string method, string route, IOpenApiPathItem item)
+    private static ApiOperation OperationOf(string method, string prefix, string route, IOpenApiPathItem item)
     {
         var operation = item.Operations![new HttpMethod(method)];
         var parameters = (operation.Parameters ?? []).Concat(item.Parameters ?? [])
             .Where(static one => one is { Name: not null, In: not null }).DistinctBy(static one => (one.Name, one.In));
         var content = operation.RequestBody?.Content?.OrderBy(static pair => RankOf(pair.Key)).FirstOrDefault();
         var (type, body) = content.GetValueOrDefault();
-        return new ApiOperation(
-            method, route.Split('#', '?')[0].Replace(" ", "%20", StringComparison.Ordinal), [.. parameters])
+        var path = prefix + route.Split('#', '?')[0].Replace(" ", "%20", StringComparison.Ordinal);
+        return new ApiOperation(method, path, [.. parameters])
         {
+            Procedure = route.Split('#', 2).ElementAtOrDefault(1) is [_, ..] name
+                && PlainName.IsMatch(name) ? name : null,
             MediaType = type?.Contains('*', StringComparison.Ordinal) == true ? "application/json" : type,
             Schema = body?.Schema,
             Example = body?.Example ?? body?.Examples?.Values.FirstOrDefault()?.Value,
@@ -98,7 +86,11 @@ internal sealed partial class ApiDocument
         var (document, diagnostic) = new OpenApiJsonReader().Read(root, Location, settings);
         if (document?.Paths is null)
             throw new FormatException(diagnostic?.Errors.FirstOrDefault()?.Message ?? "no paths");
-        BasePath = BasePathOf(root, document);
+        var shared = BasePathOf(root["basePath"]?.ToString(), document.Servers);
+        var hasOwnServers = document.Paths.Values.Any(static item => item.Servers?.Count > 0
+            || item.Operations?.Values.Any(static operation => operation.Servers?.Count > 0) == true);
+        BasePath = hasOwnServers ? "" : shared;
+        Host = HttpRequest.UrlOf(document.Servers?.FirstOrDefault()?.Url ?? "")?.Host;
         KeyHeaders =
         [
             .. (document.Components?.SecuritySchemes?.Values ?? [])
@@ -108,20 +100,35 @@ internal sealed partial class ApiDocument
         foreach (var (route, item) in root["paths"] as JsonObject ?? [])
         {
             if (item is not JsonObject methods || !route.StartsWith('/')) continue;
-            if (methods.ContainsKey("$ref")) Skipped.Add($"`{Printable.Line(route)}` refers to another place");
-            foreach (var method in Methods.Where(methods.ContainsKey).Select(static name => name.ToUpperInvariant()))
-            {
-                var name = $"`{method} {Printable.Line(route)}`";
-                if (!Try(name, () => Add(OperationOf(method, route, document.Paths[route]))))
-                    Unreadable.Add(new ApiOperation(method, route, []));
-            }
+            if (methods.ContainsKey("$ref"))
+                Skipped.Add($"`{Printable.Line(route)}` refers to a place that is missing");
+            var further = (methods["additionalOperations"] as JsonObject ?? []).Select(static pair => pair.Key);
+            foreach (var method in Methods.Where(methods.ContainsKey).Concat(further.Where(IsMethod)))
+                ReadOperation(method.ToUpperInvariant(), route);
+        }
+
+        void ReadOperation(string method, string route)
+        {
+            var name = $"`{method} {Printable.Line(route)}`";
+            if (!Try(name, () => Add(OperationOf(method, PrefixOf(method, route), route, document.Paths[route]))))
+                Unreadable.Add(new ApiOperation(method, route, []));
+        }
+
+        string PrefixOf(string method, string route)
+        {
+            if (!hasOwnServers) return "";
+            var item = document.Paths[route];
+            var servers = item.Operations![new HttpMethod(method)].Servers is [_, ..] own ? own : item.Servers;
+            return servers is [_, ..] ? BasePathOf(null, servers) : shared;
         }
     }
 
-    private static string BasePathOf(JsonObject root, OpenApiDocument document)
+    private static bool IsMethod(string name) => name.Length is >= 3 and <= 16 && name.All(char.IsAsciiLetter);
+
+    private static string BasePathOf(string? written, IList<OpenApiServer>? servers)
     {
-        var server = document.Servers?.FirstOrDefault();
-        var url = root["basePath"]?.ToString() ?? server?.Url ?? "";
+        var server = servers?.FirstOrDefault();
+        var url = written ?? server?.Url ?? "";
         foreach (var (name, variable) in server?.Variables ?? new Dictionary<string, OpenApiServerVariable>())
             url = url.Replace($"{{{name}}}", variable.Default, StringComparison.Ordinal);
         return string.Concat(Routes.SegmentsOf(url).Where(static part => !part.Contains('{', StringComparison.Ordinal))
@@ -132,7 +139,7 @@ internal sealed partial class ApiDocument
     {
         if (Operations.Count == MaxOperations) throw new FormatException($"the limit is {MaxOperations} operations");
         if (operation.Schema is OpenApiSchemaReference { Target: null })
-            throw new FormatException("the schema of its body is missing, or in another file");
+            throw new FormatException("the schema of its body is missing");
         Operations.Add(operation);
     }
 
@@ -154,4 +161,7 @@ internal sealed partial class ApiDocument
 
     [GeneratedRegex("""(?m)(^\uFEFF?['"]?|[{,]\s*")(openapi|swagger)['"]?\s*:\s*['"]?[23]""")]
     private static partial Regex Signature { get; }
+
+    [GeneratedRegex(@"^[A-Za-z0-9_.=-]{1,80}\z")]
+    private static partial Regex PlainName { get; }
 }

@@ -1,45 +1,52 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
+using Faultline.Workbench.Workloads.Sources.Apis;
 
 namespace Faultline.Workbench.Workloads.Sources.OpenApi;
 
-/// <summary>Finds the OpenAPI document of a site: at the usual paths, or through its pages.</summary>
-internal static class ApiFinder
+/// <summary>Finds the OpenAPI documents of a site: where the user says, through its pages, or at usual paths.</summary>
+internal sealed class ApiFinder(Site site)
 {
-    private const int MaxRequests = 45;
+    private const int MaxRequests = 90;
 
-    /// <summary>Gets the API of a site; null if it describes none.</summary>
-    public static Api? Find(Site site)
+    private readonly List<string> _denied = [];
+
+    /// <summary>Gets the APIs that the site describes.</summary>
+    public List<Api> Find()
     {
-        if (ApiDocument.Parse(site.Root.Body) is { } atRoot) return At(site, atRoot, "/");
-        List<string> targets = [.. LinksOf(site.Root).Union(PathNames.ApiDocuments)];
-        for (var next = 0; next < Math.Min(targets.Count, MaxRequests); next++)
-        {
-            var reply = site.Explorer.Send(site.Get(targets[next])).Reply;
-            if (!reply.IsSuccess) continue;
-            if (!reply.IsHtml && ApiDocument.Parse(WithoutScript(reply.Body)) is { } document)
-                return At(site, document, targets[next]);
+        var given = site.Leads.Given.Select(target => FindAmong([target])).OfType<Api>().ToList();
+        if (given.Count > 0) return given;
+        if (ApiDocument.Parse(site.Root.Body) is { } atRoot) return [At(site, atRoot, "/")];
 
-            var links = LinksOf(reply).Except(targets.Take(next + 1)).ToList();
-            targets.RemoveAll(links.Contains);
-            targets.InsertRange(next + 1, links);
-        }
-
-        return null;
+        var folders = site.StartPages.Select(static page => Site.TargetOf(".", page)).OfType<string>()
+            .Where(static folder => folder != "/");
+        string[] targets =
+        [
+            .. LinksOf(site.Root), .. site.StartPages.SelectMany(LinksOf),
+            .. site.Leads.Mentioned.Where(PathNames.MayBeDocument), .. PathNames.ApiDocuments,
+            .. folders.SelectMany(static folder => PathNames.NearDocuments.Select(name => folder + name)),
+        ];
+        return FindAmong([.. targets.Distinct()]) is { } found ? [found] : [];
     }
 
-    /// <summary>Finds the path below which the routes of a document are. A proxy may add or remove a part.</summary>
-    public static Api At(Site site, ApiDocument document, string? target = null)
-    {
-        var reads = document.Operations.Where(static read => read is { IsRead: true, Depth: 0, Route: not "/" })
-            .Take(3);
-        string[] candidates = [document.BasePath, "", target?[..target.Split('?')[0].LastIndexOf('/')] ?? ""];
-        var basePath = candidates.Union(PathNames.ApiPrefixes).FirstOrDefault(HasRoutes, document.BasePath);
-        return new Api(site, document, basePath) { Target = target };
+    /// <summary>Tries the targets again that have asked for a login; null if none has a document.</summary>
+    public Api? FindDenied() => FindAmong([.. _denied]);
 
-        bool HasRoutes(string path) => reads.Any(read =>
-            site.Explorer.Send(site.Get(path + read.Route)).Reply is { Status: not (0 or 404), IsHtml: false });
+    /// <summary>Gets a document at the path below which its routes are, or else at the one that it names.</summary>
+    public static Api At(Site site, ApiDocument document, string? target = null) =>
+        new(site, document, BasePathAt(site, document, target) ?? document.BasePath) { Target = target };
+
+    /// <summary>Finds the path below which a site has the routes; null for none. A proxy may change a part.</summary>
+    public static string? BasePathAt(Site site, ApiDocument document, string? target = null)
+    {
+        var plain = document.Operations.Where(static one => one is { Depth: 0, Route: not "/" })
+            .Where(static one => !OperationNames.IsHazard(one.Route)).ToList();
+        var reads = plain.FindAll(static operation => operation.IsRead);
+        var routes = (reads.Count > 0 ? reads : plain).Select(static operation => operation.Route).Take(3).ToList();
+        string[] candidates = [document.BasePath, "", target?[..target.Split('?')[0].LastIndexOf('/')] ?? ""];
+        return candidates.Union(PathNames.ApiPrefixes).FirstOrDefault(path => routes.Exists(route =>
+            site.Explorer.Send(site.Get(path + route)).Reply is { Status: not (0 or 404), IsHtml: false }));
     }
 
     /// <summary>Reads a document again with other headers; null unless it then has more operations.</summary>
@@ -47,12 +54,18 @@ internal static class ApiFinder
     {
         if (api.Target is null) return null;
         var reply = api.Site.Explorer.Send(api.Site.Get(api.Target) with { Headers = headers }).Reply;
-        var isLonger = reply.IsSuccess && reply.Body.Length > api.Document.Length;
-        var document = isLonger ? ApiDocument.Parse(WithoutScript(reply.Body)) : null;
+        var isLonger = reply.IsSuccess && WithoutScript(reply.Body).Length > api.Document.Length;
+        var document = isLonger ? DocumentIn(api.Site, reply) : null;
         return document?.Operations.Count > api.Document.Operations.Count
             ? new Api(api.Site, document, api.BasePath)
             : null;
     }
+
+    private static ApiDocument? DocumentIn(Site site, Reply reply) =>
+        ApiDocument.Parse(WithoutScript(reply.Body), path =>
+            Site.TargetOf(path, reply) is { } target && site.Read(target) is { IsSuccess: true, IsHtml: false } other
+                ? other.Body
+                : null);
 
     private static IEnumerable<string> LinksOf(Reply page) => PathNames.DocumentLinksIn(page.Body)
         .Select(link => Site.TargetOf(link, page)).OfType<string>()
@@ -65,5 +78,22 @@ internal static class ApiFinder
         if (body.Split("\"swaggerDoc\":", 2) is not [_, var rest]) return body;
         var end = rest.LastIndexOf("\"customOptions\"", StringComparison.Ordinal);
         return end < 0 ? "" : rest[..end].TrimEnd().TrimEnd(',');
+    }
+
+    private Api? FindAmong(List<string> targets)
+    {
+        for (var next = 0; next < Math.Min(targets.Count, MaxRequests); next++)
+        {
+            var reply = site.Read(targets[next]);
+            if (Site.IsDenial(reply) && !_denied.Contains(targets[next])) _denied.Add(targets[next]);
+            if (!reply.IsSuccess || (reply.Body == site.Root.Body && targets.Count > 1)) continue;
+            if (!reply.IsHtml && DocumentIn(site, reply) is { } document) return At(site, document, targets[next]);
+
+            var links = LinksOf(reply).Except(targets.Take(next + 1)).ToList();
+            targets.RemoveAll(links.Contains);
+            targets.InsertRange(next + 1, links);
+        }
+
+        return null;
     }
 }

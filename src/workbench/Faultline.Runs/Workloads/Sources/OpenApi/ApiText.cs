@@ -8,7 +8,7 @@ namespace Faultline.Workbench.Workloads.Sources.OpenApi;
 
 /// <summary>Turns the text of an OpenAPI document into JSON, and repairs the usual slips of its authors.</summary>
 /// <remarks>
-/// The library's reader gives up a whole part at such a slip. Responses are left out, since real ones say more.
+/// The library's reader gives up a whole part at such a slip.
 /// </remarks>
 internal sealed class ApiText
 {
@@ -18,21 +18,23 @@ internal sealed class ApiText
     private int _nodes;
 
     /// <exception cref="Exception">The text is no mapping of JSON or YAML, or is too large.</exception>
-    public static JsonObject Parse(string text)
+    public static JsonObject Parse(string text, Func<string, string?>? readBeside)
     {
-        text = text.TrimStart('\uFEFF');
-        var root = (text.AsSpan().TrimStart() is ['{', ..] ? ReadJson(text) : new ApiText().ReadYaml(text))!.AsObject();
+        var root = Read(text)!.AsObject();
         if (root["swagger"] is not null) root["swagger"] = "2.0";
-        else root["openapi"] = $"{root["openapi"]}" is ['3', '.', '1' or '2', ..] ? "3.1.0" : "3.0.3";
+        else root["openapi"] = $"{root["openapi"]}" is ['3', '.', >= '1' and <= '9', ..] ? "3.2.0" : "3.0.3";
         root["info"] = new JsonObject { ["title"] = "", ["version"] = "" };
         root.Remove("host");
         root.Remove("responses");
-        foreach (var item in ObjectsIn(root["paths"]))
-            foreach (var operation in ObjectsIn(item))
-                operation["responses"] = new JsonObject();
-
+        new ApiReferences(root, path => readBeside?.Invoke(path) is { } other ? Read(other) : null).Resolve();
         CutLoops(root, root);
         return root;
+    }
+
+    private static JsonNode? Read(string text)
+    {
+        text = text.TrimStart('\uFEFF');
+        return text.AsSpan().TrimStart() is ['{', ..] ? ReadJson(text) : new ApiText().ReadYaml(text);
     }
 
     private static List<JsonObject> ObjectsIn(JsonNode? node) => node switch

@@ -29,7 +29,7 @@ internal sealed partial class Recorder(string prefix)
     /// <summary>A shorter value can be equal to another by chance, so the names must agree too.</summary>
     private const int Distinctive = 8;
 
-    private const int MaxValuesOfResponse = 2_000;
+    private const int MaxValuesOfResponse = 2_000, MaxOffersOfValue = 200;
 
     private static readonly TimeSpan ShortestDelay = TimeSpan.FromMilliseconds(450);
 
@@ -233,8 +233,13 @@ internal sealed partial class Recorder(string prefix)
                 || (reply.Status != 201 && _offers[value].Count > 0 && Routes.SegmentsOf(exchange.Target).Contains(
                     value));
             if (isRepeated && Nouns.IsId(name)) continue;
-            _offers[value].Add(
-                new(expression, name, noun, counterparts[expression].FirstOrDefault().Value, !step.IsRead));
+
+            // Of equal offers only the latest is ever used, and a common value would collect thousands.
+            var latest =
+                new Offer(expression, name, noun, counterparts[expression].FirstOrDefault().Value, !step.IsRead);
+            _offers[value].RemoveAll(offer => offer with { Expression = expression } == latest);
+            if (_offers[value].Count == MaxOffersOfValue) _offers[value].RemoveAt(0);
+            _offers[value].Add(latest);
         }
     }
 

@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
+using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Microsoft.OpenApi;
 
-namespace Faultline.Workbench.Workloads.Sources.OpenApi;
+namespace Faultline.Workbench.Workloads.Sources.Apis;
 
 /// <summary>A route with values for its parameters.</summary>
 /// <param name="Text">The path with expressions.</param>
@@ -26,7 +27,7 @@ internal sealed partial class PathBinder(Site site, ApiDocument document, string
     private const int MaxCandidates = 8;
 
     private readonly ILookup<string, ApiOperation> _reads =
-        document.Operations.Where(static operation => operation.IsRead).ToLookup(static read => ShapeOf(read.Route));
+        document.Operations.Where(static one => one.Method == "GET").ToLookup(static read => ShapeOf(read.Route));
 
     private readonly Dictionary<string, bool> _exists = [];
     private readonly HashSet<string> _listed = [];
@@ -61,6 +62,7 @@ internal sealed partial class PathBinder(Site site, ApiDocument document, string
     {
         if (!Learns || !_listed.Add(path.Seen)) return;
         var sent = site.Explorer.Send(Read(read, path.Text));
+        if (sent.HasWorked) objects.Words.Take(sent.Reply);
         if (objects.AddListed(sent, path.Seen)) site.Explorer.Keep(sent.Step with { IsSetup = true });
     }
 
@@ -112,6 +114,7 @@ internal sealed partial class PathBinder(Site site, ApiDocument document, string
             .Concat(objects.Named(Nouns.OfRoute(collection)).Take(3))
             .Concat(objects.All.Where(one => Nouns.Of(names[0]) != "" && one.Fields.ContainsKey(Nouns.Plain(names[0])))
                 .Take(2))
+            .Concat(objects.Rows.Where(row => row.Noun == Nouns.OfRoute(collection)).Take(2))
             .ToList();
         return Enumerable.Range(0, 2).SelectMany(rank => owners.Select(owner => Fill(parent, part, owner, name =>
                 SchemaOf(operation, name).Choices.Select(ApiValue.Of).FirstOrDefault()

@@ -1,7 +1,8 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Sending;
 
-namespace Faultline.Workbench.Workloads.Sources.OpenApi;
+namespace Faultline.Workbench.Workloads.Sources.Apis;
 
 /// <summary>The choices for the next request of an operation. It learns from the error of the last one.</summary>
 /// <remarks>A field that the error names gets its next value. If it names none, the next stage begins.</remarks>
@@ -32,8 +33,43 @@ internal sealed class Attempt
     /// <summary>Gets the words of the first error that has missed an object. One may be that object's kind.</summary>
     public IReadOnlyList<string> Missed { get; private set; } = [];
 
-    public Attempt Copy() =>
-        new() { _stage = _stage, _blames = new(_blames), Demanded = [.. Demanded], Hints = Hints, Missed = Missed };
+    /// <summary>Gets the fields that are sent with a certain value, or are left out for null.</summary>
+    public Dictionary<string, ApiValue?> Fixed { get; private init; } = [];
+
+    /// <summary>Gets the format of each field for which an error has named one, or for which one is tried.</summary>
+    public Dictionary<string, string> Formats { get; private init; } = [];
+
+    /// <summary>Gets or sets whether fields take their values from <see cref="KnownObjects.Rows"/>.</summary>
+    public bool UsesRows { get; set; }
+
+    /// <summary>Gets the last request that has failed; null for none.</summary>
+    public SentStep? Failure { get; private set; }
+
+    /// <summary>Gets the field with a made-up text whose format the last error has refused; null for none.</summary>
+    public string? Refused { get; private set; }
+
+    public Attempt Copy() => new()
+    {
+        _stage = _stage,
+        _blames = new(_blames),
+        Demanded = [.. Demanded],
+        Hints = Hints,
+        Missed = Missed,
+        Fixed = new(Fixed),
+        Formats = new(Formats),
+        UsesRows = UsesRows,
+    };
+
+    /// <summary>Gets a copy that has learned the same about the fields, and begins at the stage of a style.</summary>
+    public Attempt In(BodyStyle style)
+    {
+        var copy = Copy();
+        copy._stage = Array.FindIndex(Stages, stage => stage.Style == style);
+        return copy;
+    }
+
+    /// <summary>Lets each field begin again with its first value.</summary>
+    public void ForgetBlames() => _blames.Clear();
 
     /// <summary>Gets how many values of a field have been refused.</summary>
     public int BlamesOf(string name) => _blames.GetValueOrDefault(name);
@@ -52,17 +88,22 @@ internal sealed class Attempt
     }
 
     /// <summary>Learns from a request that has failed.</summary>
-    /// <param name="reply">Its reply.</param>
+    /// <param name="sent">The request with its reply.</param>
     /// <param name="fields">Its fields, each with its value, or with null if it was left out.</param>
     /// <param name="isGuessed">Whether no document lists the fields, so that any name in an error may be one.</param>
     /// <returns>Whether another request is worth a try.</returns>
-    public bool Learn(Reply reply, IReadOnlyList<(string Name, string? Value)> fields, bool isGuessed)
+    public bool Learn(SentStep sent, IReadOnlyList<(string Name, string? Value)> fields, bool isGuessed)
     {
-        if (reply.Status is 0 or 401 or 501 || (reply.IsFailure && ++_serverErrors == MaxServerErrors)) return false;
+        var (reply, status) = (sent.Reply, Page.StatusOf(sent.Reply));
+        Failure = sent;
+        Refused = null;
+        if (status is 0 or 401 or 501 || (reply.IsFailure && ++_serverErrors == MaxServerErrors)) return false;
         var (message, demanded) = (MessageOf(reply), Demanded.Count);
-        if (reply.Status == 404 && Missed.Count == 0) (Missed, _repairs) = (Nouns.WordsOf(message), 0);
+        if (status == 404 && Missed.Count == 0) (Missed, _repairs) = (Nouns.WordsOf(message), 0);
         if (isGuessed && Demand(ErrorWords.MentionedIn(message), fields)) return true;
-        if (_repairs == MaxRepairsOfStage || !Repair(message, fields)) return Advance();
+        var named = FieldsIn(message, fields);
+        if (LearnFormat(message, named)) return true;
+        if (_repairs == MaxRepairsOfStage || !Repair(message, fields, named)) return Advance();
 
         // Many servers name one missing field at a time.
         if (Demanded.Count == demanded) _repairs++;
@@ -70,7 +111,7 @@ internal sealed class Attempt
     }
 
     /// <summary>Leaves out the parts of an error that only give it its form, or repeat the request.</summary>
-    private static string MessageOf(Reply reply)
+    public static string MessageOf(Reply reply)
     {
         if (JsonText.Parse(reply.Body) is null) return Page.Describe(reply);
         var leaves = JsonText.Leaves(reply.Body).Take(100).Where(static leaf => !ErrorWords.IsFrame(leaf.Path));
@@ -90,21 +131,16 @@ internal sealed class Attempt
         return missing.Count > 0;
     }
 
-    private bool Repair(string message, IReadOnlyList<(string Name, string? Value)> fields)
+    /// <summary>Gets the fields whose values or names an error has.</summary>
+    private static List<(string Name, string? Value)> FieldsIn(
+        string message, IReadOnlyList<(string Name, string? Value)> fields)
     {
         var words = $" {string.Join(' ', Nouns.WordsOf(message))} ";
         var named = fields.Where(
             input => input.Value is { Length: >= 6 } value && message.Contains(value, StringComparison.Ordinal))
             .ToList();
         if (named.Count == 0) named = [.. fields.Where(input => IsQuoted(input.Name))];
-        if (named.Count == 0) named = [.. fields.Where(input => IsIn(words, input.Name))];
-
-        var omitted = named.Where(static input => input.Value is null).Select(static input => input.Name);
-        if (Demand(ErrorWords.MissingIn(message).Concat(omitted), fields)) return true;
-
-        Hints = [.. ErrorWords.ChoicesIn(message), .. Hints];
-        foreach (var name in named.Select(static input => input.Name).Distinct()) _blames[name] = BlamesOf(name) + 1;
-        return named.Count > 0;
+        return named.Count > 0 ? named : [.. fields.Where(input => IsIn(words, input.Name))];
 
         bool IsQuoted(string name) =>
             "'\"".Any(quote => message.Contains($"{quote}{name}{quote}", StringComparison.Ordinal));
@@ -112,6 +148,27 @@ internal sealed class Attempt
         static bool IsIn(string words, string name) => Nouns.WordsOf(name) is [_, ..] own
             && (words.Contains($" {string.Join(' ', own)} ", StringComparison.Ordinal)
                 || words.Contains($" {string.Concat(own)} ", StringComparison.Ordinal));
+    }
+
+    /// <returns>Whether the error names a format for a field that has had none.</returns>
+    private bool LearnFormat(string message, List<(string Name, string? Value)> named)
+    {
+        if (!ErrorWords.IsAboutFormat(message)) return false;
+        var madeUp = named.FindAll(input => Formats.ContainsKey(input.Name) || SampleValues.IsOwn(input.Value ?? ""));
+        Refused = madeUp.Select(static input => input.Name).FirstOrDefault();
+        var isPlain = madeUp is [{ Value: { } only }] && SampleValues.Text.Match(only).Value == only;
+        return isPlain && ErrorWords.FormatIn(message) is { } format && Formats.TryAdd(madeUp[0].Name, format);
+    }
+
+    private bool Repair(
+        string message, IReadOnlyList<(string Name, string? Value)> fields, List<(string Name, string? Value)> named)
+    {
+        var omitted = named.Where(static input => input.Value is null).Select(static input => input.Name);
+        if (Demand(ErrorWords.MissingIn(message).Concat(omitted), fields)) return true;
+
+        Hints = [.. ErrorWords.ChoicesIn(message), .. Hints];
+        foreach (var name in named.Select(static input => input.Name).Distinct()) _blames[name] = BlamesOf(name) + 1;
+        return named.Count > 0;
     }
 }
 

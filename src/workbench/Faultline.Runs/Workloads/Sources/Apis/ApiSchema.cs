@@ -2,11 +2,14 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Microsoft.OpenApi;
 
-namespace Faultline.Workbench.Workloads.Sources.OpenApi;
+namespace Faultline.Workbench.Workloads.Sources.Apis;
 
 /// <summary>A schema together with all its <c>allOf</c>, and with the first of its alternatives.</summary>
 internal sealed class ApiSchema
 {
+    /// <summary>Marks a list whose properties are its items.</summary>
+    public const string TupleFormat = "tuple";
+
     private const int MaxParts = 24;
 
     private readonly List<IOpenApiSchema> _parts = [];

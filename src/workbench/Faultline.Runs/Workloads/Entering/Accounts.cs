@@ -1,14 +1,26 @@
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Generating;
 
-namespace Faultline.Workbench.Workloads.Generating;
+namespace Faultline.Workbench.Workloads.Entering;
 
 /// <summary>A user. The parts of one from a service's environment are expressions, so no file has them.</summary>
 internal sealed record Account(string User, string Email, string Password)
 {
+    /// <summary>Gets the account in the lines that a user fills in.</summary>
+    public static Account Placeholder { get; } = new("USER", "EMAIL", "PASSWORD");
+
+    /// <summary>Gets whether nothing says that it exists, so that only a session proves a login.</summary>
+    public bool IsGuessed { get; init; }
+
+    /// <summary>Gets the password before a change; null if it is not changed.</summary>
+    public string? OldPassword { get; init; }
+
     /// <summary>Gets the value for a field of a login or a sign-up; null if the field is another one.</summary>
     public string? ValueOf(string input)
     {
+        // A wizard also asks for the account of its database.
+        if (AccountNames.IsOfInfrastructure(input) && !AccountNames.IsEmail(input)) return null;
         if (AccountNames.IsPassword(input)) return Password;
         if (AccountNames.IsEmail(input)) return Email;
         return AccountNames.IsUser(input) ? User : null;
@@ -25,6 +37,10 @@ internal static class Accounts
         var name = values.Next();
         return new Account(name, $"{name}@example.com", SampleValues.Password);
     }
+
+    public static IEnumerable<Account> DefaultsOf(Site site) =>
+        AccountNames.DefaultsOf(site.Explorer.Cluster.ServiceOf(site.Node))
+        .Select(static usual => new Account(usual.User, usual.Email, usual.Password) { IsGuessed = true });
 
     /// <summary>Gets the variables of a node, without those that it only inherits from the user's shell.</summary>
     public static IEnumerable<KeyValuePair<string, string>> VariablesOf(BoundCluster cluster, NodeId node)

@@ -1,0 +1,97 @@
+using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Entering;
+using Faultline.Workbench.Workloads.Sending;
+using Faultline.Workbench.Workloads.Sources.Apis;
+using Faultline.Workbench.Workloads.Sources.Forms;
+
+namespace Faultline.Workbench.Workloads.Generating;
+
+/// <summary>Generates the requests for one site: it gets in, and then uses the APIs and the pages.</summary>
+/// <param name="site">The site.</param>
+/// <param name="survey">Finds its APIs.</param>
+/// <param name="explored">The operations of each API so far. A proxy and its service have the same.</param>
+internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> explored)
+{
+    /// <summary>An API with so many writes is the application, and its pages or another API would repeat it.</summary>
+    private const int WholeApi = 20;
+
+    private Explorer Explorer => site.Explorer;
+
+    private bool HasWholeApi =>
+        Explorer.Reach.Operations.Count(
+            one => one is { Worked: true, Writes: true } && one.Service == site.Name) >= WholeApi;
+
+    /// <param name="login">The user's own login at the site; null for none.</param>
+    /// <exception cref="BadInputException">A URL that the user has given leads nowhere.</exception>
+    public void Run(SentStep? login)
+    {
+        var found = survey.FindAll();
+        CheckGivenUrls(found);
+        var apis = found.FindAll(IsNew);
+        if (apis.Count < found.Count && apis.Count == 0) return;
+
+        var entrance = new Entrance(site, login);
+        var doors = new List<ApiDoor>();
+        Explorer.Try($"the login of {site.Name}", () =>
+        {
+            doors.AddRange(entrance.Open(apis));
+            if (apis.Count == 0) entrance.OpenPages();
+            if (entrance.HasLoggedIn) doors.InsertRange(0, entrance.Open(survey.FindAfterLogin(apis).FindAll(IsNew)));
+            entrance.AddSecondUser();
+        });
+
+        foreach (var door in doors) Explore(door, isAfterRest: doors[0].Api.Endpoint is null);
+        if (doors.Count == 0 || (!HasWholeApi && site.StartPages.Count > 0))
+            Explorer.Try($"the pages of {site.Name}", () => UsePages(entrance.OpenPages(), mayWrite: true));
+        entrance.NoteGap();
+        survey.NoteGaps();
+        if (ProtocolSigns.UsesWebSockets(site.Root.Body)) Explorer.Reach.NoteNotGenerated("WebSockets", site.Name);
+    }
+
+    /// <summary>Adds the reads of a service that only other services should change.</summary>
+    public void OnlyRead()
+    {
+        var found = survey.FindDocuments();
+        foreach (var api in found.Where(IsNew))
+            Explorer.Try($"the API of {site.Name}", () => new ApiExplorer(api).Run(mayWrite: false, logins: []));
+        if (found.Count == 0)
+            Explorer.Try($"the pages of {site.Name}", () => UsePages("/", mayWrite: false));
+    }
+
+    private void UsePages(string arrival, bool mayWrite) => new FormExplorer(site).Run(arrival, mayWrite);
+
+    private bool IsNew(Api api) =>
+        explored.Add(string.Concat(api.Document.Operations.Select(static one => one.Procedure ?? one.Name)));
+
+    private void Explore(ApiDoor door, bool isAfterRest)
+    {
+        var api = door.Api;
+        if (isAfterRest && HasWholeApi && api.Endpoint is { } path && !site.Leads.Given.Contains(path))
+        {
+            Explorer.Reach.Gaps.Add($"GraphQL at {site.Name}{Printable.Line(path)}: it probably repeats the other API. "
+                + "To test it too, give --requests its URL");
+            return;
+        }
+
+        Explorer.Reach.NoteSkipped($"some operations in the API of {site.Name}", api.Document.Skipped);
+        Explorer.Try($"the API of {site.Name}", () => new ApiExplorer(api).Run(mayWrite: true, door.Logins));
+    }
+
+    private void CheckGivenUrls(List<Api> apis)
+    {
+        var known = apis.SelectMany(static api => (string?[])[api.Target, api.Endpoint]);
+        foreach (var target in site.Leads.Given.Except(known).OfType<string>())
+        {
+            var reply = site.Read(target);
+            var url = Printable.Line(site.Origin + target.Split('?')[0]);
+            if (Site.IsDenial(reply) || (reply.IsSuccess && reply.IsHtml) || survey.IsEndpoint(target)) continue;
+            if (!reply.IsSuccess)
+            {
+                throw new BadInputException(
+                    $"{url} gets {reply.Outcome}: give --requests the URL of a document or a start page");
+            }
+
+            Explorer.Reach.Gaps.Add($"the requests from {url}: it is no OpenAPI document, GraphQL endpoint or page");
+        }
+    }
+}
