@@ -86,7 +86,7 @@ public sealed class ConventionTests
         new(ScriptNames.IsApiRoute, ["/api/items"], ["/items"]),
         new(ScriptNames.IsBoolean, ["done"], ["title"]),
         new(ErrorWords.IsFrame, ["$.status", "$.detail[0].input"], ["$.message"]),
-        new(ErrorWords.IsEnvelope, ["$.message", "$.errors[0]"], ["$.errors.title"]),
+        new(ErrorWords.IsEnvelope, ["$.message", "$.errors[0]"], ["$.errors.title", "$.errors.description[0]"]),
         new(ProtocolSigns.IsGraphQl, ["{\"__typename\": 1}"], ["{\"errors\": []}"]),
         new(ProtocolSigns.UsesWebSockets, ["/socket.io/a.js"], ["https://a"]),
         new(LogNames.Includes, ["audit_events", "django_session"], ["catalogs"]),
@@ -140,6 +140,7 @@ public sealed class ConventionTests
     public void An_error_names_fields_values_and_formats()
     {
         Assert.Equal(["title"], ErrorWords.MissingIn("title is required"));
+        Assert.Equal("size", ErrorWords.MissingIn("size Missing data for required field.").First());
         Assert.Equal(["size"], ErrorWords.MentionedIn("bad parameter 'size'"));
         Assert.Equal(["red"], ErrorWords.ChoicesIn("must be one of red, blue"));
         Assert.Equal("date", ErrorWords.FormatIn("Start is not a valid date"));

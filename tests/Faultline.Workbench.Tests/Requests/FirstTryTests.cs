@@ -124,6 +124,25 @@ public sealed class FirstTryTests : IDisposable
         Assert.Contains("# @variant swapped", test.RequestsFile);
     }
 
+    [Fact]
+    public void In_a_large_API_a_write_that_closes_the_others_is_undone() =>
+        AssertWorks(Prepare("planned.py large", HasStore), "PATCH /pause", "DELETE /regions");
+
+    [Fact, Variant]
+    public void A_value_that_no_response_shows_comes_from_the_database()
+    {
+        const string database = """
+              - name: db
+                dependency: true
+                ready: output ready to accept connections
+                command: >-
+                  sh -c 'PATH=$(echo /usr/lib/postgresql/*/bin):$PATH; initdb -N -U app -A trust -D pg
+                  && echo host all all all trust >>pg/pg_hba.conf && exec postgres -D pg -h 0.0.0.0 -k /tmp'
+            """;
+
+        AssertWorks(Prepare("vouchers.py", database), "POST /orders");
+    }
+
     [Theory]
     [InlineData("", Verdict.Broken)]
     [InlineData("fixed", Verdict.Held)]

@@ -1,4 +1,4 @@
-"""planned.py [fixed]: a shop whose writes work only in a certain order, and with certain values."""
+"""planned.py [fixed] [large]: a shop whose writes work only in a certain order, and with certain values."""
 
 import json
 import re
@@ -23,8 +23,11 @@ PATHS = {
     "/orders/{id}/payments": {"post": operation([])},
     "/orders/{id}/state": {"post": operation(["state"], state=TEXT)},
     "/merges": {"post": operation(["fromOrderId", "toOrderId"], fromOrderId=NUMBER, toOrderId=NUMBER)},
-    "/regions": {"post": operation(["mark"], mark=TEXT)},
+    "/pause": {"patch": operation([])},
+    "/regions": {"post": operation(["mark"], mark=TEXT), "delete": {}},
 }
+if "large" in sys.argv:
+    PATHS |= {f"/{first}{second}": {"get": {}} for first in "abcdefgh" for second in "abcdefgh"}
 
 
 def store(*words):
@@ -57,11 +60,13 @@ def on_order(method, number, action, body):
 def respond(method, path, body):
     if path == "/openapi.json":
         return 200, {"openapi": "3.0.0", "paths": PATHS}
-    if method == "POST" and path == "/stocktaking":
+    if method != "GET" and path in ("/stocktaking", "/pause"):
         switches["closed"] = True
         return 200, {}
     if method != "GET" and switches:
         return 503, {"error": "closed"}
+    if method == "DELETE":
+        return 200, {}
     if method == "POST" and path == "/regions":
         if not re.fullmatch("[A-Z]{3}", body.get("mark", "")):
             return 422, {"error": "mark is invalid"}
@@ -90,6 +95,9 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(data)
 
     def do_POST(self):
+        self.do_GET()
+
+    def do_DELETE(self):
         self.do_GET()
 
     def do_PATCH(self):

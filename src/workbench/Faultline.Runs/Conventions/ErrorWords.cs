@@ -54,12 +54,12 @@ internal static partial class ErrorWords
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Frame { get; }
 
-    [GeneratedRegex(@"(?i)\.(message|msg|errors?|detail|loc|description|reason)(\[\d+\])?$")]
+    [GeneratedRegex(@"(?i)\.((message|msg|errors?|detail|loc)(\[\d+\])?|description|reason)$")]
     private static partial Regex Envelope { get; }
 
     [GeneratedRegex("""
         (?i)(?<name>\b(?!(field|is|for|a|missing)\b)[a-z_]\w*)['"\]:]*\ ((is|are)\ )?
-          (required(?!\ (field|prop))|missing(?!\ \w))
+          (required(?!\ (field|prop))|missing(?!\ (?!data\ )\w))
         | (missing|required)\ (\w+\ )?(field|property|parameter|option|key)s?:?\ ['"]?(?<name>[a-z_]\w*)
         | \b(?<name>[a-z_]\w*)(?=(,\ \w+)*\ and\ \w+\ are\ required)
         """, RegexOptions.IgnorePatternWhitespace)]

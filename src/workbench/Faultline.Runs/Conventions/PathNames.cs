@@ -19,7 +19,7 @@ internal static partial class PathNames
         "/openapi/", "/openapi.yml", "/docs/openapi.json", "/docs/swagger.json", "/docs/json", "/redoc", "/schema/",
         "/api/openapi", "/api/openapi.yaml", "/api/docs.json", "/api-docs.json", "/api-docs/v1/swagger.yaml",
         "/v1/openapi.json", "/api/v1/docs", "/api/v1/schema", "/api/v1/swagger.json", "/api/v2/openapi.json",
-        "/api/v2/schema",
+        "/api/v2/schema", "/api/v1/_openapi",
     ];
 
     /// <summary>Gets the same below the path of an application that is not at the root.</summary>

@@ -40,6 +40,9 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> 
             entrance.AddSecondUser();
         });
 
+        // A document behind the login says more than the scripts before it.
+        if (doors.Exists(static door => door.Api.Target is not null))
+            doors.RemoveAll(static door => door.Api.IsGuessed);
         foreach (var door in doors) Explore(door, isAfterRest: doors[0].Api.Endpoint is null);
         if (doors.Count == 0 || (!HasWholeApi && site.StartPages.Count > 0))
             Explorer.Try($"the pages of {site.Name}", () => UsePages(entrance.OpenPages(), mayWrite: true));

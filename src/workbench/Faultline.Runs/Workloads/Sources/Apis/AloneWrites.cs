@@ -11,13 +11,48 @@ internal sealed record WorkingWrite(ApiOperation Operation, Attempt Attempt, Fou
 /// </summary>
 internal sealed class AloneWrites(Api api, ObjectMaker maker)
 {
+    private const int LeastAlike = 3;
+
     /// <summary>The paths of the objects that have been deleted since the last undo.</summary>
     private readonly List<string> _deleted = [];
 
+    /// <summary>Whether a write has worked since the last undo.</summary>
+    private bool _isChanged;
+
     private Explorer Explorer => api.Explorer;
 
-    public List<WorkingWrite> Add(List<ApiOperation> writes) =>
-        [.. writes.OrderBy(RankOf).Select(Add).OfType<WorkingWrite>()];
+    /// <summary>A restore is costly, so a large API is restored only when writes begin to fail alike.</summary>
+    public List<WorkingWrite> Add(List<ApiOperation> writes)
+    {
+        var worked = new List<WorkingWrite>();
+        var failed = new List<(ApiOperation Operation, string? Error)>();
+        var suspected = new HashSet<string>();
+        foreach (var operation in writes.OrderBy(RankOf))
+        {
+            var attempt = FirstAttempt(operation);
+            if (Add(operation, attempt) is { } write)
+            {
+                worked.Add(write);
+                continue;
+            }
+
+            failed.Add((operation, attempt.Error));
+            var alike = failed.FindAll(other => other.Error == attempt.Error);
+            var isSuspicious = _isChanged && (attempt.IsClosed || alike.Count >= LeastAlike);
+            if (!isSuspicious || attempt.Error is not { } error || !suspected.Add(error)) continue;
+
+            Undo();
+            var again = alike.Select(other => Add(other.Operation, FirstAttempt(other.Operation)))
+                .OfType<WorkingWrite>().ToList();
+            worked.AddRange(again);
+            failed.RemoveAll(alike.Contains);
+            if (again.Count > 0 || attempt.IsClosed) suspected.Remove(error);
+        }
+
+        foreach (var operation in writes.Except(worked.Select(static write => write.Operation)))
+            Explorer.Promote(api.NameOf(operation));
+        return worked;
+    }
 
     /// <summary>Parts are deleted before their wholes, so that little must be undone.</summary>
     private static (int, int) RankOf(ApiOperation write) => write switch
@@ -28,17 +63,18 @@ internal sealed class AloneWrites(Api api, ObjectMaker maker)
         _ => (1, -write.Depth),
     };
 
-    private WorkingWrite? Add(ApiOperation operation)
+    private Attempt FirstAttempt(ApiOperation operation) => maker.CreationOf(operation)?.Attempt.Copy() ?? new();
+
+    private WorkingWrite? Add(ApiOperation operation, Attempt attempt)
     {
         if (_deleted.Count > 0 && api.Bind(operation).Take(1).Any(IsDeleted)) Undo();
         var creation = maker.CreationOf(operation);
-        var attempt = creation?.Attempt ?? new Attempt();
         var found = api.Search(operation, attempt).FirstOrDefault(
             one => (creation?.HasWritten != true || one.Sent.HasWritten) && !maker.IsRepeatedAction(one.Step));
         if (found is null && creation is null) found = maker.LastResort.Search(operation, ref attempt);
-        if (found is null) Explorer.Promote(api.NameOf(operation));
         if (found is null || found.Step.IsQuery) return null;
 
+        _isChanged = true;
         Explorer.Add(found.Step with { IsAlone = true });
         AddReadsOf(operation, found);
         if (found.Step.IsDeletion) _deleted.Add(found.Path.Seen + '/');
@@ -62,6 +98,7 @@ internal sealed class AloneWrites(Api api, ObjectMaker maker)
     private void Undo()
     {
         _deleted.Clear();
+        _isChanged = false;
         Explorer.Undo();
     }
 

@@ -51,6 +51,9 @@ internal sealed class Api
     /// <summary>Gets the path of its GraphQL endpoint; null for another kind of API.</summary>
     public string? Endpoint => Document.Operations is [{ Call: not null } first, ..] ? first.Route : null;
 
+    /// <summary>Gets whether scripts are its source.</summary>
+    public bool IsGuessed => Document.Operations is [{ IsGuessed: true }, ..];
+
     public KnownObjects Objects { get; } = new();
 
     public PathBinder Paths { get; }

@@ -45,6 +45,14 @@ internal sealed class Attempt
     /// <summary>Gets the last request that has failed; null for none.</summary>
     public SentStep? Failure { get; private set; }
 
+    /// <summary>Gets its error without what differs between requests; null if another step cannot be to blame.</summary>
+    public string? Error => Failure is { Reply: var reply } && Page.StatusOf(reply) is not (0 or 404 or 405)
+        ? SampleValues.Text.Replace(ValueShapes.Blur($"{reply.Status} {MessageOf(reply)}"), "")
+        : null;
+
+    /// <summary>Gets whether the server has said that it takes no such request now.</summary>
+    public bool IsClosed => Failure?.Reply.Status is 423 or 503;
+
     /// <summary>Gets the field with a made-up text whose format the last error has refused; null for none.</summary>
     public string? Refused { get; private set; }
 
@@ -111,7 +119,7 @@ internal sealed class Attempt
     }
 
     /// <summary>Leaves out the parts of an error that only give it its form, or repeat the request.</summary>
-    public static string MessageOf(Reply reply)
+    private static string MessageOf(Reply reply)
     {
         if (JsonText.Parse(reply.Body) is null) return Page.Describe(reply);
         var leaves = JsonText.Leaves(reply.Body).Take(100).Where(static leaf => !ErrorWords.IsFrame(leaf.Path));

@@ -1,6 +1,3 @@
-using Faultline.Workbench.Conventions;
-using Faultline.Workbench.Workloads.Sending;
-
 namespace Faultline.Workbench.Workloads.Sources.Apis;
 
 /// <summary>Finds the kept step after which other writes fail alike, such as one that closes the shop.</summary>
@@ -28,26 +25,21 @@ internal sealed class Blockers(Api api)
         return false;
     }
 
-    private static bool IsClosed(Attempt attempt) => attempt.Failure?.Reply.Status is 423 or 503;
-
     private static bool IsSwitch(Creation creation) => creation is { HasMadeObject: false, Operation.HasObject: false };
-
-    private static string ErrorOf(SentStep failure) =>
-        SampleValues.Text.Replace(ValueShapes.Blur($"{failure.Reply.Status} {Attempt.MessageOf(failure.Reply)}"), "");
 
     /// <summary>Gets the first of each group of writes with one error, and its place in the history.</summary>
     private IEnumerable<(Creation, int)> AlikeFailures(List<Creation> history)
     {
         var worked = history.Where(static one => one.Kept.Count > 0).Select(static one => one.Operation).ToHashSet();
         var firstTries = history.Index().DistinctBy(static one => one.Item.Operation).ToList();
-        var failures = firstTries.Where(one => !worked.Contains(one.Item.Operation)
-            && one.Item.Attempt.Failure is { } failure && Page.StatusOf(failure.Reply) is not (0 or 404 or 405));
-        foreach (var alike in failures.GroupBy(static one => ErrorOf(one.Item.Attempt.Failure!)))
+        var failures = firstTries.Where(one => !worked.Contains(one.Item.Operation))
+            .Where(static one => one.Item.Attempt.Error is not null);
+        foreach (var alike in failures.GroupBy(static one => one.Item.Attempt.Error))
         {
             var (index, first) = alike.First();
             var isMost = 2 * alike.Count() > firstTries.Count(one => one.Index >= index);
             var isCommon = isMost && (api.IsSmall || alike.Count() >= LeastAlike);
-            if (isCommon || IsClosed(first.Attempt)) yield return (first, index);
+            if (isCommon || first.Attempt.IsClosed) yield return (first, index);
         }
     }
 
@@ -86,7 +78,7 @@ internal sealed class Blockers(Api api)
         {
             var attempt = new Attempt();
             if (api.Search(failed.Operation, attempt).Any()) return true;
-            return IsClosed(failed.Attempt) && attempt.Failure?.Reply.Status is 400 or 422;
+            return failed.Attempt.IsClosed && attempt.Failure?.Reply.Status is 400 or 422;
         }
     }
 }
