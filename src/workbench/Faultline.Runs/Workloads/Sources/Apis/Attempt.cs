@@ -45,7 +45,9 @@ internal sealed class Attempt
     /// <summary>Gets the last request that has failed; null for none.</summary>
     public SentStep? Failure { get; private set; }
 
-    /// <summary>Gets its error without what differs between requests; null if another step cannot be to blame.</summary>
+    /// <summary>
+    /// Gets its error without what differs between requests; null if another step cannot be to blame.
+    /// </summary>
     public string? Error => Failure is { Reply: var reply } && Page.StatusOf(reply) is not (0 or 404 or 405)
         ? SampleValues.Text.Replace(ValueShapes.Blur($"{reply.Status} {MessageOf(reply)}"), "")
         : null;
