@@ -28,6 +28,15 @@ public sealed class StackReaderTests
         Assert.Equal("github.com/acme/shop/store/star.go:54 (*DB).Star", Describe(GoStacks.Parse(dump)));
     }
 
+    [Fact]
+    public void Go_names_a_file_without_the_directory_of_its_build()
+    {
+        const string dump = "SIGABRT: abort\n\ngoroutine 7 [syscall]:\n"
+            + "acme.io/shop/models/repo.Star()\n\t/build/work/models/repo/star.go:54 +0x1\n";
+
+        Assert.Equal("models/repo/star.go", Assert.Single(GoStacks.Parse(dump).Frames).FileInModule);
+    }
+
     [Theory]
     [InlineData(GoWriter + GoCaller, "github.com/acme/shop/main.go:30 pay")]
     [InlineData(GoWriter + GoCaller + GoCaller, "Deferred")]
