@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Net.Sockets;
 using System.Threading.Channels;
 using Faultline.Model.Operations;
+using Faultline.Runtime;
 using Faultline.Runtime.Hosting;
 using Faultline.Runtime.Storage;
 using Faultline.Runtime.Transport;
@@ -63,18 +65,26 @@ public sealed class RunningSystem : IAsyncDisposable
     public async Task<string?> DoAsync(string command)
     {
         if (Restarts!.Read(command) is { } operation) return await AskAsync(operation).ConfigureAwait(false);
+        var nodes = Restarts.Nodes ?? _cluster.Nodes;
         if (command.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [("kill" or "start") and var verb, var name]
-            || !NodeId.TryParse(name, out var id) || !_cluster.Nodes.Contains(id))
-            return $"\"{command}\" is no command: type `kill` or `start` and a node from {_cluster.Nodes[0]} to {_cluster.Nodes[^1]}";
+            || !NodeId.TryParse(name, out var id) || !nodes.Contains(id))
+            return $"\"{command}\" is no command: type `kill` or `start` and a node from {nodes[0]} to {nodes[^1]}";
         if (verb == "kill" != _nodes.ContainsKey(id)) return $"{id} {(verb == "kill" ? "does not run" : "is running")}";
         if (verb == "start")
         {
-            Add(id, Restarts!.Open(id)).Start();
-            return null;
+            try
+            {
+                Add(id, Restarts.Open(id)).Start();
+                return null;
+            }
+            catch (Exception error) when (error is SetupException or SocketException)
+            {
+                return $"{id} cannot start: {error.Message}";
+            }
         }
 
         _nodes.Remove(id, out var node);
-        Restarts!.Killed(id);
+        Restarts.Killed(id);
 
         // Without its sockets it cannot say goodbye.
         node!.Network.Dispose();
@@ -147,7 +157,15 @@ public sealed class RunningSystem : IAsyncDisposable
 /// <param name="Hint">A hint about the other commands.</param>
 public sealed record Restarts(
     Func<NodeId, IServedNetwork> Open, LoopWatch Watch, ChannelReader<string> News, Action<NodeId> Killed, Func<string, Operation?> Read,
-    string Hint);
+    string Hint)
+{
+    /// <summary>The nodes that can be killed; null for all.</summary>
+    internal IReadOnlyList<NodeId>? Nodes { get; init; }
+
+    /// <summary>Creates those of a system that has no news and no further commands.</summary>
+    internal static Restarts Plain(Func<NodeId, IServedNetwork> open) => new(
+        open, new LoopWatch(), Channel.CreateUnbounded<string>().Reader, static _ => { }, static _ => null, Hint: "");
+}
 
 /// <summary>The sockets of a node.</summary>
 public interface IServedNetwork : INodeNetwork, IDisposable

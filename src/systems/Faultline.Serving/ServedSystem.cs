@@ -62,4 +62,8 @@ public sealed record ServeRequest(
 /// <summary>The address of a service.</summary>
 /// <param name="What">The name of the service, such as <c>resolver</c>.</param>
 /// <param name="Address">Its address.</param>
-public sealed record ServedAddress(string What, IPEndPoint Address);
+public sealed record ServedAddress(string What, IPEndPoint Address)
+{
+    /// <summary>The node that serves there. Default: none, for an address that belongs to no single node.</summary>
+    public NodeId Node { get; init; }
+}

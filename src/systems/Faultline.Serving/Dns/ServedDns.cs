@@ -33,20 +33,24 @@ internal sealed class ServedDns : ServedSystem
         var addresses = new List<ServedAddress>();
         var port = request.Port;
 
+        DnsSockets Open(NodeId node)
+        {
+            var own = new IPAddress(DnsWorld.AddressOf(node));
+            return new DnsSockets(node, own, node == world.Resolvers[0] ? [request.Address, own] : [own], port);
+        }
+
         // With any free port, the users' address says which one all others take.
         foreach (var node in cluster.Nodes.OrderBy(node => node != world.Resolvers[0]))
         {
-            var own = new IPAddress(DnsWorld.AddressOf(node));
-            var opened = new DnsSockets(node, own, node == world.Resolvers[0] ? [request.Address, own] : [own], port);
-            sockets.Add(node, opened);
-            port = opened.Port;
-            var shown = node == world.Resolvers[0] ? request.Address : own;
-            addresses.Add(new ServedAddress(RoleOf(world, node), new IPEndPoint(shown, port)));
+            sockets.Add(node, Open(node));
+            port = sockets[node].Port;
+            var shown = node == world.Resolvers[0] ? request.Address : new IPAddress(DnsWorld.AddressOf(node));
+            addresses.Add(new ServedAddress(RoleOf(world, node), new IPEndPoint(shown, port)) { Node = node });
         }
 
         var name = zones.Length == 0 ? "www.example.test" : $"{zones[0].Origin} SOA";
         var example = string.Create(CultureInfo.InvariantCulture, $"dig @{request.Address} -p {port} {name}");
-        return sockets.Start(system, cluster, addresses, example);
+        return sockets.Start(system, cluster, addresses, example, Restarts.Plain(Open));
     }
 
     private static Zone Read(string path)

@@ -50,8 +50,8 @@ internal sealed class ServedGossip : ServedSystem
         foreach (var node in cluster.Nodes) sockets.Add(node, new GossipSockets(node, names, watch.Report));
         ServedAddress[] addresses =
         [
-            .. cluster.Nodes.Take(settings.Seeds)
-                .Select(node => new ServedAddress($"{node} (seed)", GossipSockets.AddressOf(names, node))),
+            .. cluster.Nodes.Take(settings.Seeds).Select(node =>
+                new ServedAddress($"{node} (seed)", GossipSockets.AddressOf(names, node)) { Node = node }),
         ];
         var restarts = new Restarts(
             node => new GossipSockets(node, names, watch.Report), watch, watch.News, watch.OnKilled,

@@ -27,17 +27,24 @@ internal sealed class MailSockets(
     private static readonly NodeId Stranger = NodeId.Node(int.MaxValue);
 
     private readonly List<(ConnectionListener Listener, Func<Socket, Task> Serve)> _listeners = [];
+    private readonly List<(IPEndPoint Address, bool IsForReaders)> _ports = [];
     private readonly ConcurrentDictionary<long, SmtpCaller> _callers = new();
     private readonly ConcurrentDictionary<long, PopCaller> _readers = new();
     private readonly ConcurrentDictionary<long, SmtpCall> _calls = new();
     private long _last;
 
     /// <summary>Takes mail at an address.</summary>
-    public IPEndPoint ListenForMail(IPEndPoint address) => Listen(address, TakeMailAsync);
+    public IPEndPoint ListenForMail(IPEndPoint address) => Listen(address, isForReaders: false);
 
     /// <summary>Lets users read their mail at an address.</summary>
     /// <returns>The address with its port.</returns>
-    public IPEndPoint ListenForReaders(IPEndPoint address) => Listen(address, LetReadAsync);
+    public IPEndPoint ListenForReaders(IPEndPoint address) => Listen(address, isForReaders: true);
+
+    /// <summary>Opens the ports that the node had before it was killed.</summary>
+    public void ListenAs(MailSockets earlier)
+    {
+        foreach (var (address, isForReaders) in earlier._ports) Listen(address, isForReaders);
+    }
 
     public void Start(NodeLoop loop)
     {
@@ -69,12 +76,13 @@ internal sealed class MailSockets(
         foreach (var call in _calls.Values) call.Dispose();
     }
 
-    private IPEndPoint Listen(IPEndPoint address, Func<Socket, Task> serve)
+    private IPEndPoint Listen(IPEndPoint address, bool isForReaders)
     {
         try
         {
             var listener = new ConnectionListener(address, MaxConnections);
-            _listeners.Add((listener, serve));
+            _listeners.Add((listener, isForReaders ? LetReadAsync : TakeMailAsync));
+            _ports.Add((listener.Address, isForReaders));
             return listener.Address;
         }
         catch (SocketException error)

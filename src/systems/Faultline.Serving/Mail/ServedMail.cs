@@ -42,7 +42,22 @@ internal sealed class ServedMail : ServedSystem
         var addresses = Listen(world, request, sockets, servers);
         var port = addresses[0].Address.Port.ToString(CultureInfo.InvariantCulture);
         var example = $"swaks --server {request.Address} --port {port} --from a@x.test --to b@y.test";
-        return sockets.Start(system, cluster, addresses, example);
+        return sockets.Start(system, cluster, addresses, example, Restarts.Plain(Reopen));
+
+        MailSockets Reopen(NodeId node)
+        {
+            var opened = new MailSockets(node, world.Settings, servers, loops);
+            try
+            {
+                opened.ListenAs(sockets[node]);
+                return opened;
+            }
+            catch (SetupException)
+            {
+                opened.Dispose();
+                throw;
+            }
+        }
     }
 
     private static List<ServedAddress> Listen(
@@ -53,12 +68,16 @@ internal sealed class ServedMail : ServedSystem
 
         // Any password will do, so mailboxes are for this machine alone.
         var readers = first.ListenForReaders(new IPEndPoint(IPAddress.Loopback, request.Port == 0 ? 0 : request.Port + 1));
-        var addresses = new List<ServedAddress> { new("mail (SMTP)", mail), new("mailboxes (POP3)", readers) };
+        List<ServedAddress> addresses =
+        [
+            new("mail (SMTP)", mail) { Node = world.Servers[0] },
+            new("mailboxes (POP3)", readers) { Node = world.Servers[0] },
+        ];
         foreach (var node in world.Servers.Concat(world.Relays))
         {
             var own = sockets[node].ListenForMail(new IPEndPoint(new IPAddress(DnsWorld.AddressOf(node)), mail.Port));
             servers.Add(node, own);
-            addresses.Add(new ServedAddress(world.DomainOf(node) ?? "relay", own));
+            addresses.Add(new ServedAddress(world.DomainOf(node) ?? "relay", own) { Node = node });
         }
 
         return addresses;

@@ -38,8 +38,13 @@ internal sealed class ServedOffload : ServedSystem
         var page = new SpeechPage(new IPEndPoint(request.Address, request.Port), devices);
         devices[0].Value.Page = page;
         var addresses = new List<ServedAddress> { new("sound files (HTTP)", page.Address) };
-        addresses.AddRange(sockets.Take(servers).Select(static pair => new ServedAddress($"server {pair.Key}", pair.Value.Address)));
+        foreach (var (node, opened) in sockets.Take(servers))
+            addresses.Add(new ServedAddress($"server {node}", opened.Address) { Node = node });
         var example = string.Create(CultureInfo.InvariantCulture, $"curl --data-binary @FILE.wav http://{page.Address}");
-        return sockets.Start(system, cluster, addresses, example);
+
+        // The devices stand for the user's own phone.
+        var restarts = Restarts.Plain(node => new SpeechSockets(node, system.Codec, sockets[node].Address.Port));
+        restarts = restarts with { Nodes = [.. cluster.Nodes.Take(servers)] };
+        return sockets.Start(system, cluster, addresses, example, restarts);
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Faultline.Internet.Dns;
 using Faultline.Internet.Phone;
@@ -20,15 +21,21 @@ internal sealed class ServedPhone : ServedSystem
         var cluster = CreateCluster(system, NodesOf(system, request), 0, request.Options);
         using var sockets = new OpenSockets<PhoneSockets>();
         var addresses = new List<ServedAddress>();
+        var switches = new ConcurrentDictionary<NodeId, PhoneSockets>();
+        PhoneSockets Open(NodeId node, IPEndPoint address) =>
+            switches[node] = new PhoneSockets(node, address, phones, switches);
+
         foreach (var node in cluster.Nodes)
         {
             var own = sockets.Count == 0 ? request.Address : new IPAddress(DnsWorld.AddressOf(node));
-            var opened = new PhoneSockets(node, new IPEndPoint(own, request.Port), phones, sockets);
+            var opened = Open(node, new IPEndPoint(own, request.Port));
             sockets.Add(node, opened);
             phones.Add(node, opened.Address);
-            addresses.Add(new ServedAddress($"switch of numbers {node.Number:000}xxxx", opened.Address));
+            addresses.Add(new($"switch of numbers {node.Number:000}xxxx", opened.Address) { Node = node });
         }
 
-        return sockets.Start(system, cluster, addresses, $"sipp -sn uac {addresses[0].Address} -i {request.Address} -r 10 -m 100");
+        var example = $"sipp -sn uac {addresses[0].Address} -i {request.Address} -r 10 -m 100";
+        var restarts = Restarts.Plain(node => Open(node, switches[node].Address));
+        return sockets.Start(system, cluster, addresses, example, restarts);
     }
 }

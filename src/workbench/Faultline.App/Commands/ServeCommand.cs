@@ -54,21 +54,32 @@ internal static class ServeCommand
         await using var running = request.Files.Count == 0
             ? system.Start(request)
             : InputFile.WithinMemory(string.Join(" with ", request.Files), () => system.Start(request));
-        var table = new PlainTable("server", "address");
-        foreach (var (what, address) in running.Addresses) table.Add(what, address.ToString());
+        var table = new PlainTable("server", "node", "address");
+        foreach (var served in running.Addresses)
+            table.Add(served.What, served.Node.IsNone ? "" : $"{served.Node}", served.Address.ToString());
         table.Write();
         Terminal.Line($"Try: {running.Example}");
         if (running.Restarts is { } restarts)
         {
-            Terminal.Line("Type `kill n7` to kill a node, and `start n7` to start it again.");
-            Terminal.Line(restarts.Hint);
+            Terminal.Line("Type `kill n1` to kill a node, and `start n1` to start it again.");
+            if (restarts.Hint.Length > 0) Terminal.Line(restarts.Hint);
             _ = ShowAsync(restarts.News, cancellation);
-            _ = ObeyAsync(running, cancellation);
+            if (!IsInBackground()) _ = Task.Run(() => ObeyAsync(running, cancellation), cancellation);
         }
 
         Terminal.Line("Press Ctrl-C to stop it.");
         await StoppableCommand.ServeAsync(running.Failed, time: null, cancellation).ConfigureAwait(false);
         return ExitCode.Held;
+    }
+
+    /// <summary>A job in the background of a shell is suspended if it reads from the terminal.</summary>
+    private static bool IsInBackground()
+    {
+        const string status = "/proc/self/stat";
+        const int ownGroup = 2, foregroundGroup = 5;
+        if (Console.IsInputRedirected || !File.Exists(status)) return false;
+        var fields = File.ReadAllText(status).Split(") ")[^1].Split(' ');
+        return fields[ownGroup] != fields[foregroundGroup];
     }
 
     private static async Task ShowAsync(ChannelReader<string> news, CancellationToken cancellation)
