@@ -1,6 +1,7 @@
 using System.Globalization;
 using Faultline.App.Commands;
 using Faultline.Checking.Verdicts;
+using Faultline.Model.Operations;
 using Faultline.Programs;
 using Faultline.Programs.Lines;
 using Faultline.Workbench.Assertions;
@@ -123,7 +124,8 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         {
             var (p50, p99) = (ComparisonWords.Milliseconds(latency.P50), ComparisonWords.Milliseconds(latency.P99));
             var during = Report.Faults.Count > 0 ? " (faults included)" : "";
-            facts.Add("latency", $"p50 {p50}, p99 {p99}, max {ComparisonWords.Milliseconds(latency.Max)}{during}");
+            var longest = ComparisonWords.Milliseconds(latency.Max);
+            facts.Add("latency", $"{SeparateMedians() ?? $"p50 {p50}, p99 {p99}"}, max {longest}{during}");
         }
 
         foreach (var (name, value) in Report.Statistics) facts.Add(name, value);
@@ -218,13 +220,42 @@ internal sealed class RunScreen(CompletedRun run, RunFolder? folder, bool isVerb
         foreach (var (name, statement, result) in Report.Promises)
         {
             var isHeld = result.Verdict == Verdict.Held;
+            var words = isHeld && !showsResults ? Shown(name, statement) : result.Detail;
             if (isHeld && !isAllShown) held.Add(name);
-            else table.Add(name, Screen.CellOf(result.Verdict), isHeld && !showsResults ? statement : result.Detail);
+            else table.Add(name, Screen.CellOf(result.Verdict), words);
         }
 
         table.Write();
         if (held.Count > 0) Terminal.Paragraph($"  Held: {string.Join(", ", held)}", Terminal.Grey);
         Terminal.Line();
+    }
+
+    /// <summary>A time limit that is longer than the run was not put to the test.</summary>
+    private string Shown(string guarantee, string statement)
+    {
+        var limit = run.Setup.Promises.FirstOrDefault(one => one.Name == guarantee)?.Bound ?? TimeSpan.Zero;
+        return limit <= Report.VirtualTime || limit < TimeSpan.FromHours(1)
+            ? statement
+            : $"every client got responses; this run is too short to test the limit of {Figures.Duration(limit)}";
+    }
+
+    /// <summary>If writes take minutes and reads no time, as in a block chain, one median describes neither.</summary>
+    private string? SeparateMedians()
+    {
+        var slow = TimeSpan.FromMinutes(1).TotalMilliseconds;
+        if (Report.ServiceLevels.Latency.P99 < slow) return null;
+        var (reads, writes) = (MedianOf(areReads: true), MedianOf(areReads: false));
+        return reads < 1_000 && writes >= slow
+            ? $"p50 of reads {ComparisonWords.Milliseconds(reads)}, of writes {ComparisonWords.Milliseconds(writes)}"
+            : null;
+    }
+
+    private double MedianOf(bool areReads)
+    {
+        var waits = Report.History.Entries
+            .Where(entry => entry.Outcome == OperationOutcome.Ok && entry.Operation is KvGet == areReads)
+            .Select(static entry => (entry.Completed.Time - entry.Invoked.Time).TotalMilliseconds).Order().ToList();
+        return waits.Count > 0 ? waits[waits.Count / 2] : double.NaN;
     }
 
     private void ShowDecision()
