@@ -14,7 +14,7 @@ public sealed class LabReplayTests(Chromium chromium) : IClassFixture<Chromium>,
     [Theory(Timeout = Chromium.Limit)]
     [InlineData("checkpoint", 2, ".note:has(+ .lanes)", "for key")]
     [InlineData("chat", 2, ".chat:has(.away) ol", @"([a-z]+-\d+).*\1")]
-    [InlineData("paxos", 2, ".note:has(+ .scrolled .life)", "for instance")]
+    [InlineData("paxos", 2, ".note", "for instance")]
     [InlineData("chain", 2, ".block:has(.followers.wrong)", @"work \d+n\d")]
     [InlineData("ids", 1, ".ids.wrong", @"The same id before.*([01]{63})The latest id.*\1")]
     [InlineData("available", 2, ".note:has(+ .lanes)", "for key")]
@@ -35,6 +35,27 @@ public sealed class LabReplayTests(Chromium chromium) : IClassFixture<Chromium>,
         await Expect(page.Locator($"#view {part}")).ToContainTextAsync(new Regex(text));
         await PageRules.AssertKeptAsync(page, $"lab-{lab}", wide: 1280, narrow: 390);
         Assert.Empty(errors);
+    }
+
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task The_diagram_has_the_fields_the_outage_and_the_message_that_left_too_early()
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, "this machine cannot simulate programs");
+        await using var context = await chromium.NewContextAsync(new() { Offline = true });
+        await RunAsync("init", "--lab", "paxos");
+        const string solution = "tests/Faultline.Maelstrom.Tests/Labs/solutions/paxos.py";
+        var withoutFsync = File.ReadAllText(Path.Combine(Checkout.Root, solution))
+            .Replace("os.fsync(journal.fileno())", "pass", StringComparison.Ordinal);
+        File.WriteAllText(Path.Combine(_directory.FullName, "main.py"), withoutFsync);
+        await RunAsync("grade", "--stage", "5", "--no-open");
+        var page = await context.NewPageAsync();
+
+        await page.GotoAsync(new Uri(Path.Combine(_directory.FullName, "faultline-out/grade/replay.html")).AbsoluteUri);
+
+        await Expect(page.Locator("#lifelines text.message").First).ToContainTextAsync(new Regex(@"ballot=\[\d"));
+        await Expect(page.Locator("#lifelines text.down").First).ToHaveTextAsync("loses power");
+        await Expect(page.Locator("#lifelines text.early").First).ToContainTextAsync("before its write was durable");
+        await Expect(page.Locator("#lifelines text.wrong")).ToHaveCountAsync(1);
     }
 
     public void Dispose() => _directory.Delete(recursive: true);

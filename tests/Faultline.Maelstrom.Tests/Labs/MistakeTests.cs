@@ -3,7 +3,7 @@ using Faultline.Workbench.Labs;
 
 namespace Faultline.Maelstrom.Tests.Labs;
 
-/// <summary>Each mistake of <c>mistakes.txt</c> fails at the stage that is about it.</summary>
+/// <summary>Each mistake of <c>mistakes.txt</c> fails at the stage that is about it, with advice for it.</summary>
 [Slow]
 public sealed class MistakeTests
 {
@@ -25,6 +25,10 @@ public sealed class MistakeTests
 
         var rule = (failure as BrokenRule)?.Rule.Name;
         Assert.True(rule == mistake.Split(" | ")[2], $"{rule}: {failure?.Reason ?? "it passes"}");
+        if (mistake.Split(" | ") is not [_, _, _, _, var advice]) return;
+        var diagnosis = await student.DiagnoseAsync((BrokenRule)failure!);
+        var story = string.Join('\n', LabStory.Tell(diagnosis.Broken).Select(static step => step.Sentence));
+        Assert.True(diagnosis.Advice?.Name == advice, $"{diagnosis.Advice?.Name}: {diagnosis.AdviceText}\n{story}");
     }
 
     [Theory(Explicit = true), MemberData(nameof(Mistakes))]

@@ -26,6 +26,7 @@ public sealed class SolutionTests
     [InlineData("chat.py")]
     [InlineData("chat.gossip.js")]
     [InlineData("paxos.py")]
+    [InlineData("paxos.leases.py")]
     [InlineData("chain.py")]
     [InlineData("ids.py")]
     [InlineData("available.py")]
@@ -42,9 +43,17 @@ public sealed class SolutionTests
     [Theory(Explicit = true)]
     [InlineData("checkpoint.sqlite.py")]
     [InlineData("checkpoint.batches.cs.txt")]
+    [InlineData("checkpoint.generations.py")]
+    [InlineData("checkpoint.pairs.py")]
+    [InlineData("chat.graph.py")]
+    [InlineData("chat.pull.py")]
+    [InlineData("chain.inventory.py")]
+    [InlineData("chain.streams.py")]
     [InlineData("paxos.registers.py")]
+    [InlineData("paxos.slots.py")]
+    [InlineData("paxos.raft.py")]
     [InlineData("ids.microseconds.go")]
-    public Task A_slower_design_passes(string solution) => A_solution_passes(solution);
+    public Task Another_design_passes(string solution) => A_solution_passes(solution);
 
     [Theory, MemberData(nameof(Starters))]
     [InlineData("chat", "csharp")]
@@ -65,7 +74,7 @@ public sealed class SolutionTests
     {
         using var student = new Student("checkpoint", "python");
         student.Replace("node.run()", "open('scratch', 'w').write('x' * 25_000)\nnode.run()");
-        var run = new Schedule(student.Lab.Stages[0], run: 0, seed: 1);
+        var run = new Schedule(student.Lab.Scripts[0].Workload, nodes: 1, seed: 1, "restarts");
         for (var restart = 0; restart < 5; restart++)
         {
             run.Wait(500);
@@ -73,7 +82,7 @@ public sealed class SolutionTests
         }
 
         run.LimitDisksSoFar(60_000);
-        var tried = new LabCase(student.Lab.Stages[0].Workload, Nodes: 1, Seed: 1, run.Faults, Operations: []);
+        var tried = LabCase.From(run);
 
         Assert.Null((await student.BuildAsync()).Run(tried, TestContext.Current.CancellationToken)?.Reason);
     }

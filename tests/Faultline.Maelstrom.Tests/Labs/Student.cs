@@ -66,5 +66,12 @@ internal sealed class Student : IDisposable
             .FirstOrDefault(static result => result.Failure is not null);
     }
 
+    /// <summary>Shrinks a failure to its end, and looks for its cause.</summary>
+    public async Task<Diagnosis> DiagnoseAsync(BrokenRule broken)
+    {
+        var (runner, cancellation) = (await BuildAsync(), TestContext.Current.CancellationToken);
+        return Diagnosis.Create(Lab, new LabShrinker(runner, broken, cancellation).Shrink(), runner, cancellation);
+    }
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 }

@@ -33,7 +33,7 @@ public sealed class TaskTests
     public void Every_seed_gives_faults_that_can_happen(string name)
     {
         var cases =
-            from stage in Lab.Find(name)!.Stages
+            from stage in Lab.Find(name)!.Scripts
             from run in Enumerable.Range(0, stage.Nodes.Count)
             from seed in Enumerable.Range(0, 10)
             select LabCase.Draw(stage, run, Seeds.First + (ulong)seed);

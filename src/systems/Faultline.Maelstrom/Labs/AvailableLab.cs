@@ -1,3 +1,5 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
 using Faultline.Model.Operations;
 
 namespace Faultline.Maelstrom.Labs;
@@ -10,22 +12,16 @@ internal static class AvailableLab
 
     public static Lab Lab { get; } = new("available", 16, "A store that stays available and converges",
     [
-        new("no faults", Workload, [3, 5], Store(TakeTurns),
-            "An available store responds from its own copy, and tells the other nodes afterwards. A write must win "
-            + "over every value that its node has seen."),
-        new("concurrent writes", Workload, [3, 4], Store(Collide),
-            "Two nodes can accept writes to one key at the same time, and each hears of the other's write second. All "
-            + "nodes must pick the same winner, in whatever order the writes arrive."),
-        new("partitions", Workload, [3, 3, 3], Store(static run => Partition(run, deletes: false)),
-            "No store can be both consistent and available during a partition. Yours chooses availability: both "
-            + "sides respond, even with old values, and catch up when the network is whole again."),
-        new("deletes", Workload, [3, 3, 4], Store(static run => Partition(run, deletes: true)),
-            "The other side of a partition still has the old value, and will send it back. A node must remember a "
-            + "delete as it remembers a write."),
-        new("all faults", Workload, [3, 3, 4, 5], Store(AllFaults),
-            "Messages arrive late, twice or never, and no two clocks agree. Neither the order of arrival nor the time "
-            + "of day can say which write is the newer one. A counter that each write raises can."),
-    ]);
+        new("no faults", Workload, [3, 5], Store(TakeTurns)),
+        new("concurrent writes", Workload, [3, 4], Store(Collide)),
+        new("partitions", Workload, [3, 3, 3], Store(static run => Partition(run, deletes: false))),
+        new("deletes", Workload, [3, 3, 4], Store(static run => Partition(run, deletes: true))),
+        new("all faults", Workload, [3, 3, 4, 5], Store(AllFaults)),
+    ])
+    {
+        Searches = [new(Workload, static run => new Users(run), SearchPart.WithoutOutages)],
+        Advice = AvailableAdvice.All,
+    };
 
     private static Action<Schedule> Store(Action<Schedule> use) => run =>
     {
@@ -120,5 +116,22 @@ internal static class AvailableLab
         run.Settle();
         foreach (var key in Keys) run.AskAll(new KvGet(key));
         run.Wait(500);
+    }
+
+    private sealed class Users(Schedule run) : Clients
+    {
+        private string _key = Keys[0];
+
+        public override bool IsFull => run.Operations.Count > 300;
+
+        public override void Prepare(IEnumerable<NodeId> nodes) => _key = run.Random.Pick(Keys);
+
+        public override void Change(NodeId node) => AvailableLab.Change(run, node, _key, deletes: true);
+
+        public override void Glance(NodeId node) => run.AskAll(new KvGet(_key));
+
+        public override void Look(NodeId node) => run.Ask(node, new KvGet(_key));
+
+        public override void Finish() => SettleAndRead(run);
     }
 }

@@ -5,12 +5,14 @@ namespace Faultline.Maelstrom.Labs;
 /// <summary>A store that always responds. Of concurrent changes any may win, if it wins on every node.</summary>
 internal sealed class AvailableWorkload : StoreWorkload
 {
+    public const string Converges = "converges", NeverBack = "never-back";
+
     public override string Name => "lab-available";
 
     protected override IEnumerable<LabRule> Safety =>
     [
-        new("converges", "all nodes return the same for a key after 10 s without changes and faults", FindDiverged),
-        new("never-back", "a read returns a value that was written, and none that its node knows to be replaced",
+        new(Converges, "all nodes return the same for a key after 10 s without changes and faults", FindDiverged),
+        new(NeverBack, "a read returns a value that was written, and none that its node knows to be replaced",
             static history => ByKey(history).SelectMany(ofKey => new KeyVersions(history, [.. ofKey]).FindOutdated())),
     ];
 

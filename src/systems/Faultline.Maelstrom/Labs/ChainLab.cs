@@ -1,3 +1,6 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
+
 namespace Faultline.Maelstrom.Labs;
 
 /// <summary>The stages of the block chain.</summary>
@@ -7,24 +10,17 @@ internal static class ChainLab
 
     public static Lab Lab { get; } = new("chain", 13, "A block chain that follows the most work",
     [
-        new("no faults", Workload, [3, 5], Rounds(Grow),
-            "Any miner can create a block, and each new block must be replicated to all nodes."),
-        new("forks", Workload, [3, 3], Rounds(ShortAndHeavy, LongAndHeavy, Lucky),
-            "Two blocks can follow the same one, and only one branch of such a fork remains. It is the one with the "
-            + "most work, which need not have the most blocks. A branch that is behind can still overtake."),
-        new("blocks out of order", Workload, [3, 3], Rounds(Backwards, Shuffled),
-            "Each block points to the one before it, but it can arrive first. Keep it until its parent comes, and "
-            + "then connect all that have waited."),
-        new("partitions", Workload, [3, 3, 3], Rounds(Partition),
-            "In a partition, both sides go on mining. When the network is whole again, the nodes must exchange what "
-            + "they have missed, and the side with less work drops its blocks."),
-        new("invalid blocks", Workload, [3, 3], Rounds(Forgeries, DoubleSpend, SpendOnBothBranches),
-            "No node trusts a miner. It checks the hash and the proof of work of each block, and that no coin is "
-            + "spent twice on that block's own chain. No amount of work makes an invalid chain valid."),
-        new("all faults", Workload, [3, 4, 5], Rounds(AllFaults, AllFaults),
-            "Consensus on a block chain is never final. Whichever way a block arrives, and however late, a node must "
-            + "check it and choose its chain again."),
-    ]);
+        new("no faults", Workload, [3, 5], Rounds(Grow)),
+        new("forks", Workload, [3, 3], Rounds(ShortAndHeavy, LongAndHeavy, Lucky)),
+        new("blocks out of order", Workload, [3, 3], Rounds(Backwards, Shuffled)),
+        new("partitions", Workload, [3, 3, 3], Rounds(Partition)),
+        new("invalid blocks", Workload, [3, 3], Rounds(Forgeries, DoubleSpend, SpendOnBothBranches)),
+        new("all faults", Workload, [3, 4, 5], Rounds(AllFaults, AllFaults)),
+    ])
+    {
+        Searches = [new(Workload, static run => new RivalMiners(run), SearchPart.WithoutOutages)],
+        Advice = ChainAdvice.All,
+    };
 
     /// <summary>Each round submits blocks, and returns the one that must win.</summary>
     private static Action<Schedule> Rounds(params Func<Schedule, Miners, Block>[] rounds) => run =>
@@ -105,7 +101,8 @@ internal static class ChainLab
     {
         var altered = miners.Mine(miners.Tip, 10) with { Coin = miners.NewCoin() };
         var lazy = Block.Mine(miners.Tip, bits: 10, miners.NewCoin(), zeros: 9);
-        return [altered, miners.Mine(altered.Hash, 10), miners.Mine(lazy.Hash, 10), lazy];
+        var misnamed = miners.Mine(miners.Tip, 10) with { Hash = miners.Mine(miners.Tip, 10).Hash };
+        return [altered, miners.Mine(altered.Hash, 10), miners.Mine(lazy.Hash, 10), lazy, misnamed];
     }
 
     private static Block DoubleSpend(Schedule run, Miners miners)
@@ -135,5 +132,44 @@ internal static class ChainLab
         var doubleSpend = miners.Mine(winner[^1].Hash, 9, winner[0].Coin);
         miners.Scatter(run.Shuffled([.. winner, .. miners.Branch(5, 6, 5, 6), doubleSpend, .. ForgedBranches(miners)]));
         return winner[^1];
+    }
+
+    /// <summary>The second block of an episode follows the first or competes with it, and may spend its coin.</summary>
+    private sealed class RivalMiners(Schedule run) : Clients
+    {
+        private const int MaxBlocks = 30;
+
+        private readonly Miners _miners = new(run);
+        private readonly List<Block> _blocks = [];
+        private string _tip = Block.Genesis;
+        private Block? _first;
+
+        public override bool IsFull => _blocks.Count + 2 > MaxBlocks;
+
+        public override void Prepare(IEnumerable<NodeId> nodes)
+        {
+            _tip = _first?.Hash ?? _tip;
+            _first = null;
+        }
+
+        public override void Change(NodeId node)
+        {
+            var parent = _first is not null && run.OneIn(2) ? _first.Hash : _tip;
+            var coin = run.OneIn(4) ? _first?.Coin : null;
+            var block = _miners.Mine(parent, run.Between(4, 7), coin);
+            _first ??= block;
+            _blocks.Add(block);
+            run.Ask(node, new SubmitBlock(block));
+        }
+
+        public override void Glance(NodeId node) => run.AskAll(new ReadTip());
+
+        public override void Look(NodeId node) => run.Ask(node, new ReadTip());
+
+        public override void Finish()
+        {
+            run.Settle();
+            run.AskAll(new ReadTip());
+        }
     }
 }

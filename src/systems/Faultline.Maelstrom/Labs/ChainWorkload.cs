@@ -26,12 +26,14 @@ internal sealed record ChainTip(string Hash) : OperationResult
 /// <summary>The clients are miners. Nodes validate and spread their blocks, and choose among the forks.</summary>
 internal sealed class ChainWorkload : LabWorkload
 {
+    public const string ValidChain = "valid-chain", MostWork = "most-work";
+
     public override string Name => "lab-chain";
 
     protected override IEnumerable<LabRule> Safety =>
     [
-        new("valid-chain", "a node follows only a chain of valid blocks that spends no coin twice", FindInvalid),
-        new("most-work", "a node follows the chain with the most work, and knows all blocks after 10 s without faults",
+        new(ValidChain, "a node follows only a chain of valid blocks that spends no coin twice", FindInvalid),
+        new(MostWork, "a node follows the chain with the most work, and knows all blocks after 10 s without faults",
             FindLighter),
     ];
 

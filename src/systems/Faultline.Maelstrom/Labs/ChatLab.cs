@@ -1,3 +1,6 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
+
 namespace Faultline.Maelstrom.Labs;
 
 /// <summary>The stages of the chat.</summary>
@@ -11,25 +14,17 @@ internal static class ChatLab
 
     public static Lab Lab { get; } = new("chat", 8, "A chat that delivers each message once, in order",
     [
-        new("no faults", Workload, [3, 5], Chat(static run => Converse(run, turns: 20)),
-            "A chat on several servers must look like one chat to its users. Each node has to pass its messages on "
-            + "to the others."),
-        new("duplicates", Workload, [3, 3], Chat(Duplicates),
-            "The network can deliver a message twice. Give each message an identity, such as its node and a sequence "
-            + "number, so that a receiver recognizes the copy."),
-        new("loss and delays", Workload, [3, 3, 3, 4], Chat(Loss),
-            "A sender cannot tell whether a message has arrived, so it retransmits until it is told. Later messages "
-            + "then overtake earlier ones, and the receiver must hold them back."),
-        new("partitions", Workload, [3, 3, 3], Chat(Partition),
-            "In a partition, both sides continue to run but cannot communicate. No node knows for how long, so it "
-            + "can neither wait for the others nor give up on them."),
-        new("replies", Workload, [3, 3, 4], Chat(Replies),
-            "A reply can take a faster path than its question. Sequence numbers order only the messages of one node, "
-            + "so a message must also say what its node had delivered from the others."),
-        new("all faults", Workload, [3, 3, 4, 5], Chat(AllFaults),
-            "This is the price of a chat on several servers: acknowledgements get lost and delayed too, and one late "
-            + "message can release many that were held back."),
-    ]);
+        new("no faults", Workload, [3, 5], Chat(static run => Converse(run, turns: 20))),
+        new("duplicates", Workload, [3, 3], Chat(Duplicates)),
+        new("loss and delays", Workload, [3, 3, 3, 4], Chat(Loss)),
+        new("partitions", Workload, [3, 3, 3], Chat(Partition)),
+        new("replies", Workload, [3, 3, 4], Chat(Replies)),
+        new("all faults", Workload, [3, 3, 4, 5], Chat(AllFaults)),
+    ])
+    {
+        Searches = [new(Workload, static run => new Users(run), SearchPart.WithoutOutages)],
+        Advice = ChatAdvice.All,
+    };
 
     private static Action<Schedule> Chat(Action<Schedule> talk) => run =>
     {
@@ -120,5 +115,32 @@ internal static class ChatLab
     {
         var word = run.Random.Pick(["hi", "lunch", "yes", "no", "why", "bye"]);
         run.Ask(node, new PostMessage(run.NewText($"{word}-")));
+    }
+
+    /// <summary>Each user reads before posting, so the second post of an episode is often a reply.</summary>
+    private sealed class Users(Schedule run) : Clients
+    {
+        private const int MaxPosts = 50;
+
+        private int _posts;
+
+        public override bool IsFull => _posts + 2 > MaxPosts;
+
+        public override void Change(NodeId node)
+        {
+            run.Ask(node, Read);
+            Post(run, node);
+            _posts++;
+        }
+
+        public override void Glance(NodeId node) => run.AskAll(Read);
+
+        public override void Look(NodeId node) => run.Ask(node, Read);
+
+        public override void Finish()
+        {
+            run.Settle();
+            run.AskAll(Read);
+        }
     }
 }

@@ -24,16 +24,18 @@ internal sealed record ChatWindow(IReadOnlyList<string> Texts) : OperationResult
 /// <summary>A chat is a reliable broadcast in causal order.</summary>
 internal sealed class ChatWorkload : LabWorkload
 {
+    public const string Once = "once", Delivered = "delivered", InOrder = "in-order", AppendOnly = "append-only";
+
     public override string Name => "lab-chat";
 
     protected override IEnumerable<LabRule> Safety =>
     [
-        new("once", "a node shows only messages that were posted, and each of them once", FindSurplus),
-        new("delivered", "a message shows at once on its own node, and on all nodes after 10 s without faults",
+        new(Once, "a node shows only messages that were posted, and each of them once", FindSurplus),
+        new(Delivered, "a message shows at once on its own node, and on all nodes after 10 s without faults",
             FindMissing),
-        new("in-order", "a message comes after all messages that its node had shown or accepted before it",
+        new(InOrder, "a message comes after all messages that its node had shown or accepted before it",
             FindOvertaking),
-        new("append-only", "a node adds messages only at the end of its list", FindRewritten),
+        new(AppendOnly, "a node adds messages only at the end of its list", FindRewritten),
     ];
 
     protected internal override JsonObject Ask(Operation operation) => operation is PostMessage post

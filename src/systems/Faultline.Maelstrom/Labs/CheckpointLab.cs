@@ -1,3 +1,5 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
 using Faultline.Model.Operations;
 
 namespace Faultline.Maelstrom.Labs;
@@ -26,24 +28,17 @@ internal static class CheckpointLab
 
     public static Lab Lab { get; } = new("checkpoint", 5, "A store that checkpoints and restarts",
     [
-        new("no faults", Workload, [1], static run => WriteAndRead(run, writes: 20),
-            "A store returns the latest value of each key. Get that right before anything fails."),
-        new("crashes", Workload, [1, 1], static run => Restarts(run, Outage.Crash, mostWrites: 4),
-            "A node that crashes loses its memory and keeps its files. It can stop between any two system calls, so "
-            + "its files must hold every acknowledged write at every moment."),
-        new("power loss", Workload, [1, 1, 1, 1], static run => Restarts(run, Outage.PowerLoss, mostWrites: 4),
-            "A power outage takes more than a crash: what was not fsynced can be missing, cut short or filled with "
-            + "zeros. Fsync before you acknowledge, and remove a torn record before you append the next one."),
-        new("a small disk", Workload, [1], SmallDisk,
-            "A full disk is a node failure too, and a log only grows. Checkpoint the state, and then drop the log "
-            + "that the checkpoint covers."),
-        new("power loss in a checkpoint", Workload, [1], SmallDisk,
-            "Checkpoint and restart works only if there is always a whole checkpoint to restart from. Keep the old "
-            + "checkpoint and the log until the new checkpoint is durable.") { AimsAtCheckpoints = true },
-        new("all faults", Workload, [1, 1, 1], AllFaults,
-            "A node can fail again soon after its restart. Recovery must restore all that the next checkpoint "
-            + "depends on, such as the size of the log."),
-    ]);
+        new("no faults", Workload, [1], static run => WriteAndRead(run, writes: 20)),
+        new("crashes", Workload, [1, 1], static run => Restarts(run, Outage.Crash, mostWrites: 4)),
+        new("power loss", Workload, [1, 1, 1, 1], static run => Restarts(run, Outage.PowerLoss, mostWrites: 4)),
+        new("a small disk", Workload, [1], SmallDisk),
+        new("power loss in a checkpoint", Workload, [1], SmallDisk) { AimsAtCheckpoints = true },
+        new("all faults", Workload, [1, 1, 1], AllFaults),
+    ])
+    {
+        Searches = [new(Workload, static run => new Writers(run), [new(Nodes: 1, Most: 48, Restart.All)])],
+        Advice = CheckpointAdvice.All,
+    };
 
     private static void WriteAndRead(Schedule run, int writes)
     {
@@ -143,5 +138,22 @@ internal static class CheckpointLab
     {
         foreach (var key in Keys) run.Ask(Store, new KvGet(key));
         run.Wait(1_100);
+    }
+
+    /// <summary>A few writes come before each episode, so that checkpoints fall between different faults.</summary>
+    private sealed class Writers(Schedule run) : Clients
+    {
+        public override bool IsFull => run.Operations.Count > 300;
+
+        public override void Begin() => Fill(run);
+
+        public override void Prepare(IEnumerable<NodeId> nodes) => Write(run, run.Between(0, 12));
+
+        public override void Change(NodeId node) =>
+            run.Ask(Store, new KvPut(run.Random.Pick(BusyKeys), run.NewText("v")));
+
+        public override void Look(NodeId node) => ReadAll(run);
+
+        public override void Finish() => run.LimitDisksSoFar(DiskSize);
     }
 }

@@ -7,6 +7,8 @@ namespace Faultline.Maelstrom.Labs;
 /// <summary>Nodes choose one value in each of many independent instances.</summary>
 internal sealed class ConsensusWorkload : LabWorkload
 {
+    public const string ProposedValue = "proposed-value", OneValue = "one-value";
+
     public override string Name => "lab-paxos";
 
     public override int Timeout => Majority.Timeout;
@@ -17,8 +19,8 @@ internal sealed class ConsensusWorkload : LabWorkload
 
     protected override IEnumerable<LabRule> Safety =>
     [
-        new("proposed-value", "the chosen value of an instance was proposed in that instance", FindInvented),
-        new("one-value", "all responses for one instance have the same value", FindDisagreement),
+        new(ProposedValue, "the chosen value of an instance was proposed in that instance", FindInvented),
+        new(OneValue, "all responses for one instance have the same value", FindDisagreement),
     ];
 
     protected internal override JsonObject Ask(Operation operation) => operation is Propose propose

@@ -1,3 +1,5 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
 using Faultline.Model.Operations;
 using Faultline.Simulation.Moments;
 
@@ -13,25 +15,17 @@ internal static class IdLab
 
     public static Lab Lab { get; } = new("ids", 15, "Unique IDs that sort by time",
     [
-        new("no faults", Workload, [3, 5], Ids(Burst),
-            "Each ID consists of the time, the number of the machine and a counter. The time comes first, so that "
-            + "IDs sort by it. The other two tell apart the IDs of one millisecond."),
-        new("partitions and restarts", Workload, [3, 3], Ids(Alone),
-            "The machines hand out IDs without asking each other. One server that counts would be simpler, but "
-            + "everybody would wait for it."),
-        new("clocks set back", Workload, [3, 3], Ids(Setbacks),
-            "When the clock of a machine goes back, it shows the same times again. A good generator remembers the "
-            + "latest time that it has used, and counts on from there."),
-        new("a long setback", Workload, [3], Ids(LongSetback),
-            "While the clock is behind, the time in the IDs stands still and only the counter grows. When its bits "
-            + "are used up, borrow the next millisecond."),
-        new("crashes with clocks set back", Workload, [3, 3], Ids(static run => Restarts(run, Outage.Crash)),
-            "A machine that restarts has forgotten the latest time that it has used, and its clock may be behind. "
-            + "Only a file can tell it, and a crash can come while that file is written."),
-        new("power loss", Workload, [3, 3, 3], Ids(static run => Restarts(run, Outage.PowerLoss)),
-            "A power loss takes what was not fsynced. The time in an ID must be durable before the ID leaves the "
-            + "machine."),
-    ]);
+        new("no faults", Workload, [3, 5], Ids(Burst)),
+        new("partitions and restarts", Workload, [3, 3], Ids(Alone)),
+        new("clocks set back", Workload, [3, 3], Ids(Setbacks)),
+        new("a long setback", Workload, [3], Ids(LongSetback)),
+        new("crashes with clocks set back", Workload, [3, 3], Ids(static run => Restarts(run, Outage.Crash))),
+        new("power loss", Workload, [3, 3, 3], Ids(static run => Restarts(run, Outage.PowerLoss))),
+    ])
+    {
+        Searches = [new(Workload, static run => new Users(run), [new(Nodes: 3, Most: 24, Restart.All)])],
+        Advice = IdAdvice.All,
+    };
 
     private static Action<Schedule> Ids(Action<Schedule> disturb) => run =>
     {
@@ -79,14 +73,14 @@ internal static class IdLab
     private static void Restarts(Schedule run, Outage outage)
     {
         var node = run.NodeInTurn;
-        Restart(run, node, outage, Outage.AfterMessage(node));
+        GoDown(run, node, outage, Outage.AfterMessage(node));
         for (var step = 1; step <= 3; step++)
-            Restart(run, node, outage.Untidy(run.Random), Outage.AtDiskStep(node, step));
+            GoDown(run, node, outage.Untidy(run.Random), Outage.AtDiskStep(node, step));
         run.Wait(60_000);
     }
 
     /// <summary>A node goes down in a request, returns with its clock behind, and goes down once more.</summary>
-    private static void Restart(Schedule run, NodeId node, Outage outage, Moment when)
+    private static void GoDown(Schedule run, NodeId node, Outage outage, Moment when)
     {
         // Any time that the node has reserved is over by then, so it must write.
         run.Wait(25_000);
@@ -119,6 +113,26 @@ internal static class IdLab
         {
             run.Wait(1_200);
             run.Ask(node, Generate);
+        }
+    }
+
+    private sealed class Users(Schedule run) : Clients
+    {
+        public override bool IsFull => run.Operations.Count > 300;
+
+        /// <summary>Any time that the node has reserved is over by then, so it must write.</summary>
+        public override void Prepare(IEnumerable<NodeId> nodes) => run.Wait(25_000);
+
+        public override void Change(NodeId node) => run.Ask(node, Generate);
+
+        public override void WhileDown(NodeId node) => run.MoveClock(node, -run.Between(60, 3_600) * 1_000, 7_000);
+
+        public override void Look(NodeId node) => Burst(run);
+
+        public override void Finish()
+        {
+            run.Wait(65_000);
+            TakeTurns(run);
         }
     }
 }

@@ -8,6 +8,8 @@ namespace Faultline.Maelstrom.Labs;
 /// <summary>IDs of 63 bits that are unique, and sort by time.</summary>
 internal sealed class IdWorkload : LabWorkload
 {
+    public const string SortedByTime = "sorted-by-time";
+
     private static readonly TimeSpan Precision = TimeSpan.FromSeconds(1);
 
     /// <summary>A node that reserves time ahead, to save fsyncs, skips the rest of it at a restart.</summary>
@@ -19,7 +21,7 @@ internal sealed class IdWorkload : LabWorkload
     [
         new("unique", "no ID is issued twice", FindRepeated),
         new("increasing", "each ID of a node is greater than all that the node has issued before", FindDecreasing),
-        new("sorted-by-time", "an ID is greater than those that any node issued more than 1 s earlier", FindUnsorted),
+        new(SortedByTime, "an ID is greater than those that any node issued more than 1 s earlier", FindUnsorted),
     ];
 
     protected internal override JsonObject Ask(Operation operation) => new() { ["type"] = "generate" };

@@ -13,6 +13,15 @@ internal static class LabWords
         _ => operation.ToString(),
     };
 
+    /// <summary>Gets the type of a message and its fields, such as <c>prepare instance=1 ballot=[2,"n3"]</c>.</summary>
+    public static string Message(Envelope message, int longest = 100)
+    {
+        var fields = message.Body().Where(static field => field.Key is not ("type" or "msg_id" or "in_reply_to"))
+            .Select(static field => $"{field.Key}={Json.Plain(field.Value)}");
+        var text = string.Join(' ', fields.Prepend(message.TypeName()));
+        return Printable.Line(text.Length <= longest ? text : text[..longest] + "…");
+    }
+
     public static string Response(HistoryEntry entry) => Problem.Shorten(entry switch
     {
         { Outcome: not OperationOutcome.Ok } => entry.Reason ?? "no answer",

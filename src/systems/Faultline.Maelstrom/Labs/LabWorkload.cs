@@ -12,6 +12,9 @@ namespace Faultline.Maelstrom.Labs;
 /// </remarks>
 internal abstract class LabWorkload : MaelstromWorkload
 {
+    /// <summary>The name of the rule that all labs have for liveness.</summary>
+    public const string Responds = "responds";
+
     private static readonly TimeSpan TimeToRestart = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a client waits for a response, in milliseconds.</summary>
@@ -21,7 +24,7 @@ internal abstract class LabWorkload : MaelstromWorkload
     public virtual LatencyDistribution Latency => LatencyDistribution.Constant(TimeSpan.FromMilliseconds(5));
 
     /// <summary>All rules. Of several that a run breaks, the first explains it best.</summary>
-    public IReadOnlyList<LabRule> Rules => [.. Safety, new("responds", Liveness, FindUnanswered)];
+    public IReadOnlyList<LabRule> Rules => [.. Safety, new(Responds, Liveness, FindUnanswered)];
 
     /// <summary>The rules for the content of responses.</summary>
     protected abstract IEnumerable<LabRule> Safety { get; }

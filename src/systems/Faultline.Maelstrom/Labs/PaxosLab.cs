@@ -1,3 +1,7 @@
+using Faultline.Maelstrom.Labs.Explaining;
+using Faultline.Maelstrom.Labs.Searching;
+using Faultline.Model.Operations;
+
 namespace Faultline.Maelstrom.Labs;
 
 /// <summary>The stages of Paxos: first for single values, then for a store.</summary>
@@ -11,33 +15,33 @@ internal static class PaxosLab
 
     public static Lab Lab { get; } = new("paxos", 9, "Paxos: one value, then a replicated store",
     [
-        new("no faults", Consensus, [3, 5], Values(static (run, proposals) => proposals.InTurn(run.Nodes)),
-            "A proposer first asks a majority for permission. If one of them has already accepted a value, the "
-            + "proposer must propose that value and not its own."),
-        new("rival proposers", Consensus, [3, 3, 5], Values(static (_, proposals) => Repeat(20, proposals.Rivals)),
-            "Two nodes propose at the same time. An acceptor that has promised a ballot refuses all lower ones. The "
-            + "loser tries again with a higher ballot, after a random pause, and adopts any value that it finds."),
-        new("partitions", Consensus, [3, 3, 3, 4, 5], Values(Partitions),
-            "Any two majorities share a node, so a chosen value is always found. That needs more than half of the "
-            + "nodes, each counted once and for this ballot only, and the accepted value of the highest ballot. An "
-            + "acceptance is also a promise."),
-        new("crashes", Consensus, [3, 3, 3], Values(static (run, proposals) => Outages(run, proposals, Outage.Crash)),
-            "The node that two majorities share is of no use if it forgets. An acceptor must keep both its promise "
-            + "and its accepted value across a restart."),
+        new("no faults", Consensus, [3, 5], Values(static (run, proposals) => proposals.InTurn(run.Nodes))),
+        new("rival proposers", Consensus, [3, 3, 5], Values(static (_, proposals) => Repeat(20, proposals.Rivals))),
+        new("partitions", Consensus, [3, 3, 3, 4, 5], Values(Partitions)),
+        new("crashes", Consensus, [3, 3, 3], Values(static (run, proposals) => Outages(run, proposals, Outage.Crash))),
         new("power loss", Consensus, [3, 3, 3],
-            Values(static (run, proposals) => Outages(run, proposals, Outage.PowerLoss)),
-            "A promise or an acceptance counts as soon as it is sent. So it must be fsynced first, and a write that "
-            + "was torn must not damage the others."),
-        new("a store", Replicated, [3, 3, 5], Store(static (_, requests) => Repeat(8, requests.Rivals)),
-            "Consensus on one value gives a store: the nodes choose one request for each slot of a log, and apply "
-            + "the slots in order. A request that loses its slot needs another one."),
-        new("a store with partitions", Replicated, [3, 3, 3], Store(StorePartitions),
-            "A node that is cut off cannot know what the majority has chosen since. So a read needs a majority too, "
-            + "and a request that is retried must not take effect twice."),
-        new("a store with all faults", Replicated, [3, 3, 3, 5], Store(StoreOutages),
-            "What is chosen stays chosen, even if all nodes restart. A node must find the chosen slots again, and "
-            + "must not mistake a request from before its restart for a new one."),
-    ]);
+            Values(static (run, proposals) => Outages(run, proposals, Outage.PowerLoss))),
+        new("a store", Replicated, [3, 3, 5], Store(static (_, requests) => Repeat(8, requests.Rivals))),
+        new("a store with partitions", Replicated, [3, 3, 3], Store(StorePartitions)),
+        new("a store with all faults", Replicated, [3, 3, 3, 5], Store(StoreOutages)),
+    ])
+    {
+        Searches =
+        [
+            new(Consensus, static run => new Proposers(run),
+            [
+                new(Nodes: 3, Most: 120, Duels.Plain), new(Nodes: 3, Most: 140, Duels.AtSends),
+                new(Nodes: 3, Most: 24, Duels.AtDiskSteps), new(Nodes: 3, Most: 40, Duels.Twisted),
+                new(Nodes: 5, Most: 120, Duels.Twisted), new(Nodes: 5, Most: 20, Duels.AtSends),
+            ]),
+            new(Replicated, static run => new StoreUsers(run),
+            [
+                new(Nodes: 3, Most: 120, Duels.Plain), new(Nodes: 3, Most: 40, Duels.AtSends),
+                new(Nodes: 5, Most: 10, Duels.Twisted),
+            ]),
+        ],
+        Advice = PaxosAdvice.All,
+    };
 
     private static Action<Schedule> Values(Action<Schedule, Proposals> propose) => run =>
     {
@@ -115,5 +119,75 @@ internal static class PaxosLab
     private static void Repeat(int times, Action episode)
     {
         for (var time = 0; time < times; time++) episode();
+    }
+
+    /// <summary>Each episode has an instance of its own. Only a further proposal can show its value.</summary>
+    private sealed class Proposers(Schedule run) : Clients
+    {
+        private int _instance;
+
+        public override bool IsFull => _instance >= 40;
+
+        public override void Begin() => run.Wait(Start);
+
+        public override void Prepare(IEnumerable<NodeId> nodes) => _instance++;
+
+        public override void Change(NodeId node) => run.AskAtOnce(node, new Propose(_instance, run.NewText("v")));
+
+        public override void Look(NodeId node) => Change(node);
+
+        public override void Finish()
+        {
+            run.Settle();
+            foreach (var node in run.Nodes)
+            {
+                Change(node);
+                run.Wait(500);
+            }
+        }
+    }
+
+    private sealed class StoreUsers(Schedule run) : Clients
+    {
+        /// <summary>The task promises that a node is at most 70 slots behind.</summary>
+        private const int MaxRequests = 70, PerEpisode = 6;
+
+        /// <summary>The milliseconds in which a node that has restarted can learn all slots again.</summary>
+        private const int CatchUp = 800;
+
+        private static readonly KvGet Read = new("a");
+
+        private string _latest = "v0";
+
+        public override bool IsFull => run.Operations.Count + PerEpisode + run.Nodes.Count > MaxRequests;
+
+        public override void Begin() => run.Wait(Start);
+
+        /// <summary>A node that is behind would spend its turn on old slots.</summary>
+        public override void Prepare(IEnumerable<NodeId> nodes)
+        {
+            foreach (var node in nodes)
+            {
+                Look(node);
+                run.Wait(CatchUp);
+            }
+        }
+
+        public override void Change(NodeId node)
+        {
+            var (expected, value) = (_latest, run.NewText("v"));
+            run.AskAtOnce(node, run.OneIn(4) ? new KvCas(Read.Key, expected, value) : new KvPut(Read.Key, value));
+            _latest = value;
+        }
+
+        public override void Glance(NodeId node) => Look(node);
+
+        public override void Look(NodeId node) => run.AskAtOnce(node, Read);
+
+        public override void Finish()
+        {
+            run.Settle();
+            Prepare(run.Nodes);
+        }
     }
 }

@@ -8,24 +8,28 @@ namespace Faultline.Maelstrom.Labs;
 
 /// <summary>The requests and the faults of one run, which a stage writes from start to end.</summary>
 /// <remarks>Times are milliseconds. Each request and each fault begins <see cref="Now"/>.</remarks>
-/// <param name="stage">The stage.</param>
-/// <param name="run">The index of the run in its stage.</param>
+/// <param name="workload">The requests and the rules.</param>
+/// <param name="nodes">The number of nodes.</param>
 /// <param name="seed">The seed of the run.</param>
-internal sealed class Schedule(LabStage stage, int run, ulong seed)
+/// <param name="name">The name of its stage, which has random numbers of its own.</param>
+internal sealed class Schedule(LabWorkload workload, int nodes, ulong seed, string name)
 {
     private readonly List<ScriptedOperation> _operations = [];
     private readonly List<Fault> _faults = [];
 
-    public int Run => run;
+    public LabWorkload Workload => workload;
+
+    /// <summary>The index of the run in its stage.</summary>
+    public int Run { get; init; }
 
     public ulong Seed => seed;
 
-    public Prng Random { get; } = Prng.Stream(seed, stage.Name);
+    public Prng Random { get; } = Prng.Stream(seed, name);
 
-    public IReadOnlyList<NodeId> Nodes { get; } = [.. Enumerable.Range(1, stage.Nodes[run]).Select(NodeId.Node)];
+    public IReadOnlyList<NodeId> Nodes { get; } = [.. Enumerable.Range(1, nodes).Select(NodeId.Node)];
 
     /// <summary>A node that differs from run to run, so that no node of a solution can be special.</summary>
-    public NodeId NodeInTurn => Nodes[run % Nodes.Count];
+    public NodeId NodeInTurn => Nodes[Run % Nodes.Count];
 
     /// <summary>The step of the solution at which the power fails; null in the run that looks for the steps.</summary>
     public CrashPoint? Aim { get; init; }
@@ -69,7 +73,7 @@ internal sealed class Schedule(LabStage stage, int run, ulong seed)
     /// <summary>Sends a request from a client that cannot be waiting for another response.</summary>
     public void AskAtOnce(NodeId node, Operation operation)
     {
-        var timedOut = In(-stage.Workload.Timeout);
+        var timedOut = In(-workload.Timeout);
         var client = 0;
         while (_operations.Exists(earlier => earlier.Client == ClientOf(node, client) && earlier.Time >= timedOut))
             client++;
@@ -91,6 +95,10 @@ internal sealed class Schedule(LabStage stage, int run, ulong seed)
     public void Hold(IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to, int time) => _faults.Add(
         new PartitionFault { Start = Now, End = In(time), Side = from, Other = to, OneWay = true, Delays = true });
 
+    /// <summary>Holds back the messages in both directions.</summary>
+    public void HoldBetween(IReadOnlyList<NodeId> side, IReadOnlyList<NodeId> other, int time) =>
+        _faults.Add(new PartitionFault { Start = Now, End = In(time), Side = side, Other = other, Delays = true });
+
     public void Lose(int percent, int time) =>
         BetweenNodes(new LossFault { Start = Now, End = In(time), Chance = Chance.Percent(percent) });
 
@@ -110,6 +118,17 @@ internal sealed class Schedule(LabStage stage, int run, ulong seed)
         outage.Keeps is { } keeps
             ? new PowerLossFault { Start = Now, End = In(time), Nodes = nodes, When = when, Keeps = keeps }
             : new CrashFault { Start = Now, End = In(time), Nodes = nodes, When = when });
+
+    /// <summary>Cuts a node's power if a moment comes within the time, and restarts the node at once.</summary>
+    public void Reboot(NodeId node, Outage outage, int time, Moment when) => _faults.Add(new PowerLossFault
+    {
+        Start = Now,
+        End = In(time),
+        Nodes = [node],
+        When = when,
+        Lasts = TimeSpan.FromMilliseconds(1),
+        Keeps = outage.Keeps,
+    });
 
     public void MoveClock(NodeId node, int jump, int time) => _faults.Add(
         new ClockJumpFault { Start = Now, End = In(time), Nodes = [node], Jump = TimeSpan.FromMilliseconds(jump) });

@@ -19,7 +19,10 @@ internal sealed class LabOptions
     private readonly Option<bool> _noOpen =
         CommandOption.Switch("--no-open", "For a lab: do not open a failure in the browser");
 
-    public IReadOnlyList<Option> All => [_watch, _stage, _seed, _noOpen];
+    private readonly Option<bool> _noReplay =
+        CommandOption.Switch("--no-replay", "For a lab: only grade; do not shrink, explain or save a failing run");
+
+    public IReadOnlyList<Option> All => [_watch, _stage, _seed, _noOpen, _noReplay];
 
     /// <summary>Gets the directory of the lab that a path names, itself or by its <c>lab.yaml</c>.</summary>
     /// <exception cref="BadInputException">The path is another file.</exception>
@@ -45,6 +48,7 @@ internal sealed class LabOptions
             Seed = parsed.GetValue(_seed) ?? 1,
             Stage = parsed.GetValue(_stage),
             IsJson = isJson,
+            Explains = !parsed.GetValue(_noReplay),
             OpensPage = !parsed.GetValue(_noOpen) && !isJson && !Console.IsOutputRedirected,
         };
         return parsed.GetValue(_watch) ? grading.WatchAsync(cancellation) : grading.GradeAsync(cancellation);

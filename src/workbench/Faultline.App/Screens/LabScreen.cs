@@ -20,12 +20,31 @@ internal static class LabScreen
 
     public static void ShowResult(LabResult result, string? page)
     {
-        if (result.Failure is BrokenRule broken) Explain(result, broken);
+        if (result.Diagnosis is { } diagnosis) Explain(result.Lab, diagnosis);
+        else if (result.Failure is BrokenRule broken) ShowRule(broken);
         else if (result.Failure is { } failure) ShowReason(failure.Reason);
 
         Terminal.Line($"\n{result.Passed} of {Figures.Count(result.Stages.Count, "stage")} passed");
-        if (page is not null) Terminal.Line($"Watch your nodes in this run: {page}");
+        if (page is not null) ShowPage(page);
     }
+
+    /// <summary>Shows that a change has not fixed the last failure.</summary>
+    public static void ShowRelapse(Lab lab, LabStage stage, Diagnosis diagnosis, string page)
+    {
+        Terminal.Write("  FAILED", ConsoleColor.Red);
+        Terminal.Line($"  the last failing run, from stage {lab.NumberOf(stage)}: {stage.Name}");
+        Explain(lab, diagnosis);
+        Terminal.Line("\nAll stages are graded again when this run passes.");
+        ShowPage(page);
+    }
+
+    public static void ShowCure()
+    {
+        Terminal.Write("  passed", ConsoleColor.Green);
+        Terminal.Line("  the last failing run");
+    }
+
+    private static void ShowPage(string page) => Terminal.Line($"Watch your nodes in this run: {page}");
 
     /// <summary>Further lines are those of a compiler, which points at columns.</summary>
     private static void ShowReason(string reason)
@@ -36,10 +55,16 @@ internal static class LabScreen
         foreach (var line in lines.Skip(1)) Terminal.Line($"  {line}");
     }
 
-    private static void Explain(LabResult result, BrokenRule broken)
+    private static void ShowRule(BrokenRule broken)
     {
         ShowReason(Printable.Line(broken.Reason));
         Terminal.Paragraph($"The rule `{broken.Rule.Name}`: {broken.Rule.Statement}");
+    }
+
+    private static void Explain(Lab lab, Diagnosis diagnosis)
+    {
+        var broken = diagnosis.Broken;
+        ShowRule(broken);
         Terminal.Line($"\n{LabStory.Title(broken)}:");
         foreach (var step in LabStory.Tell(broken))
         {
@@ -49,16 +74,16 @@ internal static class LabScreen
         }
 
         if (broken.Rule.Result.Witness is not { Outcome: OperationOutcome.Ok }) ShowLog(broken);
-        if (!broken.IsAboutLesson) return;
+        if (diagnosis.AdviceText is not { } advice) return;
         Terminal.Line();
-        Terminal.Paragraph($"Lesson {result.Lab.Lesson}: {result.FailedStage.Idea}");
+        Terminal.Paragraph($"Lesson {lab.Lesson}: {advice}");
     }
 
     /// <summary>A node that has exited or is silent has often printed why.</summary>
     private static void ShowLog(BrokenRule broken)
     {
-        var (node, log) = broken.Run.Logs.OrderBy(static one => one.Key, StringComparer.Ordinal)
-            .FirstOrDefault(one => broken.Reason.Contains($"{one.Key} ", StringComparison.Ordinal));
+        if (broken.Suspect is not { } node) return;
+        var log = broken.Run.Logs.GetValueOrDefault($"{node}");
         if (string.IsNullOrWhiteSpace(log)) return;
         Terminal.Line($"\nThe end of {node}'s standard error:");
         foreach (var line in log.TrimEnd().Split('\n').TakeLast(LogLines))

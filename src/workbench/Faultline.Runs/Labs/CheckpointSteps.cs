@@ -15,12 +15,12 @@ internal static class CheckpointSteps
     private static readonly Survivors[] Outcomes = [Survivors.Everything, Survivors.Metadata, Survivors.Data];
 
     /// <summary>Gets a power loss at each step of one checkpoint, and one after the write that follows it.</summary>
-    /// <param name="steps">The times of all changes to files and of all fsyncs.</param>
-    public static IEnumerable<CrashPoint> Choose(IEnumerable<TimeSpan> steps)
+    /// <param name="steps">The steps of a run without faults.</param>
+    public static IEnumerable<CrashPoint> Choose(IEnumerable<NodeStep> steps)
     {
         var pace = TimeSpan.FromMilliseconds(CheckpointLab.Pace).Ticks;
-        var writes = steps.Where(static time => time >= Filled)
-            .CountBy(time => new TimeSpan(time.Ticks - (time.Ticks % pace)))
+        var writes = steps.Where(static step => step.IsOnDisk && step.Time >= Filled)
+            .CountBy(step => new TimeSpan(step.Time.Ticks - (step.Time.Ticks % pace)))
             .OrderBy(static write => write.Key).ToList();
         if (writes.Count == 0) return [];
 

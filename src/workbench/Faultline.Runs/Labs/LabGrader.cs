@@ -1,4 +1,5 @@
 using Faultline.Maelstrom.Labs;
+using Faultline.Maelstrom.Labs.Searching;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Labs;
@@ -10,7 +11,21 @@ namespace Faultline.Workbench.Labs;
 internal sealed class LabGrader(LabRunner runner, ulong seed, CancellationToken cancellation)
 {
     /// <summary>Returns the first failure in a stage; null if the solution passes it.</summary>
-    public LabFailure? Grade(LabStage stage)
+    public LabFailure? Grade(LabStage stage) => stage is SearchStage search
+        ? search.Searches.Select(Search).FirstOrDefault(static failure => failure is not null)
+        : RunScripts((ScriptedStage)stage);
+
+    private LabFailure? Search(LabSearch search)
+    {
+        var (run, changes) = search.WriteSurvey(seed);
+        var survey = LabCase.From(run);
+        if (runner.Run(survey, cancellation) is { } failure) return failure;
+
+        var conduct = Conduct.Learn(changes, runner.Record(survey.Undisturbed(), cancellation));
+        return FirstFailure(search.WriteRuns(conduct, seed).Select(LabCase.From));
+    }
+
+    private LabFailure? RunScripts(ScriptedStage stage)
     {
         var runs = Enumerable.Range(0, stage.Nodes.Count);
         var failure = FirstFailure(runs.Select(run => LabCase.Draw(stage, run, seed)));
@@ -18,7 +33,7 @@ internal sealed class LabGrader(LabRunner runner, ulong seed, CancellationToken 
 
         return FirstFailure(
             from run in runs
-            from aim in CheckpointSteps.Choose(runner.FindDiskSteps(LabCase.Draw(stage, run, seed), cancellation))
+            from aim in CheckpointSteps.Choose(runner.Record(LabCase.Draw(stage, run, seed), cancellation))
             select LabCase.Draw(stage, run, seed, aim));
     }
 

@@ -11,6 +11,9 @@ namespace Faultline.Workbench.Labs;
 /// <param name="Failure">Why it fails the next one; null if it has passed all.</param>
 internal sealed record LabResult(Lab Lab, IReadOnlyList<LabStage> Stages, ulong Seed, int Passed, LabFailure? Failure)
 {
+    /// <summary>What is known of the cause; null unless a run has broken a rule and was looked into.</summary>
+    public Diagnosis? Diagnosis { get; init; }
+
     public LabStage FailedStage => Stages[Passed];
 
     /// <summary>Gets the fields that the result of an exercise has, and the name of the lab.</summary>
@@ -22,6 +25,7 @@ internal sealed record LabResult(Lab Lab, IReadOnlyList<LabStage> Stages, ulong 
         ["possible"] = Stages.Count,
         ["parts"] = new JsonArray([.. Stages.Select(PartOf)]),
         ["report"] = page,
+        ["advice"] = Diagnosis?.AdviceText,
     };
 
     private JsonObject PartOf(LabStage stage, int index) => new()

@@ -1,4 +1,6 @@
-using Faultline.Simulation.Moments;
+using Faultline.Maelstrom;
+using Faultline.Maelstrom.Labs;
+using Faultline.Simulation.Faults;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Labs;
@@ -28,22 +30,26 @@ internal sealed class LabRunner(string program, string folder)
         }
     }
 
-    /// <summary>Repeats a case that has passed, and returns the time of each change to a file and each fsync.</summary>
-    public IReadOnlyList<TimeSpan> FindDiskSteps(LabCase passed, CancellationToken cancellation)
+    /// <summary>Runs a case without judging it, and returns the steps of its nodes.</summary>
+    /// <remarks>Only nodes for which the case has a fault of the disk have disk steps.</remarks>
+    public IReadOnlyList<NodeStep> Record(LabCase tried, CancellationToken cancellation)
     {
-        var setup = passed.SetUp(program, folder);
-        var options = new RunOptions { Cancellation = cancellation };
-        var (world, _) = setup.Build(options);
-        var steps = new List<TimeSpan>();
-
-        // Only those who wait for a step are told of it. This wait lets none count, so it sees all.
-        world.Await(new Moment { Event = Moment.Disk }, come: static _ => { }, counts: _ =>
+        using var guard = new RunawayGuard(cancellation);
+        var setup = tried.SetUp(program, folder);
+        var (world, _) = setup.Build(guard.Options);
+        var recorder = new StepRecorder(world);
+        world.Observe(recorder);
+        world.Observe(guard);
+        try
         {
-            steps.Add(world.Now);
-            return false;
-        });
-        Runner.Simulate(setup, options, world);
-        return steps;
+            Runner.Simulate(setup, guard.Options, world);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            // The steps before a hang or a flood are still true.
+        }
+
+        return recorder.Steps;
     }
 }
 
@@ -55,6 +61,21 @@ internal sealed record BrokenRule(LabCase Case, CompletedRun Run, PromiseReport 
 {
     public TimeSpan Time => Rule.Result.ShownAt ?? Run.Report.VirtualTime;
 
-    /// <summary>False for a node that exits or writes invalid lines without any fault.</summary>
-    public bool IsAboutLesson => Rule.Result.Witness is not null || Case.Faults.Count > 0;
+    /// <summary>The node that has given the wrong response, or has first broken the protocol.</summary>
+    public NodeId? Suspect
+    {
+        get
+        {
+            if (Rule.Result.Witness is { } wrong) return History.NodeOf(wrong);
+            var host = Run.Steps!.Entries.FirstOrDefault(
+                static step => step.What is NodeEvent said && Problem.IsProblem(said)).Host;
+            return host.IsNone ? null : host.IsClient ? MaelstromSystem.ServerOf(Run.Setup.Cluster, host) : host;
+        }
+    }
+
+    public LabHistory History => new(Run.Report.History, Run.Plan, Run.Setup.Cluster);
+
+    /// <summary>The faults that have had an effect before the failure.</summary>
+    public IEnumerable<(Fault Fault, FaultReport Report)> Injected => Run.Plan.Faults.Zip(Run.Report.Faults)
+        .Where(planned => planned.Second.Start <= Time && !planned.Second.IsInert);
 }

@@ -20,7 +20,9 @@ internal sealed class LabShrinker(LabRunner runner, BrokenRule original, Cancell
         try
         {
             RemoveWhatComesLater();
+            KeepLastEpisodes();
             KeepOnlyEvidence();
+            Try(Case with { Faults = [.. _smallest.Injected.Select(static injected => injected.Fault)] });
             RemoveFaults();
             DeltaDebugging.Shrink([.. Case.Operations], (List<ScriptedOperation> rest) =>
                 Try(Case with { Operations = rest }));
@@ -39,6 +41,23 @@ internal sealed class LabShrinker(LabRunner runner, BrokenRule original, Cancell
         Faults = [.. Case.Faults.Where(fault => fault.Start <= _smallest.Time)],
         Operations = [.. Case.Operations.Where(operation => operation.Time <= _smallest.Time)],
     });
+
+    /// <summary>Earlier episodes of a search seldom matter, except that they have raised a ballot.</summary>
+    private void KeepLastEpisodes()
+    {
+        var asked = _smallest.Rule.Result.Witness?.Invoked.Time ?? _smallest.Time;
+        var starts = Case.Episodes.Where(start => start <= asked).ToList();
+        for (var count = 1; count < starts.Count; count *= 2)
+        {
+            var start = starts[^count];
+            var recent = Case with
+            {
+                Faults = [.. Case.Faults.Where(fault => fault.End > start)],
+                Operations = [.. Case.Operations.Where(operation => operation.Time >= start)],
+            };
+            if (Try(recent)) return;
+        }
+    }
 
     private void KeepOnlyEvidence()
     {

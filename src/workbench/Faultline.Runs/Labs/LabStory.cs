@@ -1,12 +1,16 @@
 using Faultline.Maelstrom.Labs;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Moments;
 
 namespace Faultline.Workbench.Labs;
 
 /// <summary>Tells a failing run up to its failure, with one sentence for each request and each fault.</summary>
 internal static class LabStory
 {
-    private const int MaxRequests = 14, MaxFaults = 8;
+    private const int MaxRequests = 14, MaxFaults = 10, MaxMessages = 3;
+
+    /// <summary>A fault of the network that is shorter gets one sentence, and none for its end.</summary>
+    private static readonly TimeSpan Brief = TimeSpan.FromMilliseconds(200);
 
     public static string Title(BrokenRule broken)
     {
@@ -18,8 +22,9 @@ internal static class LabStory
 
     public static IReadOnlyList<LabEvent> Tell(BrokenRule broken)
     {
+        var messages = LabMessage.AllOf(broken);
         var faults = Injected(broken).TakeLast(MaxFaults)
-            .SelectMany(static injected => EventsOf(injected.Fault, injected.Report));
+            .SelectMany(injected => EventsOf(injected.Fault, injected.Report, messages));
 
         // A response comes before the crash that it triggers, at the same time.
         var events = RequestEvents(broken).Concat(faults);
@@ -31,8 +36,7 @@ internal static class LabStory
     /// <summary>Of many requests, it tells those that prove the failure, or else the last ones.</summary>
     private static IEnumerable<LabEvent> RequestEvents(BrokenRule broken)
     {
-        var (run, result) = (broken.Run, broken.Rule.Result);
-        var history = new LabHistory(run.Report.History, run.Plan, run.Setup.Cluster);
+        var (history, result) = (broken.History, broken.Rule.Result);
         var requests = history.Sent.Where(entry => entry.Invoked.Time <= broken.Time).ToList();
         var told = requests.Count > MaxRequests && result.Evidence.Count > 0 ? result.Evidence : requests;
         foreach (var entry in told.TakeLast(MaxRequests))
@@ -48,23 +52,56 @@ internal static class LabStory
         }
     }
 
-    private static IEnumerable<(Fault Fault, FaultReport Report)> Injected(BrokenRule broken) => broken.Run.Plan.Faults
-        .Zip(broken.Run.Report.Faults, static (fault, report) => (Fault: fault, Report: report))
-        .Where(planned => planned.Report.Start <= broken.Time)
-        .Where(static planned => planned.Fault.When is null || !planned.Report.IsInert)
-        .DistinctBy(static injected => (injected.Report.Start, Describe(injected.Fault)));
+    private static IEnumerable<(Fault Fault, FaultReport Report)> Injected(BrokenRule broken) =>
+        broken.Injected.DistinctBy(static injected => (injected.Report.Start, Describe(injected.Fault)));
 
-    private static LabEvent[] EventsOf(Fault fault, FaultReport report)
+    private static LabEvent[] EventsOf(Fault fault, FaultReport report, IReadOnlyList<LabMessage> messages)
     {
         var (begins, ends) = Describe(fault);
-        var details = fault is PowerLossFault ? report.Details : [];
+        var details = fault switch
+        {
+            OutageFault outage => [.. LastWords(outage, report.Start, messages), .. report.Details],
+            PartitionFault partition => Victims(partition, messages),
+            _ => [],
+        };
+        var length = report.End - report.Start;
+        if (fault is PartitionFault { Delays: false } or LinkFault && length < Brief)
+            return [new(report.Start, $"{begins[..^1]} for {Figures.Duration(length)}.") { Details = details }];
         return [new(report.Start, begins) { Details = details }, new(report.End, ends)];
+    }
+
+    /// <summary>Names the message for which an outage has waited.</summary>
+    private static string[] LastWords(OutageFault outage, TimeSpan time, IReadOnlyList<LabMessage> messages)
+    {
+        if (outage.When is not { Event: Moment.Message, Node: { } node }) return [];
+        var last = messages.LastOrDefault(message => message.From == node && message.Sent <= time);
+        return last is { To.IsClient: false } ? [$"right after it sent to {last.To}: {last.Text}"] : [];
+    }
+
+    /// <summary>Lists the first messages that a partition has dropped or held back.</summary>
+    private static List<string> Victims(PartitionFault partition, IReadOnlyList<LabMessage> messages)
+    {
+        bool Crosses(NodeId from, NodeId to) => partition.Side.Contains(from) && partition.Other.Contains(to);
+
+        var victims = messages
+            .Where(message => message.Sent >= partition.Start && message.Sent < partition.End)
+            .Where(message => message.IsLost != partition.Delays)
+            .Where(message =>
+                Crosses(message.From, message.To) || (!partition.OneWay && Crosses(message.To, message.From)))
+            .ToList();
+        var verb = partition.Delays ? "held" : "lost";
+        var lines = victims.Take(MaxMessages).Select(one => $"{verb}: {one.From} to {one.To}: {one.Text}").ToList();
+        if (victims.Count > MaxMessages) lines.Add($"and {victims.Count - MaxMessages} more");
+        return lines;
     }
 
     private static (string Begins, string Ends) Describe(Fault fault) => fault switch
     {
         CrashFault { Nodes: var nodes } => ($"{Doing(nodes, "crashes", "crash")}.", Restart(nodes)),
         PowerLossFault { Nodes: var nodes } => ($"{Doing(nodes, "loses", "lose")} power.", Restart(nodes)),
+        PartitionFault { Delays: true, OneWay: false } hold => (
+            $"Messages between {Names(hold.Side)} and {Names(hold.Other)} are held back.",
+            $"The messages between {Names(hold.Side)} and {Names(hold.Other)} are released."),
         PartitionFault { Delays: true } hold => (
             $"Messages from {Names(hold.Side)} to {Names(hold.Other)} are held back.",
             $"The messages from {Names(hold.Side)} to {Names(hold.Other)} are released."),
@@ -103,7 +140,7 @@ internal sealed record LabEvent(TimeSpan Time, string Text, NodeId? Node = null)
 {
     public bool IsWrong { get; init; }
 
-    /// <summary>What a power loss has done to the files.</summary>
+    /// <summary>What a fault has done to files or messages.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public string Sentence => Printable.Line(Node is null ? Text : $"{Node}: {Text}");

@@ -1,5 +1,6 @@
 // Plays the failing run of a lab. Its events can be milliseconds or minutes apart, so each gets the same time to play.
 import { faultsAt } from "./faults.js";
+import { Lifelines } from "./lab-lifelines.js";
 import { views } from "./lab-views.js";
 import { $, clock } from "./page.js";
 import { Player } from "./player.js";
@@ -13,9 +14,9 @@ const reaction = 0.03;
 
 /**
  * @type {{ lab: string, answers: import("./lab-views.js").LabAnswer[], seconds: number, planned: any[],
- *   faults: [number, number, number | null][], frames: any }}
+ *   faults: [number, number, number | null][], frames: any, lifelines: any }}
  */
-const { lab, answers, seconds, planned, faults, frames } = JSON.parse($("#stage").dataset.run);
+const { lab, answers, seconds, planned, faults, frames, lifelines } = JSON.parse($("#stage").dataset.run);
 
 /** @type {string[]} */
 const hosts = frames.hosts.map((/** @type {string[]} */ [host]) => host);
@@ -41,6 +42,7 @@ const events = [...$("#events").children].map(row => ({
 
 const stage = new Stage($("#stage"), run);
 const drawView = views[lab]({ element: $("#view"), run, answers, stage });
+const diagram = new Lifelines($("#lifelines"), run.nodes, lifelines);
 const story = new Story($("#story"), events, 2);
 const player = Object.assign(new Player(run), { parts: [frames] });
 const last = events.length - 1;
@@ -77,6 +79,7 @@ function show() {
   const scene = player.scene();
   stage.draw({ ...scene, ...drawView(scene), ...faultsAt(run, time), says: bubbles() });
   story.draw(time);
+  diagram.show(time);
   events.forEach(({ row }, place) => { row.ariaCurrent = place === Math.floor(position) ? "step" : null; });
   $("#seek").value = position;
   $("#time").value = clock(time, 3);

@@ -1,6 +1,5 @@
 // The picture of each lab's lesson, drawn from what the student's nodes have responded.
 import { blockTreeOf } from "./lab-blocks.js";
-import { roundOf } from "./lab-round.js";
 import { Lanes } from "./lanes.js";
 import { clock, make, show } from "./page.js";
 
@@ -84,19 +83,6 @@ function chat({ element, run, answers }) {
 }
 
 /**
- * Lesson 9: the messages as arrows between the lines of the nodes.
- * @type {View}
- */
-function paxos(replay) {
-  const drawValues = values(replay);
-  const sheet = replay.element.appendChild(make("div", { className: "scrolled" }));
-  return scene => {
-    sheet.replaceChildren(...roundOf(replay.run.nodes, scene, sheet.clientWidth));
-    return drawValues(scene);
-  };
-}
-
-/**
  * Lesson 13: the tree of the submitted blocks, and the block that each node follows.
  * @type {View}
  */
@@ -136,4 +122,4 @@ function ids({ element, answers }) {
 }
 
 /** @type {Record<string, View>} */
-export const views = { checkpoint: store, chat, paxos, chain, ids, available: store };
+export const views = { checkpoint: store, chat, paxos: values, chain, ids, available: store };

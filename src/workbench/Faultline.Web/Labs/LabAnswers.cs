@@ -10,7 +10,7 @@ internal static class LabAnswers
 {
     public static JsonArray ToJson(BrokenRule broken)
     {
-        var history = new LabHistory(broken.Run.Report.History, broken.Run.Plan, broken.Run.Setup.Cluster);
+        var history = broken.History;
         var sent = history.Sent.Where(entry => entry.Invoked.Time <= broken.Time).ToList();
         var tree = new BlockTree(sent);
         return new JsonArray([.. sent.Select(entry => new JsonObject

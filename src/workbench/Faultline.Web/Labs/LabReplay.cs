@@ -14,9 +14,11 @@ using Faultline.Workbench.Stepping;
 namespace Faultline.Web.Labs;
 
 /// <summary>One HTML file that plays the failing run of a student's nodes on the stage of its lesson.</summary>
-internal sealed record LabReplay(Lab Lab, LabStage Stage, BrokenRule Broken)
+internal sealed record LabReplay(Lab Lab, LabStage Stage, Diagnosis Diagnosis)
 {
     private const int MaxMessages = 20_000;
+
+    private BrokenRule Broken => Diagnosis.Broken;
 
     public Task<string> RenderAsync() => HtmlPage.RenderAsync<LabReplayPage>(this);
 
@@ -31,6 +33,8 @@ internal sealed record LabReplay(Lab Lab, LabStage Stage, BrokenRule Broken)
         output.WriteString("lab", Lab.Name);
         output.WritePropertyName("answers");
         LabAnswers.ToJson(Broken).WriteTo(output);
+        output.WritePropertyName("lifelines");
+        new LabLifelines(Diagnosis).ToJson().WriteTo(output);
         output.WritePropertyName("planned");
         ScenarioWriter.ToJson(setup)["faults"]!.WriteTo(output);
         output.WritePropertyName("faults");
