@@ -38,10 +38,7 @@ internal static class AnswerFigures
         {
             if (run.Setup.System.Name == "bitcoin" && run.Setup.Cluster.Options["work"] == "real")
                 return BlockFigures.Of(name, run.Setup, await run.Blocks);
-            var figures = new RunFigures(await run.Outcome);
-            if (name != "usual.second.ratio") return figures.Of(name.Split('.')[^1]);
-            var first = runs[shown.Single(static one => one[0] == "usual.first.median")[2]];
-            return Figure.Rounded(figures.Median / new RunFigures(await first.Outcome).Median);
+            return new RunFigures(await run.Outcome).Of(name.Split('.')[^1]);
         }
     }
 }

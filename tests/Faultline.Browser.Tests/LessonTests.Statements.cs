@@ -17,6 +17,7 @@ public sealed partial class LessonTests
         ["1-dns"] = new(@"root, 100% .* zones, [1-4]\d\.?\d?% were"),
         ["1-mail"] = new(@"operations, [6-9]\d\.?\d?% were still.* grew to [1-9]\d mails"),
         ["1-phone"] = new(@"all switches, (9\d|100)\.?\d?% .* without one, [3-6]\d"),
+        ["1-giants"] = new(@"two full disks, (9\d|100)\.?\d?% .* with five, [3-7]\d"),
         ["2-restart"] = new(@"[23]\d\d operations got no answer in time from one server, and \d\d? from three"),
         ["2"] = new(@"alone took 2\ss, and with a server 0\.\d+\ss.* only after (2\.\d|[3-9])"),
         ["2-decentralized"] = new(@"added [12]\d blocks"),
@@ -39,11 +40,12 @@ public sealed partial class LessonTests
         ["6"] = new(@"one liar, 0 of [1-9].* the other, so [1-9]\d* of"),
         ["6-server"] = new(@"accomplice: ([1-9]\d*) of \1 "),
         ["6-seven"] = new(@"four nodes, [1-9]\d* of .* seven, 0 of [1-9]"),
-        ["7"] = new(@"over 20 runs, .* left (?!0 )1?\d(\.\d+)? operations .* and [23]\d\d of the server.*"
-            + @"120 restarts .* 99\.9[0-8]\d*% in time.*99\.99% allows 4\.3\smin.*"
-            + @"spend (?!0%)\d\d?(\.\d+)?% of it, and the server [1-9]\d\d%.* failed [2-4]\d\d operations"),
+        ["7"] = new(@"120 restarts .* 99\.9[0-8]\d*% in time.*99\.99% allows 4\.3\smin.*"
+            + @"spend (?!0%)\d\d?(\.\d+)?% of it, and the server [1-9]\d\d%.*"
+            + @"cost (?!0 )1?\d(\.\d+)? operations, and all at once [2-4]\d\d"),
         ["8"] = new(@"users waited (1\d|2\d)\ss.* they waited 0\.\d+\ss.* has \d{3} lines.* one \d+,\d{3}"),
         ["9"] = new("of the highest ballot.* n3 wanted Friday, and all nodes ended with Monday"),
+        ["9-log"] = new(@"without one node: (9\d|100)\.?\d?% .* only [3-6]\d"),
         ["10"] = new(@"lasted 2(\.\d)?\ss after the cut, and for [12](\.\d)?\ss two.*ended after 0\.2\d?\ss"),
         ["11"] = new(@"had 100 of 110 names, and found 0 of [1-9].*(50|75)% of the computing.* got 1\d of"
             + ".* erased a payment that had [3-9] confirmations"),
@@ -53,7 +55,7 @@ public sealed partial class LessonTests
             + @"double spend.* 3\sh, .* [6-9] confirmations"),
         ["13-churn"] = new(@"added [1-9]\d* block"),
         ["14"] = new(@"typically after [\d.]+\sms\. The block chain took (([3-9]\d|1\d\d)\smin|[\d.]+\sh)"
-            + @".* still took [12]\d\smin"),
+            + @".* still took [12]\d\smin.* still confirmed after (\d+\smin|[\d.]+\sh)"),
         ["14-difficulty"] = new(@"every [2-4]\.?\d?\smin.* to [23]\.\d times.* took ([89]\.?\d?|1[0-2])\smin"),
         ["15"] = new(@"repeated [1-9]\d* of .* Yours repeated 0 of"),
         ["15-machine"] = new(@"repeated 0 of .* same number [1-9]"),
@@ -110,7 +112,7 @@ public sealed partial class LessonTests
                 break;
             case ("2-restart", 1):
                 // The answer has the figure of the table.
-                await Expect(page.Locator("#lesson .answer p").First)
+                await Expect(page.Locator("#lesson .says"))
                     .ToContainTextAsync($"{await page.Locator("tbody .no-answer").First.InnerTextAsync()} operations");
                 break;
             case ("4", 1):
@@ -152,6 +154,14 @@ public sealed partial class LessonTests
                 await Expect(page.Locator("#drawing text.choice"))
                     .ToHaveTextAsync(["Monday is chosen", "Friday is chosen"]);
                 await Expect(page.Locator("[data-is=chosen]").First).ToHaveTextAsync("Monday and Friday");
+                break;
+            case ("9-log", 1):
+                await GoToTheEndAsync(page);
+                await Expect(view.Locator(".slots i:nth-of-type(5)")).ToHaveCountAsync(3);
+                break;
+            case ("14", 3):
+                await PlayToTheEndAsync(page);
+                await Expect(view.Locator("strong")).ToHaveTextAsync([new Regex("^never$"), new(@"\s(min|h)$")]);
                 break;
             case ("10", 1):
                 Assert.Equal(2, await page.EvaluateAsync<int>(

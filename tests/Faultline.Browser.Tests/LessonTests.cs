@@ -45,6 +45,9 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await Expect(page.Locator(".further a:visible"))
             .ToHaveTextAsync(lesson.Further.Select(static one => one.Title));
 
+        await Expect(page.Locator(".real p")).ToHaveCountAsync(lesson.Real?.Count ?? 0);
+        if (lesson.Real is not null) await page.Locator(".real summary").ClickAsync();
+
         // The other subjects have the pages and controls of some lesson.
         if (lesson is { Subject: null } or { View: not null } or { Page: not null })
             await PageRules.AssertKeptAsync(page, $"lesson-{id}", wide: 1280, narrow: 390);
@@ -104,6 +107,26 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         await Expect(page.Locator(".majority")).ToHaveTextAsync("3 of 5 up, 3 needed");
     }
 
+    [Fact(Timeout = Chromium.Limit)]
+    public async Task An_answer_has_no_count_until_the_runs_have_ended_and_the_course_remembers_the_lesson()
+    {
+        var lesson = Lesson.Find("16")!;
+        await using var web = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        var page = await _pages.OpenAsync(web, lesson.Address, ColorScheme.Light, width: 1280);
+        await Expect(page.Locator(".result .verdict")).ToHaveCountAsync(2);
+        await Expect(page.Locator("#lesson .says b")).ToHaveCountAsync(0);
+
+        await FollowAsync(page, lesson, isSaved: false);
+
+        // Each start has another port.
+        await using var later = await WebWorkbench.StartAsync(port: 0, TestContext.Current.CancellationToken);
+        await page.GotoAsync(new Uri(later.Address, $"/lessons{later.Address.Query}").ToString());
+        await Expect(page.Locator("#progress")).ToContainTextAsync("1 of 16 lessons");
+        await Expect(page.Locator(".card .done")).ToHaveTextAsync(["16. The CAP theorem"]);
+        await Expect(page.Locator(".card a[href^='/labs/']")).ToHaveCountAsync(6);
+        await PageRules.AssertKeptAsync(page, "lessons", wide: 1280, narrow: 390);
+    }
+
     /// <summary>Presses Tab until an element has the focus, and then Enter.</summary>
     private static async Task TabToAsync(IPage page, string selector)
     {
@@ -151,8 +174,8 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
             await AssertPictureAsync(page, lesson.Id, place + 1);
         }
 
-        await Expect(page.Locator("#lesson .answer p").First).ToBeVisibleAsync();
-        await Expect(page.Locator("#lesson .answer p").First).ToContainTextAsync(Statements[lesson.Id]);
+        await Expect(page.Locator("#lesson .says")).ToBeVisibleAsync();
+        await Expect(page.Locator("#lesson .says")).ToContainTextAsync(Statements[lesson.Id]);
 
         // A sentence is left out only if it is about a program that the lesson has not run.
         var others = lesson.Main.Runs.Select(static run => run.Needs).OfType<string>()

@@ -76,7 +76,6 @@ internal sealed class RunFigures(CompletedRun run)
         "median" => Figure.Rounded(Median),
         "pause" or "longest" => Figure.Rounded(LongestSilence()),
         "sli" => new Figure([100 - MonthlyLoss], Tolerance: 1e-3),
-        "seeds" => Figure.Exactly(AvailabilityJson.Seeds),
         "failures" => Figure.Rounded(MeanFailures),
         "during" => ShareBetween(_faults[0].Start, _faults[0].End),
         "afterwards" => ShareBetween(_faults[0].End, _end - ClientAnswer.Patience),

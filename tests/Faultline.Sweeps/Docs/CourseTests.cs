@@ -26,6 +26,11 @@ public sealed partial class CourseTests : IDisposable
         ("bitcoin-majority", "attack: n1 has taken its payment back.* n1 found the most"),
         ("bitcoin-partition", @"forks \d blocks? outside"),
         ("hash-rate-doubles", @"difficulty (1\.[7-9]|2\.[0-3])\d* times"),
+        ("facebook-2021-keep", @"operations [\d,]+ ok, 0 failed"),
+        ("facebook-2021", @"operations [\d,]+ ok, \d+,\d{3} failed"),
+        ("google-2020", "faults 1 disk-full"),
+        ("kv-paxos-partition", @"replicas \d+ elections?, decided up to.* \d partition"),
+        ("bitcoin --for 4h", @"too short to test the limit of 6 h.* p50 of reads 0 ms, of writes \d+ min"),
         ("bitcoin", @"blocks \d+ in the longest chain.* miners \d+ found.* writes confirmed after \d+ min"),
         ("kv-quorum", @"keys 32 written; replicas: (\d+ on n\d,? ){6}"),
         ("dns", @"queries [\d,]{4,} to the resolvers, which sent [1-9] to the root"),
@@ -76,6 +81,10 @@ public sealed partial class CourseTests : IDisposable
             var start = lesson.Subject is null ? $"| **{lesson.Number}. {lesson.Title}** |" : $"| {lesson.Title} |";
             Assert.StartsWith(start, row, StringComparison.Ordinal);
             Assert.Equal(lesson.Commands, CommandsIn(row).Select(static one => one.Command));
+            var command = lesson.Real?[0].Serve ?? lesson.Real?[0].Run ?? "";
+            var inMap = row.Split('|')[^2].Split('`').ElementAtOrDefault(1) ?? "";
+            Assert.Contains(inMap, command, StringComparison.Ordinal);
+            Assert.Equal(lesson.Real is null, row.EndsWith("| |", StringComparison.Ordinal));
         });
     }
 

@@ -70,7 +70,7 @@ public sealed partial class LessonTests
             var words = Figure.Replace(lesson.Answer, "");
             Assert.DoesNotMatch(Measure, words.Replace("3f + 1", "", StringComparison.Ordinal));
         });
-        Assert.All(Lesson.All, static lesson => Assert.DoesNotMatch(Figure, lesson.Sentences.First()));
+        Assert.All(Lesson.All, static lesson => Assert.DoesNotMatch(Figure, lesson.Paragraphs.First()[0]));
     }
 
     /// <summary>The source has both lines in one, and the option that the dial sets chooses between them.</summary>

@@ -40,7 +40,7 @@ internal static class WebCommand
         };
         var cluster = new ClusterAccess { Folder = data, Command = Self.Command };
         await using var web = await WebWorkbench.StartAsync(port, cluster, cancellation).ConfigureAwait(false);
-        var address = run is null ? web.Address.ToString() : $"{new Uri(web.Address, "/run")}{web.Address.Query}{run}";
+        var address = $"{new Uri(web.Address, run is null ? "/lessons" : "/run")}{web.Address.Query}{run}";
         Terminal.Line($"The workbench is at {address}");
         Terminal.Line("Press Ctrl-C to stop it.");
         if (opens && !WebWorkbench.IsRestarted) Open(address);

@@ -44,7 +44,7 @@ export class Budget {
     this.downtime.textContent = target ? `That allows ${downtime} of downtime.` : "";
     this.slider.ariaValueText = this.count.textContent = `${restarts.toLocaleString("en")} in a month`;
     sides.forEach((side, place) => found(["first", "second"][place],
-      { failures: meanText(failuresOf(side)), seeds: side.loaded.seeds }, side.run));
+      { failures: meanText(failuresOf(side)) }, side.run));
     if (target) {
       found("", { target: `${target}%`, downtime, restarts: countOf(restarts, "restart") }, sides[0].run);
       const losses = sides.map(side => lossOf(side, failuresOf(side), restarts));

@@ -7,7 +7,7 @@ import { faultsAt } from "./faults.js";
 import { Hearing } from "./hearing.js";
 import { Lanes } from "./lanes.js";
 import { Latencies } from "./latencies.js";
-import { did, found, lesson, prediction } from "./lesson.js";
+import { did, forget, found, lesson, prediction } from "./lesson.js";
 import { $, attempt, clock, fromLink, keepLink, make, speedText, span } from "./page.js";
 import { pictureButtons } from "./picture.js";
 import { Player, ask } from "./player.js";
@@ -158,6 +158,7 @@ async function open(next, { isMoved = false } = {}) {
 }
 
 function show(side, run, scenario) {
+  forget(side === sides[0] ? "first" : "second");
   Object.assign(side, { run, player: Object.assign(new Player(run), { time: side.player?.time ?? 0 }), answers: null,
     lanes: null, chat: null, story: null });
   Object.assign(side.player, { speed: speed(), playing });
@@ -253,7 +254,8 @@ function setSpeed() {
   for (const { player } of sides) if (player) player.speed = speed();
 }
 const slide = () => open(withFaults(Number(cut.value)), { isMoved: true });
-cut.addEventListener("change", () => attempt(() => slide().then(() => did("slider"))));
+cut.addEventListener("change", () => attempt(() => slide()
+  .then(() => Promise.all(sides.map(side => side.followed))).then(() => did("slider"))));
 // A line of the reader is one more operation of the first user, in both chats.
 $("#line").hidden = !lesson?.controls.includes("line");
 $("#line").addEventListener("submit", event => attempt(async () => {

@@ -14,6 +14,7 @@ import { Nines } from "./nines.js";
 import { $, span } from "./page.js";
 import { MailQueues } from "./queues.js";
 import { Ring } from "./ring.js";
+import { Slots } from "./slots.js";
 import {
   Story, crowdEventsOf, failureEventsOf, faultEventsOf, leaderEventsOf, longestOf, operationEventsOf, waitOf, waitsOf,
 } from "./story.js";
@@ -23,7 +24,7 @@ import { Votes } from "./votes.js";
 // and its events replace those of clients.
 const View = {
   copies: Copies, heights: Heights, ids: Ids, leases: Leases, lookups: Lookups, loss: Loss, mail: MailQueues,
-  majority: Majority, nines: Nines, ring: Ring, votes: Votes,
+  majority: Majority, nines: Nines, ring: Ring, slots: Slots, votes: Votes,
 }[lesson?.view];
 
 // A view may add to the scenario of its lesson.

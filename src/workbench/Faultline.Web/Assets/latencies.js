@@ -7,10 +7,7 @@ function measure(all, time) {
   const answers = all.filter(({ what }) => what !== "read");
   const waits = answers.filter(one => one.isAnswered && one.ended <= time).map(one => one.ended - one.asked)
     .sort((one, other) => one - other);
-  const longest = Math.max(0,
-    ...answers.filter(one => one.asked <= time).map(one => Math.min(one.ended, time) - one.asked));
-  return { median: waits[Math.floor(waits.length / 2)], longest, count: waits.length,
-    given: answers.filter(one => !one.isAnswered && one.ended <= time).length };
+  return { median: waits[Math.floor(waits.length / 2)], count: waits.length };
 }
 
 const ratioOf = ([one, other]) => Number((other.median / one.median).toPrecision(2)).toLocaleString("en");
@@ -20,7 +17,6 @@ export class Latencies {
   isQuiet = true;
 
   title = "The typical time until a write is confirmed";
-  done = "confirmed";
   marks = [[0.001, "1 ms"], [1, "1 s"], [60, "1 min"], [3600, "1 h"]];
 
   constructor(element) { this.element = element; }
@@ -33,21 +29,19 @@ export class Latencies {
   open(sides) {
     this.sides = sides;
     const all = sides.map(({ run, answers }) => measure(answers, run.seconds));
-    if (all.some(({ count }) => count === 0)) return;
-    found("first", { median: span(all[0].median) }, sides[0].run);
-    found("second", { median: span(all[1].median), ratio: ratioOf(all) }, sides[1].run);
+    all.forEach(({ median, count }, place) => {
+      if (count > 0) found(["first", "second"][place], { median: span(median) }, sides[place].run);
+    });
   }
 
   draw(time) {
     const all = this.sides.map(({ answers }) => measure(answers, time));
     const placeOf = seconds => `${100 * this.placeOf(seconds)}%`;
-    const notes = all.map(({ count, longest, given }) =>
-      `${count} ${this.done}${given > 0 ? `, ${given} given up` : ""}. Longest wait: ${span(longest)}.`);
-    show(this.element, `${notes} ${all.map(({ median }) => median)}`, () => [
+    const missing = time < this.sides[0].run.seconds ? "waiting" : "never";
+    show(this.element, `${missing} ${all.map(({ median }) => median)}`, () => [
       make("h2", {}, this.title),
       make("div", { className: "halves times" }, ...all.map(({ median }, place) => make("div", {},
-        make("p", {}, lesson.titles[place]), make("strong", {}, median ? span(median) : "waiting"),
-        make("p", { className: "note" }, notes[place])))),
+        make("p", {}, lesson.titles[place]), make("strong", {}, median ? span(median) : missing)))),
       ...all.map(({ median }, place) => make("div", { className: `meter side-${place}` },
         make("i", { style: `width: ${median ? placeOf(median) : 0}` }))),
       make("p", { className: "scale" },

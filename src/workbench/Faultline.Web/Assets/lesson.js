@@ -47,6 +47,20 @@ export function found(owner, figures, run) {
   update();
 }
 
+// Forgets the figures of a run that another one replaces. Those of a dial's position stay.
+export function forget(owner) {
+  if (!panel) return;
+  for (const path of Object.keys(state.figures)) if (path.startsWith(`${owner}.`)) delete state.figures[path];
+  update();
+}
+
+// The page of the lessons shows what is done. CourseProgress.cs reads this cookie.
+function remember(id) {
+  const done = document.cookie.match(/(?:^|; )faultline-lessons=([^;]*)/)?.[1].split(".") ?? [];
+  if (done.includes(id)) return;
+  document.cookie = `faultline-lessons=${[...done, id].join(".")}; path=/; max-age=31536000; samesite=strict`;
+}
+
 function update() {
   state.isDone = steps.every((_, place) => state.ticks[place]);
   panel.classList.toggle("asking", isAsking());
@@ -56,12 +70,16 @@ function update() {
     step.classList.toggle("ticked", Boolean(state.ticks[place]));
     step.ariaCurrent = place === steps.findIndex((_, other) => !state.ticks[other]) ? "step" : null;
   });
+
+  // The figures are those of whole runs, so they wait until the reader has played the runs to their end.
+  const figures = steps.some((step, place) => step.dataset.done === "end" && !state.ticks[place]) ? {} : state.figures;
   for (const sentence of panel.querySelectorAll("[data-says]")) {
-    const parts = sentence.dataset.says.split(/[{}]/).map((part, place) => place % 2 ? state.figures[part] : part);
+    const parts = sentence.dataset.says.split(/[{}]/).map((part, place) => place % 2 ? figures[part] : part);
     show(sentence, parts.join("|"), () => parts.includes(undefined) ? []
       : [...parts.map((part, place) => place % 2 ? make("b", {}, part) : part), " "]);
   }
   if (!recorder) sessionStorage.setItem(key, JSON.stringify(state));
+  if (state.isDone && !recorder && !saved) remember(panel.dataset.lesson);
   for (const link of panel.querySelectorAll("[data-subject]"))
     link.classList.toggle("done", Boolean(keptOf(`lesson ${link.dataset.subject}`).isDone));
   if (!isAsking()) resolve();

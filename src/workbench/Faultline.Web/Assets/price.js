@@ -5,6 +5,8 @@ import { ask } from "./player.js";
 
 /** @import { Run } from "./types.js" */
 
+const counted = ["without SQLite", "with Paxos, disks and network"];
+
 export class Price {
   /** @param {Run} run */
   static load = run => ask(`/lines/${run.system.replace("chat-", "")}`);
@@ -19,7 +21,7 @@ export class Price {
       const lines = loaded.lines.toLocaleString("en");
       found(["first", "second"][place], { lines }, run);
       return make("div", {},
-        make("p", {}, `${lesson?.titles[place]}: `, make("b", {}, lines), " lines of its own code"),
+        make("p", {}, `${lesson?.titles[place]}: `, make("b", {}, lines), ` lines of code, ${counted[place]}`),
         make("div", { className: `meter side-${place}` },
           make("i", { style: `width: ${100 * loaded.lines / most}%` })));
     })));

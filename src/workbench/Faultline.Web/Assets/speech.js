@@ -6,7 +6,6 @@ const longest = 4;
 
 export class Speech extends Latencies {
   title = "The typical time until the text appears";
-  done = "texts";
 
   /** @type {(string | number)[][]} */
   marks = [1, 2, 3].map(seconds => [seconds, `${seconds} s`]);

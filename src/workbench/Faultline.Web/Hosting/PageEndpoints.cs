@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Faultline.Maelstrom.Labs;
+using Faultline.Web.Lessons;
 using Faultline.Web.Pages;
 using Faultline.Web.Rounds;
 using Faultline.Web.Trees;
@@ -21,7 +22,7 @@ internal static class PageEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         app.Get("/", static context => context.PageAsync<SystemsPage>());
-        app.Get("/lessons", static context => context.PageAsync<LessonsPage>());
+        app.Get("/lessons", static context => context.PageAsync<LessonsPage>(CourseProgress.Of(context)));
         foreach (var lab in Lab.All) app.Get($"/labs/{lab.Name}", context => context.PageAsync<LabPage>(lab));
         app.Get("/run", LessonPageAsync<RunPage>);
         app.Get("/compare", LessonPageAsync<ComparePage>);

@@ -29,12 +29,13 @@ namespace Faultline.Web.Lessons;
 /// <param name="Titles">The titles of two runs side by side; null for none.</param>
 /// <param name="Terms">The words that its pictures use beside those of its texts.</param>
 /// <param name="Layout">The places of the hosts and their links, as in <c>layout.js</c>; null for the usual.</param>
+/// <param name="Real">The steps of "Run it for real"; null if its system only runs in the simulator.</param>
 internal sealed partial record Lesson(
     int Number, string Title, string Question, IReadOnlyList<LessonStep> Steps, IReadOnlyList<PreparedRun> Runs,
     string Answer, IReadOnlyList<string> Commands, string? Subject = null, IReadOnlyList<LessonChoice>? Choices = null,
     JsonArray? Dials = null, JsonObject? Labels = null, LessonPage? Page = null, LessonPage? LastPage = null,
     IReadOnlyList<string>? Controls = null, string? View = null, IReadOnlyList<string>? Titles = null,
-    string Terms = "", JsonObject? Layout = null)
+    string Terms = "", JsonObject? Layout = null, IReadOnlyList<RealStep>? Real = null)
 {
     /// <summary>The lessons of <c>lessons.json</c>, in order. A test runs each scenario and checks its verdict.</summary>
     public static IReadOnlyList<Lesson> All { get; } = Read("lessons.json", LessonJson.Default.IReadOnlyListLesson);
@@ -55,8 +56,8 @@ internal sealed partial record Lesson(
     /// <summary>The further subjects of that lesson.</summary>
     public IEnumerable<Lesson> Further => Subjects.Where(subject => subject.Number == Number);
 
-    /// <summary>The sentences of the answer. One with a figure is shown once a run has given it.</summary>
-    public IEnumerable<string> Sentences => SentenceEnd.Split(Answer);
+    /// <summary>The sentences of each line of the answer. One with a figure is shown once a run has given it.</summary>
+    public IEnumerable<string[]> Paragraphs => Answer.Split('\n').Select(static line => SentenceEnd.Split(line));
 
     /// <summary>The command that installs a program with which the lesson would go on; null if it lacks none.</summary>
     public string? Lacks { get; private init; }
@@ -165,6 +166,17 @@ internal sealed record LessonStep(string Text, string Done, ShownStep? Shows = n
 /// <param name="Faults">Its faults.</param>
 /// <param name="Settings">The positions of dials, as in an address: <c>crash=2</c>.</param>
 internal sealed record ShownStep(string? Run = null, JsonArray? Faults = null, string? Settings = null);
+
+/// <summary>A step of "Run it for real". Without a command, a line or an address, it is only a text.</summary>
+/// <param name="Text">What it does, and what to expect.</param>
+/// <param name="Serve">A command that goes on until it is stopped.</param>
+/// <param name="Run">A command that ends.</param>
+/// <param name="Type">A line to type into the command that goes on.</param>
+/// <param name="Open">An address for a browser.</param>
+/// <param name="Shows">A text that the output has, for the test that follows the steps.</param>
+internal sealed record RealStep(
+    string Text, string? Serve = null, string? Run = null, string? Type = null, string? Open = null,
+    string Shows = "");
 
 /// <summary>A page that a lesson opens.</summary>
 internal sealed record LessonPage(string Name, string Address);
