@@ -49,6 +49,15 @@ public sealed class FirstTryTests : IDisposable
     }
 
     [Fact]
+    public void A_write_that_is_led_to_the_page_for_any_unknown_path_has_not_worked()
+    {
+        var test = Prepare("doors.py open+console");
+
+        AssertWorks(test, Note);
+        Assert.False(test.Report.Operations.Single(static one => one.Name == "POST /api/gone").Worked);
+    }
+
+    [Fact]
     public void A_refresh_token_goes_into_its_field() =>
         AssertWorks(Prepare("doors.py open+refresh"), "POST /api/refresh");
 

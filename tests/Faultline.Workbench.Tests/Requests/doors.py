@@ -28,6 +28,8 @@ def document():
     if not has("forms"):
         paths["/api/login"] = operation("email", "password", *["csrfToken"] * has("csrf-json"))
         paths["/api/setup" if has("wizard") else "/api/users"] = operation("email", "password")
+    if has("console"):
+        paths["/api/gone"] = operation("text")
     if has("keys"):
         paths["/api/sdk"] = {"get": {}}
     if has("csrf-json"):
@@ -102,7 +104,15 @@ class Handler(BaseHTTPRequestHandler):
         elif path.startswith("/confirm/"):
             self.reply(200, form(path))
         else:
+            self.unknown()
+
+    def unknown(self):
+        if not has("console"):
             self.reply(404, {})
+        elif self.path == "/console/":
+            self.reply(200, "<html>The console</html>")
+        else:
+            self.reply(307, "", ("Location", "/console/"))
 
     def log_in(self, body):
         email = body.get("email")
@@ -179,7 +189,7 @@ class Handler(BaseHTTPRequestHandler):
         elif self.path == "/api/notes":
             self.add_note(body)
         else:
-            self.reply(404, {})
+            self.unknown()
 
 
 HTTPServer(("", 8000), Handler).serve_forever()

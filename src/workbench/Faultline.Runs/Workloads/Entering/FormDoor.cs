@@ -75,7 +75,7 @@ internal sealed class FormDoor : IDoor
     public bool Open(Step link, Account account)
     {
         var sent = Explorer.Send(Explorer.Reserve(link));
-        if (!sent.HasWorked || _site.IsFallback(sent)) return false;
+        if (!sent.HasWorked || (_site.IsFallback(sent) && !sent.Reply.IsRedirected)) return false;
         var page = new SitePage(sent.Step, sent.Reply, null);
         _map.Keep(page);
         _lastPage = sent.Reply;
@@ -124,6 +124,8 @@ internal sealed class FormDoor : IDoor
             return false;
         }
 
+        // The next page may show an error of its own, or the template for one.
+        Explorer.Reach.Take(sent with { HasWorked = true });
         _map.Keep(form.Page);
         var page = new SitePage(sent.Step, reply, null);
         if (account.IsGuessed && FormsIn(page).FirstOrDefault(static one => one.Passwords > 1) is { } change)

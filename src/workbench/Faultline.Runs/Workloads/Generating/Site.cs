@@ -72,8 +72,8 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
 
     /// <summary>Gets whether a reply is the start page, which many servers send for any unknown path.</summary>
     public bool IsFallback(SentStep sent) =>
-        sent is { Request.Http.Target: not "/", Reply: { IsHtml: true, IsRedirected: false } }
-        && sent.Reply.Body == Root.Body;
+        sent is { Request.Http.Target: not "/", Reply.IsHtml: true } && sent.Reply.Body == Root.Body
+        && (!sent.Reply.IsRedirected || (!sent.HasWritten && Read("/no-such-page").Body == Root.Body));
 
     /// <summary>Reads the start pages again, since a session may change them.</summary>
     public void Reload()

@@ -9,6 +9,8 @@ internal sealed class GraphQlFinder(Site site)
 {
     private const int MaxCandidates = 30;
 
+    private const string Probe = "{ __typename }";
+
     private readonly HashSet<string> _tried = [];
 
     /// <summary>
@@ -46,13 +48,13 @@ internal sealed class GraphQlFinder(Site site)
 
         var isPlausible = PathNames.IsGraphQl(path) || site.Leads.Given.Contains(path) || reply.Status is 400 or 405;
         if (!isPlausible) return false;
-        var sent = Post(path, "{ __typename }");
+        var sent = Post(path, Probe);
         var isEndpoint = sent.Reply is { IsHtml: false, Status: not 404 } && ProtocolSigns.IsGraphQl(sent.Reply.Body);
         if (!isEndpoint && sent.Reply.IsSuccess && sent.HasWritten) site.Explorer.Undo();
 
         // A server that denies every path has no endpoint there for all we know.
         var isGuarded = PathNames.IsGraphQl(path) && sent.Reply.Status is 401 or 403;
-        return isEndpoint || (isGuarded && !Site.IsDenial(site.Read($"{path}-none")));
+        return isEndpoint || (isGuarded && !Site.IsDenial(Post($"{path}-none", Probe).Reply));
     }
 
     private SentStep Post(string path, string query) => site.Explorer.Send(site.Request("POST", path) with

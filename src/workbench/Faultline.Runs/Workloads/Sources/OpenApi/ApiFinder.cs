@@ -1,6 +1,7 @@
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
+using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Apis;
 
 namespace Faultline.Workbench.Workloads.Sources.OpenApi;
@@ -44,7 +45,8 @@ internal sealed class ApiFinder(Site site)
             .Where(static one => !OperationNames.IsHazard(one.Route)).ToList();
         var reads = plain.FindAll(static operation => operation.IsRead);
         var routes = (reads.Count > 0 ? reads : plain).Select(static operation => operation.Route).Take(3).ToList();
-        string[] candidates = [document.BasePath, "", target?[..target.Split('?')[0].LastIndexOf('/')] ?? ""];
+        var folders = Routes.SegmentsOf(target ?? "").SkipLast(1).Select(static segment => $"/{segment}").ToList();
+        string[] candidates = [document.BasePath, "", string.Concat(folders), .. folders.Take(1)];
         return candidates.Union(PathNames.ApiPrefixes).FirstOrDefault(path => routes.Exists(route =>
             site.Explorer.Send(site.Get(path + route)).Reply is { Status: not (0 or 404), IsHtml: false }));
     }
