@@ -150,7 +150,7 @@ def learn(i, value):
 
 @node.on("propose")
 def propose(request):
-    decide("p%d" % request.body["instance"], request.body["value"],
+    decide(f"p{request.body['instance']}", request.body["value"],
            lambda v: node.reply(request, {"type": "propose_ok", "value": v}))
 
 
@@ -185,7 +185,7 @@ def submit(request):
 
 
 def advance():
-    decide("s%d" % slot, queue[0][1], applied)
+    decide(f"s{slot}", queue[0][1], applied)
 
 
 def applied(op):
