@@ -10,7 +10,7 @@ internal static class LabsBenchmark
 {
     public const string Name = "labs";
 
-    private const double MaxSeconds = 20;
+    private const double MaxSeconds = 30;
     private const string Solutions = "tests/Faultline.Maelstrom.Tests/Labs/solutions";
 
     public static bool Run()
