@@ -4,6 +4,7 @@ using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads;
 using Faultline.Workbench.Workloads.Sources.Apis;
 using Faultline.Workbench.Workloads.Sources.Files;
+using Faultline.Workbench.Workloads.Sources.GraphQl;
 using Faultline.Workbench.Workloads.Sources.OpenApi;
 using Faultline.Workbench.Workloads.Sources.Recording;
 
@@ -235,8 +236,11 @@ public sealed class RequestFileTests : IDisposable
             try
             {
                 var given = GivenRequests.Read([path], []);
-                var steps = DocumentOf(given)?.Operations.ConvertAll(RequestFor) ?? given.Requests.Steps;
-                var skipped = DocumentOf(given)?.Skipped ?? given.Requests.Skipped;
+                var document = given.Schemas is [var schema]
+                    ? new GraphOperations(schema.Types, "/").All()
+                    : DocumentOf(given);
+                var steps = document?.Operations.ConvertAll(RequestFor) ?? given.Requests.Steps;
+                var skipped = document?.Skipped ?? given.Requests.Skipped;
                 output.WriteLine($"read {path}: {steps.Count} requests. {string.Join("; ", skipped)}");
                 Assert.NotEmpty(steps);
             }

@@ -11,7 +11,8 @@ from urllib.parse import parse_qsl
 has = set(sys.argv[1].split("+")).__contains__
 users = {"admin": "admin"} if has("default") else {"ann": "only-ann-knows"} if has("closed") else {}
 sessions, awaited, refreshes, notes, issued = {}, {}, set(), [], set()
-DOCUMENT = "/private/about" if has("hidden") else None if has("file") or has("graphql") or has("below") else "/openapi.json"
+IS_SERVED = not (has("file") or has("graphql") or has("below"))
+DOCUMENT = "/private/about" if has("hidden") else "/openapi.json" if IS_SERVED else None
 SCRIPT = """
     send(context, "POST", "/api/users", { email, password }); send(context, "POST", "/api/login", { email, password });
     fetch("/api/notes"); send(context, "POST", "/api/notes", { text });

@@ -48,8 +48,9 @@ internal sealed class DecisiveCalls(List<MadeCall> calls, Func<MadeCall, bool> m
 
     private static bool IsEnd(MadeCall call) => call.End != TransactionEnd.None;
 
-    private static bool IsReadBeside(MadeCall call, MadeCall write) =>
-        !call.IsWrite() && call.SubjectOf() is not null && call.Point.Caller == write.Point.Caller;
+    /// <summary>A <c>DELETE</c> that finds no row changes nothing, but it is no read.</summary>
+    private static bool IsReadBeside(MadeCall call, MadeCall write) => !call.IsWrite() && CallEffects.IsRead(call.Name)
+        && call.SubjectOf() is not null && call.Point.Caller == write.Point.Caller;
 
     /// <summary>A path of HTTP does not tell what a request changes.</summary>
     private static bool Changes(MadeCall write, MadeCall read) =>

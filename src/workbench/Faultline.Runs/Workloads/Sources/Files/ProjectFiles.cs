@@ -34,7 +34,8 @@ internal sealed class ProjectFiles
     /// <summary>Gets the files that cannot be read, each with its reason.</summary>
     public List<string> Skipped { get; } = [];
 
-    public static bool IsSchema(string path) => Path.GetExtension(path) is ".graphql" or ".graphqls" or ".gql";
+    public static bool IsSchema(string path) =>
+        Path.GetExtension(path).ToLowerInvariant() is ".graphql" or ".graphqls" or ".gql";
 
     /// <summary>Lists the files level by level and by name, without links, libraries and earlier results.</summary>
     private static IEnumerable<FileInfo> FilesIn(string folder)
