@@ -14,7 +14,7 @@ internal sealed class FormExplorer(Site site)
     private const double FirstCrawlEnd = 0.25, CreationEnd = 0.45, SecondCrawlEnd = 0.75;
 
     private readonly SiteMap _map = new(site);
-    private readonly HashSet<string> _tried = [], _kept = [], _reads = [], _withFormats = [];
+    private readonly HashSet<string> _tried = [], _kept = [], _reads = [], _writers = [], _withFormats = [];
 
     /// <summary>The format with which each form has worked, if it needs one.</summary>
     private readonly Dictionary<string, string> _formats = [];
@@ -52,17 +52,19 @@ internal sealed class FormExplorer(Site site)
     private static bool HasEffect(SentStep sent) => sent.HasWorked && !Site.IsDenial(sent.Reply)
         && (sent.Reply.IsRedirected || sent.Calls.Count == 0 || sent.HasWritten);
 
-    /// <summary>A filter or a preview reads from the database, has no input to refuse, and writes nothing.</summary>
-    private static bool OnlyReads(WebForm form, SentStep sent) =>
-        !form.TakesInput && sent is { HasWorked: true, HasWritten: false }
-        && sent.Calls.Any(static call => call.IsSql) && !Site.IsDenial(sent.Reply)
-        && !OperationNames.IsLogout(form.Operation);
-
     /// <summary>Few errors are marked as such, but each is a text that the page of the form did not have.</summary>
     private static string ComplaintIn(Reply reply, WebForm form)
     {
         if (!reply.IsHtml || new Page(reply.Body) is not { Error: null } page) return Page.Describe(reply);
         return string.Join(' ', page.Texts.Except(new Page(form.Page.Reply.Body).Texts).Take(MaxComplaints));
+    }
+
+    /// <summary>A filter or a preview reads from the database, has no input to refuse, and never writes.</summary>
+    private bool OnlyReads(WebForm form, SentStep sent)
+    {
+        if (form.TakesInput || _writers.Contains(form.Operation) || OperationNames.IsLogout(form.Operation))
+            return false;
+        return sent.HasWorked && sent.Calls.Any(static call => call.IsSql) && !Site.IsDenial(sent.Reply);
     }
 
     private IEnumerable<WebForm> OwnFirst() =>
@@ -128,6 +130,7 @@ internal sealed class FormExplorer(Site site)
         {
             format ??= _formats.GetValueOrDefault(form.Operation);
             var sent = Explorer.Send(form.Fill(site, style, format: format));
+            if (sent.HasWritten) _writers.Add(form.Operation);
             var hasEffect = !OnlyReads(form, sent)
                 && (HasEffect(sent) || (sent.HasWorked && OperationNames.IsLogout(form.Operation)));
             Explorer.Reach.Take(sent with { HasWorked = hasEffect });

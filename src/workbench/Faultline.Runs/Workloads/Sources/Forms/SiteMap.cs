@@ -103,7 +103,7 @@ internal sealed class SiteMap(Site site)
     {
         if (!reply.IsRedirected || Site.TargetOf(reply.Url, reply) is not { } target) return;
         if (ValueShapes.HasRandomPart(target)) return;
-        _routes.Remove(KeyOf(target));
+        if (_routes.Remove(KeyOf(target)) && !PathNames.IsAdministration(RouteOf(target))) _ownRoutes--;
         _followed.Add(RouteOf(target));
         Enqueue(target, target, null);
     }
