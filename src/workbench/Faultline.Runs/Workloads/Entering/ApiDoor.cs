@@ -10,7 +10,7 @@ namespace Faultline.Workbench.Workloads.Entering;
 /// <summary>The way into an API. A session counts if it ends a denial, or shows more operations.</summary>
 internal sealed class ApiDoor(Api api) : IDoor
 {
-    private const int MaxLooks = 12, MaxTries = 4, MaxOperations = 3, MaxDenied = 4, FieldsOfLogin = 4;
+    private const int MaxTries = 4, MaxOperations = 3, FieldsOfLogin = 4;
 
     private readonly List<SentStep> _refusals = [];
     private readonly HashSet<string> _usedLogins = [];
@@ -45,7 +45,7 @@ internal sealed class ApiDoor(Api api) : IDoor
     public bool IsClosed()
     {
         CsrfTokens.Take(Api);
-        _denied = FindDenied();
+        _denied = DeniedRequests.Of(Api, Logins);
         if (Site.Guard is not null) Explorer.Reach.Signs |= WriteSigns.Login;
         return Denied is not null;
     }
@@ -103,13 +103,13 @@ internal sealed class ApiDoor(Api api) : IDoor
     /// <summary>Sends the token from a mail to the operations that may confirm an account.</summary>
     public bool Confirm(Account account, string token, TimeSpan delay)
     {
-        var operations =
-            Api.Document.Operations.Where(static one => one.Depth == 0 && OperationNames.IsConfirmation(one.Address));
+        var operations = Api.Document.Operations
+            .Where(static operation => operation.Depth == 0 && OperationNames.IsConfirmation(operation.Address));
         foreach (var operation in operations.Take(MaxOperations))
         {
             var attempt = new Attempt();
             var names = operation.Fields().Select(static input => input.Name)
-                .Concat(operation.Parameters.Select(static one => one.Name!));
+                .Concat(operation.Parameters.Select(static parameter => parameter.Name!));
             foreach (var name in names.Where(TokenNames.IsOfMail)) attempt.Fixed[name] = ApiValue.Of(token);
             if (attempt.Fixed.Count == 0 || Send(operation, account, attempt, MaxTries) is not { } found) continue;
             _signUp = found.Sent;
@@ -142,58 +142,22 @@ internal sealed class ApiDoor(Api api) : IDoor
         return attempt;
     }
 
+    private static bool HasPassword(ApiOperation operation) => HasPassword(new ApiSchema(operation.Schema), depth: 0);
+
     private static bool HasPassword(ApiSchema schema, int depth) => schema.Properties.Any(property =>
         (AccountNames.IsPassword(property.Name) && property.Schema.Type == JsonSchemaType.String)
         || (depth == 0 && HasPassword(property.Schema, 1)));
 
     /// <summary>Gets the operations of some names that may take a password.</summary>
     private List<ApiOperation> Find(Func<string, bool> isWanted) =>
-    [
-        .. Named(isWanted).Where(static one => one.Schema is null || HasPassword(new(one.Schema), depth: 0))
-            .Take(MaxOperations),
-    ];
+        [.. Named(isWanted).Where(static post => post.Schema is null || HasPassword(post)).Take(MaxOperations)];
 
     /// <summary>Gets an operation that takes little more than a password, whatever it is called.</summary>
-    private IEnumerable<ApiOperation> FindUnnamedLogin() => Named(MayBeLogin)
-        .Where(static one => HasPassword(new(one.Schema), depth: 0) && one.Fields().Count() <= FieldsOfLogin).Take(1);
+    private IEnumerable<ApiOperation> FindUnnamedLogin() =>
+        Named(MayBeLogin).Where(static post => HasPassword(post) && post.Fields().Count() <= FieldsOfLogin).Take(1);
 
     private IEnumerable<ApiOperation> Named(Func<string, bool> isWanted) => Api.Document.Operations
         .Where(operation => operation is { Method: "POST", Depth: 0, IsRead: false } && isWanted(operation.Address));
-
-    private List<Step> FindDenied()
-    {
-        var operations = Api.Document.Operations.Except(Logins)
-            .Where(static one => !OperationNames.IsHazard(one.Address) && !OperationNames.IsWizard(one.Address))
-            .OrderBy(static one => (one.Depth, one.HasObject, OperationNames.IsForAdmins(one.Route)))
-            .ThenBy(static one => one.Address.Length);
-        var reads = operations.Where(static one => one.IsRead).Take(MaxLooks);
-        var writes = operations.Where(static one => one is { Method: "POST", IsRead: false, Schema: not null })
-            .Where(static one => !OperationNames.IsSignUp(one.Address) || one.Call is null).Take(MaxTries);
-        var denied = new List<Step>();
-        foreach (var operation in reads.Concat(writes).TakeWhile(one => one.IsRead || denied.Count == 0))
-        {
-            var sent = Explorer.Send(ProbeOf(operation));
-            if (operation.IsRead) Site.OfferAsGuard(sent);
-            else if (sent.HasWorked) Explorer.Undo();
-            if (Site.Guard is not null) return [];
-            if (Site.IsDenial(sent.Reply)) denied.Add(sent.Step);
-            if (Site.AsksForLogin(sent.Reply)) Explorer.Reach.Signs |= WriteSigns.Login;
-        }
-
-        // The routes in one directory usually take the same kind of key.
-        var directories = denied.GroupBy(static step => step.Url[..step.Url.LastIndexOf('/')]);
-        var spread = directories.SelectMany(static same => same.Index()).OrderBy(static one => one.Index);
-        return [.. spread.Select(static one => one.Item).Take(MaxDenied)];
-    }
-
-    /// <summary>GraphQL checks the arguments before the rights, so it needs a valid request.</summary>
-    private Step ProbeOf(ApiOperation operation)
-    {
-        var path = Api.BasePath + operation.Route;
-        return operation.Call is null
-            ? Site.Request(operation.Method, PathBinder.SampleOf(path), path)
-            : Api.RequestFor(operation, new ApiPath(path, path), new Attempt());
-    }
 
     private bool LogIn(ApiOperation operation, Account account)
     {
