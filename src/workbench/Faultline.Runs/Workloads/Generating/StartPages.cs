@@ -25,7 +25,8 @@ internal static partial class StartPages
             .Concat(PathNames.StartPages);
         foreach (var target in targets.Distinct().Where(IsHarmless).Take(MaxLooks))
         {
-            var page = site.Read(target);
+            // A link of any name may end a session.
+            var page = site.Explorer.SendAnonymously(site.Get(target));
             var isNew = IsPage(page) && !pages.Exists(known => known.Body == page.Body || known.Url == page.Url);
             if (isNew && (!hasPages || IsShell(page))) pages.Add(page);
         }
