@@ -26,11 +26,11 @@ public sealed class MixedWriteTests : IDisposable
             ###
             POST http://app/unseen
 
-            action=one
+            shade=one
             ###
             POST http://app/unseen
 
-            action=other
+            shade=other
             ###
             POST http://app/admin
             ###
