@@ -107,6 +107,18 @@ public sealed class PullRequestTests : IDisposable
         Assert.Single(result.Json["baseline"]!["known"]!.AsArray());
     }
 
+    [Fact]
+    public void The_workload_of_the_baseline_is_extended_and_the_new_operation_comes_first()
+    {
+        Commit(Start + OldRace + NewRace, "votes");
+
+        var result = Test(exitCode: 1, "--baseline", "main/test.json");
+
+        Assert.Contains("/votes", $"{Assert.Single(result.Findings)["sentence"]}");
+        Assert.Single(result.Json["baseline"]!["known"]!.AsArray());
+        Assert.StartsWith("data.post-votes.", $"{result.Json["experiments"]![0]!["name"]}");
+    }
+
     public void Dispose() => _faultline.Dispose();
 
     private void Commit(string source, params string[] routes)

@@ -75,6 +75,14 @@ internal sealed class Reach(BoundCluster cluster)
         if (_operations.GetValueOrDefault(KeyOf(node, step.Operation)) is not { Worked: true }) Describe(sent);
     }
 
+    /// <summary>Takes the operations that have worked in another workload of the project.</summary>
+    public void AddWorking(Reach other)
+    {
+        foreach (var (key, operation) in other._operations.Where(static pair => pair.Value.Worked))
+            _operations[key] = operation;
+        foreach (var (key, writes) in other.Writes) Writes.TryAdd(key, writes);
+    }
+
     /// <summary>Lets a request stand for its operation.</summary>
     public void Describe(SentStep sent)
     {

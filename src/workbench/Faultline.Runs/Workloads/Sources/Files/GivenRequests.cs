@@ -62,19 +62,12 @@ internal sealed partial class GivenRequests
         return given;
     }
 
-    /// <summary>Takes the requests that an earlier test has written, in place of the user's own.</summary>
-    /// <exception cref="BadInputException">The file is missing or invalid.</exception>
-    public GivenRequests Reusing(string path, bool isComplete)
+    /// <summary>Takes the requests of a file in place of all sources, and keeps the headers.</summary>
+    public GivenRequests Replace(string path, RequestList requests)
     {
-        var reused = new GivenRequests(_values) { Headers = Headers };
-        reused.Files.Add((path, Read([path], [], _values).Requests with { IsComplete = isComplete }));
-        reused.Paths.UnionWith(Paths);
-        if (isComplete) return reused;
-
-        reused.Documents.AddRange(Documents);
-        reused.Schemas.AddRange(Schemas);
-        reused.Urls.AddRange(Urls);
-        return reused;
+        var replaced = new GivenRequests(_values) { Headers = Headers };
+        replaced.Files.Add((path, requests));
+        return replaced;
     }
 
     public static bool IsUrl(string source) => source.Contains("://", StringComparison.Ordinal);
