@@ -34,6 +34,30 @@ public sealed class LineTests : IDisposable
         AssertLines(FindRace(runtime), file);
     }
 
+    [Theory]
+    [InlineData("site-packages", "likes_flask.py", $"{Python}/flask")]
+    [InlineData("node_modules", "likes.cjs", Sequelize)]
+    public void An_installed_application_has_the_lines_of_its_source(string runtime, string file, string needed) =>
+        A_race_has_its_read_and_its_write(runtime, file, needed);
+
+    [Theory]
+    [InlineData("/usr/bin/python3", "worker.py", "dead-connection.worker.redis")]
+    [InlineData("node", "worker.cjs", "power-loss.redis.3s")]
+    public void A_worker_that_hangs_has_the_line_at_which_it_waits(string runtime, string file, string experiment)
+    {
+        Assert.SkipWhen(MachineCheck.Result.Obstacle is not null, MachineCheck.Result.Obstacle ?? "");
+        _project.Copy(Path.Combine(FrameworkTests.Sources, "../lines"));
+
+        var outcome = _project.Faultline.RunAlone(
+            "test", "queue.yaml", "--set", $"worker={runtime} {file}", "--checks", "recovery", "--only", experiment,
+            "--json");
+
+        var line = Assert.Single(Assert.Single(new TestOutcome(outcome, exitCode: 1).Findings)["lines"]!.AsArray());
+        Assert.Equal("wait", $"{line!["role"]}");
+        Assert.Equal(file, $"{line["at"]!["file"]}");
+        Assert.Contains(line["stack"]!.AsArray(), static frame => $"{frame!["text"]}".EndsWith("WAIT"));
+    }
+
     [Fact]
     public void Entity_Framework_has_its_lines_only_with_a_PDB_file()
     {

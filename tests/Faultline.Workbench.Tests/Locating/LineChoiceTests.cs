@@ -43,6 +43,8 @@ public sealed class LineChoiceTests
     [InlineData("query:1 load:2 filter:3", "query:1 save:7 action:8", "load:2")]
     [InlineData("query:1 loop:2", "query:1 loop:2", "query:1")]
     [InlineData("query:1 load:2", "", "query:1")]
+    [InlineData("get:1 :12 route:9", "save:7 :14 route:9", ":12")]
+    [InlineData("get:1 :12 find:10", "save:7 :24 create:20", "get:1")]
     [InlineData("a:1 b:1 c:1 d:1 e:1 f:1 router:3", "save:7 router:4", "a:1")]
     public void The_frame_is_where_two_calls_part(string stack, string other, string expected)
     {

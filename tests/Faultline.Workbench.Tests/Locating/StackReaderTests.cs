@@ -70,6 +70,17 @@ public sealed class StackReaderTests
             lines, Describe(NodeStacks.Parse($"faultline-stack\t{word}\t/app/a.js\t3\tf\n", 7, isFirst, isInBatch)));
 
     [Theory]
+    [InlineData("/site-packages/shop/", "", "/site-packages/shop/api.py:3 pay")]
+    [InlineData("/site-packages/shop/", "\t/app/main.py\t9\trun", "/app/main.py:9 run")]
+    [InlineData("", "", "OnlyLibraries")]
+    public void An_installed_package_counts_only_without_other_code(string application, string more, string expected)
+    {
+        const string frames = "/site-packages/shopdb/db.py\t1\tsend\t/site-packages/shop/api.py\t3\tpay";
+
+        Assert.Equal(expected, Describe(PythonStacks.Parse($"faultline-stack\t{application}\t{frames}{more}\n")!));
+    }
+
+    [Theory]
     [InlineData(
         "Traceback (most recent call last):\n  File \"/app/w.py\", line 9, in <module>\n    run()\n"
         + "  File \"/app/w.py\", line 4, in run\n    pop()\n  File \"/usr/lib/python3.11/socket.py\", line 1, in x\n"

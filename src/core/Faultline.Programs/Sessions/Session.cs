@@ -117,6 +117,12 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
 
     public void Release(CallHold hold) => run.Hosts.Do(hold.Release);
 
+    /// <summary>Starts a journal of its own, which the probes neither close nor clear.</summary>
+    public CallJournal StartJournal() => new(Machine);
+
+    /// <inheritdoc cref="StuckCalls"/>
+    public StuckCalls WatchCallsOf(NodeId caller) => new(Machine, caller);
+
     /// <inheritdoc cref="StackTrap(Machine, CallPoint, IStackReader)"/>
     public StackTrap Trap(CallPoint point, IStackReader? hooked) => Do(() => new StackTrap(Machine, point, hooked));
 

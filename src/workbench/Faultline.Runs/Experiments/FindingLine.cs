@@ -26,6 +26,7 @@ public sealed record FindingLine(LineRole Role, string Service, SourceLine At)
         LineRole.Write => "write",
         LineRole.OtherWrite => "other write",
         LineRole.Fault => "fault at",
+        LineRole.Wait => "waits at",
         _ => "error at",
     };
 
@@ -73,4 +74,7 @@ public enum LineRole
 
     /// <summary>It has raised the error that the service has logged.</summary>
     Error,
+
+    /// <summary>It makes the call whose response the service awaits forever.</summary>
+    Wait,
 }

@@ -2,7 +2,7 @@
 // puts off inherits the lines that have asked for it.
 "use strict";
 const hooks = require("async_hooks");
-const { writeSync } = require("fs");
+const { realpathSync, writeSync } = require("fs");
 const { findSourceMap } = require("module");
 const { Socket } = require("net");
 const { fileURLToPath } = require("url");
@@ -23,6 +23,33 @@ const origins = new WeakMap();
 /** @type {WeakMap<object, Origin>} The origin of what each socket has not sent yet. */
 const unsent = new WeakMap();
 
+/** @type {string | undefined} The owner of the packages that are the application, if it is installed like a library. */
+let application;
+
+/**
+ * @param {string} file
+ * @returns {string | undefined} The scope of its package, or else its name; nothing outside of node_modules.
+ */
+function ownerOf(file) {
+    return /.*node_modules\/@?([^/]+)/.exec(file)?.[1];
+}
+
+/** @param {string} file */
+function isOfLibrary(file) {
+    const owner = ownerOf(file);
+    return owner !== undefined && owner !== application;
+}
+
+/** The command of a framework is in a package too, but it loads files of the project. */
+function installedApplication() {
+    const hasOwnCode = Object.keys(require.cache).some(file => file !== __filename && !ownerOf(file));
+    try {
+        return hasOwnCode ? undefined : ownerOf(realpathSync(process.argv[1]));
+    } catch {
+        return undefined;
+    }
+}
+
 /** @param {string} name A path, or a URL of Node.js or of a bundler. */
 function pathOf(name) {
     return name.startsWith("file://") ? fileURLToPath(name) : name.replace(/^[\w-]+:\/\/[^/]*\/(\.\/)?/, "");
@@ -36,13 +63,13 @@ function ownFrame(site) {
     let file = site.getFileName();
     let line = site.getLineNumber();
     if (!file || !line || file === __filename) return [];
-    if (!/^(\/|file:)/.test(file) || file.includes("/node_modules/")) return [];
+    if (!/^(\/|file:)/.test(file) || isOfLibrary(file)) return [];
     const scope = `${file}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
     const map = findSourceMap(file);
     if (map) {
         const entry = map.findEntry(line - 1, (site.getColumnNumber() ?? 1) - 1);
         if (!("originalSource" in entry) || entry.generatedLine !== line - 1) return [];
-        if (!entry.originalSource || entry.originalSource.includes("node_modules/")) return [];
+        if (!entry.originalSource || isOfLibrary(entry.originalSource)) return [];
         file = entry.originalSource;
         line = entry.originalLine + 1;
     }
@@ -109,6 +136,7 @@ function precede(name, before) {
 }
 
 process.once("SIGURG", () => {
+    application = installedApplication();
     hooks.createHook({ init }).enable();
     precede("write", socket => {
         const origin = presentOrigin();

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+import re
 import sys
 from types import FrameType, FunctionType, ModuleType
 from typing import Any
@@ -64,9 +65,48 @@ def frames_of_sender(descriptor: int) -> list[FrameType] | None:
     return [step.cr_frame for step in awaitables_of(tasks[0]) if step.cr_frame is not None]
 
 
+def package_of(frame: FrameType) -> str:
+    return str(frame.f_globals.get("__name__")).partition(".")[0]
+
+
+def uses(frame: FrameType, package: str) -> bool:
+    """Returns whether the module of a frame has imported something from a package."""
+    values = list(frame.f_globals.values())
+    names = [value.__name__ for value in values if issubclass(type(value), ModuleType)]
+    names += [value.__module__ for value in values if issubclass(type(value), (type, FunctionType))]
+    return any(str(name).partition(".")[0] == package for name in names)
+
+
+def named_packages() -> set[str]:
+    """Returns the packages that the arguments name, as in `gunicorn shop.wsgi`, or else the program itself."""
+    named = set()
+    for option, word in zip(sys.argv, sys.argv[1:]):
+        target = re.fullmatch(r"(?:--app=)?(\w+)([.:][\w.:()]+)?", word)
+        if target and (target[2] or option in ("-A", "--app")) and target[1] in sys.modules:
+            named.add(target[1])
+    program = sys.argv[0][: -len("/__main__.py")] if sys.argv[0].endswith("/__main__.py") else sys.argv[0]
+    return named or {os.path.basename(program).replace("-", "_")}
+
+
+def installed_application(frames: list[FrameType]) -> str:
+    """Returns the directory of the application if it is installed like a library, or else an empty text."""
+    named = named_packages()
+    for index, frame in enumerate(frames):
+        package = package_of(frame)
+        if package not in named:
+            continue
+
+        # A framework calls code that has imported it. An application calls libraries that do not know it.
+        if any(uses(inner, package) for inner in frames[:index]):
+            return ""
+        directory, found, _ = frame.f_code.co_filename.partition(f"-packages/{package}/")
+        return os.path.abspath(directory + found) + "/" if found else ""
+    return ""
+
+
 def print_stack(descriptor: int) -> None:
     frames = frames_of_sender(descriptor)
-    fields = ["faultline-stack", "deferred" if frames is None else "direct"]
+    fields = ["faultline-stack", "deferred" if frames is None else installed_application(frames)]
     for frame in frames or []:
         file = frame.f_code.co_filename
 

@@ -51,8 +51,11 @@ internal sealed partial class NodeStacks : IStackReader
     }
 
     /// <summary>A source map can lead to a file that the image does not have.</summary>
-    private static CodeFrame AsScript(CodeFrame frame) =>
-        frame with { IsScript = frame.File is ['/', ..] && Path.GetExtension(frame.File) is ".js" or ".cjs" or ".mjs" };
+    private static CodeFrame AsScript(CodeFrame frame) => frame with
+    {
+        IsScript = frame.File is ['/', ..] && Path.GetExtension(frame.File) is ".js" or ".cjs" or ".mjs",
+        FileInModule = frame.File.Split("/node_modules/") is [_, .., var inPackage] ? inPackage : null,
+    };
 
     [GeneratedRegex(@"^\s+at (async )?((?<function>.+) \()?(file://)?(?<file>/[^():]+):(?<line>[0-9]{1,9}):[0-9]+")]
     private static partial Regex Frame { get; }

@@ -42,15 +42,26 @@ internal sealed partial class PythonStacks : IStackReader
         sender.Resume();
     }
 
-    public StackReading? Read(Sender sender) => StackHook.LinesIn(sender.Output) switch
-    {
-        [("deferred", _), ..] => StackReading.Missing(StackGap.Deferred),
-        [var (_, frames), ..] => StackReading.Of(OwnFrames(frames)),
-        _ => null,
-    };
+    public StackReading? Read(Sender sender) => Parse(sender.Output);
 
     public IEnumerable<CodeFrame> ReadError(IReadOnlyList<string> log, int message) =>
         OwnFrames(FrameText.FramesIn(log.Take(message).Reverse().TakeWhile(FrameText.IsIndented), Frame));
+
+    /// <summary>The hook's word is the directory of an application that is installed like a library, if any.</summary>
+    public static StackReading? Parse(string output)
+    {
+        if (StackHook.LinesIn(output) is not [var (word, frames), ..]) return null;
+        if (word == "deferred") return StackReading.Missing(StackGap.Deferred);
+        var own = OwnFrames(frames).ToList();
+        return StackReading.Of(own is [] ? frames.Select(frame => InPackage(frame, word)).OfType<CodeFrame>() : own);
+    }
+
+    private static CodeFrame? InPackage(CodeFrame frame, string directory)
+    {
+        if (directory is "" || !frame.File.StartsWith(directory, StringComparison.Ordinal)) return null;
+        var parent = directory[..^1].LastIndexOf('/');
+        return frame with { IsScript = true, FileInModule = frame.File[(parent + 1)..] };
+    }
 
     private static IEnumerable<CodeFrame> OwnFrames(IEnumerable<CodeFrame> frames) => frames
         .Where(static frame => frame.File.EndsWith(".py", StringComparison.Ordinal))

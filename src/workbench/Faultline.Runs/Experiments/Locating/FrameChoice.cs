@@ -18,12 +18,22 @@ internal static class FrameChoice
         for (var index = Math.Min(stack.Count, shared + MaxDepth) - 1; index >= shared; index--)
         {
             var frame = stack[index];
-            var inFunction = other.Skip(shared).Take(MaxDepth)
-                .Where(one => one.File == frame.File && one.Function == frame.Function);
-            if (inFunction.Any() && !other.Any(one => IsSame(one, frame))) return index;
+            var others = Enumerable.Range(shared, Math.Min(MaxDepth, other.Count - shared));
+            var isInBoth = others.Any(place => IsSameFunction(stack, index, other, place));
+            if (isInBoth && !other.Any(one => IsSame(one, frame))) return index;
         }
 
         return shared;
+    }
+
+    /// <summary>A file has many functions without a name, so those must have the same caller too.</summary>
+    private static bool IsSameFunction(
+        IReadOnlyList<SourceLine> stack, int index, IReadOnlyList<SourceLine> other, int place)
+    {
+        var (first, second) = (stack[index], other[place]);
+        if ((first.File, first.Function) != (second.File, second.Function)) return false;
+        return first.Function is not ""
+            || $"{stack.ElementAtOrDefault(index + 1)}" == $"{other.ElementAtOrDefault(place + 1)}";
     }
 
     private static bool IsSame(SourceLine first, SourceLine second) =>

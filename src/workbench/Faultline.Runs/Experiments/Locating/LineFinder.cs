@@ -1,3 +1,4 @@
+using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Programs.Stacks;
 using Faultline.Workbench.Experiments.Data;
@@ -30,11 +31,11 @@ internal sealed class LineFinder(Testbed testbed)
     /// <summary>Gets the lines of a finding of an experiment.</summary>
     public FoundLines Find(ChosenExperiment chosen, Finding finding)
     {
-        if (finding.Story?.Symptom is null || chosen.Experiment is not { Kind: DataKind, Script: { } script })
-            return OfError(finding, chosen.Trial.ErrorStacks.GetValueOrDefault(finding.Subject, []));
         try
         {
-            return ProgramRun.Guard(() => OfData(script));
+            return finding.Story?.Symptom is not null && chosen.Experiment is { Kind: DataKind, Script: { } script }
+                ? ProgramRun.Guard(() => OfData(script))
+                : ProgramRun.Guard(() => OfHang(chosen, finding) ?? OfError(chosen, finding));
         }
         catch (BadInputException error)
         {
@@ -56,10 +57,28 @@ internal sealed class LineFinder(Testbed testbed)
         return new SourceFiles(Files, spec.Folder, program, isBuiltHere);
     }
 
-    private FoundLines OfError(Finding finding, IReadOnlyList<CodeFrame> frames) =>
-        finding.Host is { IsClient: false } node && SourcesOf(node).LinesOf(frames) is [_, ..] stack
+    private FoundLines OfError(ChosenExperiment chosen, Finding finding)
+    {
+        var frames = chosen.Trial.ErrorStacks.GetValueOrDefault(finding.Subject, []);
+        return finding.Host is { IsClient: false } node && SourcesOf(node).LinesOf(frames) is [_, ..] stack
             ? new([Describe(LineRole.Error, Project.NameOf(node), stack, chosen: 0)], Gap: null)
             : FoundLines.WithoutError;
+    }
+
+    /// <summary>Gets the line at which a service waits forever; null if it does not wait for a lost response.</summary>
+    private FoundLines? OfHang(ChosenExperiment chosen, Finding finding)
+    {
+        if (finding.Symptom is not (Symptom.NoResponse or Symptom.Unanswered or Symptom.Stalled or Symptom.Unhealthy))
+            return null;
+        if (chosen.Experiment.Script is not null || finding.Host is not { IsClient: false } node) return null;
+        var hang = new HangStacks(chosen, node).Read(mayBeOld: finding.Symptom == Symptom.Stalled);
+        if (hang is not var (call, reading)) return null;
+
+        var service = Project.NameOf(node);
+        var stack = SourcesOf(node).LinesOf(reading.Frames);
+        if (stack is []) return new([], FoundLines.Describe(reading.Gap ?? StackGap.OnlyLibraries, service));
+        return new([Describe(LineRole.Wait, service, stack, chosen: 0) with { Call = call.Name }], Gap: null);
+    }
 
     private FoundLines OfData(ExperimentScript script)
     {

@@ -48,7 +48,9 @@ internal sealed class SourceFiles(SourceIndex project, string folder, ProgramOpt
         if (frame.File.Contains('\0', StringComparison.Ordinal)) return null;
         var line = new SourceLine(frame.FileInModule ?? frame.File, frame.Line, frame.Function);
         var running = RunningFile(frame.File);
-        var inProject = running is not null && project.Contains(running) ? running : FindInProject(frame, running);
+        var isInstalledCopy = frame is { IsScript: true, FileInModule: not null };
+        var isOwnFile = running is not null && project.Contains(running) && !isInstalledCopy;
+        var inProject = isOwnFile ? running : FindInProject(frame, running);
         if (inProject is null)
         {
             var isKnown = !frame.MayBeLibrary || project.Find(frame.File, file => project.IsWhole(frame.File, file))

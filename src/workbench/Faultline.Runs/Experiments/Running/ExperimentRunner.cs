@@ -14,7 +14,8 @@ namespace Faultline.Workbench.Experiments.Running;
 internal sealed class ExperimentRunner
 {
     /// <summary>A longer run can show the need for another one, as when TCP begins to retransmit in it.</summary>
-    private const int MaxReruns = 3;
+    /// <remarks>TCP gives up after 15 minutes, a recovery may take six more, and each run adds only six.</remarks>
+    private const int MaxReruns = 4;
 
     /// <summary>The duration of a run that is only wanted up to its snapshot.</summary>
     private static readonly TimeSpan Open = ProbedCluster.Limit / 2;
@@ -42,6 +43,8 @@ internal sealed class ExperimentRunner
 
     /// <summary>Gets the start that its baseline shares with another; null for none.</summary>
     public SavedBoot? Boot { get; init; }
+
+    public RunOptions Options => _options;
 
     public SnapshotStore? Snapshots => _options.Snapshots;
 
@@ -85,6 +88,16 @@ internal sealed class ExperimentRunner
     public ExperimentTrial Repeat(PlannedRun planned, bool isFromNothing) =>
         ExperimentTrial.Of(planned, Run(planned, isFromNothing ? _options with { Snapshots = null } : _options));
 
+    public RunSetup SetupOf(PlannedRun planned)
+    {
+        var settings = _settings with
+        {
+            Experiment = planned.Spec,
+            Duration = planned.Plan.Faults.Select(static fault => fault.End).Append(planned.Spec.Schedule.Start).Max(),
+        };
+        return RunSetup.Create(_system, settings, planned.Plan);
+    }
+
     private ProbeResult RunBaseline()
     {
         var setup = RunSetup.Create(_system, _settings with { Duration = Open }, FaultPlan.Empty);
@@ -114,12 +127,7 @@ internal sealed class ExperimentRunner
 
     private CompletedRun Run(PlannedRun planned, RunOptions options)
     {
-        var settings = _settings with
-        {
-            Experiment = planned.Spec,
-            Duration = planned.Plan.Faults.Select(static fault => fault.End).Append(planned.Spec.Schedule.Start).Max(),
-        };
-        var setup = RunSetup.Create(_system, settings, planned.Plan);
+        var setup = SetupOf(planned);
         if (planned.Spec.Script is not null) return ProgramRun.Guard(() => ScriptRunner.Run(setup, options));
         using var run = new ProgramRun(setup, options);
         return run.Finish();
