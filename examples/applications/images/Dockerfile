@@ -1,4 +1,4 @@
-# Stand-ins for public images, made of packages. Each understands only the environment variables that the compose files
+# Substitutes for public images, made of packages. Each understands only the environment variables that the compose files
 # beside this directory use. ../build-images builds them.
 FROM debian-sid AS base
 RUN printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d && chmod +x /usr/sbin/policy-rc.d

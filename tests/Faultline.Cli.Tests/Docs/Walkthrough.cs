@@ -15,7 +15,6 @@ internal sealed partial class Walkthrough : IDisposable
 
     private readonly ComposeProject _project = new();
     private readonly StringBuilder _differences = new();
-    private readonly Dictionary<string, string> _outputs = [];
     private string _directory;
     private int _exitCode;
 
@@ -44,13 +43,12 @@ internal sealed partial class Walkthrough : IDisposable
 
     /// <summary>Runs the commands of a page, makes its edits, and fails with all that differs from it.</summary>
     /// <param name="page">The path of the page in the repository.</param>
-    /// <param name="reusedCommand">A command whose output is taken from the previous page.</param>
-    public void Follow(string page, string? reusedCommand = null)
+    public void Follow(string page)
     {
         _directory = _project.Faultline.Folder;
         foreach (var (kind, lines) in BlocksOf(page))
         {
-            if (kind.Split(' ') is ["console", .. var flags]) Type(lines, flags is ["approximate"], reusedCommand);
+            if (kind.Split(' ') is ["console", .. var flags]) Type(lines, flags is ["approximate"]);
             else if (kind.Split(' ') is ["diff", var edited]) Edit(Path.Combine(_directory, edited), lines);
             else if (kind.Split(' ') is [_, var quoted])
                 Compare(quoted, lines, File.ReadAllText(Path.Combine(_directory, quoted)), isApproximate: false);
@@ -71,15 +69,13 @@ internal sealed partial class Walkthrough : IDisposable
             string.Concat(diff.Where(line => !line.StartsWith(sign)).Select(static line => $"{line[1..]}\n"));
     }
 
-    private void Type(string[] lines, bool isApproximate, string? reusedCommand)
+    private void Type(string[] lines, bool isApproximate)
     {
         Assert.StartsWith(Prompt, lines[0], StringComparison.Ordinal);
         foreach (var (place, line) in lines.Index().Where(static one => IsCommand(one.Item)))
         {
             var shown = lines.Skip(place + 1).TakeWhile(static line => !IsCommand(line));
-            var command = line[Prompt.Length..];
-            if (command != reusedCommand) _outputs[command] = Run(command);
-            Compare(line, shown, _outputs[command], isApproximate);
+            Compare(line, shown, Run(line[Prompt.Length..]), isApproximate);
         }
 
         static bool IsCommand(string line) => line.StartsWith(Prompt, StringComparison.Ordinal);

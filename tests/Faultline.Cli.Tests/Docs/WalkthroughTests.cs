@@ -15,7 +15,7 @@ public sealed class WalkthroughTests
         "dotnet tool install --global Faultline.Cli --source packages", // ToolTests
         "dotnet pack apps/Chat/Faultline.Chat.Cli -c Release -o packages", // ToolTests
         "dotnet tool install --global Faultline.Chat.Cli --source packages", // ToolTests
-        "faultline web", // WebWorkbenchTests
+        "dotnet run -c Release --project src/Faultline.Cli -- web", // WebWorkbenchTests
     ];
 
     [Theory, Slow]
@@ -29,16 +29,21 @@ public sealed class WalkthroughTests
     }
 
     [Fact, Slow]
-    public void The_pages_with_the_sample_come_out()
+    public void The_tutorial_with_the_sample_comes_out()
     {
-        Assert.SkipUnless(File.Exists("/usr/sbin/nats-server"), "nats-server is not installed");
         using var walkthrough = new Walkthrough();
         walkthrough.AddTickets();
 
         walkthrough.Follow(Compose);
+    }
 
-        // Both pages test the unchanged sample, which takes minutes.
-        walkthrough.Follow(Readme, reusedCommand: "faultline test");
+    [Fact, Slow]
+    public void The_README_comes_out()
+    {
+        Assert.SkipUnless(File.Exists("/usr/sbin/nats-server"), "nats-server is not installed");
+        using var walkthrough = new Walkthrough();
+
+        walkthrough.Follow(Readme);
     }
 
     [Theory]

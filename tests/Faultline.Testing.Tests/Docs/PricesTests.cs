@@ -39,7 +39,7 @@ public sealed class PricesTests
     public void The_page_shows_this_test()
     {
         var code = File.ReadAllText(Path.Combine(Checkout.Root, "tests", "Faultline.Testing.Tests", "Docs", "PricesTests.cs"));
-        var shown = Checkout.Page("tutorials/test-your-service.md").Split("```csharp\n")
+        var shown = Checkout.Page("reference/dotnet-testing.md").Split("```csharp\n")
             .Single(static part => part.Contains("No_price_is_old", StringComparison.Ordinal))
             .Split("```")[0].Replace("[Fact]\npublic", "private static", StringComparison.Ordinal);
 

@@ -57,9 +57,9 @@ public sealed partial class FindingRecordTests
     private static string TableOf(string name, string page) => name switch
     {
         "summary" => FindingTables.Summary(Bugs.Where(static finding => finding.InReadme)),
-        "new" => FindingTables.Details(Bugs.Where(static finding => !finding.IsKnown)),
-        "known" => FindingTables.Details(Bugs.Where(static finding => finding.IsKnown)),
-        "drafts" => FindingTables.Drafts(Bugs.Where(static finding => finding.HasDraft)),
+        "new" => FindingTables.Overview(Bugs.Where(static finding => !finding.IsKnown)),
+        "known" => FindingTables.Overview(Bugs.Where(static finding => finding.IsKnown)),
+        "details" => FindingTables.Details(Bugs),
         "evidence" => FindingTables.Evidence(All.Where(finding => page == $"findings/{finding.Id}/README.md")),
         _ => throw new InvalidDataException($"{page} asks for the unknown table \"{name}\"."),
     };

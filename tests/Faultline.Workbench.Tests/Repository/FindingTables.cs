@@ -14,9 +14,9 @@ internal static class FindingTables
         static finding =>
             [finding.System, WithGuarantee(finding), finding.Settings, .. EvidenceOf(finding), FilesOf(finding)]);
 
-    public static string Drafts(IEnumerable<FindingRecord> findings) => Table(
-        ["report", "bug", "earlier reports"], findings,
-        static finding => [DraftsOf(finding), FailuresOf(finding), ReportsOf(finding)]);
+    public static string Overview(IEnumerable<FindingRecord> findings) => Table(
+        ["system", "bug", "simulated", "real kernel", "more"], findings,
+        static finding => [finding.System, FailuresOf(finding), .. EvidenceOf(finding)[..2], MainLinksOf(finding)]);
 
     public static string Evidence(IEnumerable<FindingRecord> findings) => Table(
         [.. EvidenceHeadings, "settings"], findings, static finding => [.. EvidenceOf(finding), finding.Settings]);
@@ -42,16 +42,16 @@ internal static class FindingTables
     private static string WithGuarantee(FindingRecord bug) =>
         bug.Guarantee is null ? FailuresOf(bug) : $"{FailuresOf(bug)} Guarantee: {bug.Guarantee}.";
 
-    private static string DraftsOf(FindingRecord bug) =>
-        string.Join("<br>", bug.Symptoms.Select(static symptom => $"[{symptom.Id}]({symptom.Id})"));
+    private static string MainLinksOf(FindingRecord bug) => string.Join("<br>", bug.Symptoms.Select(
+        static one => one.HasDraft ? $"[report](../../findings/{one.Id})" : $"[scenario](../../{one.Scenario})"));
 
     private static string FilesOf(FindingRecord bug) => string.Join("<br>", bug.Symptoms.Select(LinksOf));
 
     private static string LinksOf(FindingRecord finding)
     {
-        var scenario = $"[{Path.GetFileNameWithoutExtension(finding.Scenario)}](../../{finding.Scenario})";
+        var scenario = $"[{Path.GetFileNameWithoutExtension(finding.Scenario)}](../{finding.Scenario})";
         if (finding.Experiment is { } experiment) scenario += $" with `--only {experiment}`";
-        return finding.HasDraft ? $"{scenario}, [draft](../../findings/{finding.Id})" : scenario;
+        return finding.HasDraft ? $"{scenario}, [draft]({finding.Id})" : scenario;
     }
 
     private static string Table(

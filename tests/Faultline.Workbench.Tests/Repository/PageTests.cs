@@ -7,7 +7,8 @@ public sealed partial class PageTests
 {
     private const int MaxWidth = 120;
 
-    private static readonly string[] Folders = ["docs", "src", "apps", "samples", "skills", "systems"];
+    private static readonly string[] Folders =
+        ["docs", "src", "apps", "samples", "skills", "systems", "scenarios", "labs", "examples", "findings", "eng"];
 
     public static TheoryData<string> Pages =>
         [.. Folders.SelectMany(static folder => Checkout.Files(folder, ".md"))

@@ -6,7 +6,7 @@ using Faultline.Systems.Journals;
 
 namespace Faultline.Workbench.Tests.Runs;
 
-/// <summary>The template's system with the journaled server of docs/tutorials/write-your-own-system.md.</summary>
+/// <summary>The template's system with the journaled server of docs/reference/node-storage.md.</summary>
 /// <param name="waits">Whether an answer waits until its record is durable.</param>
 internal sealed class JournaledTickets(bool waits = true) : SystemDefinition
 {
