@@ -39,6 +39,14 @@ public sealed class EffectTests
     public void An_ordinary_query_reads(string sql) => Assert.Equal(DataAccess.Reads, Sql.OfPostgres(sql).Access);
 
     [Theory]
+    [InlineData("select * from t where a = 1 for update skip locked", true)]
+    [InlineData("SELECT * FROM t FOR NO KEY UPDATE", true)]
+    [InlineData("select * from t lock in share mode", true)]
+    [InlineData("select 'for update', substring(a from 1 for 2) from t", false)]
+    [InlineData("update t set a = 1 where id = (select id from t for update)", false)]
+    public void A_query_may_lock_its_rows(string sql, bool locks) => Assert.Equal(locks, Sql.OfPostgres(sql).LocksRows);
+
+    [Theory]
     [InlineData("select * from take_item(1)")]
     [InlineData("select * from shop.\"Take\" ($1) as result")]
     [InlineData("select a, take(b) from t")]

@@ -73,7 +73,7 @@ public sealed class WriteCoverageTests
         Assert.Equal(report.Headline, skipped.Attribute("message")!.Value);
         Assert.All(
             [TestFiles.Summary(report), skipped.Value, string.Join('\n', report.NotChecked!)],
-            static text => Assert.Matches("(?s)`POST /<b>`: it needs a login.*--header.*`POST /likes`.*SQLite", text));
+            static text => Assert.Matches("(?s)`POST /<b>`: it needs a login.*--header.*`POST /likes`.*memory", text));
     }
 
     [Fact]

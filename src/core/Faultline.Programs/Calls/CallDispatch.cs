@@ -66,7 +66,7 @@ internal static class CallDispatch
             : row.Handler is null || (row.Emulated == Emulated.Refused && thread.Sandbox is EmulatedSandbox)
                 ? Refuse(thread, row)
             : ReadOnlyRoot.Refuses(thread) ? -EROFS
-            : row.Handler(thread);
+            : thread.Machine.LocalCalls?.Meet(thread) ?? row.Handler(thread);
         Invariant.Holds(
             (answer.Kind == AnswerKind.Wait) == (thread.IsWaiting && !thread.IsRunnable),
             $"a handler answers Wait exactly if it lets its thread wait: {thread}, after {answer.Kind}");

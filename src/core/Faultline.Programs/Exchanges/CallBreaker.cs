@@ -7,7 +7,7 @@ using Faultline.Simulation.Worlds;
 namespace Faultline.Programs.Exchanges;
 
 /// <summary>Injects a <see cref="CallFault"/>. It hears of each call before the packets of that call leave.</summary>
-internal sealed class CallBreaker
+internal sealed class CallBreaker : ICallTrap
 {
     private static readonly TimeSpan Downtime = TimeSpan.FromSeconds(3);
 
@@ -54,7 +54,19 @@ internal sealed class CallBreaker
     /// <summary>Gets the last call that it has broken; null for none.</summary>
     public RemoteCall? Broken => _struck?.Call;
 
+    public bool HasCaught => _struck is not null;
+
     private World World => _machine.World;
+
+    /// <summary>Kills a node, and starts it again a few seconds later.</summary>
+    public static void Crash(Machine machine, NodeId node, FaultEffect effect)
+    {
+        var world = machine.World;
+        var crash = new CrashFault { Start = world.Now, End = world.Now + Downtime, Nodes = [node] };
+        machine.After(Downtime.Ticks * Machine.Tick, world.Begin(crash, effect));
+    }
+
+    void ICallTrap.Release() => Heal();
 
     /// <summary>Breaks no more calls, and delivers what is late.</summary>
     public void Heal()
@@ -129,11 +141,7 @@ internal sealed class CallBreaker
         }
     }
 
-    private void Crash()
-    {
-        var crash = new CrashFault { Start = World.Now, End = World.Now + Downtime, Nodes = [_fault.Node] };
-        _machine.After(Downtime.Ticks * Machine.Tick, World.Begin(crash, _effect));
-    }
+    private void Crash() => Crash(_machine, _fault.Node, _effect);
 
     /// <summary>Responds as a proxy in front of the callee would, and ends the connection.</summary>
     private void Close(RemoteCall call, byte[] lastBytes)

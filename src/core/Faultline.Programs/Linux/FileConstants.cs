@@ -8,7 +8,7 @@ internal static class FileConstants
     // open(2), openat2(2)
     public const int O_RDONLY = 0, O_WRONLY = 1, O_RDWR = 2, O_ACCMODE = 3, O_CREAT = 0x40, O_EXCL = 0x80;
     public const int O_TRUNC = 0x200, O_APPEND = 0x400, O_NONBLOCK = 0x800, O_DSYNC = 0x1000, O_CLOEXEC = 0x80000;
-    public const int O_PATH = 0x200000, RESOLVE_IN_ROOT = 0x10;
+    public const int O_NOATIME = 0x40000, O_PATH = 0x200000, RESOLVE_IN_ROOT = 0x10;
     public const int AT_FDCWD = -100, AT_SYMLINK_NOFOLLOW = 0x100, AT_SYMLINK_FOLLOW = 0x400, AT_EMPTY_PATH = 0x1000;
 
     // inode(7)

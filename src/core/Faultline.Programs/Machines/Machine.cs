@@ -104,6 +104,9 @@ internal sealed class Machine(World world, CallLog log)
     /// <summary>Gets the causes of calls, which are followed from the first time that somebody asks.</summary>
     public CallTracker Calls => field ??= new CallTracker(this);
 
+    /// <summary>Gets or sets what watches SQLite and files; null for nothing.</summary>
+    public LocalCalls? LocalCalls { get; set; }
+
     public FutexQueues Futexes => field ??= new FutexQueues(this);
 
     public NamedPipes NamedPipes => field ??= new NamedPipes(this);

@@ -275,6 +275,7 @@ internal sealed class ProbeDriver : IRunDriver
         foreach (var client in _run.Clients.All) client.Kill();
         HasHandedOver = true;
         Journal.IsOpen = true;
+        Journal.WatchDisks();
     }
 
     /// <summary>A port must come back if it is declared or used.</summary>

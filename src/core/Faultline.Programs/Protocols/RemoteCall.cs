@@ -54,6 +54,9 @@ internal sealed class RemoteCall
     /// <summary>Gets or sets the SQL tables whose rows it asks to change, as it spells them, without schemas.</summary>
     public IReadOnlyList<string> Tables { get; set; } = [];
 
+    /// <summary>Gets or sets whether it is a query that locks the rows which it reads.</summary>
+    public bool LocksRows { get; set; }
+
     /// <summary>Gets or sets the status of HTTP; null before the response, and in other protocols.</summary>
     public int? Status { get; set; }
 

@@ -20,8 +20,13 @@ internal static partial class Sql
             UncountedAccess = Greater(text.UncountedAccess, uncounted),
             End = end == TransactionEnd.None ? text.End : end,
             Tables = [.. text.Tables.Union(tables).Take(MaxTables)],
+            LocksRows = text.LocksRows || (tables.Count == 0 && words.Exists(IsOfLockingClause)),
         };
     }
+
+    /// <summary>As in <c>FOR UPDATE</c>, <c>FOR NO KEY UPDATE</c> and <c>LOCK IN SHARE MODE</c>.</summary>
+    private static bool IsOfLockingClause(Word word) =>
+        word is { Previous: "FOR", Upper: "UPDATE" or "SHARE" or "NO" or "KEY" } or { Previous: "LOCK", Upper: "IN" };
 
     private static DataAccess Greater(DataAccess first, DataAccess second) => first > second ? first : second;
 

@@ -18,6 +18,9 @@ internal sealed record SqlText(Caption Caption)
     /// <inheritdoc cref="RemoteCall.Tables"/>
     public IReadOnlyList<string> Tables { get; init; } = [];
 
+    /// <inheritdoc cref="RemoteCall.LocksRows"/>
+    public bool LocksRows { get; init; }
+
     /// <summary>Creates the text of a request that runs code which cannot be seen.</summary>
     public static SqlText Opaque(string name) =>
         new(Names.Caption(name)) { Access = DataAccess.MayWrite, UncountedAccess = DataAccess.MayWrite };
@@ -32,6 +35,7 @@ internal sealed class SqlCall
     {
         (Call, Text) = (call, text);
         (call.Access, call.Tables) = (text.Access, text.Tables);
+        call.LocksRows = text.LocksRows;
     }
 
     public RemoteCall Call { get; }

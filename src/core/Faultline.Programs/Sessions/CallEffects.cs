@@ -20,6 +20,7 @@ internal static class CallEffects
     /// <summary>Gets the table, collection or key in the name of a call; null for none.</summary>
     public static string? SubjectOf(this MadeCall call)
     {
+        if (call.IsSqlite) return null;
         var words = call.Name.Split(' ');
         if (!call.IsSql) return words.Length > 1 ? words[^1] : null;
         return words is [_, "INTO" or "FROM", _] or ["UPDATE" or "COPY", _] ? words[^1].Split('.')[^1] : null;

@@ -5,7 +5,7 @@ using Faultline.Simulation.Transport;
 namespace Faultline.Programs.Sessions;
 
 /// <summary>Delays one call on its way, with all that its caller sends after it on the same connection.</summary>
-internal sealed class CallHold
+internal sealed class CallHold : ICallTrap
 {
     private readonly Machine _machine;
     private readonly CallPoint _point;
@@ -22,11 +22,11 @@ internal sealed class CallHold
         machine.World.Messages.Install((from, _, message) => message is Segment segment && Holds(from.Id, segment));
     }
 
-    /// <summary>Gets whether the call has been made.</summary>
     public bool HasCaught => _connection is not null;
 
     public void Release()
     {
+        if (_isReleased) return;
         _isReleased = true;
         var callee = NetworkStack.Of(_machine.World, _point.Callee);
         _machine.After(Machine.Microsecond, () => _packets.ForEach(packet => callee.Receive(_point.Caller, packet)));

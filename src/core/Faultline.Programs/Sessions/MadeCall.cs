@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Faultline.Programs.Exchanges;
 using Faultline.Programs.Http;
 using Faultline.Programs.Protocols;
@@ -7,6 +8,10 @@ namespace Faultline.Programs.Sessions;
 /// <summary>One occurrence of a call: the first, second or a later one of its name since some moment.</summary>
 internal sealed record CallPoint(NodeId Caller, NodeId Callee, string Name, int Occurrence = 1)
 {
+    /// <summary>Gets whether it goes to SQLite or to a file, and so stays on its host.</summary>
+    [JsonIgnore]
+    public bool IsLocal => Caller == Callee;
+
     public bool Fits(CallSite site) => (site.Caller, site.Callee, site.Name) == (Caller, Callee, Name);
 }
 
@@ -21,7 +26,15 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
     /// <summary>Gets what all its occurrences have in common.</summary>
     public CallPoint Site => Point with { Occurrence = 1 };
 
+    /// <summary>Gets whether it goes to an SQL server. A call to SQLite shows no statement.</summary>
     public bool IsSql => Protocol is ProtocolNames.Postgres or ProtocolNames.MySql;
+
+    public bool IsSqlite => Protocol == ProtocolNames.Sqlite;
+
+    public bool IsLocal => Protocol is ProtocolNames.Sqlite or ProtocolNames.File;
+
+    /// <summary>Gets the call to SQLite or to a file; null in other protocols.</summary>
+    public LocalCall? Local { get; init; }
 
     /// <summary>Gets whether it has handed a mail over, which the server has accepted.</summary>
     public bool IsDeliveredMail { get; init; }
@@ -40,6 +53,9 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
 
     /// <inheritdoc cref="RemoteCall.Access"/>
     public DataAccess Access { get; init; } = DataAccess.MayWrite;
+
+    /// <inheritdoc cref="RemoteCall.LocksRows"/>
+    public bool LocksRows { get; init; }
 
     /// <inheritdoc cref="RemoteCall.Transaction"/>
     public TransactionId? Transaction { get; init; }
@@ -64,6 +80,7 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
         ExpectsResponse = call.ExpectsResponse,
         IsEmpty = call.IsEmpty,
         Access = call.Access,
+        LocksRows = call.LocksRows,
         Transaction = call.Transaction,
         End = call.End,
         Tables = call.Tables,
@@ -71,6 +88,16 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
         IsDeliveredMail = call is { Protocol: ProtocolNames.Smtp, ResponseSequence: >= 0 },
         Http = call.Http is { } exchange ? ExchangeOf(exchange) : null,
     };
+
+    public static MadeCall Of(LocalCall call, CallPoint point, TimeSpan time) =>
+        new(point, call.IsSqlite ? ProtocolNames.Sqlite : ProtocolNames.File, time)
+        {
+            Text = call.Name,
+            Local = call,
+            ExpectsResponse = false,
+            Access = DataAccess.Writes,
+            End = call.Kind == LocalKind.Commit ? TransactionEnd.Commit : TransactionEnd.None,
+        };
 
     private static SeenExchange ExchangeOf(HttpExchange exchange)
     {

@@ -4,9 +4,11 @@ using Faultline.Programs.Http;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Outside;
 using Faultline.Programs.Probing;
+using Faultline.Programs.Sandboxes;
 using Faultline.Programs.Stacks;
 using Faultline.Programs.Supervision;
 using Faultline.Simulation.Faults;
+using Faultline.Simulation.Transport;
 
 namespace Faultline.Programs.Sessions;
 
@@ -88,8 +90,18 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
     public bool IsUp(NodeId node) => ProgramsOf(node) is { IsUp: true, IsToEnd: false } own && !own.Ports.Missing.Any();
 
     /// <summary>Breaks a call, counted from now on.</summary>
-    public CallBreaker Break(CallPoint point, CallBreak how)
+    public ICallTrap Break(CallPoint point, CallBreak how)
     {
+        if (point.IsLocal)
+        {
+            return Trap(point, how switch
+            {
+                CallBreak.CrashBefore => LocalAction.CrashBefore,
+                CallBreak.CrashAfter => LocalAction.CrashAfter,
+                _ => LocalAction.Fail,
+            });
+        }
+
         var fault = new CallFault
         {
             Start = Now,
@@ -113,9 +125,33 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
     }
 
     /// <summary>Holds a call, counted from now on.</summary>
-    public CallHold Hold(CallPoint point) => Do(() => new CallHold(Machine, point));
+    public ICallTrap Hold(CallPoint point) =>
+        point.IsLocal ? Trap(point, LocalAction.Hold) : Do(() => new CallHold(Machine, point));
 
-    public void Release(CallHold hold) => run.Hosts.Do(hold.Release);
+    /// <summary>Holds all data from one node to another.</summary>
+    public ICallTrap Hold(NodeId from, NodeId to) => Do(() => new LinkHold(Machine, from, to));
+
+    public void Release(ICallTrap hold) => run.Hosts.Do(hold.Release);
+
+    /// <summary>Gets whether the caller still has the connection on which it has made a call.</summary>
+    public bool IsOpen(MadeCall call) => NetworkStack.Of(Machine.World, call.Point.Caller).Ends
+        .Any(end => end is { State: TcpState.Established, HasOwner: true } && end.Id == call.Connection);
+
+    /// <summary>Reads a file of a node, unnoticed by its programs; null if it is missing, or too long.</summary>
+    public byte[]? ReadFile(NodeId node, string path, int longest) => Do(() =>
+    {
+        var host = Machine.Hosts.First(host => host.Host.Id == node);
+        byte[]? content = null;
+        host.RealFiles.Watcher.Hide(() =>
+        {
+            using var file = host.Sandbox.Files.Open(path, O_RDONLY | O_NONBLOCK | O_NOATIME);
+            if (file is null || SandboxFiles.StateOf(file) is not { IsFile: true } state) return;
+            if (state.Size > longest) return;
+            content = new byte[state.Size];
+            RandomAccess.Read(file, content, fileOffset: 0);
+        });
+        return content;
+    });
 
     /// <summary>Starts a journal of its own, which the probes neither close nor clear.</summary>
     public CallJournal StartJournal() => new(Machine);
@@ -206,6 +242,13 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         }
     }
 
+    private LocalTrap Trap(CallPoint point, LocalAction action)
+    {
+        var trap = new LocalTrap(point.Caller, point.Name, point.Occurrence, action);
+        Machine.LocalCalls?.Traps.Add(trap);
+        return trap;
+    }
+
     private T Do<T>(Func<T> work)
     {
         var result = default(T);
@@ -217,6 +260,7 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
 /// <summary>The ways in which a <see cref="Session"/> breaks a call.</summary>
 internal enum CallBreak
 {
+    /// <summary>The call does not arrive. One to SQLite or to a file fails, as on a full disk.</summary>
     LostRequest,
     LostResponse,
 

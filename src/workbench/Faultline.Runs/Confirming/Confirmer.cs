@@ -47,6 +47,10 @@ public sealed class Confirmer
             options.Changed.Aggregate(setup.Settings, static (run, one) => run.WithOption(one.Key, one.Value));
         if (LiveNeeds.Refusal(ProgramsOf(RunSetup.Create(_system, changed, setup.Plan))) is { } refusal)
             throw new BadInputException(refusal);
+        if (setup.Settings.Experiment is { Script.Call: { IsLocal: true } call })
+            throw new BadInputException(
+                $"`{call.Name}` goes to SQLite or to a file, and only the simulator can hold or break such a call: "
+                    + "`faultline replay` shows the finding");
         _controls = new ControlRuns(_system, setup.Settings, options.Runs);
         using var run = new ProgramRun(setup, options.Runs with { Sent = _transcript.Take, Controls = _controls });
         if (DependsOnLeader(setup) && run.RunUntil(FirstFault(setup))) _leader = run.Leader;

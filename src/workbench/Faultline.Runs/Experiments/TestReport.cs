@@ -96,7 +96,10 @@ public sealed record TestReport
     /// <summary>The keys of a compose file that have had no effect, and could change the verdict.</summary>
     public IReadOnlyList<string>? Ignored => RunNote.TextsOf(Notes, NoteKind.Ignored);
 
-    /// <summary>The same four lists.</summary>
+    /// <summary>The operations that have got 500 without any fault. They do not change the verdict.</summary>
+    public IReadOnlyList<string>? ServerErrors => RunNote.TextsOf(Notes, NoteKind.ServerError);
+
+    /// <summary>The same five lists.</summary>
     [JsonIgnore]
     public IReadOnlyList<RunNote> Notes =>
     [

@@ -69,6 +69,8 @@ public sealed record WriteCoverage([property: JsonPropertyOrder(1)] IReadOnlyLis
         DataCheckKind.BrokenCall => "broken calls",
         DataCheckKind.Crash => "crashes",
         DataCheckKind.Stall => "stalls",
+        DataCheckKind.Refusal => "refusals",
+        DataCheckKind.Replicas => "replicas",
         _ => "graceful stops",
     };
 
@@ -149,9 +151,15 @@ public enum DataCheckKind
     /// <summary>A service crashes at one of its calls.</summary>
     Crash,
 
-    /// <summary>It stalls until its lock or its lease expires.</summary>
+    /// <summary>One of its calls is slow, or stalls until a lock or a lease expires.</summary>
     Stall,
 
     /// <summary>A service gets its stop signal during its job.</summary>
     GracefulStop,
+
+    /// <summary>It is refused more often than a pool is large.</summary>
+    Refusal,
+
+    /// <summary>It is compared with a run that has only one replica.</summary>
+    Replicas,
 }

@@ -4,7 +4,7 @@ namespace Faultline.Workbench.Judging;
 
 /// <summary>What a scripted experiment knows about its finding.</summary>
 /// <param name="Cause">What it has in common with other findings of the same bug, such as a column.</param>
-/// <param name="Advice">The likely fix.</param>
+/// <param name="Advice">The likely fix; empty if the evidence fits none.</param>
 internal sealed record FindingStory(string Cause, string Advice)
 {
     /// <summary>Gets the operations of a race, sorted. They have one bug, wherever their requests overlap.</summary>
@@ -18,7 +18,9 @@ internal sealed record FindingStory(string Cause, string Advice)
     /// <summary>Gets the operations that its sentence names.</summary>
     public IReadOnlyList<string> Operations { get; init; } = [];
 
-    /// <summary>Gets whether acknowledged work is lost or doubled. Such findings are listed first.</summary>
+    public Harm Harm { get; init; }
+
+    /// <summary>Gets whether all its requests were acknowledged. Of equal harms, these are listed first.</summary>
     public bool IsOfAcknowledged { get; init; }
 
     /// <summary>Gets lists of names. A file that accepts all names of one list accepts the finding.</summary>
@@ -51,4 +53,36 @@ internal enum DataBug
 
     /// <summary>A failed request keeps its retry from working.</summary>
     Blocked,
+
+    /// <summary>A request gets a server error, although nothing has failed.</summary>
+    Error,
+
+    /// <summary>Later jobs no longer finish.</summary>
+    Stuck,
+
+    /// <summary>A list shows an object that cannot be opened.</summary>
+    Unreadable,
+
+    /// <summary>Each replica does the work.</summary>
+    Repeated,
+
+    /// <summary>Refused requests use something up.</summary>
+    Leak,
+}
+
+/// <summary>What a bug costs, with the worst first.</summary>
+internal enum Harm
+{
+    /// <summary>Money or other work is lost or doubled.</summary>
+    Work,
+
+    /// <summary>Work no longer gets done.</summary>
+    Stuck,
+    Error,
+
+    /// <summary>Only a number is wrong that counts other data.</summary>
+    Counter,
+
+    /// <summary>The same, until a daily job counts again.</summary>
+    CounterForADay,
 }

@@ -19,6 +19,9 @@ internal abstract record ScriptEvidence
     /// <summary>Decides what it shows. It starts nothing itself, so a table of cases can test it.</summary>
     public abstract ScriptResult Judge();
 
+    /// <summary>Adds evidence that is recorded only if this has no finding.</summary>
+    public ScriptEvidence Then(Func<ScriptEvidence> next) => new FollowedEvidence(this, new(next)) { Masked = Masked };
+
     private sealed record Nothing(ScriptResult Result) : ScriptEvidence
     {
         public override ScriptResult Judge() => Result;

@@ -18,7 +18,7 @@ internal static class ScriptedVerdict
 
         // A crash comes first, because it may be the cause of the rest.
         var findings = MemoryErrorCheck.Find(run.Result.Survived, result.ControlCrashes, Accuse).ToList();
-        if (result.Finding is { } found) findings.Add(found with { Log = LogOf(run, found) });
+        if (result.Finding is { } found) findings.Add(found with { Log = found.Log ?? LogOf(run, found) });
         var byRuling = findings.ToLookup(finding => policy.RulingOn(ProblemOf(finding)));
 
         var gaps = new List<Problem>();

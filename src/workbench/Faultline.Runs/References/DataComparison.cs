@@ -86,6 +86,8 @@ internal sealed class DataComparison
         Blindness = BlindnessOf(data, verdict);
         if (Blindness is not null || verdict is { LooksRight: true } or { Excuse: not null }) return verdict;
 
+        if (Study.OneReplica.Explain(verdict) is { } repeated) return verdict with { Excuse = repeated };
+
         // These masks would only make the sentence of a finding vague, so they stay only if they explain all.
         foreach (var masks in MasksOfLastDoubts(verdict))
         {

@@ -27,6 +27,7 @@ internal sealed class DataObserver
 
     private readonly Dictionary<DataView, NodeId> _servers = [];
     private readonly List<SqlTables> _tables;
+    private readonly SqliteTables _sqlite;
 
     /// <param name="rehearsal">The workload.</param>
     /// <param name="sent">The operation, with all calls until it had settled.</param>
@@ -38,6 +39,7 @@ internal sealed class DataObserver
         _step = sent.Step;
         var writes = sent.Calls.Where(rehearsal.IsWork).ToList();
         _tables = SqlTables.Of(rehearsal.Cluster, writes);
+        _sqlite = new SqliteTables(writes);
         var requests = writes.Where(call => call.IsDeliveredMail || (call.Http is not null && !sent.IsRelay(call)));
         _callees = [.. requests.Select(static call => call.Point.Callee)];
         _usualRequests = [.. requests.Select(static call => call.Name)];
@@ -67,6 +69,7 @@ internal sealed class DataObserver
     public void Narrow(IReadOnlyCollection<DataView> changed, Observation sample)
     {
         KeepReads(changed);
+        _sqlite.Narrow(changed);
         if (_reads.Count > MaxKept) _reads.RemoveRange(MaxKept, _reads.Count - MaxKept);
         SeesEffects = changed.Any(static view => view is { Kind: not ViewKind.Table, IsOnTheSide: false });
 
@@ -110,6 +113,7 @@ internal sealed class DataObserver
     public Observation WithRows(Branch branch, Observation data)
     {
         var rows = _tables.ConvertAll(tables => tables.Read(branch.Session, ViewOf));
+        if (!_sqlite.IsEmpty) rows.Add(_sqlite.Read(branch.Session, ViewOf));
         if (rows.Count == 0 || rows.Contains(null)) return data;
         return data with { Records = [.. data.Records, .. rows.SelectMany(static some => some!)], HasRows = true };
     }
@@ -120,7 +124,7 @@ internal sealed class DataObserver
     /// <summary>A request that no reference makes, such as a refund, counts at any service.</summary>
     private bool IsObserved(DataRecord record) => record.View.Kind switch
     {
-        ViewKind.Table => true,
+        ViewKind.Table => !_sqlite.HasDropped(record.View),
         ViewKind.Outside =>
             !_usualRequests.Contains(record.Path) || _mocks.Any(mock => ViewOf(mock).Name == record.View.Name),
         _ => _reads.Exists(read => read.View == record.View),

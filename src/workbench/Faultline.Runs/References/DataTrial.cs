@@ -31,6 +31,9 @@ internal sealed class DataTrial
 
     public OperationStudy Study { get; }
 
+    /// <summary>Gets when it has begun.</summary>
+    public TimeSpan Start => _start;
+
     public Session Session => _branch.Session;
 
     /// <summary>Gets whether a look has begun a new session, which the prepared requests do not belong to.</summary>
@@ -59,6 +62,8 @@ internal sealed class DataTrial
     public Reply Take(Move move, Reply reply)
     {
         _sent.Add((move, reply));
+        foreach (var partner in _requests.Keys.Where(other => other.NewObjectOf == move.Step).ToList())
+            _requests[partner] = PrepareForNewObject(partner, reply);
         if (RequestOf(move) is var (node, _, http))
             Session.Say(node, $"{http.Method} {http.Target} gets {reply.Outcome}");
         return reply;
@@ -106,6 +111,13 @@ internal sealed class DataTrial
     public Observation WithRows(Observation data) => Study.Observer.WithRows(_branch, data);
 
     private TimeSpan StartOf(NodeId node) => Session.Now - Session.ProgramsOf(node).Uptime;
+
+    private NodeRequest? PrepareForNewObject(Move move, Reply ofCreator)
+    {
+        var client = _branch.Client.Copy();
+        client.Take(Study.Rehearsal.StepOf(move.NewObjectOf), ofCreator);
+        return move.Prepare(Study.Rehearsal.Requests, Study.Rehearsal.Cluster, client);
+    }
 
     /// <summary>Each gets a copy of the user, so that its random values do not depend on the others.</summary>
     private NodeRequest? Prepare(Move move) =>

@@ -43,6 +43,7 @@ internal sealed partial class OperationStudy
         Move = new Move(sent.Step.Name);
         Success = new SuccessShape([sent.Reply], sent.Request?.Http.Body ?? "");
         Varied = new VariedReferences(this);
+        OneReplica = new OneReplica(this);
         Often = new(Varied.LookAfterMany);
         Restarted = new(Varied.LookAfterRestarts);
         PassingColumns = new(Varied.FindPassingColumns);
@@ -98,6 +99,11 @@ internal sealed partial class OperationStudy
 
     public VariedReferences Varied { get; }
 
+    public OneReplica OneReplica { get; }
+
+    /// <summary>Gets what its repetition has shown; null if it does not work.</summary>
+    public SeenRefusal? Refusal { get; private set; }
+
     /// <inheritdoc cref="RetriedWrite.Passing"/>
     public Lazy<IReadOnlySet<Column>> PassingColumns { get; }
 
@@ -124,6 +130,14 @@ internal sealed partial class OperationStudy
         ? Rehearsal.Branches.Idle.Horizon
         : TimeSpan.FromSeconds(3);
 
+    /// <summary>Gets the time within which it gets to any of its calls.</summary>
+    public TimeSpan Patience => Sent.Reply.Duration + (3 * Quiet);
+
+    /// <summary>Gets the calls of its job from the first that finds work on; none if no job writes.</summary>
+    public List<MadeCall> JobCalls => Durable.Exists(IsInBackground)
+        ? [.. Sent.Calls.Where(call => IsInBackground(call) && !Rehearsal.Branches.Idle.Has(call))]
+        : [];
+
     /// <summary>Sends an operation, and runs its references "never", "once" and "twice".</summary>
     public static OperationStudy Of(Rehearsal rehearsal, Step step)
     {
@@ -135,6 +149,7 @@ internal sealed partial class OperationStudy
             study = new OperationStudy(rehearsal, sent, start, client);
             if (!sent.HasWorked) return study;
             study._observer = new DataObserver(rehearsal, sent, [sent.Reply, study.Repeat(branch)], branch.Client);
+            study.Refusal = SeenRefusal.Of(branch, sent, isRefused: study.Limit is not null);
         }
 
         study.RunFirstReferences();
@@ -145,13 +160,20 @@ internal sealed partial class OperationStudy
     public static string KeyOf(IEnumerable<Move> moves, MaskReason? variation) =>
         $"{variation} {string.Join(' ', moves)}";
 
+    /// <summary>Gets the time after which a request that overlaps with it counts as blocked.</summary>
+    public TimeSpan PatienceWithPartner(Session session) =>
+        (2 * Sent.Reply.Duration) + TimeSpan.FromSeconds(session.IsLive ? 1.5 : 0.2);
+
+    /// <inheritdoc cref="LocalWrites.Since"/>
+    public List<MadeCall> CallsSince(Session session, TimeSpan start) => LocalWrites.Since(Sent, session, start);
+
     /// <summary>Gets whether a call changes its data, or may do so.</summary>
     public bool Matters(MadeCall call) => IsKnownWrite(call) || _suspects.Contains(call);
 
     /// <summary>Gets whether one of its calls belongs to a job, for which the response does not wait.</summary>
     public bool IsInBackground(MadeCall call) => call.Time > Start + Sent.Reply.Duration
         || (call.Point.Caller != Sent.Request?.Node && Sent.Calls.All(
-            other => other.Point.Callee != call.Point.Caller));
+            other => other.IsLocal || other.Point.Callee != call.Point.Caller));
 
     /// <summary>
     /// Gets whether a broker or a poll can hand out its job again, unlike a queue in a server's memory.
@@ -178,7 +200,8 @@ internal sealed partial class OperationStudy
         var reply = request is null ? SentStep.NotSent : branch.Send(request);
         work = branch.Session.Work - work;
         if (reply.IsSuccess) rehearsal.Settle(branch, rehearsal.Branches.Idle.Horizon);
-        return new SentStep(step, request, reply, branch.Session.Calls.Since(start)) { Work = work };
+        var sent = new SentStep(step, request, reply, branch.Session.Calls.Since(start)) { Work = work };
+        return LocalWrites.AddTo(sent, rehearsal, branch.Session, start);
     }
 
     private bool IsKnownWrite(MadeCall call)

@@ -106,7 +106,7 @@ internal sealed class VariedReferences(OperationStudy study)
         var afterCrash = new DataTrial(study, crashed, []);
         var breaker = crashed.Session.Break(call, CallBreak.CrashBefore);
         afterCrash.Send(study.Move);
-        crashed.Session.WaitFor(() => breaker.Broken is not null, 3 * study.Quiet);
+        crashed.Session.WaitFor(() => breaker.HasCaught, 3 * study.Quiet);
         crashed.Session.Wait(Probe.Tick);
         crashed.AwaitNodes([call.Caller]);
         return afterCrash.Look();

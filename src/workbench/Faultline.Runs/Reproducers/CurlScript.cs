@@ -42,6 +42,7 @@ internal sealed class CurlScript
             for _ in $(seq "$tries"); do
                 result=$(try at_once) || undecided "the project does not start"
                 echo "at once: $result"
+                [[ $result != ???" 500"* || "$usual $reverse" == *500* ]] || exit {{ScriptVerdict.WithSymptom}}
                 [[ $result != [23]??" "[23]* || $result == "$usual" || $result == "$reverse" ]] && continue
                 exit {{ScriptVerdict.WithSymptom}}
             done
@@ -82,6 +83,9 @@ internal sealed class CurlScript
         var step = requests[script.Step];
         if (requests.Before(step).Exists(static earlier => earlier.User is "" && earlier.NeedsMail))
             return new(Text: null) { Obstacle = "its login needs a mail, which `faultline confirm` can read" };
+
+        if (script.Moves[^1].IsOfOtherUser)
+            return new(Text: null) { Obstacle = "it needs a second account, which `faultline confirm` can use" };
 
         var writer = new CurlScript(requests, new RequestClient(cluster, settings, "requests"), step);
         var story = run.Report.Judgement?.Findings is [var finding, ..] ? finding.Story : null;

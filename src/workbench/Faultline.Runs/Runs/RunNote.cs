@@ -14,6 +14,7 @@ public sealed record RunNote(NoteKind Kind, string Text)
         NoteKind.NotChecked => "not checked",
         NoteKind.Ignored => "ignored",
         NoteKind.RealKernel => "real kernel",
+        NoteKind.ServerError => "server error",
         _ => "happened",
     };
 
@@ -44,4 +45,7 @@ public enum NoteKind
 
     /// <summary>Whether <c>faultline confirm</c> has seen the failure.</summary>
     RealKernel,
+
+    /// <summary>A request of the workload that gets 500 without any fault.</summary>
+    ServerError,
 }

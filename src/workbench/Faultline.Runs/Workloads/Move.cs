@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Binding;
@@ -14,6 +15,14 @@ namespace Faultline.Workbench.Workloads;
 internal sealed partial record Move(
     string Step, bool IsVaried = false, bool IsOnReplica = false, bool IsForSibling = false)
 {
+    /// <summary>Gets the step whose new object it names; null if it names the objects of the workload.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? NewObjectOf { get; init; }
+
+    /// <summary>Gets whether the second account sends it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOfOtherUser { get; init; }
+
     /// <summary>Gets a step with other texts, but for the same objects; null if it has no text of its own.</summary>
     public static Step? Vary(Step step, RequestList requests)
     {
@@ -39,6 +48,8 @@ internal sealed partial record Move(
     public Step StepIn(RequestList requests)
     {
         var step = requests[Step];
+        if (NewObjectOf is not null) return NewObjects.Redirect(step, requests[NewObjectOf], requests) ?? step;
+        if (IsOfOtherUser) return OtherUsers.Of(step, requests) ?? step;
         if (IsForSibling) return Siblings.Of(step, requests) ?? step;
         return IsVaried ? Vary(step, requests) ?? step : step;
     }

@@ -37,7 +37,7 @@ public enum WriteGap
     /// <summary>No read shows its effect.</summary>
     NoVisibleEffect,
 
-    /// <summary>It makes no call that could be held or broken, as with memory, files or SQLite.</summary>
+    /// <summary>It makes no call that could be held or broken, as with data in memory.</summary>
     NoCalls,
 
     /// <summary>A read shows its effect, but none of its calls is recognized as a write.</summary>

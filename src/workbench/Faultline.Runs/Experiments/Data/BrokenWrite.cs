@@ -1,3 +1,4 @@
+using Faultline.Programs.Exchanges;
 using Faultline.Programs.Protocols;
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
@@ -19,6 +20,8 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
 
     public override DataCheckKind Check => IsCrash ? DataCheckKind.Crash : DataCheckKind.BrokenCall;
 
+    public override bool CanBeSwept => !IsCrash;
+
     protected override string Column =>
         IsCrash ? "crash" : how == CallBreak.LostRequest ? "lost request" : "lost response";
 
@@ -32,19 +35,23 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
         var writes = study.Sent.Calls.Where(study.Matters).Except(durable).ToList();
         var calls =
             how == CallBreak.LostRequest && durable.Count > 0 && writes.Count > 1 ? [.. durable, writes[^1]] : durable;
+        foreach (var call in FilesOf(project, subject, study).Where(call => Fits(project, study, call)))
+            yield return Plan(call) with { CanWait = true };
         foreach (var (index, call) in calls.Index().Where(one => Fits(project, study, one.Item)))
         {
-            var script = new ExperimentScript(study.Rehearsal.Text) { Call = call.Point };
-            var description = $"{Describe(project.Cluster, call.Point)} during `{subject.Step.Operation}`";
             var cover = index >= MaxCalls && index < durable.Count - 1
                 ? $"lost-request.{SuffixOf(durable[^1])}"
                 : CoverOf(call, index);
-            yield return Create(subject, SuffixOf(call), description, script) with
+            yield return Plan(call) with
             {
                 CoveredBy = cover is null ? null : subject.Prefix + cover,
                 CanWait = !FindsMuch(call) || IsCostlyJob(project, study, call),
             };
         }
+
+        Experiment Plan(MadeCall call) => Create(
+            subject, SuffixOf(call), $"{Describe(project.Cluster, call.Point)} during `{subject.Step.Operation}`",
+            new ExperimentScript(study.Rehearsal.Text) { Call = call.Point });
 
         string SuffixOf(MadeCall call) => $"{project.NameOf(call.Point.Caller)}.{SlugOf(call.Point)}";
 
@@ -63,13 +70,14 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             CallBreak.CrashAfter when index == durable.Count - 1 && call.ExpectsResponse => $"closed.{SuffixOf(call)}",
             CallBreak.CrashAfter when index < durable.Count - 1 && IsTooCostly(call) =>
                 $"lost-request.{SuffixOf(durable[index + 1])}",
+            CallBreak.CrashAfter when call.IsSqlite && IsTooCostly(call) => $"lost-request.{SuffixOf(call)}",
             CallBreak.CrashBefore when IsTooCostly(call) => $"lost-request.{SuffixOf(call)}",
             _ => null,
         };
 
         bool IsTooCostly(MadeCall call) =>
             project.IsCostly(call.Point.Caller) && call.Point.Caller == study.Sent.Request!.Node
-            && durable.TrueForAll(static other => other.IsSql);
+            && durable.TrueForAll(static other => other.IsSql || other.IsSqlite);
     }
 
     protected override ScriptEvidence Perform(ScriptedRun run, OperationStudy study)
@@ -78,21 +86,36 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
         var trial = new DataTrial(study, run.Branch, []);
         var breaker = session.Break(run.Call, how);
         var reply = trial.Send(study.Move);
-        if (!session.WaitFor(() => breaker.Broken is not null, 3 * study.Quiet)) return ScriptEvidence.NoEffect;
+        if (!session.WaitFor(() => breaker.HasCaught, 3 * study.Quiet))
+        {
+            session.Release(breaker);
+            return ScriptEvidence.NoEffect;
+        }
 
         var fault = Describe(run.Cluster, run.Call);
         session.Say(run.Call.Caller, $"the test has injected a fault: {fault}");
         session.Wait(TimeSpan.FromMilliseconds(10));
         var story = new DataStory(run);
         story.Tell(1, trial.RequestOf(study.Move) ?? study.Sent.Request!);
-        story.Tell(session.Calls.Since(start), request: 1, Column);
+        story.Tell(study.CallsSince(session, start), request: 1, Column);
         var usual = study.Sent.Calls.FirstOrDefault(call => call.Point == run.Call);
+        var isLost = how is CallBreak.LostRequest or CallBreak.CrashBefore;
         return new DisturbedWrite(run, trial, story, fault)
         {
             IsOfJob = usual is not null && study.IsInBackground(usual),
-            HasArrived = how is not (CallBreak.LostRequest or CallBreak.CrashBefore),
+            HasArrived = !isLost,
+            IsLost = isLost,
             IsOfCache = usual is { Protocol: ProtocolNames.Resp } && StaleRead.CachedRead(study) is not null,
         }.Record(reply);
+    }
+
+    /// <summary>Gets the changes of files beside a store. The first and the last one border on its calls.</summary>
+    private IEnumerable<MadeCall> FilesOf(ProjectOutline project, DataSubject subject, OperationStudy study)
+    {
+        var isHeavy = study.Sent.Servers.Any(project.IsCostly);
+        if (subject.IsRepetition || study.Sent.Files is not [var first, ..] files) return [];
+        if (isHeavy) return how == CallBreak.LostRequest && files.Count <= MaxCalls ? [first] : [];
+        return how == CallBreak.LostRequest ? [first] : new[] { first, files[^1] }.Distinct();
     }
 
     private bool Fits(ProjectOutline project, OperationStudy study, MadeCall call)
@@ -107,6 +130,7 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             return false;
         return how switch
         {
+            CallBreak.LostRequest => call.Local?.Kind is not (LocalKind.Remove or LocalKind.Sync),
             CallBreak.LostResponse or CallBreak.Closed => call.ExpectsResponse,
             CallBreak.CrashBefore =>
                 study.Durable.Find(other => other.Point.Caller == caller && study.IsInBackground(other)) == call,
@@ -119,6 +143,9 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
         var (caller, callee, call) = (cluster.NameOf(point.Caller), cluster.NameOf(point.Callee), WordsOf(point));
         return how switch
         {
+            CallBreak.LostRequest when point.IsLocal => $"{call} in {caller} fails as on a full disk",
+            CallBreak.CrashBefore when point.IsLocal => $"{caller} crashes right before {call}",
+            _ when point.IsLocal => $"{caller} crashes right after {call}",
             CallBreak.LostRequest => new LostRequest().Describe(caller, callee, call),
             CallBreak.LostResponse => new LostResponse().Describe(caller, callee, call),
             CallBreak.Closed => $"the connection from {caller} to {callee} closes before the response to {call}",

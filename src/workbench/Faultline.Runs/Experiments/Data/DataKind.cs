@@ -21,6 +21,9 @@ internal abstract class DataKind(string name) : ScriptKind(name)
     /// <summary>Gets whether its statuses can show a bug if no read shows the data.</summary>
     public virtual bool NeedsOnlyStatuses => false;
 
+    /// <summary>Gets whether undoing its rows undoes it, so that it can share one run with others.</summary>
+    public virtual bool CanBeSwept => true;
+
     /// <summary>Lists nothing: each operation is studied only when its turn comes.</summary>
     public sealed override IEnumerable<Experiment> List(ProjectOutline project) => [];
 
@@ -43,7 +46,7 @@ internal abstract class DataKind(string name) : ScriptKind(name)
 
     protected Experiment Create(DataSubject subject, string suffix, string description, ExperimentScript script) =>
         new(
-            this, $"{subject.Prefix}{Name}.{suffix}", description,
+            this, $"{subject.Prefix}{Name}.{suffix}".TrimEnd('.'), description,
             new(MatrixCell.Operations, subject.Step.Operation, Column), FaultPlan.Empty)
         {
             Targets = script.Call is { } call ? [call.Callee, call.Caller] : [],

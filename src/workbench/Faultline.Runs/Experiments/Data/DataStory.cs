@@ -3,6 +3,7 @@ using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging.Data;
 using Faultline.Workbench.Judging.Oracles;
+using Faultline.Workbench.References;
 using Faultline.Workbench.Workloads;
 
 namespace Faultline.Workbench.Experiments.Data;
@@ -23,19 +24,31 @@ internal sealed class DataStory(ScriptedRun run)
             var study = run.Study;
             var rivals = (run.Script.Moves ?? []).TakeLast(2).Select(move => run.Rehearsal.StepOf(move.Step)).ToList();
             var stores = study.Durable.Where(static call => call.Http is null).Select(static call => call.Point.Callee);
-            return new(study.Step.Operation, study.Step.Key, run.Script.Call?.Caller ?? study.Sent.Request!.Node)
+            var host = run.Script.Call?.Caller ?? study.Sent.Request!.Node;
+            return new(study.Step.Operation, study.Step.Key, host)
             {
+                Service = run.Cluster.NameOf(host),
+                Order = OrderOf(study),
                 Partners = rivals.ConvertAll(static step => step.Operation),
                 Rivals = [.. rivals.Select(static step => step.Key).Distinct().Order(StringComparer.Ordinal)],
                 Lines = [.. _lines],
                 Reads = [.. study.Observer.Reads.Select(static read => (read.View, read.Step.Name))],
                 Stores = stores.Distinct().Count(),
                 UsesSql = study.Durable.Exists(static call => call.IsSql),
+                UsesSqlite = study.Durable.Exists(static call => call.IsSqlite),
+                UsesFiles = study.Durable.Concat(study.Sent.Files).Any(static call => call.IsLocal && !call.IsSqlite),
             };
         }
     }
 
     private Interleaving Requests => field ??= new([UsualCallsOf(1), UsualCallsOf(2)]);
+
+    /// <summary>Gets the calls of an operation without those of polls, sessions and logs.</summary>
+    public static CallOrder OrderOf(OperationStudy study) => new(
+    [
+        .. study.Sent.Calls.Where(call => !study.Sent.IsRelay(call))
+            .Where(call => call.IsWrite() ? study.Matters(call) : !study.Rehearsal.Branches.Idle.Has(call)),
+    ]);
 
     /// <inheritdoc cref="StoryLine.Course"/>
     public static string CourseOf(string operation, IEnumerable<MadeCall> before, MadeCall call) =>
@@ -47,6 +60,8 @@ internal sealed class DataStory(ScriptedRun run)
         Tell(number, Page.Excerpt(
             $"{request.Http.Method} {request.Http.Target} {Page.OneLine(request.Http.Body)}", 2 * MaxText));
 
+    public void Tell(int request, Reply reply) => Tell(request, $"gets {Page.OutcomeOf(reply)}");
+
     /// <summary>Adds calls to the story. Of many, it keeps those that are no reads, and the last ones.</summary>
     /// <param name="calls">The calls.</param>
     /// <param name="request">The request that has made them; null if both requests were running.</param>
@@ -57,7 +72,8 @@ internal sealed class DataStory(ScriptedRun run)
         foreach (var call in calls.Where(call => !IsIdle(call) || IsMarked(call)))
         {
             var owner = request ?? Requests.RequestOf(call);
-            var hosts = $"{run.Cluster.NameOf(call.Point.Caller)} → {run.Cluster.NameOf(call.Point.Callee)}";
+            var hosts = run.Cluster.NameOf(call.Point.Caller)
+                + (call.IsLocal ? "" : $" → {run.Cluster.NameOf(call.Point.Callee)}");
             var text = $"{hosts}: {(call.Text.Length > MaxText ? call.Name : call.Text)}";
             var course = CourseOf(StepOf(owner).Key, Requests.CallsOf(owner), call);
             lines.Add((call, new StoryLine(owner, IsMarked(call) ? $"{text} ({mark})" : text) { Course = course }));

@@ -33,23 +33,52 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
     /// <summary>Gets whether that call has taken effect.</summary>
     public bool HasArrived { get; init; }
 
+    /// <inheritdoc cref="AcknowledgedWrite.IsOnlySlow"/>
+    public bool IsOnlySlow { get; init; }
+
+    /// <inheritdoc cref="AcknowledgedWrite.Advice"/>
+    public string? Advice { get; init; }
+
+    /// <summary>Gets whether the call of the experiment was made, and has had no effect.</summary>
+    public bool IsLost { get; init; }
+
     private bool IsHalfRepeated => _study.Sent.Request!.Http.Headers.Any(KeyedRequest.IsKey)
         && KeyedRequest.IsHalfRepeated(_study.Judge, _study.Never, _study.Once, _study.Twice);
 
     /// <param name="reply">The reply to the request.</param>
     public ScriptEvidence Record(Reply reply)
     {
-        story.Tell(1, $"gets {Page.OutcomeOf(reply)}");
+        story.Tell(1, reply);
         if (IsOfJob && _study.MayRepeatJob(run.Call.Caller)) trial.Session.Wait(RecoveryWatch.UsualPatience);
         trial.Settle(AfterFault);
 
         var comparison = new DataComparison(trial, hasFailure: true) { Halfway = new(LookHalfway) };
         var events = $"after {fault}, `{_study.Step.Operation}` gets {Page.OutcomeOf(reply)}";
-        ScriptEvidence evidence = _study.Success.Fits(reply)
-            ? AwaitData(comparison, events)
-            : RetryAndAwaitData(comparison, events);
-        if (comparison.Blindness is { } gap) return ScriptEvidence.Missing(gap);
-        return evidence with { Masked = comparison.Masked };
+        var aftermath = new Aftermath(run, trial, story);
+        if (_study.Success.Fits(reply))
+        {
+            var acknowledged = AwaitData(comparison, events);
+            return Conclude(acknowledged, acknowledged.Verdict).Then(() => IsOfJob
+                ? aftermath.RunLaterJob(acknowledged.Events, [_study.Move], trial.Start)
+                : ScriptEvidence.AsUsual);
+        }
+
+        var retried = RetryAndAwaitData(comparison, events);
+        return Conclude(retried, retried.Verdict).Then(() => aftermath.OpenListedObjects(events));
+
+        ScriptEvidence Conclude(ScriptEvidence evidence, DataVerdict verdict) => comparison.Blindness is { } gap
+            ? ScriptEvidence.Missing(gap).Then(() => aftermath.FindUnreadable(events))
+            : aftermath.WithNextDay(evidence, comparison, verdict);
+    }
+
+    /// <summary>Gets by how often each write of the job has taken effect more than usual.</summary>
+    private List<int> CountExtraWrites()
+    {
+        var made = _study.CallsSince(trial.Session, trial.Start)
+            .Where(call => _study.Rehearsal.IsWork(call) && !(IsLost && call.Point == run.Script.Call));
+        var counts = made.CountBy(static call => call.Name).ToDictionary();
+        var usual = _study.Sent.Calls.Where(_study.Matters).CountBy(static call => call.Name);
+        return [.. usual.Select(write => counts.GetValueOrDefault(write.Key) - write.Value)];
     }
 
     private Observation? LookHalfway()
@@ -62,7 +91,8 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
     private AcknowledgedWrite AwaitData(DataComparison comparison, string events)
     {
         if (IsOfJob) events = $"`{_study.Step.Operation}` gets {Page.OutcomeOf(_study.Sent.Reply)}, and then {fault}";
-        var verdict = comparison.Await([_study.Once], ifGivenUp: [_study.Never]);
+        var verdict = comparison.Await([_study.Once], ifGivenUp: IsOnlySlow ? [] : [_study.Never]);
+        var extraWrites = IsOfJob && !verdict.LooksRight ? CountExtraWrites() : [];
         var data = new Lazy<Observation>(() => trial.Look());
         return new AcknowledgedWrite(story.Facts, events, verdict)
         {
@@ -71,6 +101,10 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
             IsOfJob = IsOfJob,
             IsOfWorker = IsOfJob && run.Spec.Targets[^1] != _study.Sent.Request!.Node,
             IsOfCache = IsOfCache,
+            IsOnlySlow = IsOnlySlow,
+            HasRepeatedWrite = extraWrites.Exists(static extra => extra > 0),
+            LacksWrite = extraWrites.Exists(static extra => extra < 0),
+            Advice = Advice,
             OwnColumns = DataColumns.OfAddedRecords(_study.Never.Data, _study.Once.Data, _study.Twice.Data),
         };
     }
@@ -105,8 +139,8 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
         var start = trial.Session.Now;
         var reply = trial.Retry(_study.Move);
         story.Tell(2, "the same request again");
-        story.Tell(trial.Session.Calls.Since(start), request: 2);
-        story.Tell(2, $"gets {Page.OutcomeOf(reply)}");
+        story.Tell(_study.CallsSince(trial.Session, start), request: 2);
+        story.Tell(2, reply);
         trial.Settle(TimeSpan.Zero);
 
         var (never, once, twice) = (_study.Never, _study.Once, _study.Twice);

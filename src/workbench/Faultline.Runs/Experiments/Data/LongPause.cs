@@ -19,6 +19,8 @@ internal sealed class LongPause() : DataKind("stall")
 
     public override DataCheckKind Check => DataCheckKind.Stall;
 
+    public override bool CanBeSwept => false;
+
     /// <summary>
     /// Waits while a call is held. If another replica can go on, the caller's timeouts stand still too.
     /// </summary>
@@ -53,13 +55,16 @@ internal sealed class LongPause() : DataKind("stall")
         if (run.Moves.Count > 1) return new Overlap(run, Length).Perform(Advice);
 
         var trial = new DataTrial(study, run.Branch, []);
-        var hold = run.Session.Hold(run.Call);
+        var story = new DataStory(run);
+        using var job = new HeldActor(run, story);
+        story.Tell(1, trial.RequestOf(study.Move) ?? study.Sent.Request!);
         var reply = trial.Send(study.Move);
-        if (!run.Session.WaitFor(() => hold.HasCaught, 3 * study.Quiet)) return ScriptEvidence.NoEffect;
+        if (!job.Catch()) return ScriptEvidence.NoEffect;
         Freeze(run, Length, TimeSpan.Zero);
-        run.Session.Release(hold);
+        job.Wait(Length);
+        job.Release();
         var fault = Describe(run.Cluster, run.Call);
-        return new DisturbedWrite(run, trial, new DataStory(run), fault) { IsOfJob = true }.Record(reply);
+        return new DisturbedWrite(run, trial, story, fault) { IsOfJob = true }.Record(reply);
     }
 
     private static string Describe(BoundCluster cluster, CallPoint call) =>

@@ -22,10 +22,14 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
     private readonly DataStory _story = new(run);
     private readonly Move[] _lead = [.. run.Moves.SkipLast(2)];
     private readonly Move _first = run.Moves[Math.Max(0, run.Moves.Count - 2)], _second = run.Moves[^1];
+    private bool _hasSecondEnded;
 
     private Session Session => run.Session;
 
     private bool AreEqual => _first with { IsOnReplica = false } == _second with { IsOnReplica = false };
+
+    /// <inheritdoc cref="FailedOverlap.Slack"/>
+    public static TimeSpan SlackIn(Session session) => TimeSpan.FromMilliseconds(session.IsLive ? 700 : 50);
 
     /// <param name="advice">The likely fix; null to choose one by the difference.</param>
     public ScriptEvidence Perform(string? advice = null)
@@ -34,13 +38,16 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         foreach (var move in _lead) trial.SendAndSettle(move);
         if (trial.RequestOf(_first) is not { } firstRequest || trial.RequestOf(_second) is not { } secondRequest)
             return ScriptEvidence.NoEffect;
-        var start = Session.Now;
-        if (SendBoth(firstRequest, secondRequest) is not var (firstReply, secondReply)) return ScriptEvidence.NoEffect;
+        using var actor = new HeldActor(run, _story);
+        if (SendBoth(actor, firstRequest, secondRequest) is not var (firstReply, secondReply))
+            return ScriptEvidence.NoEffect;
 
-        var hasRepeatedCall = HasRepeatedCall(Session.Calls.Since(start));
+        var hasRepeatedCall = HasRepeatedCall(_study.CallsSince(Session, actor.Start));
         var first = RivalOf(_first, trial.Take(_first, firstReply));
         var second = RivalOf(_second, trial.Take(_second, secondReply));
         trial.Settle(_second.Step == _first.Step ? TimeSpan.Zero : run.Rehearsal.Branches.Idle.Horizon);
+        var hasError = FailedOverlap.IsServerError(firstReply) || FailedOverlap.IsServerError(secondReply);
+        var log = hasError ? Aftermath.LogOf(run, actor.Start) : null;
 
         (Move Move, Rival Rival)[] sent = [(_first, first), (_second, second)];
         var writes = sent.Where(static one => !one.Rival.Step.IsRead).Select(static one => one.Move).ToArray();
@@ -58,11 +65,10 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
             Hasty = complete.Select(order => _study.RunHastily([.. _lead, .. order])),
         };
         var verdict = comparison.Await(allowed, ifGivenUp: RunsOf(shorter));
-        if (comparison.Blindness is { } gap) return ScriptEvidence.Missing(gap);
-
-        return new RacedWrite(_story.Facts, first, second, verdict)
+        var race = new RacedWrite(_story.Facts, first, second, verdict)
         {
             AreEqual = AreEqual,
+            AreOfTwoUsers = _second.IsOfOtherUser,
             HasLead = _lead.Length > 0,
             Pause = pause,
             SerialRefusal = acknowledged.Count == 2 ? RefusalIn(allowed) : null,
@@ -70,8 +76,16 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
             ConstantColumns =
                 DataColumns.OfConstants(_study.Never.Data, [_study.Once.Data, _study.Twice.Data, verdict.Nearest.Data]),
             Advice = advice,
-            Masked = comparison.Masked,
         };
+
+        var aftermath = new Aftermath(run, trial, _story);
+        var isOfJob = _study.JobCalls.Exists(call => call.Point == run.Script.Call);
+        var data = comparison.Blindness is { } gap
+            ? ScriptEvidence.Missing(gap)
+            : aftermath.WithNextDay(race, comparison, verdict);
+        return data.Then(() => RecordFailure(race, actor, log)).Then(() => isOfJob
+            ? aftermath.RunLaterJob(race.Describe(), verdict.Nearest.Moves, actor.Start)
+            : ScriptEvidence.AsUsual);
     }
 
     private static Move[][] OrdersOf(Move[] writes) => writes is [var first, var second]
@@ -104,35 +118,50 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
     private Reply? RefusalIn(IEnumerable<SerialRun> orders) =>
         orders.Any(order => IsAcknowledged(order.Moves[^1], order.Replies[^1])) ? null : orders.First().Replies[^1];
 
-    private (Reply, Reply)? SendBoth(NodeRequest first, NodeRequest second)
+    private (Reply, Reply)? SendBoth(HeldActor actor, NodeRequest first, NodeRequest second)
     {
-        var start = Session.Now;
-        var hold = run.Script.Call is { } call ? Session.Hold(call) : null;
         var held = run.Branch.Begin(first with { Timeout = first.Timeout + pause });
-        if (hold is not null && !Session.WaitFor(() => hold.HasCaught, _study.Sent.Reply.Duration + (2 * _study.Quiet)))
+        _story.Tell(1, first);
+        if (!actor.Catch())
+        {
+            actor.Dispose();
+            Session.Await(held);
             return null;
+        }
 
-        var before = Session.Calls.Since(start);
         var isOfJob = held.Reply is not null;
-        var patience = (2 * _study.Sent.Reply.Duration) + TimeSpan.FromSeconds(Session.IsLive ? 1.5 : 0.2);
-        if (pause > TimeSpan.Zero) LongPause.Freeze(run, pause, patience);
-        var other = run.Branch.Begin(second);
-        if (hold is not null) Session.WaitFor(() => other.Reply is not null && !isOfJob, patience);
-        var between = Session.Calls.Since(start).Skip(before.Count).ToList();
-        var hasOtherEnded = other.Reply is not null;
-        if (hold is not null) Session.Release(hold);
+        if (pause > TimeSpan.Zero) LongPause.Freeze(run, pause, _study.PatienceWithPartner(Session));
+        var other = actor.Meet(second, awaitsItsJob: isOfJob);
+        _hasSecondEnded = other.Reply is not null;
+        actor.Release();
         var replies = (First: Session.Await(held), Second: Session.Await(other));
 
-        var after = Session.Calls.Since(start).Skip(before.Count + between.Count).ToList();
-        _story.Tell(1, first);
-        _story.Tell(before, request: 1, "held");
-        _story.Tell(2, second);
-        _story.Tell(between, request: 2);
-        if (hasOtherEnded) _story.Tell(2, $"gets {Page.OutcomeOf(replies.Second)}");
-        if (hold is not null) _story.Tell(1, "the held call arrives");
-        _story.Tell(after, request: hasOtherEnded ? 1 : null);
-        _story.Tell(1, $"gets {Page.OutcomeOf(replies.First)}");
-        if (!hasOtherEnded) _story.Tell(2, $"gets {Page.OutcomeOf(replies.Second)}");
+        _story.Tell(actor.TakeCalls(), request: _hasSecondEnded ? 1 : null);
+        _story.Tell(1, replies.First);
+        if (!_hasSecondEnded) _story.Tell(2, replies.Second);
         return replies;
+    }
+
+    /// <summary>A stall is a fault, after which a request may fail.</summary>
+    private ScriptEvidence RecordFailure(RacedWrite race, HeldActor actor, string? log)
+    {
+        var isOfFirst = FailedOverlap.IsServerError(race.First.Reply);
+        if (pause > TimeSpan.Zero || !(isOfFirst || FailedOverlap.IsServerError(race.Second.Reply)))
+            return ScriptEvidence.AsUsual;
+
+        var (call, locks) = (run.Script.Call, race.Write.Order);
+        Move[][] orders = AreEqual ? [[_first, _second]] : [[_first, _second], [_second, _first]];
+        return new FailedOverlap(
+            race.Write, race.Describe(), (isOfFirst ? race.First : race.Second).Reply,
+            new(() => [.. RunsOf(orders).Select(static order => order.Replies)]))
+        {
+            FailedDuringHold = !isOfFirst && _hasSecondEnded,
+            Slack = SlackIn(Session),
+            FailsWhenOnlyHeld = new(() => isOfFirst && call is not null && FailedOverlap.IsServerError(
+                new HeldReferences(_study).SendSlowly([.. _lead, _first], call, actor.Duration))),
+            WaitedBetweenLocks = call is not null && !_hasSecondEnded && call == locks.SecondLock?.Point,
+            HasDeletion = race.First.Step.IsDeletion || race.Second.Step.IsDeletion,
+            Log = log,
+        };
     }
 }

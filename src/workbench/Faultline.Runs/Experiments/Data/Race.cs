@@ -28,11 +28,14 @@ internal sealed class Race() : DataKind("race")
     {
         var calls = study.Sent.Calls.Where(call => !study.Sent.IsRelay(call)).ToList();
         var first = calls.FindIndex(study.Matters);
-        if (first < 0 || calls.Count(call => !study.Rehearsal.Branches.Idle.Has(call)) == 1) return [];
+        if (first < 0) return [];
+
+        // One call cannot race with itself, but the reads of SQLite and of files show as no calls.
+        if (!calls[first].IsLocal && calls.Count(call => !study.Rehearsal.Branches.Idle.Has(call)) == 1) return [];
 
         // If all requests share one connection, they overlap only when both wait for their reads.
-        var read = calls.Take(first).Where(call => !call.IsSql && call.Connection == calls[first].Connection)
-            .TakeLast(1);
+        var read = calls.Take(first).Where(call => call is { IsSql: false, IsLocal: false })
+            .Where(call => call.Connection == calls[first].Connection).TakeLast(1);
         return [.. read.Prepend(calls[first]).Union(study.Durable.Intersect(calls)).Take(MaxHolds)];
     }
 
@@ -47,6 +50,8 @@ internal sealed class Race() : DataKind("race")
             pairs.Add(("other-values", [study.Move, same with { IsVaried = true }]));
         else if (study.Obstacle is null && ForOtherObject(study) is { } otherObject)
             pairs.Add(("other-object", [study.Move, otherObject]));
+        if (!subject.IsRepetition && ForOtherUser(study) is { } otherUser)
+            pairs.Add(("other-user", [study.Move, otherUser]));
         pairs.AddRange(VariantsOf(study).Select(
             variant => (variant.Variant!.Value.Word(), new[] { study.Move, Elsewhere(study, variant) })));
         pairs.AddRange(PartnersOf(project, study).Select(
@@ -67,8 +72,16 @@ internal sealed class Race() : DataKind("race")
                 yield return experiment with { CoveredBy = cover, CanWait = canWait };
             }
 
-            // Memory and files have no calls at which to hold a request.
-            if (!study.HasKnownWrite || (isSame && !holds.Exists(static call => call.IsSql)))
+            if (LockHolds.Find(project, study, moves[^1]) is { } locking && !holds.Contains(locking))
+            {
+                var description = $"`{partner}` comes while `{step.Operation}` is at {WordsOf(locking.Point)}";
+                yield return Create(
+                    subject, $"{name}.{SlugOf(locking.Point)}", description, script with { Call = locking.Point });
+            }
+
+            // Memory has no calls at which to hold a request, and a held commit stops a server with one thread.
+            var hasRemoteWrite = study.HasKnownWrite && study.Durable.Exists(static call => !call.IsLocal);
+            if (!hasRemoteWrite || (isSame && !holds.Exists(static call => call.IsSql)))
                 yield return Create(
                     subject, name, $"`{partner}` and `{step.Operation}` come at the same moment", script);
         }
@@ -88,6 +101,22 @@ internal sealed class Race() : DataKind("race")
 
         bool IsOtherRequest(Step other) => !other.IsGenerated
             && study.Prepare(other) is { Http: var http } && (http.Target, http.Body) != (own.Target, own.Body);
+    }
+
+    /// <summary>
+    /// Gets the same request of the second account, if that can reach its object. It can show more than two requests of
+    /// one user only if one user cannot have the effect twice, as with a vote.
+    /// </summary>
+    private static Move? ForOtherUser(OperationStudy study)
+    {
+        var (step, requests) = (study.Step, study.Rehearsal.Requests);
+        if (study.Obstacle is not null || step.IsDeletion || OtherUsers.Of(step, requests) is null) return null;
+        if (step.Method is not ("POST" or "PUT") || !step.Objects.Any() || HoldsOf(study).Count == 0) return null;
+        if (step.IsGenerated && Move.Vary(step, requests) is not null) return null;
+        if (!study.Judge.Judge(study.Twice.Data, [study.Once]).LooksRight) return null;
+
+        var move = Elsewhere(study, step) with { IsOfOtherUser = true };
+        return study.Success.Fits(study.Run([move]).Replies[0]) ? move : null;
     }
 
     /// <summary>Gets the requests of the operation that were made up to race with this one.</summary>

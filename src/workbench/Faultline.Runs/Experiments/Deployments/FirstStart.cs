@@ -116,7 +116,7 @@ internal sealed class FirstStart(bool isRace) : ScriptKind(isRace ? "start-toget
         if (!isRace)
         {
             var breaker = session.Break(call, CallBreak.CrashAfter);
-            return session.WaitFor(() => breaker.Broken is not null, RecoveryWatch.UsualPatience);
+            return session.WaitFor(() => breaker.HasCaught, RecoveryWatch.UsualPatience);
         }
 
         var hold = session.Hold(call);

@@ -17,6 +17,8 @@ internal sealed class StoppedJob() : DataKind("stop-during-job")
 
     public override TestChecks Group => TestChecks.Deployments;
 
+    public override bool CanBeSwept => false;
+
     protected override string Column => "graceful stop";
 
     /// <summary>Lists the writes before which a job takes its time, or else its last one.</summary>

@@ -12,6 +12,10 @@ internal sealed record FoundLines(IReadOnlyList<FindingLine> Lines, string? Gap)
     public static FoundLines WithoutCalls { get; } =
         new([], "the request makes no call to another service that is known to write");
 
+    public static FoundLines OfLocalCall { get; } = new([], "calls to SQLite and to files are not traced to lines");
+
+    public static FoundLines WithoutDecisiveCall { get; } = new([], "the finding is not about one call");
+
     public static FoundLines WithoutError { get; } =
         new([], "the log has no stack trace with a file of the application");
 

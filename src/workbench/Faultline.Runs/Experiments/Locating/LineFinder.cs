@@ -31,6 +31,8 @@ internal sealed class LineFinder(Testbed testbed)
     /// <summary>Gets the lines of a finding of an experiment.</summary>
     public FoundLines Find(ChosenExperiment chosen, Finding finding)
     {
+        if (chosen.Experiment.Script?.Call is { IsLocal: true }) return FoundLines.OfLocalCall;
+        if (chosen.Experiment.Kind is ReplicaCount or Refusals or StandbyLag) return FoundLines.WithoutDecisiveCall;
         try
         {
             return finding.Story?.Symptom is not null && chosen.Experiment is { Kind: DataKind, Script: { } script }
@@ -89,7 +91,7 @@ internal sealed class LineFinder(Testbed testbed)
         // Repetitions that use up a stock take the same lines.
         Move[] lead = [.. script.Moves.SkipLast(2).Where(move => move != first)];
         var own = OfRequest(study, lead, first, calls => calls.OfRace(script.Call));
-        if (KeyOf(second) == KeyOf(first)) return own;
+        if (KeyOf(second) == KeyOf(first) || second.NewObjectOf is not null) return own;
         var other = OfRequest(study, lead, second, static calls => calls.OfPartner());
         return new([.. own.Lines, .. other.Lines], own.Gap ?? other.Gap);
     }
@@ -101,7 +103,7 @@ internal sealed class LineFinder(Testbed testbed)
     {
         var request = new LoneRequest(study.Step, lead, move);
         var sent = lead is [] && move == study.Move ? study.Sent : _stacks.Send(request);
-        var (calls, idle) = (sent.Calls, Project.Workload.Branches.Idle);
+        var (calls, idle) = (sent.Calls.Where(static call => !call.IsLocal).ToList(), Project.Workload.Branches.Idle);
         var candidates = new DecisiveCalls([.. calls.Where(IsCandidate)], study.Matters);
         var decisive = choose(candidates);
         if (decisive is []) return FoundLines.WithoutCalls;

@@ -26,14 +26,16 @@ internal static class Catalog
     [
         new GracefulStop(), new NewContainer(), new DependencyOutage(isSlow: true), new DependencyOutage(isSlow: false),
         new Overload(isBurst: false), new Overload(isBurst: true), new FirstStart(isRace: false),
-        new FirstStart(isRace: true),
+        new FirstStart(isRace: true), new LoneCut(),
     ];
 
     private static readonly DataKind[] Data =
     [
-        new Race(), new BrokenWrite("lost-request", CallBreak.LostRequest), new BrokenWrite("closed", CallBreak.Closed),
+        new ReplicaCount(), new Race(), new JobRace(), new SlowCall(), new StandbyLag(),
+        new BrokenWrite("lost-request", CallBreak.LostRequest), new BrokenWrite("closed", CallBreak.Closed),
         new BrokenWrite("lost-response", CallBreak.LostResponse), new BrokenWrite("crash-after", CallBreak.CrashAfter),
         new BrokenWrite("crash-before", CallBreak.CrashBefore), new StaleRead(), new LongPause(), new StoppedJob(),
+        new Refusals(),
     ];
 
     public static IEnumerable<ScriptKind> Scripted => [.. Deployments, new Upgrade(), .. Data];

@@ -1,5 +1,6 @@
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Binding;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.References;
 using Faultline.Workbench.Workloads;
@@ -22,6 +23,11 @@ internal abstract class ScriptKind(string name) : ExperimentKind(name)
     /// <summary>Gets words such as <c>`COMMIT` number 2</c>.</summary>
     protected static string WordsOf(CallPoint call) =>
         $"`{call.Name}`{(call.Occurrence > 1 ? $" number {call.Occurrence}" : "")}";
+
+    /// <summary>Gets words such as <c>from app to db</c>, or <c>in app</c> for a call that stays there.</summary>
+    protected static string RouteOf(BoundCluster cluster, CallPoint call) => call.IsLocal
+        ? $"in {cluster.NameOf(call.Caller)}"
+        : $"from {cluster.NameOf(call.Caller)} to {cluster.NameOf(call.Callee)}";
 
     /// <summary>Creates an experiment for the table of deployments.</summary>
     protected Experiment OfDeployment(

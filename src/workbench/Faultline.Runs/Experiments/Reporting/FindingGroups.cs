@@ -12,7 +12,7 @@ namespace Faultline.Workbench.Experiments.Reporting;
 /// <summary>Groups the findings of experiments by service and cause. One bug shows in many of them.</summary>
 internal static class FindingGroups
 {
-    /// <summary>Gets one finding for each bug: wrong data first, then failed recoveries, then deployments.</summary>
+    /// <summary>Gets one finding for each bug: first of writes, then of recovery, then of deployments.</summary>
     /// <param name="project">The project.</param>
     /// <param name="all">Its experiments.</param>
     /// <param name="earlier">The baseline; null for none.</param>
@@ -39,17 +39,19 @@ internal static class FindingGroups
     private static List<TestFinding> Of(ProjectOutline project, IEnumerable<Sighting> sightings)
     {
         var told = sightings.ToLookup(static sighting => sighting.Finding.Story is not null);
-        var others = OfScripts(told[true]).ToLookup(static finding => finding.Victim.Harm == HarmKind.WrongData);
+        var others = OfScripts(told[true]).ToLookup(
+            static group => group[0].IsOfData || group[0].Finding.Story!.Symptom is not null, DescribeScripted);
         return [.. others[true], .. OfRecovery(project, told[false]), .. others[false]];
     }
 
-    /// <summary>Lists lost or doubled acknowledged work first.</summary>
-    private static IEnumerable<TestFinding> OfScripts(IEnumerable<Sighting> sightings)
+    /// <summary>Lists the worst harm first. A bug that does several is told by its worst.</summary>
+    private static IEnumerable<List<Sighting>> OfScripts(IEnumerable<Sighting> sightings)
     {
-        var groups = Group(sightings, FindSameStory);
-        return JoinSameLines(groups).OrderBy(static group => !group[0].Finding.Story!.IsOfAcknowledged)
-            .Select(DescribeScripted);
+        var groups = Group(sightings.OrderBy(static sighting => sighting.Finding.Story!.Harm), FindSameStory);
+        return JoinSameLines(groups).OrderBy(static group => RankOf(group[0].Finding.Story!));
     }
+
+    private static (Harm, bool) RankOf(FindingStory story) => (story.Harm, !story.IsOfAcknowledged);
 
     private static List<List<Sighting>> JoinSameLines(List<List<Sighting>> groups)
     {
@@ -86,7 +88,7 @@ internal static class FindingGroups
         return Create(group) with
         {
             Remedy = finding.Story!.Advice,
-            IsRace = finding.Story.Symptom?.Bug == DataBug.Race,
+            IsRace = finding.Story is { Symptom.Bug: DataBug.Race } or { Symptom.Bug: DataBug.Error, Rivals: [_, ..] },
             Story = finding.Story.Lines,
             OtherOperations = [.. operations.Except(finding.Story.Operations)],
         };
@@ -95,7 +97,7 @@ internal static class FindingGroups
     /// <summary>Lists the project's own, then dependencies, then restart policies.</summary>
     private static List<TestFinding> OfRecovery(ProjectOutline project, IEnumerable<Sighting> all)
     {
-        var sightings = all.OrderBy(RankOf).ToLookup(static sighting => sighting.Finding.LacksRestartPolicy);
+        var sightings = all.OrderBy(RankOfCause).ToLookup(static sighting => sighting.Finding.LacksRestartPolicy);
         var groups = Group(sightings[false], FindSameCause).GroupBy(static group => AppearanceOf(group[0]))
             .Select(static alike => alike.SelectMany(static group => group).ToList())
             .OrderBy(static group => group[0].Finding.IsDependency).ToList();
@@ -104,7 +106,7 @@ internal static class FindingGroups
     }
 
     /// <summary>What disturbs all services joins a narrower cause. One call explains wrong data best.</summary>
-    private static (bool, bool) RankOf(Sighting sighting) => (
+    private static (bool, bool) RankOfCause(Sighting sighting) => (
         sighting.Cause is null,
         sighting.IsOfData && sighting.Experiment.Plan.Faults is not [CallFault { Times: null }]);
 

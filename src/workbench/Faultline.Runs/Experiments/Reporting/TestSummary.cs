@@ -56,6 +56,7 @@ internal static class TestSummary
                 .. Gaps(plan, options, writes, hasHistory)
                 .Select(static text => new RunNote(NoteKind.NotChecked, text)), .. notes,
                 .. Happened(plan, options).Select(static text => new RunNote(NoteKind.Happened, text)),
+                .. ServerErrors(plan).Select(static text => new RunNote(NoteKind.ServerError, text)),
                 .. tally.NotesExcept(recovery).Where(static note => note.Kind == NoteKind.Happened),
             ],
             DataChecked = hasHistory || writes.Operations.Any(HasComparedData),
@@ -113,6 +114,9 @@ internal static class TestSummary
                 + "or give --requests a file";
         else yield return "data, since no experiment on it has run";
     }
+
+    private static IEnumerable<string> ServerErrors(TestPlan plan) =>
+        plan.Used.Project.Reach?.ServerErrors.Values ?? Enumerable.Empty<string>();
 
     private static IEnumerable<string> Happened(TestPlan plan, TestOptions options)
     {

@@ -30,6 +30,18 @@ internal sealed record AcknowledgedWrite(WriteFacts Write, string Events, DataVe
     /// <summary>Gets the columns of the records that each request adds, such as the record of its job.</summary>
     public IReadOnlySet<Column> OwnColumns { get; init; } = new HashSet<Column>();
 
+    /// <summary>Gets whether a call was only slow. Nothing has failed then, so no work may be missing.</summary>
+    public bool IsOnlySlow { get; init; }
+
+    /// <summary>Gets whether a job has made a write that had taken effect once more.</summary>
+    public bool HasRepeatedWrite { get; init; }
+
+    /// <summary>Gets whether a job has never made one of its writes.</summary>
+    public bool LacksWrite { get; init; }
+
+    /// <summary>Gets the likely fix that the experiment implies; null to choose one by the calls.</summary>
+    public string? Advice { get; init; }
+
     private bool IsDoubled => Verdict.Visible.Any(static change => change.Surplus > 0) && !EqualsNever.Value;
 
     public override ScriptResult Judge()
@@ -39,7 +51,7 @@ internal sealed record AcknowledgedWrite(WriteFacts Write, string Events, DataVe
             return WriteFacts.Note(Verdict, Events, excuse);
 
         var sentence = $"{Events}. Six minutes later, {WriteFacts.Clearest(Verdict)}";
-        return Write.Accuse(Verdict, DataBug.Fault, sentence, Advise(), isAcknowledged: true);
+        return Write.Accuse(Verdict, DataBug.Fault, sentence, Advice ?? Advise(), isAcknowledged: true);
     }
 
     /// <summary>A welcome mail that is sent twice is normal for delivery at least once. A charge is not.</summary>
@@ -75,7 +87,7 @@ internal sealed record AcknowledgedWrite(WriteFacts Write, string Events, DataVe
     /// <summary>The comment is stored, but the count in a list of posts has missed it.</summary>
     private string? WhySideEffect()
     {
-        if (IsOfWorker || Verdict.Visible.Any(IsMain) || IsDoubled) return null;
+        if (IsOfWorker || IsOnlySlow || Verdict.Visible.Any(IsMain) || IsDoubled) return null;
         return EqualsNever.Value || EqualsTwice.Value ? null : "the written object itself is right";
 
         static bool IsMain(DataChange change) => change.View.IsDirect || (change.View.IsOfCallee && !IsMessage(change));
@@ -86,9 +98,10 @@ internal sealed record AcknowledgedWrite(WriteFacts Write, string Events, DataVe
 
     private string Advise() => (IsOfJob, IsDoubled) switch
     {
-        (true, true) => "make the job idempotent: record the id of its message in the same transaction as its effect",
-        (true, false) =>
+        (true, false) when LacksWrite =>
             "mark a job as done only after its work, take up unfinished jobs again, and make them idempotent",
+        (true, false) when !HasRepeatedWrite => "",
+        (true, _) => "make the job idempotent: record the id of its message in the same transaction as its effect",
         _ when IsOfCache => CacheAdvice,
         (false, true) => "make the call idempotent with a unique key, or do not let the client library send it again",
         _ => "report the failure of this call, or make it safe to repeat and retry it until it succeeds",

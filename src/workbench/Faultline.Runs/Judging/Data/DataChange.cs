@@ -37,6 +37,10 @@ internal sealed record DataChange(DataView View, string Path, string? Field, str
         _ => $"{Names.Stable(View.Name)} {Field}".TrimEnd(),
     };
 
+    /// <summary>Gets whether a number has another value.</summary>
+    public bool IsOfNumber => Field is not null && Path != DataRecord.StatusPath
+        && DataColumns.NumberIn(Actual) is not null && DataColumns.NumberIn(Expected) is not null;
+
     private bool IsDuplicated { get; init; }
 
     private string FieldName => $"`{Page.Excerpt(Field ?? "", MaxShown)}`";

@@ -44,6 +44,9 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
     /// <summary>Gets the columns that get no new value from any request of a serial order.</summary>
     public IReadOnlySet<Column> ConstantColumns { get; init; } = new HashSet<Column>();
 
+    /// <summary>Gets whether the two requests come from different accounts.</summary>
+    public bool AreOfTwoUsers { get; init; }
+
     private IEnumerable<Rival> Writes => new[] { First, Second }.Where(static rival => !rival.Step.IsRead);
 
     private string Contrast => SerialRefusal switch
@@ -95,14 +98,14 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
             || !IdsIn(First.Reply).SequenceEqual(IdsIn(Second.Reply));
     }
 
-    private string Describe()
+    /// <summary>Says what has happened, as the beginning of a sentence.</summary>
+    public string Describe()
     {
+        var difference = AreOfTwoUsers ? " of different users" : AreEqual ? "" : " with different values";
         var requests = First.Step.Key == Second.Step.Key
-            ? $"two `{First.Step.Operation}`{(AreEqual ? "" : " with different values")}"
+            ? $"two `{First.Step.Operation}`{difference}"
             : $"`{First.Step.Operation}` and `{Second.Step.Operation}`";
-        var statuses = Page.OutcomeOf(First.Reply) == Page.OutcomeOf(Second.Reply)
-            ? $"both get {Page.OutcomeOf(First.Reply)}"
-            : $"get {Page.OutcomeOf(First.Reply)} and {Page.OutcomeOf(Second.Reply)}";
+        var statuses = FailedOverlap.OutcomesOf(First.Reply, Second.Reply);
         var timing =
             Pause > TimeSpan.Zero ? $", of which the first stalls for {Pause.TotalMinutes} minutes," : " at once";
         return $"{requests}{timing} {statuses}";
@@ -121,14 +124,23 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
 
         if (Second.Step.IsDeletion)
             return "lock the object, or add a foreign key, so that it cannot be deleted in between";
+        if (Write.UsesSqlite)
+            return "read and write in one transaction that begins with BEGIN IMMEDIATE, or in one statement";
         if (!Write.UsesSql)
             return "make the read and the write one atomic step: a conditional write, a script, "
                 + "or a lock that all replicas share";
         var hasExtraRow = Verdict.InRows is [var row, ..]
             ? row.Surplus > 0
             : Verdict.Visible.Any(static change => change.Surplus > 0);
-        return SerialRefusal is not null && hasExtraRow && !HasLead
-            ? "add a unique constraint, or lock the parent row before the check"
-            : "lock the row when reading it (SELECT … FOR UPDATE), or put the check and the change into one UPDATE";
+        var isExclusive = SerialRefusal is not null && !HasLead;
+
+        // A request that checks and changes one row has that row to lock, whatever else it inserts.
+        var (updates, inserts) = (Write.Order.ReadsThenUpdates, Write.Order.ReadsThenInserts);
+        var checksBeforeInsert = updates ? isExclusive && inserts && !Write.Order.UpdatesFirst : inserts || isExclusive;
+        if (hasExtraRow && checksBeforeInsert && !HasLead)
+            return "add a unique constraint, or lock the parent row before the check";
+        return Write.Order.ReadsThenWrites
+            ? "lock the row when reading it (SELECT … FOR UPDATE), or put the check and the change into one UPDATE"
+            : "";
     }
 }

@@ -11,6 +11,9 @@ namespace Faultline.Workbench.Judging.Data;
 /// <param name="Verdict">How its data differs from the references in the end.</param>
 internal sealed record RetriedWrite(WriteFacts Write, string Events, Reply Retry, DataVerdict Verdict) : ScriptEvidence
 {
+    public const string FileAdvice =
+        "write each file under a temporary name and rename it, before anything refers to it";
+
     /// <summary>Gets how the data has differed from "never" and "once" before the retry.</summary>
     public required Lazy<DataVerdict> BeforeRetry { get; init; }
 
@@ -61,6 +64,7 @@ internal sealed record RetriedWrite(WriteFacts Write, string Events, Reply Retry
         if (Verdict.Visible.Any(static change => change.View.IsOfCallee))
             return "store the intent before the call, give the call an idempotency key that a retry repeats, "
                 + "and let a job finish what was begun";
+        if (Write.UsesFiles) return FileAdvice;
         return Write.Stores > 1
             ? "write to one store in one transaction, and let a job carry the change to the others (an outbox)"
             : "make all writes of the request in one transaction";

@@ -1,4 +1,5 @@
 using Faultline.Programs.Probing;
+using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Judging.Oracles;
 
 namespace Faultline.Workbench.Judging.Data;
@@ -26,6 +27,16 @@ internal sealed record WriteFacts(string Operation, string Key, NodeId Host)
 
     /// <summary>Gets whether one of those is a SQL database.</summary>
     public bool UsesSql { get; init; }
+
+    public bool UsesSqlite { get; init; }
+
+    /// <summary>Gets whether it changes files, apart from those of SQLite.</summary>
+    public bool UsesFiles { get; init; }
+
+    /// <summary>Gets the name of the <see cref="Host"/>.</summary>
+    public string Service { get; init; } = "";
+
+    public CallOrder Order { get; init; } = CallOrder.Unknown;
 
     /// <summary>Gets the result for data that gives no finding; null if it gives one.</summary>
     /// <param name="verdict">The comparison.</param>
@@ -70,6 +81,7 @@ internal sealed record WriteFacts(string Operation, string Key, NodeId Host)
                 Symptom = new DataSymptom(bug, Key, verdict.LooksRight ? null : Clearest(verdict).Subject),
                 Operations = [Operation, .. Partners],
                 Rivals = Rivals,
+                Harm = HarmOf(bug, verdict, rows),
                 IsOfAcknowledged = isAcknowledged,
                 Subjects = SubjectsOf(verdict, rows),
                 Lines = Lines,
@@ -78,6 +90,41 @@ internal sealed record WriteFacts(string Operation, string Key, NodeId Host)
             },
         };
         return new ScriptResult { Finding = finding };
+    }
+
+    /// <summary>Creates a finding that responses show, and no data.</summary>
+    /// <param name="bug">What is wrong.</param>
+    /// <param name="sentence">What has happened.</param>
+    /// <param name="advice">The likely fix; empty for none.</param>
+    /// <param name="log">The line of a log that says most about it; null for none.</param>
+    public ScriptResult AccuseService(DataBug bug, string sentence, string advice, string? log)
+    {
+        var finding = new Finding(Service, bug == DataBug.Stuck ? Symptom.Stalled : Symptom.BadResponse, sentence)
+        {
+            Allowance = null,
+            Host = Host,
+            Log = log,
+            Story = new FindingStory($"{bug} {Key}", advice)
+            {
+                Symptom = new DataSymptom(bug, Key, Place: null),
+                Operations = [Operation, .. Partners],
+                Rivals = Rivals,
+                Harm = bug switch { DataBug.Error => Harm.Error, DataBug.Unreadable => Harm.Work, _ => Harm.Stuck },
+                Subjects = [[Operation], [Key]],
+                Lines = Lines,
+            },
+        };
+        return new ScriptResult { Finding = finding };
+    }
+
+    /// <summary>The numbers of a page have no names, so its rows decide.</summary>
+    private static Harm HarmOf(DataBug bug, DataVerdict verdict, List<DataChange> rows)
+    {
+        if (bug == DataBug.Blocked) return Harm.Stuck;
+        var named = verdict.Visible.Where(change => change.View.Kind != ViewKind.Page || rows.Count == 0).Concat(rows);
+        return !verdict.LooksRight && named.All(IsCounter) ? Harm.Counter : Harm.Work;
+
+        static bool IsCounter(DataChange change) => change.IsOfNumber && CounterNames.Includes(change.Field!);
     }
 
     private static ScriptResult Note(DataChange change, string events, string excuse) =>

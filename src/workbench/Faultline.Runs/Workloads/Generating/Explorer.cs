@@ -102,7 +102,9 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
     {
         IsExhausted |= step.IsGenerated && (++_requests > MaxRequests || _undos > MaxUndos || IsPast(1));
         if (IsExhausted) return new SentStep(step, null, new Reply(0, "generating has reached its limit"), []);
+        var start = Branch.Session.Now;
         var sent = Branch.Send(step);
+        if (sent.Reply.Status == 500) sent = sent with { Log = Complaints.Find(Branch, Cluster, sent.Servers, start) };
         Branch.Session.Calls.Clear();
         var hasKilledServer = sent is { Reply.Status: 0, Request.Node: var node } && !Branch.Session.IsUp(node);
         if (Branch.Session.HasEnded || hasKilledServer) Undo();

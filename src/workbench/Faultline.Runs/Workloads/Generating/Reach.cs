@@ -21,6 +21,9 @@ internal sealed class Reach(BoundCluster cluster)
     /// <summary>Gets what could not be used, each with its reason or its remedy.</summary>
     public List<string> Gaps { get; } = [];
 
+    /// <summary>Gets a sentence for each operation that has got 500, by its service and its key.</summary>
+    public OrderedDictionary<string, string> ServerErrors { get; } = [];
+
     public WriteSigns Signs { get; set; }
 
     /// <summary>Gets the nodes that writes have called with HTTP. Users do not talk to those.</summary>
@@ -69,6 +72,8 @@ internal sealed class Reach(BoundCluster cluster)
         if (sent.Request?.Node is not { } node) return;
         var step = sent.Step;
         _waiting.Remove(KeyOf(node, step.Operation));
+        if (sent.Reply.Status == 500)
+            ServerErrors.TryAdd(KeyOf(node, step.Operation), Complaints.Describe(step.Operation, sent.Log));
         if (sent.HasWorked && !step.IsRead)
             Backends.UnionWith(
                 sent.Calls.Where(static call => call.Http is not null).Select(static call => call.Point.Callee));

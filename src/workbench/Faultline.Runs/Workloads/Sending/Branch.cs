@@ -107,6 +107,12 @@ internal sealed record SentStep(Step Step, NodeRequest? Request, Reply Reply, IR
     /// <summary>Gets the counted work that it has caused.</summary>
     public long Work { get; init; }
 
+    /// <summary>Gets the changes of files that it makes beside those in a store. Only a study knows them.</summary>
+    public IReadOnlyList<MadeCall> Files { get; init; } = [];
+
+    /// <summary>Gets the line of a log that explains a 500; null for none, or if nobody has looked.</summary>
+    public string? Log { get; init; }
+
     /// <summary>Gets the nodes that have served it: its own, and those that HTTP calls have reached.</summary>
     public IEnumerable<NodeId> Servers => Request is null ? [] : Calls
         .Where(static call => call.Http is not null).Select(static call => call.Point.Callee).Prepend(Request.Node);

@@ -98,7 +98,11 @@ internal sealed class BodyVariants(Api api)
         swapped =
             swapped with { Name = Explorer.NameFor(step.Operation), IsAlone = true, Variant = StepVariant.Swapped };
         Reset();
-        if (Explorer.Send(swapped).HasWorked) Explorer.Add(swapped);
+
+        // It may need what the usual request has moved, such as the money on an account.
+        if (Works(swapped) || (Works(step with { Name = "check" }) && Works(swapped))) Explorer.Add(swapped);
+
+        bool Works(Step request) => Explorer.Send(request).HasWorked;
     }
 
     private WorkingWrite Replace(WorkingWrite write, Attempt attempt, Found found)
