@@ -1,5 +1,4 @@
 # The health check of app never asks db. The faulty proxy takes turns. The fixed one then tries the other replica.
-name: shop
 services:
   db:
     image: box
@@ -10,7 +9,7 @@ services:
     deploy: { replicas: 2 }
     environment:
       HANDLER: |
-        wget -qO/dev/null -T 1 http://db/ && reply 200 '{}' || reply 500
+        nc -w 1 db 80 -e true && reply 200 '{}' || reply 500
     healthcheck: { test: [CMD, "true"] }
     x-faultline: { probe: false }
     depends_on: [db]
@@ -19,7 +18,7 @@ services:
     command: serve 80
     environment:
       HANDLER: |
-        ask() { wget -qO/dev/null http://shop-app-$$1$$target; }
+        ask() { wget -qO/dev/null http://app-$$1$$target; }
         echo >>/data/turns; turn=$$(($$(wc -l </data/turns) % 2))
         ask $$((turn + 1)) || { ${FIXED} && ask $$((2 - turn)); } && reply 200 '{}' || reply 502
     depends_on: [app]
