@@ -35,8 +35,8 @@ def reserve(cursor: Any, name: str) -> Response:
     cursor.execute("SELECT 1 FROM seats WHERE name = %s", [name])
     if cursor.fetchone():
         return 409, {"error": "this seat is taken"}
-    cursor.execute("INSERT INTO seats (name) VALUES (%s)", [name])
-    return 201, {"name": name}
+    cursor.execute("INSERT INTO seats (name) VALUES (%s) ON CONFLICT DO NOTHING", [name])
+    return (201, {"name": name}) if cursor.rowcount else (409, {"error": "this seat is taken"})
 
 
 def list_seats(cursor: Any) -> Response:
