@@ -80,7 +80,8 @@ def uses(frame: FrameType, package: str) -> bool:
 def named_packages() -> set[str]:
     """Returns the packages that the arguments name, as in `gunicorn shop.wsgi`, or else the program itself."""
     named = set()
-    for option, word in zip(sys.argv, sys.argv[1:]):
+    for index, word in enumerate(sys.argv[1:]):
+        option = sys.argv[index]
         target = re.fullmatch(r"(?:--app=)?(\w+)([.:][\w.:()]+)?", word)
         if target and (target[2] or option in ("-A", "--app")) and target[1] in sys.modules:
             named.add(target[1])
