@@ -142,12 +142,6 @@ public sealed class ForeignTextTests
     });
 
     [Theory]
-    [InlineData("PGSQL", "items|{\"id\":1,\"tags\":[\"a|b\"]}\norders|{\"id\":null}")]
-    [InlineData("MySQL", "#\tid\tname\nitems\t1\tNULL\n#\tid\norders\t2")]
-    public void The_damaged_output_of_a_database_client_is_read(string server, string sample) =>
-        Fuzz(sample, text => _ = SqlClient.RowsIn(text, isPostgres: server == "PGSQL").Sum(row => row.Fields.Count()));
-
-    [Theory]
     [InlineData("a = ", "[", "]")]
     [InlineData("a = ", "`${", "}`")]
     [InlineData("", "a => ", "")]

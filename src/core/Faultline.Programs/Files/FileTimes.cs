@@ -124,6 +124,8 @@ internal sealed class FileTimes
             ? thread.Sandbox.Files.OpenChanged(path)
             : SandboxFiles.OpenLink(thread.Tracee.DescriptorLink(change.Descriptor), O_PATH);
         if (file is null || SandboxFiles.StateOf(file) is not { IsDevice: false } state) return;
+        if (thread.Process.Host.RecentFiles is { } recent && (state.IsFile || state.IsFolder))
+            recent.Add(thread.Sandbox.Files.PathOf(SandboxFiles.PathOf(file)));
         if (state.IsLink && change.Path is not null)
         {
             // Most calls change the file to which it leads.

@@ -185,6 +185,9 @@ internal sealed class ProgramHost : IDisposable
     /// <summary>Gets or sets whether a program has created, renamed, removed or written a file.</summary>
     public bool HasChangedFiles { get; set; }
 
+    /// <summary>Gets or sets the files and folders that were changed lately; null while nobody asks.</summary>
+    public SortedSet<string>? RecentFiles { get; set; }
+
     /// <summary>Gets its files as faults see them; null if none is planned for its disk.</summary>
     public HostDisk? Disk { get; }
 

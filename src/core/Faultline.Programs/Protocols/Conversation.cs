@@ -106,8 +106,12 @@ internal sealed class Conversation
     }
 
     /// <summary>Reports a request to an SQL server.</summary>
-    public SqlCall Request(SqlText text, bool expectsResponse = true) =>
-        new(Request(text.Caption, expectsResponse), text);
+    public SqlCall Request(SqlText text, bool expectsResponse = true)
+    {
+        var call = Request(text.Caption, expectsResponse);
+        if (_all.KeepsStatements) call.Statement = text.Statement;
+        return new(call, text);
+    }
 
     public TransactionId NewTransaction() => new(_connection, ++_transactions);
 

@@ -26,12 +26,18 @@ internal sealed class Conversations
     /// <summary>Gets the links whose calls TLS hides, each with the protocol in which its connections begin.</summary>
     public SortedDictionary<(NodeId Caller, NodeId Callee), string> Encrypted { get; } = [];
 
+    /// <summary>Gets or sets whether calls keep their whole SQL, which takes much memory in a long run.</summary>
+    public bool KeepsStatements { get; set; }
+
     /// <summary>Gets the number of connections that their callers still have.</summary>
     public int Count => _opened.Count;
 
     /// <summary>Gets which of the <see cref="ProtocolNames"/> is spoken at a port; null if none was seen.</summary>
     /// <remarks>A request from the server's own host may be a probe, so it counts only if it is understood.</remarks>
     public string? ProtocolAt(NodeId server, int port) => _protocols.GetValueOrDefault((server, port));
+
+    public bool ServesSql(NodeId server) => _protocols.Any(
+        port => port.Key.Server == server && port.Value is ProtocolNames.Postgres or ProtocolNames.MySql);
 
     /// <inheritdoc cref="NetworkStack.Tap"/>
     public IStreamTap? Tap(NodeId host, IConnectionEnd end) => end.State == TcpState.SynSent

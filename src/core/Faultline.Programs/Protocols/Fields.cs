@@ -32,6 +32,15 @@ internal ref struct Fields(ReadOnlySpan<byte> bytes)
         return number;
     }
 
+    /// <summary>Reads an integer of MySQL, whose first byte tells its length.</summary>
+    public long LengthEncoded() => Byte() switch
+    {
+        0xFC => LittleEndian(2),
+        0xFD => LittleEndian(3),
+        0xFE => LittleEndian(8),
+        var small => small,
+    };
+
     public string Text(long length) => Encoding.UTF8.GetString(Take(length));
 
     /// <summary>Reads a text that ends with a zero.</summary>

@@ -113,7 +113,8 @@ internal sealed class MySqlReader(Conversation conversation) : ProtocolReader
         var text = prepared is not null ? Sql.Preparing(prepared) : command switch
         {
             Query => QueryIn(packet),
-            Execute or ExecuteMany => _statements.GetValueOrDefault(packet.LittleEndian(4), Sql.Unknown),
+            Execute => _statements.GetValueOrDefault(packet.LittleEndian(4), Sql.Unknown).With(packet.Rest),
+            ExecuteMany => _statements.GetValueOrDefault(packet.LittleEndian(4), Sql.Unknown),
             _ => new SqlText(Other(command)),
         };
         var query = conversation.Request(text, expectsResponse: command is not (Quit or LongData or Close));

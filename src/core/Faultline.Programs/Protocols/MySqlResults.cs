@@ -50,19 +50,10 @@ internal sealed class MySqlResults(Conversation conversation)
         }
     }
 
-    /// <summary>Reads an integer whose first byte tells its length.</summary>
-    private static long NumberIn(ref Fields packet) => packet.Byte() switch
-    {
-        0xFC => packet.LittleEndian(2),
-        0xFD => packet.LittleEndian(3),
-        0xFE => packet.LittleEndian(8),
-        var small => small,
-    };
-
     private static (long Rows, long Status) OkIn(Fields packet)
     {
-        var rows = NumberIn(ref packet);
-        _ = NumberIn(ref packet);
+        var rows = packet.LengthEncoded();
+        _ = packet.LengthEncoded();
         return (rows, packet.LittleEndian(2));
     }
 

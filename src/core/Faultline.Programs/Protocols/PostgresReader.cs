@@ -50,7 +50,8 @@ internal sealed class PostgresReader(Conversation conversation) : ProtocolReader
                 _parsed = _statements[NameIn(ref body)] = Sql.OfPostgres(body.Terminated());
                 break;
             case 'B':
-                _portals[NameIn(ref body)] = _statements.GetValueOrDefault(NameIn(ref body), Sql.Unknown);
+                var portal = NameIn(ref body);
+                _portals[portal] = _statements.GetValueOrDefault(NameIn(ref body), Sql.Unknown).With(body.Rest);
                 break;
             case 'E':
                 var statement = _portals.GetValueOrDefault(NameIn(ref body), Sql.Unknown);

@@ -57,6 +57,9 @@ internal sealed class RemoteCall
     /// <summary>Gets or sets whether it is a query that locks the rows which it reads.</summary>
     public bool LocksRows { get; set; }
 
+    /// <summary>Gets or sets its SQL; null in other protocols, and while nobody leads the run.</summary>
+    public SqlStatement? Statement { get; set; }
+
     /// <summary>Gets or sets the status of HTTP; null before the response, and in other protocols.</summary>
     public int? Status { get; set; }
 

@@ -21,9 +21,9 @@ internal static partial class Sql
     /// <summary>Gets a prepared statement whose text is not known.</summary>
     public static SqlText Unknown { get; } = SqlText.Opaque("EXECUTE");
 
-    public static SqlText OfPostgres(string sql) => Read(sql, PostgresToken);
+    public static SqlText OfPostgres(string sql) => Read(sql, PostgresToken) with { Statement = new(sql, true) };
 
-    public static SqlText OfMySql(string sql) => Read(sql, MySqlToken);
+    public static SqlText OfMySql(string sql) => Read(sql, MySqlToken) with { Statement = new(sql, false) };
 
     /// <summary>Gets a request that only prepares a statement.</summary>
     public static SqlText Preparing(SqlText statement) =>

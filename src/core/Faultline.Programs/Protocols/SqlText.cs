@@ -21,6 +21,13 @@ internal sealed record SqlText(Caption Caption)
     /// <inheritdoc cref="RemoteCall.LocksRows"/>
     public bool LocksRows { get; init; }
 
+    /// <inheritdoc cref="RemoteCall.Statement"/>
+    public SqlStatement? Statement { get; init; }
+
+    /// <summary>Adds the values of one execution.</summary>
+    public SqlText With(ReadOnlySpan<byte> bound) =>
+        Statement is null ? this : this with { Statement = Statement with { Bound = bound.ToArray() } };
+
     /// <summary>Creates the text of a request that runs code which cannot be seen.</summary>
     public static SqlText Opaque(string name) =>
         new(Names.Caption(name)) { Access = DataAccess.MayWrite, UncountedAccess = DataAccess.MayWrite };

@@ -66,6 +66,9 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
     /// <inheritdoc cref="RemoteCall.Tables"/>
     public IReadOnlyList<string> Tables { get; init; } = [];
 
+    /// <inheritdoc cref="RemoteCall.Statement"/>
+    public SqlStatement? Statement { get; init; }
+
     /// <inheritdoc cref="RemoteCall.Login"/>
     public DatabaseLogin? Login { get; init; }
 
@@ -84,6 +87,7 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
         Transaction = call.Transaction,
         End = call.End,
         Tables = call.Tables,
+        Statement = call.Statement,
         Login = call.Login,
         IsDeliveredMail = call is { Protocol: ProtocolNames.Smtp, ResponseSequence: >= 0 },
         Http = call.Http is { } exchange ? ExchangeOf(exchange) : null,

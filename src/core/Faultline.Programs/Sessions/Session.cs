@@ -1,4 +1,3 @@
-using System.Text;
 using Faultline.Programs.Exchanges;
 using Faultline.Programs.Http;
 using Faultline.Programs.Machines;
@@ -19,7 +18,7 @@ namespace Faultline.Programs.Sessions;
 /// </remarks>
 internal sealed class Session(ClusterRun run, ProbeDriver probes)
 {
-    private static readonly TimeSpan CommandLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan ReadLimit = TimeSpan.FromSeconds(20);
 
     public TimeSpan Now => TimeSpan.FromTicks(Machine.Now / Machine.Tick);
 
@@ -49,7 +48,23 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         probes.IsScripted = true;
         if (run.RunToClients() is null) return false;
         run.RunWhile(() => !probes.HasHandedOver);
+        Machine.Conversations.KeepsStatements = true;
+        foreach (var host in Machine.Hosts.Where(host => !Machine.Conversations.ServesSql(host.Host.Id)))
+            host.RecentFiles = new(StringComparer.Ordinal);
         return !HasEnded;
+    }
+
+    /// <summary>Gets the files that were changed since it was last asked, apart from those of SQL servers.</summary>
+    public List<NodeFile> TakeChangedFiles()
+    {
+        var files = new List<NodeFile>();
+        foreach (var host in Machine.Hosts)
+        {
+            files.AddRange((host.RecentFiles ?? []).Select(path => new NodeFile(host.Host.Id, path)));
+            host.RecentFiles?.Clear();
+        }
+
+        return files;
     }
 
     /// <summary>Runs the programs until a condition holds, for at most some time.</summary>
@@ -79,6 +94,28 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         run.RunWhile(() => fetch.Reply is null);
         return fetch.Reply ?? new Reply(0, "the run has ended");
     }
+
+    /// <summary>Connects to a port of a node from that node itself; null if it has no power.</summary>
+    public Wire? Connect(NodeId node, int port) =>
+        ProgramsOf(node).Host is { Host.BlackOuts: 0 } host ? Do(() => new Wire(host, port)) : null;
+
+    public void Write(Wire wire, byte[] bytes) => run.Hosts.Do(() => wire.Write(bytes));
+
+    /// <summary>Waits for some bytes; null if the connection ends before, or they do not come in time.</summary>
+    public byte[]? Read(Wire wire, int count)
+    {
+        if (wire.Available < count) WaitFor(() => wire.Available >= count || wire.IsClosed, ReadLimit);
+        return wire.Available >= count ? wire.Take(count) : null;
+    }
+
+    /// <returns>Whether the handshake has succeeded.</returns>
+    public bool StartTls(Wire wire)
+    {
+        run.Hosts.Do(wire.StartTls);
+        return WaitFor(() => wire.CanWrite || wire.IsClosed, ReadLimit) && !wire.IsClosed;
+    }
+
+    public void Close(Wire wire) => run.Hosts.Do(wire.Close);
 
     /// <summary>Gets whether a node is serving an HTTP request, and has read all that has come of it.</summary>
     public bool IsServing(NodeId node) => Machine.Calls.Open.Any(request => request.Call.Callee == node
@@ -183,30 +220,6 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
     /// <summary>Writes a line to the log of a node, so that the report of the run tells the story.</summary>
     public void Say(NodeId node, string words) => run.Hosts.Do(() => ProgramsOf(node).Commands.Say(words));
 
-    /// <summary>Runs a line of the shell on a node, as <c>docker exec</c> does.</summary>
-    /// <returns>Its output; null if it fails, or the node has no shell.</returns>
-    public string? Execute(NodeId node, string line, params IEnumerable<string> arguments)
-    {
-        var programs = ProgramsOf(node);
-        var main = programs.Version;
-        var command = new ProgramOptions("/bin/sh")
-        {
-            Arguments = ["-c", line, "sh", .. arguments],
-            Environment = main.Environment,
-            Folder = main.Folder,
-            Image = main.Image,
-            Mounts = main.Mounts,
-            User = main.User,
-        };
-        if (!programs.IsUp || !Exists(command)) return null;
-
-        var output = new List<byte>();
-        var process = Do(
-            () => programs.Commands.Start(command, null, bytes => output.AddRange(bytes.Span), static _ => { }));
-        if (!WaitFor(() => process.HasEnded, CommandLimit)) run.Hosts.Do(() => programs.Commands.Kill(process));
-        return process is { HasEnded: true, ExitCode: 0 } ? Encoding.UTF8.GetString([.. output]) : null;
-    }
-
     /// <summary>Runs a job that has finished once more, in its next version.</summary>
     /// <returns>Whether it succeeds in time.</returns>
     public bool RunNextVersion(NodeId node, TimeSpan limit)
@@ -230,18 +243,6 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         return WaitFor(() => process.HasEnded, check.Timeout) && process.ExitCode == 0;
     }
 
-    private static bool Exists(ProgramOptions command)
-    {
-        try
-        {
-            return command.FindFile() is not null;
-        }
-        catch (ProgramException)
-        {
-            return false;
-        }
-    }
-
     private LocalTrap Trap(CallPoint point, LocalAction action)
     {
         var trap = new LocalTrap(point.Caller, point.Name, point.Occurrence, action);
@@ -256,6 +257,9 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         return result!;
     }
 }
+
+/// <summary>A file or a folder, by its path on a node.</summary>
+internal sealed record NodeFile(NodeId Node, string Path);
 
 /// <summary>The ways in which a <see cref="Session"/> breaks a call.</summary>
 internal enum CallBreak

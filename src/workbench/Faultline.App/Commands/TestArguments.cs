@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Faultline.Workbench;
 using Faultline.Workbench.Experiments;
+using Faultline.Workbench.Experiments.Caching;
 
 namespace Faultline.App.Commands;
 
@@ -53,6 +54,7 @@ internal sealed class TestArguments
         IsExhaustive = parsed.GetValue(_exhaustive),
         Shard = ShardOf(parsed.GetValue(_shard) ?? "1/1"),
         TimeLimit = OptionValues.TimeLimit(parsed, _timeLimit),
+        Cache = WorkloadCache.OfUser,
         Threads = OptionValues.Positive(parsed, _threads) ?? Environment.ProcessorCount,
     };
 

@@ -9,8 +9,8 @@ namespace Faultline.Workbench.Experiments;
 
 /// <summary>Runs the experiments of a plan, some at a time, and proves what they find.</summary>
 /// <remarks>
-/// A brief run may only nominate its experiment for an ordinary one. That is left out if an earlier experiment has
-/// looked the same and was broken, so the sizes of the batches change no result.
+/// A brief run or a sweep may only nominate its experiment for an ordinary run. That is left out if an earlier
+/// experiment has looked the same and was judged, so the sizes of the batches change no result.
 /// </remarks>
 /// <param name="plan">The plan.</param>
 /// <param name="options">The options. Their cancellation includes the time limit.</param>
@@ -33,24 +33,21 @@ internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, Camp
     /// <summary>Gets the experiments that ran differently without a snapshot.</summary>
     public List<RunNote> Notes { get; } = [];
 
-    public void Run(IEnumerable<ChosenExperiment> batch)
+    public void Run(IReadOnlyCollection<ChosenExperiment> batch)
     {
+        foreach (var chosen in batch.Where(static chosen => chosen.Result.Swept)) ShowProgress(chosen);
         var due = batch.Where(static chosen => chosen.IsDue).ToList();
         if (due.Count == 0) return;
-        Perform(due);
-        while (due.FindAll(static chosen => chosen.Cover is null && chosen.Trial.IsNominated) is [_, ..] nominated)
-        {
-            foreach (var chosen in nominated) chosen.Cover = _proven.GetValueOrDefault(SuspicionOf(chosen));
-            var next = nominated.Where(static chosen => chosen.Cover is null).DistinctBy(SuspicionOf).ToList();
-            var suspicions = next.ConvertAll(SuspicionOf);
-            Perform(next);
-            foreach (var (chosen, suspicion) in next.Zip(suspicions))
-                if (chosen.Trial.Result.Outcome == ExperimentOutcome.Broken)
-                    _proven[suspicion] = chosen;
-        }
+        Perform([.. due.Where(static chosen => chosen.Suspicion is null), .. FirstOfEachCause(due)]);
+        while (FirstOfEachCause(due) is [_, ..] next) Perform(next);
+        Conclude();
+    }
 
-        ConfirmFindings();
-        FindLines();
+    /// <summary>Gives experiments that have passed in a sweep an ordinary run, which sees more than rows.</summary>
+    public void RunInFull(List<ChosenExperiment> swept)
+    {
+        Perform(swept);
+        Conclude();
     }
 
     /// <summary>Repeats the first scripted finding from nothing, and all others if that one runs differently.</summary>
@@ -95,16 +92,35 @@ internal sealed class ExperimentBatches(TestPlan plan, TestOptions options, Camp
     /// <summary>Takes the result of an experiment.</summary>
     public void Take(ChosenExperiment chosen, ExperimentTrial trial)
     {
+        var (suspicion, wasSwept) = (chosen.Suspicion, chosen.Result.Swept);
+        var isExplained = trial.Result.Outcome == ExperimentOutcome.Broken
+            || (chosen.IsDue && trial is { Result.Outcome: ExperimentOutcome.Recovered, Remarks: [_, ..] });
+        if (suspicion is not null && isExplained) _proven[suspicion] = chosen;
         chosen.Trial = trial;
         if (trial.IsNominated) return;
-        options.Progress?.Invoke(chosen.Result, plan.Chosen.Count(static one => one.Cover is null));
+        if (!wasSwept) ShowProgress(chosen);
 
         // A scripted run on this machine proves its finding by itself.
         if (farm is null && chosen.Experiment.Script is not null && trial.Findings.Count > 0) Announce(chosen);
     }
 
-    private static string SuspicionOf(ChosenExperiment chosen) =>
-        $"{chosen.Experiment.Targets.ElementAtOrDefault(0)} {chosen.Trial.Suspicion ?? chosen.Experiment.Name}";
+    /// <summary>Gets one nominated experiment for each suspicion, and covers those whose cause is proven.</summary>
+    private List<ChosenExperiment> FirstOfEachCause(List<ChosenExperiment> experiments)
+    {
+        foreach (var chosen in experiments)
+            if (chosen.Suspicion is { } suspicion)
+                chosen.Cover = _proven.GetValueOrDefault(suspicion);
+        return [.. experiments.Where(static one => one.Suspicion is not null).DistinctBy(static one => one.Suspicion)];
+    }
+
+    private void ShowProgress(ChosenExperiment chosen) =>
+        options.Progress?.Invoke(chosen.Result, plan.Chosen.Count(static one => one.Cover is null));
+
+    private void Conclude()
+    {
+        ConfirmFindings();
+        FindLines();
+    }
 
     private void Perform(List<ChosenExperiment> experiments)
     {

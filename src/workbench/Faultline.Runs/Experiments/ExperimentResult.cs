@@ -33,12 +33,16 @@ public sealed record ExperimentResult(ExperimentOutcome Outcome)
     /// <summary>The virtual seconds from the start of its fault to its verdict.</summary>
     public double VirtualSeconds { get; init; }
 
-    /// <summary>The trace hash of its run; empty if it has not run.</summary>
+    /// <summary>The trace hash of its run; empty if it has no run of its own.</summary>
     public string TraceHash { get; init; } = "";
 
     /// <summary>Whether the caller has made the broken call again for the same request.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CallRepeated { get; init; }
+
+    /// <summary>Whether it has passed in a sweep, which compares only rows and has no run of its own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Swept { get; init; }
 
     /// <summary>The directory of its run, from that of the report; null if it was not saved.</summary>
     public string? Folder { get; init; }

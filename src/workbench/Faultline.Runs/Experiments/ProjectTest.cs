@@ -5,6 +5,7 @@ using Faultline.Workbench.Experiments.Baselines;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Experiments.Reporting;
 using Faultline.Workbench.Experiments.Running;
+using Faultline.Workbench.Experiments.Sweeping;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Scenarios;
@@ -23,8 +24,11 @@ public sealed class ProjectTest
     /// <summary>The workers of a farm run the baseline for each batch, so they get large ones.</summary>
     private const int TurnsOnFarm = 64;
 
-    /// <summary>About so many runs belong to one operation.</summary>
-    private const int RunsOfOperation = 14;
+    /// <summary>About so many runs belong to one operation, and so many if it is swept.</summary>
+    private const int RunsOfOperation = 14, RunsOfSweep = 4;
+
+    /// <summary>A large project spends this share of a time limit on data, before the groups take turns.</summary>
+    private const double ShareOfData = 0.75;
 
     private readonly Stopwatch _watch = Stopwatch.StartNew();
     private readonly CancellationTokenSource _stop = new();
@@ -96,24 +100,20 @@ public sealed class ProjectTest
         WithinLimit(() =>
         {
             var start = _watch.Elapsed;
-            batches.Run(plan.FirstRound);
-            Estimate(plan, _watch.Elapsed - start);
-            while (plan.Waiting.Count > 0 || plan.Chosen.Any(static chosen => chosen.IsDue))
-            {
-                var data = plan.NextOfData(turns);
-                batches.Run(data);
-                if (plan.PrefersData) continue;
-                var share = data.Count > 0 || plan.Waiting.Count > 0 ? turns : 2 * turns;
-                batches.Run([.. Due(plan.LaterRounds, RecoveryOfTurn * share), .. Due(
-                    plan.Deployments, DeploymentsOfTurn * share)]);
-            }
+            var cheap = plan.FirstRound.FindAll(
+                chosen => !plan.IsLarge || !chosen.Experiment.Restarted.Any(plan.Probed.Project.IsCostly));
+            batches.Run(cheap);
+            Estimate(plan, (_watch.Elapsed - start) / Math.Max(1, cheap.Count));
 
+            var endOfData = ShareOfData * _options.TimeLimit ?? TimeSpan.MaxValue;
+            while (plan is { IsLarge: true, HasDataToDo: true } && _watch.Elapsed < endOfData)
+                batches.Run(plan.NextOfData(turns));
+            batches.Run(plan.FirstRound);
+            TakeTurns(plan, batches, turns);
             batches.Run(plan.AddSecondFaults());
             batches.RepeatScripts();
+            while (_options.TimeLimit is not null && plan.NextOfSwept(turns) is [_, ..] swept) batches.RunInFull(swept);
         });
-
-        static IEnumerable<ChosenExperiment> Due(List<ChosenExperiment> all, int count) =>
-            all.Where(static chosen => chosen.IsDue).Take(count);
     }
 
     /// <summary>Gets the settings of runs that send the requests of a file as a probe, under any faults.</summary>
@@ -134,12 +134,26 @@ public sealed class ProjectTest
     {
         WithinLimit(() =>
         {
-            while (Plan?.Waiting.Count > 0) Plan.AddOperations(_options.Threads);
+            while (Plan?.Waiting.Count > 0) Plan.AddOperations(_options.Threads, maySweep: false);
         });
         _byUser.ThrowIfCancellationRequested();
         return Plan is { Waiting.Count: 0 }
             ? Plan.Chosen.Select(static chosen => chosen.Result with { CoveredBy = chosen.Cover?.Experiment.Name })
             : throw new BadInputException("the list is not complete at the time limit: give a longer --time-limit");
+    }
+
+    private static void TakeTurns(TestPlan plan, ExperimentBatches batches, int turns)
+    {
+        while (plan.HasDataToDo || plan.Chosen.Any(static chosen => chosen.IsDue))
+        {
+            var share = plan.HasDataToDo ? turns : 2 * turns;
+            batches.Run(plan.NextOfData(turns));
+            var recovery = Due(plan.LaterRounds, RecoveryOfTurn * share);
+            batches.Run([.. recovery, .. Due(plan.Deployments, DeploymentsOfTurn * share)]);
+        }
+
+        static IEnumerable<ChosenExperiment> Due(List<ChosenExperiment> all, int count) =>
+            all.Where(static chosen => chosen.IsDue).Take(count);
     }
 
     private TestPlan MakePlan()
@@ -156,7 +170,7 @@ public sealed class ProjectTest
         if (!wantsWorkload) return new TestPlan(used, used, null, _options);
 
         _options.Stage?.Invoke("finding requests that work");
-        used = used.WithWorkload(given, HalfOfRest());
+        used = used.WithWorkload(given, HalfOfRest(), _options.Cache);
         if (_options.Earlier is { } earlier) used = EarlierWorkload.Restore(earlier, used, given, HalfOfRest());
         var probed = boot is null ? used : used.WithRequestProbes(_options, boot);
         boot?.Forget();
@@ -196,12 +210,15 @@ public sealed class ProjectTest
         return _settings with { Programs = system, Probes = system.Scenario.Settings.Probes };
     }
 
-    private void Estimate(TestPlan plan, TimeSpan firstRound)
+    private void Estimate(TestPlan plan, TimeSpan runOfFirstRound)
     {
-        var runs = plan.Chosen.Count(static chosen => chosen.IsDue) + (RunsOfOperation * plan.Waiting.Count);
+        var maySweep = plan.IsLarge && !_options.IsExhaustive;
+        var ofData = plan.Waiting.Sum(
+            subject => maySweep && WriteSweep.Suits(plan.Used.Project, subject.Step) ? RunsOfSweep : RunsOfOperation);
+        var runs = plan.Chosen.Count(static chosen => chosen.IsDue) + ofData;
 
-        // The first round restarts each service, so it is about twice as slow as the rest.
-        var left = firstRound * runs / Math.Max(1, 2 * plan.FirstRound.Count);
+        // The first round of a small project restarts each service, so it is about twice as slow as the rest.
+        var left = runOfFirstRound * runs / (plan.IsLarge ? 1 : 2);
         if (left >= TimeSpan.FromMinutes(1))
             _options.Announce?.Invoke(
                 $"estimate: about {Figures.Count((int)Math.Ceiling(left.TotalMinutes), "more minute")} for the "

@@ -1,3 +1,4 @@
+using Faultline.Workbench.Experiments.Caching;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments;
@@ -61,6 +62,9 @@ public sealed record TestOptions
 
     /// <summary>The content of that file, once the test has read it.</summary>
     internal Baselines.EarlierTest? Earlier { get; init; }
+
+    /// <summary>Keeps the workload for later tests of the same project; null to generate it each time.</summary>
+    internal WorkloadCache? Cache { get; init; }
 
     /// <summary>The old image of each service whose upgrade is tested.</summary>
     internal IReadOnlyDictionary<string, string> UpgradeFrom { get; init; } = new Dictionary<string, string>();

@@ -24,6 +24,8 @@ internal static partial class EvidenceReader
         {
             Targets = report.Settings.Experiment?.Targets ?? [],
             Crashes = run.Result.Survived,
+            TraceHash = report.TraceHash,
+            OpenedFiles = run.Result.Inputs.Paths,
             DataFailures = [.. DataFailures.Of(run, report)],
             HaveCommandsWaited = report.Settings.Probes is { SparesCommands: true } or { OnlyAfter: not null },
             CommandFailsAlike = probed.Probes.Any(probe => FailsAlike(run, probe)),

@@ -43,11 +43,15 @@ internal sealed class DataComparison
 
     private OperationStudy Study => _trial.Study;
 
+    /// <summary>In a sweep, each reference draws other ids anyway.</summary>
+    private MaskReason[] UsualVariations =>
+        Study.Rehearsal.Sweep is null ? [MaskReason.Sequences, MaskReason.Clock] : [MaskReason.Clock];
+
     /// <summary>Compares data with references, without waiting for it.</summary>
     public DataVerdict Compare(Observation data, IEnumerable<SerialRun> allowed)
     {
         var verdict = _judge.Judge(data, allowed);
-        foreach (var reason in (MaskReason[])[MaskReason.Sequences, MaskReason.Clock])
+        foreach (var reason in UsualVariations)
         {
             if (!verdict.HasNoDifference && Measure([Study.Move], reason)) verdict = _judge.Judge(data, allowed);
             if (!verdict.HasNoDifference && Measure(MovesToVary(verdict), reason))
@@ -76,6 +80,7 @@ internal sealed class DataComparison
 
         data = _trial.WithRows(data);
         var verdict = Compare(data, allowed);
+        Study.Rehearsal.Sweep?.Differences.UnionWith(verdict.InRows.Select(static change => change.Subject));
         foreach (var reason in CostlyDoubts(verdict))
         {
             if (verdict is { LooksRight: true } or { Excuse: not null }) break;
@@ -143,8 +148,9 @@ internal sealed class DataComparison
     private bool Measure(IReadOnlyList<Move> moves, MaskReason reason)
     {
         if (!_measured.Add(OperationStudy.KeyOf(moves, reason))) return false;
-        var masks = _judge.Masks.With(Study.Run(moves).Data, Study.Run(moves, reason).Data, reason);
-        _judge = _judge with { Masks = masks };
+        var (usual, varied) = (Study.Run(moves), Study.Run(moves, reason));
+        Study.Rehearsal.Sweep?.ExpectAlike(usual, varied);
+        _judge = _judge with { Masks = _judge.Masks.With(usual.Data, varied.Data, reason) };
         return true;
     }
 

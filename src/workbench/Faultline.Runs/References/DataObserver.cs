@@ -28,6 +28,7 @@ internal sealed class DataObserver
     private readonly Dictionary<DataView, NodeId> _servers = [];
     private readonly List<SqlTables> _tables;
     private readonly SqliteTables _sqlite;
+    private Func<string, bool> _keepsTable = static _ => true;
 
     /// <param name="rehearsal">The workload.</param>
     /// <param name="sent">The operation, with all calls until it had settled.</param>
@@ -79,6 +80,13 @@ internal sealed class DataObserver
             sample.Calls.Where(read => changed.Contains(read.View)).Select(static read => read.Call.Point.Callee));
     }
 
+    /// <summary>Drops all reads, and the rows of some tables.</summary>
+    public void KeepOnlyRows(Func<string, bool> keepsTable)
+    {
+        KeepReads([]);
+        _keepsTable = keepsTable;
+    }
+
     /// <summary>Leaves out what it no longer observes.</summary>
     public Observation Restrict(Observation data) => data with { Records = [.. data.Records.Where(IsObserved)] };
 
@@ -109,10 +117,12 @@ internal sealed class DataObserver
         return new Observation(records) { Calls = calls, Failed = failed };
     }
 
-    /// <summary>Adds the rows of the written tables, if all can be read.</summary>
+    /// <summary>Adds the rows of the written tables, if all can be read. A sweep has only the changed rows.</summary>
     public Observation WithRows(Branch branch, Observation data)
     {
-        var rows = _tables.ConvertAll(tables => tables.Read(branch.Session, ViewOf));
+        var rows = _rehearsal.Sweep is { } sweep
+            ? [sweep.ReadRows(branch, ViewOf).FindAll(IsObserved)]
+            : _tables.ConvertAll(tables => tables.Read(branch.Session, ViewOf));
         if (!_sqlite.IsEmpty) rows.Add(_sqlite.Read(branch.Session, ViewOf));
         if (rows.Count == 0 || rows.Contains(null)) return data;
         return data with { Records = [.. data.Records, .. rows.SelectMany(static some => some!)], HasRows = true };
@@ -124,7 +134,7 @@ internal sealed class DataObserver
     /// <summary>A request that no reference makes, such as a refund, counts at any service.</summary>
     private bool IsObserved(DataRecord record) => record.View.Kind switch
     {
-        ViewKind.Table => !_sqlite.HasDropped(record.View),
+        ViewKind.Table => !_sqlite.HasDropped(record.View) && _keepsTable(record.View.Name),
         ViewKind.Outside =>
             !_usualRequests.Contains(record.Path) || _mocks.Any(mock => ViewOf(mock).Name == record.View.Name),
         _ => _reads.Exists(read => read.View == record.View),

@@ -64,6 +64,7 @@ internal sealed class DataTrial
         _sent.Add((move, reply));
         foreach (var partner in _requests.Keys.Where(other => other.NewObjectOf == move.Step).ToList())
             _requests[partner] = PrepareForNewObject(partner, reply);
+        Study.Rehearsal.Sweep?.Hear(reply);
         if (RequestOf(move) is var (node, _, http))
             Session.Say(node, $"{http.Method} {http.Target} gets {reply.Outcome}");
         return reply;

@@ -126,9 +126,14 @@ internal sealed partial class OperationStudy
     public bool HasKnownWrite => CallEffects.Durable(Sent.Calls, IsKnownWrite).Exists(call => !Sent.IsRelay(call));
 
     /// <summary>Gets the time without writes after which its work is done.</summary>
-    public TimeSpan Quiet => Sent.Calls.Any(call => Rehearsal.IsWork(call) && IsInBackground(call))
-        ? Rehearsal.Branches.Idle.Horizon
-        : TimeSpan.FromSeconds(3);
+    public TimeSpan Quiet =>
+        Rehearsal.Sweep?.Quiet ?? (HasJob ? Rehearsal.Branches.Idle.Horizon : TimeSpan.FromSeconds(3));
+
+    /// <summary>Gets the number of values in its references so far.</summary>
+    public long Size => _runs.Values.Where(static run => run.IsValueCreated)
+        .Sum(static run => run.Value.Data.Records.Sum(static record => (long)record.Fields.Count));
+
+    private bool HasJob => Sent.Calls.Any(call => Rehearsal.IsWork(call) && IsInBackground(call));
 
     /// <summary>Gets the time within which it gets to any of its calls.</summary>
     public TimeSpan Patience => Sent.Reply.Duration + (3 * Quiet);
@@ -147,7 +152,7 @@ internal sealed partial class OperationStudy
             var (client, start) = (branch.Client.Copy(), branch.Session.Now);
             var sent = SendAndSettle(rehearsal, branch, step);
             study = new OperationStudy(rehearsal, sent, start, client);
-            if (!sent.HasWorked) return study;
+            if (!sent.HasWorked || rehearsal.Sweep?.Admit(study) == false) return study;
             study._observer = new DataObserver(rehearsal, sent, [sent.Reply, study.Repeat(branch)], branch.Client);
             study.Refusal = SeenRefusal.Of(branch, sent, isRefused: study.Limit is not null);
         }
@@ -193,14 +198,32 @@ internal sealed partial class OperationStudy
     public SerialRun RunHastily(IReadOnlyList<Move> moves) =>
         _runs.GetOrAdd($"hasty{KeyOf(moves, null)}", _ => new(() => Varied.RunHastily(moves))).Value;
 
+    /// <summary>Lets all later looks of a sweep send no reads, and leaves out the tables that cannot accuse.</summary>
+    public void LookOnlyAtRows()
+    {
+        var written = Sent.Calls.Where(Matters).SelectMany(static call => call.Tables).ToHashSet();
+        Observer.KeepOnlyRows(table => written.Contains(table)
+            || !(Rehearsal.IsOnTheSide(table, Step) || Rehearsal.Branches.Idle.Changes(table)));
+        foreach (var (key, run) in _runs)
+        {
+            var rows = Observer.Restrict(run.Value.Data) with { Calls = [], Failed = [] };
+            _runs[key] = new(run.Value with { Data = rows });
+        }
+    }
+
     private static SentStep SendAndSettle(Rehearsal rehearsal, Branch branch, Step step)
     {
         var (start, work) = (branch.Session.Now, branch.Session.Work);
+        branch.Session.TakeChangedFiles();
         var request = branch.Client.Prepare(rehearsal.StepOf(step.Name));
         var reply = request is null ? SentStep.NotSent : branch.Send(request);
         work = branch.Session.Work - work;
         if (reply.IsSuccess) rehearsal.Settle(branch, rehearsal.Branches.Idle.Horizon);
-        var sent = new SentStep(step, request, reply, branch.Session.Calls.Since(start)) { Work = work };
+        var sent = new SentStep(step, request, reply, branch.Session.Calls.Since(start))
+        {
+            Work = work,
+            ChangedFiles = branch.Session.TakeChangedFiles(),
+        };
         return LocalWrites.AddTo(sent, rehearsal, branch.Session, start);
     }
 

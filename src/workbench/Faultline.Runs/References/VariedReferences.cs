@@ -30,9 +30,9 @@ internal sealed class VariedReferences(OperationStudy study)
 
         if (variation == MaskReason.Sequences) study.Observer.SkipIds(branch);
         if (variation == MaskReason.Sequences) branch.Session.Wait(Seconds);
-        if (variation == MaskReason.Clock) branch.Session.Wait(Minute);
+        if (variation == MaskReason.Clock) study.Rehearsal.Wait(branch, Minute);
         foreach (var move in moves) trial.SendAndSettle(move);
-        if (variation == MaskReason.Clock) branch.Session.Wait(Age);
+        if (variation == MaskReason.Clock) study.Rehearsal.Wait(branch, Age);
         if (variation == MaskReason.Age) WaitAsAnExperiment(trial);
         if (variation == MaskReason.Restart) trial.RestartWriters();
         return trial.Conclude();

@@ -1,5 +1,4 @@
 using Faultline.Programs.Sessions;
-using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.References;
@@ -13,7 +12,7 @@ namespace Faultline.Workbench.Experiments.Data;
 /// </remarks>
 internal sealed class Race() : DataKind("race")
 {
-    private const int MaxHolds = 4, MaxHoldsOfPartner = 2, MaxWriters = 2;
+    private const int MaxHolds = 4, MaxHoldsOfPartner = 2;
 
     public override DataCheckKind Check => DataCheckKind.Race;
 
@@ -54,7 +53,7 @@ internal sealed class Race() : DataKind("race")
             pairs.Add(("other-user", [study.Move, otherUser]));
         pairs.AddRange(VariantsOf(study).Select(
             variant => (variant.Variant!.Value.Word(), new[] { study.Move, Elsewhere(study, variant) })));
-        pairs.AddRange(PartnersOf(project, study).Select(
+        pairs.AddRange(project.Forecast.PartnersOf(study).Select(
             other => (Slug(other.Key), new[] { study.Move, Elsewhere(study, other) })));
 
         foreach (var (name, moves) in pairs)
@@ -125,40 +124,4 @@ internal sealed class Race() : DataKind("race")
         .Where(other => other.Variant is StepVariant.OtherFields or StepVariant.Swapped)
         .Where(other => other.IsGenerated == study.Step.IsGenerated)
         .DistinctBy(static other => other.Variant);
-
-    private static IEnumerable<Step> PartnersOf(ProjectOutline project, OperationStudy study)
-    {
-        var step = study.Step;
-        if (step.IsDeletion || study.Obstacle is not null) return [];
-        var path = step.SegmentsOf(study.Sent.Request!.Http.Target);
-        var others = study.Rehearsal.Requests.Steps
-            .Where(other => other is { IsRead: false, IsSetup: false, Variant: null } && other.Key != step.Key
-                && !OperationNames.IsHazard(other.Key))
-            .Select(other => (Step: other, Request: study.Prepare(other)))
-            .Where(static other => other.Request is not null)
-            .Select(static other => (other.Step, Path: other.Step.SegmentsOf(other.Request!.Http.Target)))
-            .Select(other => (other.Step, other.Path, Shared: path.AsSpan().CommonPrefixLength(other.Path)))
-            .Where(other => other.Shared > 0 || other.Step.Objects.Intersect(step.Objects).Any())
-            .OrderByDescending(other =>
-                (other.Step.Objects.Intersect(step.Objects).Count(), other.Shared, -other.Path.Length)).ToList();
-
-        var deletions = others.Where(other =>
-            other.Step.IsDeletion
-            && (other.Shared >= other.Path.Count(static part => !OperationNames.IsDeletion($"/{part}"))
-            || (other.Step.Key.EndsWith('*') && step.Objects.Contains(other.Step.Objects.LastOrDefault()))));
-        var updated = study.Sent.Calls.Where(call => study.Matters(call) && !IsInsert(call.Name))
-            .Select(CallEffects.SubjectOf).ToHashSet();
-        var checkedLast = study.Sent.Calls.TakeWhile(call => !study.Matters(call)).TakeLast(3)
-            .Select(CallEffects.SubjectOf).ToHashSet();
-        var writers = others.Select(static other => other.Step).Where(static other => !other.IsDeletion).ToList();
-        return deletions.Select(static other => other.Step).Take(1)
-            .Concat(WritersOf(updated).Union(WritersOf(checkedLast).Take(1)).DistinctBy(static other => other.Key).Take(
-                MaxWriters));
-
-        IEnumerable<Step> WritersOf(HashSet<string?> subjects) => writers.Where(
-            other =>
-                project.WritesOf(other).Any(call => !IsInsert(call) && subjects.Contains(call.Split(' ', '.')[^1])));
-
-        static bool IsInsert(string call) => call.StartsWith("INSERT", StringComparison.OrdinalIgnoreCase);
-    }
 }

@@ -11,8 +11,6 @@ internal sealed class Refusals() : DataKind("refusals")
 
     public override bool NeedsOnlyStatuses => true;
 
-    public override bool CanBeSwept => false;
-
     /// <summary>In a heavy server, only a suspicion from the trace is worth the requests.</summary>
     public override IEnumerable<Experiment> List(ProjectOutline project, DataSubject subject, OperationStudy study)
     {

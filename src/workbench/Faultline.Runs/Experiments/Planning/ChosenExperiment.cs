@@ -1,5 +1,6 @@
 using Faultline.Workbench.Experiments.Locating;
 using Faultline.Workbench.Experiments.Running;
+using Faultline.Workbench.Experiments.Sweeping;
 using Faultline.Workbench.Runs;
 
 namespace Faultline.Workbench.Experiments.Planning;
@@ -7,6 +8,8 @@ namespace Faultline.Workbench.Experiments.Planning;
 /// <summary>An experiment that a test is to run, with its result so far.</summary>
 internal sealed class ChosenExperiment
 {
+    private string? _causeInSweep;
+
     /// <param name="experiment">The experiment.</param>
     /// <param name="testbed">The project on which it runs.</param>
     /// <param name="mayBeBrief">Whether a brief run comes first, if it has a plan of faults.</param>
@@ -37,6 +40,16 @@ internal sealed class ChosenExperiment
     /// <summary>Gets whether it has still to run.</summary>
     public bool IsDue => Cover is null && Trial.Result.Outcome == ExperimentOutcome.NotRun;
 
+    /// <summary>Gets what a cheap run has seen, while no ordinary one has judged that; otherwise null.</summary>
+    public string? Suspicion => this switch
+    {
+        { Cover: not null } => null,
+        { Trial.IsNominated: true } =>
+            $"{Experiment.Targets.ElementAtOrDefault(0)} {Trial.Suspicion ?? Experiment.Name}",
+        { IsDue: true } => _causeInSweep,
+        _ => null,
+    };
+
     /// <summary>Gets the run that it needs next.</summary>
     public PlannedRun Next => Trial.IsNominated
         ? Trial.Planned with { Spec = Trial.Planned.Spec with { Schedule = Testbed.Schedule } }
@@ -48,4 +61,25 @@ internal sealed class ChosenExperiment
             : Trial.Result)
         with
         { Name = Experiment.Name, Fault = Experiment.Description, Cell = Experiment.Cell };
+
+    /// <summary>Chooses the experiments that match one of some patterns, or all if there is none.</summary>
+    public static List<ChosenExperiment> AllOf(
+        List<Experiment> experiments, Testbed testbed, IReadOnlyList<string> patterns, bool isExhaustive)
+    {
+        var chosen = experiments.Where(experiment => patterns.Count == 0 || patterns.Any(experiment.Matches))
+            .Select(experiment => new ChosenExperiment(experiment, testbed, mayBeBrief: !isExhaustive)).ToList();
+        var covers = chosen.Where(static one => one.Experiment.CoveredBy is null)
+            .ToDictionary(static one => one.Experiment.Name);
+        foreach (var one in chosen.Where(_ => !isExhaustive))
+            one.Cover = covers.GetValueOrDefault(one.Experiment.CoveredBy ?? "");
+        return chosen;
+    }
+
+    /// <summary>Takes what a sweep says. If that has seen a difference, it is still due.</summary>
+    public void Take(SweptResult swept)
+    {
+        _causeInSweep = swept.Cause;
+        if (swept.Cause is null)
+            Trial = Trial with { Result = new(ExperimentOutcome.Recovered) { Swept = true }, Masked = swept.Masked };
+    }
 }

@@ -3,6 +3,7 @@ using Faultline.Programs.Probing;
 using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
+using Faultline.Workbench.Experiments.Predicting;
 using Faultline.Workbench.Judging.Recovery;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.References;
@@ -25,6 +26,9 @@ internal sealed record ProjectOutline(
 
     /// <summary>Gets its workload. Only the groups of data and of deployments ask for it.</summary>
     public Rehearsal Workload { get => field ?? throw new InvalidOperationException("There is no workload."); init; }
+
+    /// <summary>Gets the models of the writes in its workload.</summary>
+    public Forecast Forecast { get => field ?? throw new InvalidOperationException("There is no workload."); init; }
 
     /// <summary>Gets what became of each operation while the workload was made; null without a workload.</summary>
     public Reach? Reach { get; init; }
@@ -55,9 +59,8 @@ internal sealed record ProjectOutline(
     public bool IsCostly(NodeId node) => Baseline.StartWork.ElementAtOrDefault(node.Number - 1) > CostlyStart;
 
     /// <summary>Gets the names of the calls by which the operation of a step writes.</summary>
-    public IEnumerable<string> WritesOf(Step step) => Reach?.Writes.GetValueOrDefault(step.Key)?
-        .Where(call => Workload.IsWork(call)
-            && !Workload.IsOnTheSide(call.SubjectOf() ?? "", step)).Select(static call => call.Name) ?? [];
+    public IEnumerable<string> WritesOf(Step step) =>
+        Forecast.ModelOf(step).Writes.Select(static write => write.Call.Name).Distinct();
 
     public string NameOf(NodeId node) => Cluster.NameOf(node);
 

@@ -4,8 +4,6 @@ using Faultline.Workbench.Experiments.Data;
 using Faultline.Workbench.Experiments.Deployments;
 using Faultline.Workbench.Experiments.Recovery;
 using Faultline.Workbench.Experiments.Running;
-using Faultline.Workbench.Programs;
-using Faultline.Workbench.References;
 using Faultline.Workbench.Runs;
 using Faultline.Workbench.Workloads;
 
@@ -17,14 +15,11 @@ internal sealed class TestPlan
     /// <summary>With more operations, each gets its best experiments before any gets the others.</summary>
     private const int ManyOperations = 8;
 
-    /// <summary>So many operations come before further restarts, if there are many, or a restart is costly.</summary>
-    private const int LeadingOperations = 12;
-
     private readonly TestOptions _options;
     private readonly List<ChosenExperiment> _data = [];
-    private readonly Queue<DataSubject> _subjects;
+    private readonly WriteQueue _queue;
     private readonly bool _hasManyOperations;
-    private int _dealt, _testable;
+    private int _dealt;
 
     /// <param name="used">The project with its workload, if it has one.</param>
     /// <param name="probed">The project for the experiments of recovery.</param>
@@ -49,9 +44,10 @@ internal sealed class TestPlan
 
         Subjects = options.Checks == TestChecks.Recovery ? [] : DataSubject.AllOf(used.Project);
         var own = Subjects.Where(subject => (patterns.Length == 0 || patterns.Any(subject.MayMatch)) && IsInShard());
-        _subjects = new(own.OrderBy(subject => !HasChanged(subject)));
-        _hasManyOperations = _subjects.Count > ManyOperations;
-        if (_subjects.Count == 0) RefuseIfEmpty();
+        _queue = new WriteQueue(used.Project, [.. own], HasChanged);
+        _hasManyOperations = _queue.Count > ManyOperations;
+        IsLarge = _hasManyOperations || (_queue.Count > 0 && used.Project.Services.Any(used.Project.IsCostly));
+        if (_queue.Count == 0) RefuseIfEmpty();
     }
 
     public Testbed Used { get; }
@@ -74,7 +70,7 @@ internal sealed class TestPlan
     public List<Experiment> Listed { get; } = [];
 
     /// <summary>Gets the operations that have not been studied yet.</summary>
-    public IReadOnlyCollection<DataSubject> Waiting => _subjects;
+    public IReadOnlyCollection<DataSubject> Waiting => [.. _queue.Subjects];
 
     /// <summary>Gets the writes that have worked, chosen or not.</summary>
     public IReadOnlyList<DataSubject> Subjects { get; }
@@ -82,41 +78,44 @@ internal sealed class TestPlan
     /// <summary>Gets those that have been studied, by their <see cref="DataSubject.Prefix"/>.</summary>
     public Dictionary<string, StudiedWrite> Studied { get; } = [];
 
-    /// <summary>Gets whether the other experiments should still wait for more operations.</summary>
-    public bool PrefersData => _subjects.Count > 0 && _testable < LeadingOperations
-        && (_hasManyOperations || Used.Project.Services.Any(Used.Project.IsCostly));
+    /// <summary>Gets whether its data takes so long that it comes first, and is swept where it can be.</summary>
+    public bool IsLarge { get; }
+
+    public bool HasDataToDo => _queue.Count > 0 || _data.Exists(static chosen => chosen.IsDue);
 
     /// <summary>Gets the next experiments on data: those of new operations, and then those that have waited.</summary>
     /// <param name="count">The number of operations.</param>
     public List<ChosenExperiment> NextOfData(int count)
     {
-        if (_subjects.Count > 0)
-            return AddOperations(count).FindAll(chosen => !(_hasManyOperations && chosen.Experiment.CanWait));
-
-        var operations = _data.Where(static chosen => chosen.IsDue)
-            .GroupBy(static chosen => chosen.Experiment.Script!.Step).Take(count).ToList();
-        if (operations.Count > 0) Used.Project.Workload.ForgetStudies();
-        return [.. operations.SelectMany(static experiments => experiments)];
+        if (_queue.Count == 0) return OfNextOperations(static chosen => chosen.IsDue, count);
+        var added = AddOperations(count, maySweep: IsLarge && !_options.IsExhaustive);
+        return added.FindAll(chosen => !_hasManyOperations || !chosen.Experiment.CanWait
+            || chosen.Result.Swept || chosen.Suspicion is not null);
     }
 
-    /// <summary>Studies the next operations, and adds their experiments.</summary>
-    public List<ChosenExperiment> AddOperations(int count)
+    /// <summary>Gets the next experiments that only a sweep has run.</summary>
+    public List<ChosenExperiment> NextOfSwept(int count) =>
+        OfNextOperations(static chosen => chosen.Result.Swept, count);
+
+    /// <summary>Studies the next operations, and adds their experiments. After a stop, finished ones stay.</summary>
+    public List<ChosenExperiment> AddOperations(int count, bool maySweep)
     {
-        var subjects = _subjects.Take(count).ToList();
-        var (project, before) = (Used.Project, _data.Count);
-        project.Workload.ForgetStudies();
-        var studies = Threads.Select(subjects, _options.Threads, Study, progress: null);
-        foreach (var study in studies)
+        var (writes, before) = (_queue.Peek(count), _data.Count);
+        var (examiner, studied) = (new WriteExaminer(Used, _options), new StudiedWrite?[writes.Count]);
+        Used.Project.Workload.TrimStudies();
+        try
         {
-            var subject = _subjects.Dequeue() with { Step = study.Step };
-            if (study.Obstacle is null) _testable++;
-            var planned = Catalog.List(project, subject, study, _options.Checks);
-            var chosen = Choose(planned, Used, _options.Only);
-            Studied[subject.Prefix] = new StudiedWrite(study.Gap, planned, chosen);
-            _data.AddRange(chosen);
+            Threads.ForEach(
+                writes.Count, _options.Threads, index => studied[index] = examiner.Examine(writes[index], maySweep));
+        }
+        finally
+        {
+            foreach (var (write, result) in writes.Zip(studied))
+                if (result is not null)
+                    Add(write, result);
         }
 
-        if (_subjects.Count == 0) RefuseIfEmpty();
+        if (_queue.Count == 0) RefuseIfEmpty();
         return _data[before..];
     }
 
@@ -146,20 +145,27 @@ internal sealed class TestPlan
             || (experiment.Plan.Faults is [CallFault { Call: { } call }] && !CallEffects.IsRead(call));
     }
 
-    /// <summary>
-    /// An operation that no longer works or changes anything after the workload is studied where the workload has used
-    /// it.
-    /// </summary>
-    private OperationStudy Study(DataSubject subject) => ProgramRun.Guard(() =>
+    private void Add(WaitingWrite write, StudiedWrite studied)
     {
-        var workload = Used.Project.Workload;
-        var study = workload.Study(subject.Step);
-        var earlier = workload.Sent.FirstOrDefault(
-            sent => sent is { HasWorked: true, Step.IsGenerated: true } && sent.Step.Key == subject.Step.Key);
-        if (study.Obstacle is null || earlier is null) return study;
-        var first = workload.Study(earlier.Step);
-        return first.Obstacle is null || !study.Sent.HasWorked ? first : study;
-    });
+        _queue.Remove(write);
+        if (studied.Earlier is { } earlier)
+        {
+            _queue.Postpone(write with { Step = earlier, AtEnd = studied with { Earlier = null } });
+            return;
+        }
+
+        Studied[write.Subject.Prefix] = studied;
+        Listed.AddRange(studied.Planned);
+        _data.AddRange(studied.Chosen);
+    }
+
+    private List<ChosenExperiment> OfNextOperations(Func<ChosenExperiment, bool> isWanted, int count)
+    {
+        var operations = _data.Where(isWanted).GroupBy(static chosen => chosen.Experiment.Script!.Step).Take(count);
+        var experiments = operations.SelectMany(static some => some).ToList();
+        if (experiments.Count > 0) Used.Project.Workload.TrimStudies();
+        return experiments;
+    }
 
     private bool HasChanged(DataSubject subject) =>
         _options.Earlier?.HasChanged(subject.Step.Key, Used.Project.Reach?.Operations ?? []) == true;
@@ -191,14 +197,7 @@ internal sealed class TestPlan
     private List<ChosenExperiment> Choose(List<Experiment> experiments, Testbed testbed, IReadOnlyList<string> patterns)
     {
         Listed.AddRange(experiments);
-        var chosen = experiments.Where(experiment => patterns.Count == 0 || patterns.Any(experiment.Matches))
-            .Select(experiment => new ChosenExperiment(experiment, testbed, mayBeBrief: !_options.IsExhaustive))
-            .ToList();
-        var covers = chosen.Where(static one => one.Experiment.CoveredBy is null)
-            .ToDictionary(static one => one.Experiment.Name);
-        foreach (var one in chosen.Where(_ => !_options.IsExhaustive))
-            one.Cover = covers.GetValueOrDefault(one.Experiment.CoveredBy ?? "");
-        return chosen;
+        return ChosenExperiment.AllOf(experiments, testbed, patterns, _options.IsExhaustive);
     }
 
     /// <summary>Keeps the share of this shard. A covered experiment goes with the one that stands for it.</summary>
@@ -210,9 +209,3 @@ internal sealed class TestPlan
 
     private bool IsInShard() => _dealt++ % _options.Shard.Count == _options.Shard.Number - 1;
 }
-
-/// <summary>The experiments on one write.</summary>
-/// <param name="Gap">Why they cannot check it fully; null if they can.</param>
-/// <param name="Planned">All of them.</param>
-/// <param name="Chosen">Those that the test is to run.</param>
-internal sealed record StudiedWrite(WriteGap? Gap, List<Experiment> Planned, List<ChosenExperiment> Chosen);

@@ -100,6 +100,9 @@ internal static class TestSummary
         if (plan.Chosen.Count(static one => one.Result.Outcome == ExperimentOutcome.Covered) is > 0 and var covered)
             yield return $"{Figures.Count(covered, "more experiment")} only through equivalent ones; --exhaustive "
                 + "runs all";
+        if (plan.Chosen.Count(static one => one.Result.Swept) is > 0 and var swept)
+            yield return $"{Figures.Count(swept, "experiment")} only by the rows in the database; --exhaustive "
+                + "compares the reads too";
     }
 
     private static IEnumerable<string> Gaps(TestPlan plan, TestOptions options, WriteCoverage writes, bool hasHistory)

@@ -17,7 +17,7 @@ internal static class ScriptRunner
         var spec = setup.Settings.Experiment!;
         var rehearsal = options.Controls!.RehearsalOf(spec);
         if (KindOf(spec).BeginsAtBoot) options = options with { Snapshots = null };
-        var checkpoint = options.Snapshots is null ? null : rehearsal.CheckpointBefore(StepOf(spec, rehearsal));
+        var checkpoint = options.Snapshots is null ? null : rehearsal.Walk.CheckpointBefore(StepOf(spec, rehearsal));
         using var branch = rehearsal.Branches.Resume(checkpoint, (setup, options));
         if (branch is not null) return branch.Run.Finish(Perform(spec, rehearsal, branch));
 
@@ -31,7 +31,7 @@ internal static class ScriptRunner
         var branch = rehearsal.Branches.Lead(run, rehearsal.Requests);
         if (KindOf(spec).BeginsAtBoot) return Perform(spec, rehearsal, branch);
         return branch.Session.TakeOver()
-            ? Perform(spec, rehearsal, rehearsal.Advance(branch, StepOf(spec, rehearsal)))
+            ? Perform(spec, rehearsal, rehearsal.Walk.Advance(branch, StepOf(spec, rehearsal)))
             : null;
     }
 

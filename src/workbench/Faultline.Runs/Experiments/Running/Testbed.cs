@@ -1,7 +1,9 @@
 using Faultline.Programs.Probing;
 using Faultline.Programs.Tracing;
 using Faultline.Simulation.Faults;
+using Faultline.Workbench.Experiments.Caching;
 using Faultline.Workbench.Experiments.Planning;
+using Faultline.Workbench.Experiments.Predicting;
 using Faultline.Workbench.Judging.Recovery;
 using Faultline.Workbench.Masking;
 using Faultline.Workbench.Runs;
@@ -70,14 +72,30 @@ internal sealed record Testbed(RunSetup Setup, ExperimentRunner Runner, ProjectO
     /// <summary>Makes the workload, and rehearses it.</summary>
     /// <param name="given">What the user has given.</param>
     /// <param name="spent">Gets the share of the time for generating that has passed.</param>
-    public Testbed WithWorkload(GivenRequests given, Func<double> spent)
+    /// <param name="cache">Has the workloads of earlier tests, and takes this one; null for none.</param>
+    public Testbed WithWorkload(GivenRequests given, Func<double> spent, WorkloadCache? cache = null)
     {
+        var key = cache is null ? null : WorkloadKey.Of(Setup, Project, given);
+        if (key is not null && cache!.Find(key) is { } cached)
+        {
+            // The secrets of a test must be masked all the same.
+            RequestSource.Try("the test", () => ReadTest(), gaps: []);
+            return With(cached.Text, Reach.Of(Project.Cluster, cached.Reach));
+        }
+
         var branches = Runner.Controls.BranchesAt(Project.Start);
         var ports = new ProjectPorts(Project.Baseline, Project.Usage.Needs, Project.Links);
         var (requests, reach) = WorkloadGenerator.Run(branches, ports, given, ReadTest, spent);
-        var workload = Runner.Controls.RehearsalOf(HttpFileWriter.Write(requests), Project.Start);
-        workload.CheckpointBefore(null);
-        return this with { Project = Project with { Workload = workload, Reach = reach } };
+        var text = HttpFileWriter.Write(requests);
+        if (key is not null && !reach.IsHurried) cache!.Add(key, new CachedWorkload(text, reach.Save(requests)));
+        return With(text, reach);
+
+        Testbed With(string steps, Reach reached)
+        {
+            var workload = Runner.Controls.RehearsalOf(steps, Project.Start);
+            var forecast = new Forecast(workload, reached);
+            return this with { Project = Project with { Workload = workload, Reach = reached, Forecast = forecast } };
+        }
 
         RecordedTest? ReadTest()
         {

@@ -28,6 +28,11 @@ internal sealed record RunEvidence(IReadOnlyList<HostFacts> Hosts, FaultPlan Pla
     /// <summary>Gets whether it has waited only for the background calls that its fault disturbs.</summary>
     public bool IsBrief { get; init; }
 
+    public string TraceHash { get; init; } = "";
+
+    /// <inheritdoc cref="ProgramInputs.Paths"/>
+    public IReadOnlyList<string> OpenedFiles { get; init; } = [];
+
     /// <summary>Gets the time from the first fault to the end of the probes.</summary>
     public TimeSpan Length => Probed.Ended - Probed.Begun;
 

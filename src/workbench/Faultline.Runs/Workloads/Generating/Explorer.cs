@@ -106,6 +106,7 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
         var sent = Branch.Send(step);
         if (sent.Reply.Status == 500) sent = sent with { Log = Complaints.Find(Branch, Cluster, sent.Servers, start) };
         Branch.Session.Calls.Clear();
+        Reach.Trace(sent);
         var hasKilledServer = sent is { Reply.Status: 0, Request.Node: var node } && !Branch.Session.IsUp(node);
         if (Branch.Session.HasEnded || hasKilledServer) Undo();
         return Queries.IsProven(sent) ? sent with { Step = step with { IsQuery = true } } : sent;

@@ -13,6 +13,8 @@ internal sealed class Reach(BoundCluster cluster)
 
     private readonly OrderedDictionary<string, ReachedOperation> _operations = [];
 
+    private readonly Dictionary<string, RequestTrace> _traces = [];
+
     /// <summary>The expected operations whose turn has not come.</summary>
     private readonly HashSet<string> _waiting = [];
 
@@ -29,8 +31,37 @@ internal sealed class Reach(BoundCluster cluster)
     /// <summary>Gets the nodes that writes have called with HTTP. Users do not talk to those.</summary>
     public HashSet<NodeId> Backends { get; } = [];
 
-    /// <summary>Gets the distinct writes of each operation, by its <see cref="Step.Key"/>.</summary>
-    public Dictionary<string, MadeCall[]> Writes { get; } = [];
+    /// <summary>Gets or sets whether the time limit has cut the search short.</summary>
+    public bool IsHurried { get; set; }
+
+    /// <summary>Gets what was saved of another search.</summary>
+    public static Reach Of(BoundCluster cluster, SavedReach saved)
+    {
+        var reach = new Reach(cluster) { Signs = saved.Signs };
+        reach.Gaps.AddRange(saved.Gaps);
+        foreach (var (key, operation, gap) in saved.Operations) reach._operations[key] = operation with { Gap = gap };
+        foreach (var (key, sentence) in saved.ServerErrors) reach.ServerErrors[key] = sentence;
+        foreach (var (key, trace) in saved.Traces) reach._traces[key] = trace;
+        return reach;
+    }
+
+    /// <summary>Gets all that a test needs of it once its workload is made.</summary>
+    public SavedReach Save(RequestList requests) => new(
+        [.. _operations.Select(static pair => new SavedOperation(pair.Key, pair.Value, pair.Value.Gap))],
+        [.. Gaps], Signs, [.. ServerErrors],
+        requests.Steps.Where(step => TraceOf(step) is not null).ToDictionary(KeyOfTrace, step => TraceOf(step)!));
+
+    /// <summary>Gets what a write has caused when it worked, or else another of its operation; null for none.</summary>
+    public RequestTrace? TraceOf(Step step) =>
+        _traces.GetValueOrDefault(KeyOfTrace(step)) ?? _traces.GetValueOrDefault(step.Key);
+
+    /// <summary>Keeps the calls and the files of a write that has worked.</summary>
+    public void Trace(SentStep sent)
+    {
+        if (sent.Step.IsRead || !sent.HasWorked) return;
+        var trace = _traces[KeyOfTrace(sent.Step)] = RequestTrace.Of(sent);
+        _traces.TryAdd(sent.Step.Key, trace);
+    }
 
     /// <summary>Notes why some parts of a source were left out, if any were.</summary>
     public void NoteSkipped(string what, IEnumerable<string> reasons)
@@ -85,14 +116,12 @@ internal sealed class Reach(BoundCluster cluster)
     {
         foreach (var (key, operation) in other._operations.Where(static pair => pair.Value.Worked))
             _operations[key] = operation;
-        foreach (var (key, writes) in other.Writes) Writes.TryAdd(key, writes);
     }
 
     /// <summary>Lets a request stand for its operation.</summary>
     public void Describe(SentStep sent)
     {
         var (step, node) = (sent.Step, sent.Request!.Node);
-        Writes[step.Key] = [.. sent.Calls.Where(CallEffects.IsWrite).DistinctBy(static call => call.Site)];
         var calls = sent.Calls.OrderBy(static call => !call.IsWrite())
             .Select(call => $"{cluster.NameOf(call.Point.Callee)}: {call.Name}");
         _operations[KeyOf(node, step.Operation)] = new(cluster.NameOf(node), step.Operation, !step.IsRead)
@@ -105,6 +134,8 @@ internal sealed class Reach(BoundCluster cluster)
     }
 
     private static string KeyOf(NodeId node, string operation) => $"{node} {Step.KeyOf(operation)}";
+
+    private static string KeyOfTrace(Step step) => $"{step.Key}\n{step.Name}";
 
     private static WriteGap? GapOf(SentStep sent)
     {

@@ -117,6 +117,7 @@ internal sealed class WorkloadGenerator
 
         files.NoteGaps(_explorer.Reach);
         NoteOtherPorts();
+        _explorer.Reach.IsHurried = _explorer.IsHurried;
         if (_explorer.IsHurried)
         {
             if (_explorer.IsExhausted) _explorer.Reach.RunOutOfTime();

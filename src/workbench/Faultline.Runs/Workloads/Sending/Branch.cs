@@ -11,7 +11,8 @@ namespace Faultline.Workbench.Workloads.Sending;
 /// <summary>One run of a project after its baseline, which code leads request by request.</summary>
 /// <param name="run">The run.</param>
 /// <param name="client">The user who sends the requests.</param>
-internal sealed class Branch(ProgramRun run, RequestClient client) : IDisposable
+/// <param name="end">What its end does; null to end the run.</param>
+internal sealed class Branch(ProgramRun run, RequestClient client, Action? end = null) : IDisposable
 {
     /// <summary>Many servers commit or enqueue right after their response.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromMilliseconds(50);
@@ -50,8 +51,8 @@ internal sealed class Branch(ProgramRun run, RequestClient client) : IDisposable
     /// <summary>Waits until some nodes listen again, for as long as a correct one may need.</summary>
     public bool AwaitNodes(IReadOnlyCollection<NodeId> nodes)
     {
-        var end = Session.Now + RecoveryWatch.UsualPatience;
-        while (!nodes.All(Session.IsUp) && Session.Now < end && !Session.HasEnded) Session.Wait(Probe.Tick);
+        var latest = Session.Now + RecoveryWatch.UsualPatience;
+        while (!nodes.All(Session.IsUp) && Session.Now < latest && !Session.HasEnded) Session.Wait(Probe.Tick);
         return nodes.All(Session.IsUp);
     }
 
@@ -69,24 +70,32 @@ internal sealed class Branch(ProgramRun run, RequestClient client) : IDisposable
     {
         Session.Wait(time);
         Session.Calls.Clear();
-        var end = Session.SetAlarm(Session.Now + (2 * ProgramRun.Lead));
+        var alarm = Session.SetAlarm(Session.Now + (2 * ProgramRun.Lead));
         var snapshot = saves && !Session.HasEnded ? run.TrySave() : null;
-        Session.WaitUntil(end);
-        return snapshot is null ? null : new Checkpoint(snapshot, end, client.Copy());
+        Session.WaitUntil(alarm);
+        return snapshot is null ? null : new Checkpoint(snapshot, alarm, client.Copy());
     }
 
-    public void Dispose() => run.Dispose();
+    /// <summary>Gets a branch in the same run, with a copy of the user. The run outlives it.</summary>
+    public Branch Lend(Action ended) => new(run, client.Copy(), ended);
+
+    public void Dispose() => (end ?? run.Dispose)();
 
     private SentStep SendOnce(Step step, TimeSpan delay)
     {
         Session.Wait(delay);
+        Session.TakeChangedFiles();
         var (start, work) = (Session.Now, Session.Work);
         client.ReadMails(step, Session.Mails);
         var request = client.Prepare(step);
         var reply = request is null ? SentStep.NotSent : SendPatiently(request);
         client.Take(step, reply);
         if (!step.IsRead) Session.Wait(Aftermath);
-        return new SentStep(step, request, reply, Session.Calls.Since(start)) { Work = Session.Work - work };
+        return new SentStep(step, request, reply, Session.Calls.Since(start))
+        {
+            Work = Session.Work - work,
+            ChangedFiles = Session.TakeChangedFiles(),
+        };
     }
 }
 
@@ -112,6 +121,9 @@ internal sealed record SentStep(Step Step, NodeRequest? Request, Reply Reply, IR
 
     /// <summary>Gets the line of a log that explains a 500; null for none, or if nobody has looked.</summary>
     public string? Log { get; init; }
+
+    /// <summary>Gets the files that were changed meanwhile, apart from those of SQL servers.</summary>
+    public IReadOnlyList<NodeFile> ChangedFiles { get; init; } = [];
 
     /// <summary>Gets the nodes that have served it: its own, and those that HTTP calls have reached.</summary>
     public IEnumerable<NodeId> Servers => Request is null ? [] : Calls

@@ -31,6 +31,9 @@ internal sealed class ProjectFiles
     /// <summary>Gets the paths in the source that may have a document or an endpoint.</summary>
     public List<string> MentionedPaths { get; } = [];
 
+    /// <summary>Gets the full paths of the documents and the schemas.</summary>
+    public List<string> Used { get; } = [];
+
     /// <summary>Gets the files that cannot be read, each with its reason.</summary>
     public List<string> Skipped { get; } = [];
 
@@ -89,12 +92,14 @@ internal sealed class ProjectFiles
     private void ReadDocument(string name, FileInfo file)
     {
         if (GivenRequests.DocumentIn(TextOf(file), file.FullName) is not { } document) return;
+        Used.Add(file.FullName);
         if (Documents.Count < MaxDocuments) Documents.Add((name, document));
         else Skipped.Add($"{Printable.Line(name)} is beyond the limit of {MaxDocuments} documents");
     }
 
     private void ReadSchema(string name, string text)
     {
+        Used.Add(Path.Combine(_folder, name));
         try
         {
             _types.Read(text);
