@@ -70,11 +70,12 @@ internal sealed partial class HttpMessage
     /// <summary>Gets all header fields, in their order.</summary>
     public IReadOnlyList<(string Name, string Value)> Fields => _fields;
 
-    private string? Coding => this["Content-Encoding"];
-
-    private ReadOnlySpan<byte> Content => Coding is { } coding
+    /// <summary>Gets the bytes of the <see cref="Body"/>.</summary>
+    public ReadOnlySpan<byte> Content => Coding is { } coding
         ? Compression.Decode([.. _body], coding, _maxBody + 1L)
         : CollectionsMarshal.AsSpan(_body);
+
+    private string? Coding => this["Content-Encoding"];
 
     /// <summary>Gets the last value of a header field; null for none.</summary>
     public string? this[string name] => _fields.FindLast(field => AreSame(field.Name, name)).Value;
@@ -104,6 +105,9 @@ internal sealed partial class HttpMessage
     /// <summary>Takes at most one line, or one piece of the body.</summary>
     /// <returns>The number of bytes that it has used.</returns>
     public int Take(ReadOnlySpan<byte> bytes) => _part == Part.Content ? TakeContent(bytes) : TakeLine(bytes);
+
+    /// <summary>A part of its body cannot be read.</summary>
+    public void Cut() => _isCut = true;
 
     /// <summary>Its sender has closed the connection without an error.</summary>
     public void End()

@@ -48,6 +48,9 @@ internal sealed class Conversation
     /// <inheritdoc cref="RemoteCall.Login"/>
     public DatabaseLogin? Login { get; set; }
 
+    /// <summary>Gets whether a client has opened it, and no service.</summary>
+    public bool IsOfClient => _caller.IsClient;
+
     private string Protocol => _protocol ?? ProtocolNames.Unknown;
 
     /// <summary>Takes what one end has written.</summary>

@@ -30,7 +30,9 @@ internal sealed class Hpack
     private long _size;
 
     /// <summary>Decodes the next block.</summary>
-    /// <returns>The last value of each header; null if the block is invalid.</returns>
+    /// <returns>
+    /// The last value of each header, with all cookies, and a line for each that is set; null if the block is invalid.
+    /// </returns>
     public Dictionary<string, string>? Decode(ReadOnlySpan<byte> block)
     {
         var headers = new Dictionary<string, string>();
@@ -48,7 +50,8 @@ internal sealed class Hpack
                 var (name, value) = number > 0 ? EntryAt((int)number) : (isIndexed ? null : Literal(ref fields), null);
                 if (!isIndexed) value = Literal(ref fields);
                 if (name is null || value is null) return null;
-                headers[name] = value;
+                var isRepeated = name is "cookie" or "set-cookie" && headers.ContainsKey(name);
+                headers[name] = isRepeated ? headers[name] + (name == "cookie" ? "; " : "\n") + value : value;
                 if (isAdded) _dynamic.Add((name, value));
                 if (isAdded) _size += SizeOf(_dynamic[^1]);
             }

@@ -30,7 +30,7 @@ internal sealed class RemoteCall
 
     public bool ExpectsResponse { get; init; }
 
-    /// <summary>Gets its request and response; null in other protocols than HTTP/1.</summary>
+    /// <summary>Gets its request and response; null unless it is HTTP/1, or HTTP/2 from a client.</summary>
     public HttpExchange? Http { get; init; }
 
     /// <summary>Gets what has read it inside TLS; null if it is not encrypted, or has no name.</summary>

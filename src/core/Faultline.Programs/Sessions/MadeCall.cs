@@ -72,7 +72,7 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
     /// <inheritdoc cref="RemoteCall.Login"/>
     public DatabaseLogin? Login { get; init; }
 
-    /// <summary>Gets its request and response; null in other protocols than HTTP/1.</summary>
+    /// <inheritdoc cref="RemoteCall.Http"/>
     public SeenExchange? Http { get; init; }
 
     public static MadeCall Of(RemoteCall call, CallPoint point, TimeSpan time) => new(point, call.Protocol, time)

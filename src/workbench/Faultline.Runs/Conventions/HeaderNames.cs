@@ -5,6 +5,9 @@ namespace Faultline.Workbench.Conventions;
 /// <summary>Guesses what a header is for.</summary>
 internal static partial class HeaderNames
 {
+    /// <summary>Names the function that a server action of Next.js calls.</summary>
+    public const string ServerAction = "Next-Action";
+
     /// <summary>
     /// Gets whether a header says who the user is. <c>X-Api-Key</c> does, and <c>X-Author</c> does not.
     /// </summary>
@@ -21,12 +24,19 @@ internal static partial class HeaderNames
     /// <summary>Gets whether a client adds a header by itself, such as <c>User-Agent</c>.</summary>
     public static bool IsIncidental(string header) => Incidental.IsMatch(header);
 
+    /// <summary>Gets whether a client sends a header with all its writes. <c>Origin</c> is one, and <c>If-Match</c> is not.</summary>
+    public static bool IsOfClient(string header) => !OfOneRequest.IsMatch(header) && !FieldNames.IsRequestKey(header);
+
+    [GeneratedRegex("(?i)^(content-|if-|next-|accept$)")]
+    private static partial Regex OfOneRequest { get; }
+
     [GeneratedRegex("(?i)auth(?!or$)|token|secret|session|cookie|jwt|^access$|(api|master|access)[-_]?key")]
     private static partial Regex Credential { get; }
 
     [GeneratedRegex("""
         (?i)^(accept(-.*)?|content-.*|host|origin|user-agent|prefer|range|cache-control|if-.*|etag|date|expires|vary
         |last-modified|server|allow|link|x-powered-by|x-requested-with|x-forwarded-.*|x-runtime|access-control-.*
+        |next-(action|router-state-tree|url)
         |.*-policy|strict-transport-security|(x-)?(idempotency-key|request-id|correlation-id)|trace(parent|state))\z
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Ordinary { get; }

@@ -26,6 +26,12 @@ internal static partial class OperationNames
     /// </summary>
     public static bool IsHazard(string route) => Hazard.IsMatch(AsPath(route));
 
+    /// <summary>Gets whether a route only prolongs a session, as <c>/auth/refresh</c> does.</summary>
+    public static bool IsRenewal(string route) => Renewal.IsMatch(AsPath(route));
+
+    /// <summary>Gets whether a route only reports what the user does, as <c>/users/me/track/page</c> does.</summary>
+    public static bool IsTracking(string route) => Tracking.IsMatch(AsPath(route));
+
     /// <summary>Gets whether an operation deletes, as <c>POST /posts/*/delete</c> does.</summary>
     public static bool IsDeletion(string operation) => Deletion.IsMatch(AsPath(operation));
 
@@ -79,6 +85,13 @@ internal static partial class OperationNames
     [GeneratedRegex(
         "^(create|insert|new|add|update|edit|set|unset|delete|remove|get|list|all|find|to|from|for|by|pk)$")]
     private static partial Regex NoSubject { get; }
+
+    [GeneratedRegex("(?i)(auth|token|session|jwt)s?[/._-](refresh|renew)|(refresh|renew).?(token|session)|^\\w+ /(api/)?renew$")]
+    private static partial Regex Renewal { get; }
+
+    [GeneratedRegex(@"(?i)[/._-](track|telemetry|analytics|beacon|heartbeat|keep-?alive|csp-report|(frontend|client)-metrics"
+        + @"|(socket|engine)\.io|sockjs)([/?]|$)")]
+    private static partial Regex Tracking { get; }
 
     [GeneratedRegex("(?i)(log|sign).?(out|off)")]
     private static partial Regex Logout { get; }

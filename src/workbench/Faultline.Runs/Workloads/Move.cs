@@ -29,21 +29,22 @@ internal sealed partial record Move(
         var earlier = string.Join('\n', requests.Before(step).SelectMany(static other => other.Texts));
         var varied = step.Map(
             text => SampleValues.Text.Replace(text, own => IsOwn(own.Value) ? $"fl9{own.Value[3..]}" : own.Value));
-        if (!step.IsGenerated)
-        {
-            varied = varied with
-            {
-                Body = TextField.Replace(varied.Body, match =>
-                    SampleValues.IsFreeText(match.Groups["name"].Value) ? $"{match.Value}x" : match.Value),
-                Headers = [.. varied.Headers.Select(
-                    static one => Nouns.WordsOf(one.Name).Contains("idempotency") ? (one.Name, $"{one.Value}2") : one)],
-            };
-        }
-
+        varied = varied.Map(
+            text => ClientIds.Ending.Replace(text, id => IsOwn(id.Value) ? ClientIds.Vary(id.Value, '9') : id.Value));
+        if (!step.IsGenerated) varied = WithOtherWords(varied);
         return varied.Texts.SequenceEqual(step.Texts) ? null : varied;
 
         bool IsOwn(string text) => !earlier.Contains(text, StringComparison.Ordinal);
     }
+
+    /// <summary>Changes the free texts and the idempotency key of a step that a person or a test has written.</summary>
+    public static Step WithOtherWords(Step step) => step with
+    {
+        Body = TextField.Replace(
+            step.Body, static match => SampleValues.IsFreeText(match.Groups["name"].Value) ? $"{match}x" : match.Value),
+        Headers = [.. step.Headers.Select(
+            static one => Nouns.WordsOf(one.Name).Contains("idempotency") ? (one.Name, $"{one.Value}2") : one)],
+    };
 
     public Step StepIn(RequestList requests)
     {

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Faultline.Programs.Protocols;
+using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Sending;
 
@@ -17,6 +18,9 @@ internal sealed partial record Step(string Name, string Method, string Url)
 
     /// <summary>Gets where its source has it, such as <c>line 12</c> or <c>entry 3</c>; null for none.</summary>
     public string? Place { get; init; }
+
+    /// <summary>Gets the reply that it had in a recording; null if it is from another source.</summary>
+    public Reply? Recorded { get; init; }
 
     /// <summary>Gets its method and its route, such as <c>POST /orders/{id}/pay</c>.</summary>
     public string Operation { get => field ?? $"{Method} {RouteOf(Url)}"; init; }

@@ -190,6 +190,24 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
         return hasWorked;
     }
 
+    /// <summary>Tries a write before the first of some kept steps. If it works, it runs alone in that place.</summary>
+    /// <returns>Null if none of them is kept.</returns>
+    public SentStep? KeepAloneBefore(Step write, IReadOnlySet<string> later)
+    {
+        var place = _kept.FindIndex(step => later.Contains(step.Name));
+        if (place < 0) return null;
+        var (rest, saved) = (_kept[place..], _saved);
+        _kept.RemoveRange(place, rest.Count);
+        if (place < saved.Steps) _saved = default;
+        Undo();
+        var sent = Send(write);
+        if (sent.HasWorked) _kept.Add(sent.Step with { IsAlone = true, IsSetup = false });
+        _kept.AddRange(rest);
+        _saved = sent.HasWorked && place < saved.Steps ? (saved.Moment, saved.Steps + 1) : saved;
+        Undo();
+        return sent;
+    }
+
     /// <summary>Lets the first kept step of an operation be tested, because it does not work later on.</summary>
     public void Promote(string operation)
     {

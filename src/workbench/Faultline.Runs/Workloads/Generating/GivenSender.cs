@@ -5,6 +5,7 @@ using Faultline.Workbench.Binding;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Sending;
+using Faultline.Workbench.Workloads.Sources.Recording;
 
 namespace Faultline.Workbench.Workloads.Generating;
 
@@ -24,6 +25,9 @@ internal sealed class GivenSender(
     /// <summary>Gets the paths to which GraphQL was sent, each with its node.</summary>
     public List<(NodeId Node, string Path)> Endpoints { get; } = [];
 
+    /// <summary>Gets the steps of long recordings that have worked.</summary>
+    public List<SentStep> Replayed { get; } = [];
+
     private BoundCluster Cluster => explorer.Cluster;
 
     /// <exception cref="BadInputException">None of them works.</exception>
@@ -36,18 +40,21 @@ internal sealed class GivenSender(
             : $"no request of {path} goes to a service: use the hosts {Routes.Describe(Cluster)}");
     }
 
-    public List<SentStep> Send(RequestList requests, string source)
+    /// <param name="requests">The requests.</param>
+    /// <param name="source">What notes call them.</param>
+    /// <param name="isPlanned">Whether even a short recording gets a <see cref="RecordingPlan"/>.</param>
+    public List<SentStep> Send(RequestList requests, string source, bool isPlanned = false)
     {
-        var all = new List<SentStep>();
+        var steps = new List<Step>();
         var skipped = requests.Skipped.ToList();
         foreach (var written in SharedRoutes.TellApart(requests.Steps))
         {
-            if (InRun(written) is { } step) all.Add(Send(step.WithDefaults(step.User is "" ? headers : [])));
+            if (InRun(written) is { } step) steps.Add(step.WithDefaults(step.User is "" ? headers : []));
             else skipped.Add($"{Printable.Line(Routes.OriginOf(written.Url).Split('@')[^1])} is not in the project");
         }
 
         explorer.Reach.NoteSkipped($"some requests of {source}", skipped);
-        return all;
+        return isPlanned || RecordingPlan.IsWorthMaking(steps) ? SendPlanned(steps, source) : steps.ConvertAll(Send);
     }
 
     /// <summary>A file for a program on the user's machine has <c>localhost</c> and the program's own port.</summary>
@@ -71,6 +78,21 @@ internal sealed class GivenSender(
                 static header => HeaderNames.IsCredential(header.Name) || header.Name == "Host"))
             .DistinctBy(static header => header.Name.ToLowerInvariant()),
     ];
+
+    private List<SentStep> SendPlanned(List<Step> steps, string source)
+    {
+        var plan = new RecordingPlan(steps);
+        explorer.Reach.NoteSkipped(
+            $"some writes of {source}", plan.Tracking.Select(static name => $"`{name}` only seems to track the user"));
+        var all = new RecordingReplay(explorer, plan).Run();
+        foreach (var sent in all.Where(static sent => sent.HasWorked))
+        {
+            Learn(sent, sent.Request!);
+            Replayed.Add(sent);
+        }
+
+        return all;
+    }
 
     private SentStep Send(Step step)
     {

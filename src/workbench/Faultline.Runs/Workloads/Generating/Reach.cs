@@ -74,6 +74,16 @@ internal sealed class Reach(BoundCluster cluster)
     public void NoteNotGenerated(string protocol, string place) =>
         Gaps.Add($"{protocol} at {place}: such requests are not generated, so run a test after --");
 
+    /// <summary>Gets what has become of an operation; null if it is not known.</summary>
+    public ReachedOperation? Find(NodeId node, string operation) => _operations.GetValueOrDefault(KeyOf(node, operation));
+
+    /// <summary>Removes an operation that was only guessed.</summary>
+    public void Forget(NodeId node, string operation)
+    {
+        _operations.Remove(KeyOf(node, operation));
+        _waiting.Remove(KeyOf(node, operation));
+    }
+
     /// <summary>Adds an operation that exists, and whose turn is still to come.</summary>
     public void Expect(NodeId node, string operation, bool isRead = false)
     {

@@ -7,6 +7,9 @@ namespace Faultline.Workbench.Workloads.Generating;
 /// <remarks>A body with expressions need not be valid JSON yet, so this reads its text.</remarks>
 internal static partial class SharedRoutes
 {
+    /// <summary>So much of its hash tells a server action from the others.</summary>
+    private const int LengthOfAction = 8;
+
     private const string FirstField = @"[^{]{0,2000}\{\s*(\w+\s*:\s*)?(?<field>[A-Za-z_][A-Za-z0-9_]*)";
 
     /// <summary>
@@ -23,18 +26,25 @@ internal static partial class SharedRoutes
             named.Add(step with
             {
                 Operation = isNeeded ? step.Operation + ending : step.Operation,
-                IsQuery = step.IsQuery || GraphQlIn(step) is { IsQuery: true },
+                IsQuery = step.IsQuery || IsGraphQlQuery(step),
             });
         }
 
         return named;
     }
 
+    /// <summary>Gets what tells the operation of a step from all others, whichever they are.</summary>
+    public static string KeyOf(Step step) => step.Key + EndingOf(step);
+
     public static bool IsGraphQl(Step step) => GraphQlIn(step) is not null;
+
+    public static bool IsGraphQlQuery(Step step) => GraphQlIn(step) is { IsQuery: true };
 
     private static string EndingOf(Step step)
     {
         if (GraphQlIn(step) is var (field, _)) return $"#{field}";
+        if (step[HeaderNames.ServerAction] is { } hash)
+            return $"#action-{string.Concat(hash.Where(char.IsAsciiLetterOrDigit).Take(LengthOfAction))}";
         var members = Member.Matches(step.Body)
             .Select(static one => (Key: one.Groups[1].Value, Text: one.Groups[2].Value));
         var isRpc = Rpc.IsMatch(step.Body);

@@ -3,14 +3,16 @@ using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Apis;
 using Faultline.Workbench.Workloads.Sources.Forms;
+using Faultline.Workbench.Workloads.Sources.Recording;
 
 namespace Faultline.Workbench.Workloads.Generating;
 
 /// <summary>Generates the requests for one site: it gets in, and then uses the APIs and the pages.</summary>
 /// <param name="site">The site.</param>
 /// <param name="survey">Finds its APIs.</param>
+/// <param name="sender">Has sent the requests of the user, and sends those of a browser.</param>
 /// <param name="explored">The operations of each API so far. A proxy and its service have the same.</param>
-internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> explored)
+internal sealed class SiteExplorer(Site site, ApiSurvey survey, GivenSender sender, HashSet<string> explored)
 {
     /// <summary>An API with so many writes is the application, and its pages or another API would repeat it.</summary>
     private const int WholeApi = 20;
@@ -21,16 +23,15 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> 
         Explorer.Reach.Operations.Count(
             one => one is { Worked: true, Writes: true } && one.Service == site.Name) >= WholeApi;
 
-    /// <param name="login">The user's own login at the site; null for none.</param>
     /// <exception cref="BadInputException">A URL that the user has given leads nowhere.</exception>
-    public void Run(SentStep? login)
+    public void Run()
     {
         var found = survey.FindAll();
         CheckGivenUrls(found);
         var apis = found.FindAll(IsNew);
         if (apis.Count < found.Count && apis.Count == 0) return;
 
-        var entrance = new Entrance(site, login);
+        var entrance = new Entrance(site, sender.Logins.GetValueOrDefault(site.Node));
         var doors = new List<ApiDoor>();
         Explorer.Try($"the login of {site.Name}", () =>
         {
@@ -46,6 +47,8 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> 
         foreach (var door in doors) Explore(door, isAfterRest: doors[0].Api.Endpoint is null);
         if (doors.Count == 0 || (!HasWholeApi && site.StartPages.Count > 0))
             Explorer.Try($"the pages of {site.Name}", () => UsePages(entrance.OpenPages(), mayWrite: true));
+        if (doors.TrueForAll(static door => door.Api.IsGuessed))
+            Explorer.Try($"the siblings of the recorded requests to {site.Name}", AddSiblings);
         entrance.NoteGap();
         survey.NoteGaps();
         if (ProtocolSigns.UsesWebSockets(site.Root.Body)) Explorer.Reach.NoteNotGenerated("WebSockets", site.Name);
@@ -59,6 +62,14 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, HashSet<string> 
             Explorer.Try($"the API of {site.Name}", () => new ApiExplorer(api).Run(mayWrite: false, logins: []));
         if (found.Count == 0)
             Explorer.Try($"the pages of {site.Name}", () => UsePages("/", mayWrite: false));
+    }
+
+    private void AddSiblings()
+    {
+        var recorded = sender.Replayed.FindAll(sent => sent.Request!.Node == site.Node);
+        if (recorded.FindLast(static sent => !sent.Step.IsRead) is not { } write) return;
+        site.Set(write.Step.Headers.Where(static header => HeaderNames.IsOfClient(header.Name)));
+        new SiblingApi(site).Explore(recorded);
     }
 
     private void UsePages(string arrival, bool mayWrite) => new FormExplorer(site).Run(arrival, mayWrite);

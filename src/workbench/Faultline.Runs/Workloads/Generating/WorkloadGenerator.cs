@@ -1,4 +1,5 @@
 using Faultline.Programs.Probing;
+using Faultline.Programs.Protocols;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Files;
@@ -73,6 +74,7 @@ internal sealed class WorkloadGenerator
         using var explorer = new Explorer(branches, own, spent);
         var generator = new WorkloadGenerator(explorer, project, given);
         explorer.Reach.Gaps.AddRange(gaps);
+        generator.NoteEncryptedTest();
         foreach (var (path, requests) in given.Files) generator._sender.SendFile(path, requests);
         if (recorded is not null) explorer.Try(test, () => generator._sender.Send(recorded, test));
         if (!given.IsComplete) generator.Generate();
@@ -164,14 +166,25 @@ internal sealed class WorkloadGenerator
     private void Explore(Site site, UnplacedFiles files, bool isBackend)
     {
         var survey = new ApiSurvey(site, files, () => HasDocument(site) ? null : Scripts);
-        var explorer = new SiteExplorer(site, survey, _explored);
+        var explorer = new SiteExplorer(site, survey, _sender, _explored);
         if (isBackend) explorer.OnlyRead();
-        else explorer.Run(_sender.Logins.GetValueOrDefault(site.Node));
+        else explorer.Run();
     }
 
     /// <summary>A document says more than scripts, also if only the service behind a proxy serves it.</summary>
     private bool HasDocument(Site without) => _explored.Count > 0 || (_hasDocument ??=
         OwnSites.Any(other => other.Origin != without.Origin && new ApiFinder(other).Find().Count > 0));
+
+    private void NoteEncryptedTest()
+    {
+        var links = _project.Baseline.Encrypted.Where(static link => link.Value == ProtocolNames.Tls)
+            .Select(static link => link.Key).Where(static link => link.Caller.IsClient && !link.Callee.IsClient);
+        foreach (var service in links.Select(link => Cluster.NameOf(link.Callee)).Distinct())
+        {
+            _explorer.Reach.Gaps.Add(
+                $"the requests of the test to {service}: TLS hides them. Use HTTP, or give --requests a HAR file");
+        }
+    }
 
     /// <summary>Names the ports that only users can be meant to call, in another protocol than HTTP/1.</summary>
     private void NoteOtherPorts()

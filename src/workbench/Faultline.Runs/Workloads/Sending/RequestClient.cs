@@ -148,6 +148,7 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
         ["headers", var header] => reply[header],
         ["location", var index] when int.TryParse(index, CultureInfo.InvariantCulture, out var segment) =>
             Routes.SegmentsOf(reply["Location"] ?? "").ElementAtOrDefault(segment - 1),
+        [TextPlace.Word, var written] => TextPlace.Parse(written)?.Find(reply.Body),
         ["body"] or ["body", "*"] => reply.Body.Trim(),
         ["body", ['/' or '(', ..] path] => new Page(reply.Body).Find(path),
         ["body", var path] => JsonText.Find(reply.Body, path)?.Text(),

@@ -47,6 +47,7 @@ internal sealed partial class FileVariables(RequestFolder? folder, IReadOnlyDict
         return earlier.ContainsKey(step) && place.Split('.', 2) switch
         {
             ["body"] or ["body", "*" or ['/' or '(', ..]] or ["headers" or "location", _] => true,
+            [TextPlace.Word, var written] => TextPlace.Parse(written) is not null,
             ["body", var path] => JsonText.IsPath(path),
             _ => false,
         };

@@ -32,6 +32,8 @@ internal static partial class HarFile
         {
             var place = FormattableString.Invariant($"entry {index + 1}");
             if (Read(entry, place) is { } request) recorded.Add(request);
+            else if (TextOf(entry.Member("request"), "url").StartsWith("ws", StringComparison.Ordinal))
+                skipped.Add($"{place} is a WebSocket, whose messages cannot be sent");
             else if (!InBrowser.IsMatch(TextOf(entry.Member("request"), "url")))
                 skipped.Add($"{place} is no HTTP request");
         }

@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Faultline.Programs.Http;
 using Faultline.Programs.Protocols;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
+using Faultline.Workbench.Workloads.Generating;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Files;
 
@@ -29,6 +31,9 @@ internal sealed partial class Recorder(string prefix)
     /// <summary>A shorter value can be equal to another by chance, so the names must agree too.</summary>
     private const int Distinctive = 8;
 
+    /// <summary>A part of a value must be so long to be taken for an id.</summary>
+    private const int DistinctivePart = 16;
+
     private const int MaxValuesOfResponse = 2_000, MaxOffersOfValue = 200;
 
     private static readonly TimeSpan ShortestDelay = TimeSpan.FromMilliseconds(450);
@@ -36,6 +41,24 @@ internal sealed partial class Recorder(string prefix)
     private readonly Dictionary<string, List<Offer>> _offers = [];
     private readonly OrderedDictionary<string, (string Name, string Value)> _variables = [];
     private readonly HashSet<string> _constants = [], _cookies = [];
+
+    /// <summary>The <see cref="ClientIds"/> by their recorded values.</summary>
+    private readonly Dictionary<string, string> _clientIds = [];
+
+    /// <summary>The responses that are no JSON, by the names of their steps.</summary>
+    private readonly List<(string Step, string Body)> _texts = [];
+
+    /// <summary>Whether a response was recorded without its body, so that any id may be from the server.</summary>
+    private bool _lacksResponse;
+
+    /// <summary>Whether the present request may bring an id of its own.</summary>
+    private bool _mayCreate;
+
+    /// <summary>Gets the expressions for values that come from no response, such as a password or a mailed token.</summary>
+    public Dictionary<string, string> Known { get; init; } = [];
+
+    /// <summary>Gets the names of the cookies that the client of the workload has before these requests.</summary>
+    public IEnumerable<string> Cookies { init => _cookies.UnionWith(value); }
 
     /// <summary>Gets the replies of each step in the pass, and in the other pass if that has the step.</summary>
     public Dictionary<string, (Reply Own, Reply? Other)> Replies { get; } = [];
@@ -47,19 +70,21 @@ internal sealed partial class Recorder(string prefix)
         var others = Essential(otherPass ?? []).GroupBy(ShapeOf)
             .ToDictionary(static same => same.Key, static same => new Queue<RecordedRequest>(same));
         var steps = new List<Step>();
-        var skipped = new List<string>();
+        var skipped = pass.Where(static request => request.Exchange.Reply.Status == HttpMessage.SwitchingProtocols)
+            .Select(static request => $"`{NameOf(request.Exchange)}` opens a WebSocket, whose messages cannot be sent")
+            .ToList();
         TimeSpan? last = null;
         foreach (var request in Essential(pass).Take(GivenRequests.MaxSteps + 1))
         {
-            var (_, exchange, time) = request;
+            var (exchange, time) = (Uploads.WithSamples(request.Exchange), request.Time);
             var other = others.GetValueOrDefault(ShapeOf(request)) is { Count: > 0 } same ? same.Dequeue() : null;
-            if (exchange.IsCut || exchange.Body.AsSpan().ContainsAny('\uFFFD', '\0'))
+            if (ObstacleOf(exchange) is { } obstacle)
             {
-                skipped.Add($"`{Names.OfHttp(exchange.Method, exchange.Target)}` has a binary or very long body");
+                skipped.Add($"`{NameOf(exchange)}` {obstacle}");
                 continue;
             }
 
-            var step = StepOf($"{prefix}{steps.Count + 1}", request, other?.Exchange);
+            var step = StepOf($"{prefix}{steps.Count + 1}", request with { Exchange = exchange }, other?.Exchange);
             var pause = TimeSpan.FromSeconds(Math.Round((time - (last ?? time)).TotalSeconds, 1));
             steps.Add(pause < ShortestDelay ? step : step with { Delay = pause });
             Replies[step.Name] = (exchange.Reply, other?.Exchange.Reply);
@@ -75,6 +100,16 @@ internal sealed partial class Recorder(string prefix)
         token.Length >= Distinctive && _variables.TryGetValue(token.Value, out var variable)
             ? Expressions.Of(variable.Name)
             : token.Value);
+
+    private static string NameOf(SeenExchange exchange) => Names.OfHttp(exchange.Method, exchange.Target);
+
+    private static string? ObstacleOf(SeenExchange exchange)
+    {
+        if (exchange.IsCut || Uploads.IsBinary(exchange.Body)) return "has a binary or very long body";
+        return Uploads.LacksBody(exchange) ? "is an upload whose body was not recorded" : null;
+    }
+
+    private static bool IsLong(string value) => value.Length >= Distinctive && value.Any(char.IsAsciiDigit);
 
     private static string ShapeOf(RecordedRequest request)
     {
@@ -131,6 +166,7 @@ internal sealed partial class Recorder(string prefix)
     private Step StepOf(string name, RecordedRequest request, SeenExchange? other)
     {
         var own = request.Exchange;
+        _mayCreate = other is null && !_lacksResponse && own is { Method: "POST" or "PUT", Reply.IsSuccess: true };
         var otherHeaders = new Reply(0, "") { Head = other?.Head ?? "" };
         var headers = Reply.FieldsOf(own.Head).Where(static header => !HeaderNames.IsIncidental(header.Name))
             .Select(header => (header.Name, Value: HeaderOf(header, otherHeaders[header.Name], request.Origin)))
@@ -148,6 +184,7 @@ internal sealed partial class Recorder(string prefix)
             Body = body,
             FollowsRedirects = false,
             Place = request.Place,
+            Recorded = own.Reply,
         };
 
         static string Unquote(string text) => JsonText.Parse($"\"{text}\"")?.Text() ?? text;
@@ -160,7 +197,7 @@ internal sealed partial class Recorder(string prefix)
             "host" => origin.EndsWith($"//{header.Value}", StringComparison.Ordinal) ? "" : header.Value,
             "cookie" =>
                 string.Join("; ", header.Value.Split("; ").Where(cookie => !_cookies.Contains(cookie.Split('=')[0]))),
-            "content-type" or "accept" or "origin" or "referer" => header.Value,
+            "content-type" or "accept" or "origin" or "referer" or "next-action" => header.Value,
             "if-match" => Generalize(header.Value, header.Value, other, "ETag"),
             _ => Generalize(header.Value, other, InHeader, static text => text),
         };
@@ -183,13 +220,35 @@ internal sealed partial class Recorder(string prefix)
 
     private string Generalize(string written, string value, string? other, string name)
     {
+        if (_clientIds.TryGetValue(value, out var renewed)) return renewed;
+        var isOfAccount = AccountNames.IsPassword(name) || AccountNames.IsEmail(name) || AccountNames.IsUser(name);
+        if ((isOfAccount || value.Length >= Distinctive) && Known.TryGetValue(value, out var known)) return known;
         if (!_variables.ContainsKey(value) && FindOffer(value, other, name) is { } offered) return offered;
-        _constants.Add(value);
-        var counterparts = Token.Matches(other ?? "");
+        if (other != value && FindInText(value) is { } found) return found;
+        if (_constants.Add(value) && _mayCreate && ClientIds.MayBe(name, value))
+            return _clientIds[value] = ClientIds.For(value, _clientIds.Count + 1);
+        if (other is null) return Token.Replace(written, token => GeneralizePart(token.Value));
+        var counterparts = Token.Matches(other);
         if (other == value || counterparts.Count != Token.Count(written) || Date.IsMatch(value)) return written;
 
         var index = 0;
         return Token.Replace(written, token => GeneralizeToken(token.Value, counterparts[index++].Value));
+    }
+
+    /// <summary>An id can be inside a value, as in a filter or in JSON in a query.</summary>
+    private string GeneralizePart(string token) => token.Length < DistinctivePart || !IsLong(token)
+        ? token
+        : _clientIds.GetValueOrDefault(token) ?? FindOffer(token, null, "") ?? token;
+
+    /// <summary>Finds a token or an id in the first page or script that has had it.</summary>
+    private string? FindInText(string value)
+    {
+        var isToken = value.Length >= DistinctivePart && !value.Any(char.IsWhiteSpace) && !SampleValues.IsOwn(value);
+        if (!isToken || _constants.Contains(value) || !ValueShapes.HasRandomPart(value)) return null;
+        foreach (var (step, body) in _texts)
+            if (TextPlace.Of(value, body) is { } place)
+                return Expressions.Of($"{step}{Expressions.Response}{TextPlace.Word}.{place}");
+        return null;
     }
 
     private string GeneralizeToken(string token, string other)
@@ -202,18 +261,42 @@ internal sealed partial class Recorder(string prefix)
 
     private string? FindOffer(string value, string? other, string name)
     {
-        var isLong = value.Length >= Distinctive && value.Any(char.IsAsciiDigit);
+        var isLong = IsLong(value);
         var varies = other is not null && other != value;
         if (isLong && _constants.Contains(value)) return null;
-        return _offers.GetValueOrDefault(value)?
+        var offers = _offers.GetValueOrDefault(value) ?? [];
+
+        // An id stays what it is, so it comes from its surest source. Any other value comes from the latest.
+        if (isLong && offers.Exists(static offer => Nouns.IsId(offer.Name)))
+            return offers.MaxBy(static offer => offer.Source)!.Expression;
+        return offers
             .Where(offer => isLong || other is null || offer.Other == other)
             .Where(offer => isLong || varies || IsNamedAlike(offer))
-            .OrderBy(IsNamedAlike).ThenBy(offer => !isLong && offer.IsOfWrite && Nouns.IsId(offer.Name))
+            .OrderBy(offer => IsNamedAlike(offer) || (isLong && name == offer.Name))
+            .ThenBy(offer => !isLong && offer.IsOfWrite && Nouns.IsId(offer.Name))
+            .ThenBy(static offer => offer.Source != OfferSource.List)
             .LastOrDefault()?.Expression;
 
         bool IsNamedAlike(Offer offer) => Nouns.IsId(offer.Name)
             ? Nouns.Of(name) == offer.Noun || Nouns.Plain(name) == Nouns.Plain(offer.Name)
             : name == offer.Name && FieldNames.IsEchoed(name);
+    }
+
+    /// <summary>Gets the kind of object in a route, or in a procedure such as <c>note.add</c> or <c>addNote</c>.</summary>
+    private static string NounOf(Step step)
+    {
+        var name = SharedRoutes.KeyOf(step).Split('/')[^1];
+        var isProcedure = name.Contains('.') || SharedRoutes.IsGraphQl(step);
+        return isProcedure && OperationNames.SubjectOf(name.Split('#')[^1]) is [.., var subject and not "json"]
+            ? Nouns.Of(subject)
+            : Nouns.OfRoute(step.Operation);
+    }
+
+    private static OfferSource SourceOf(Step step, string expression, bool isWrite, bool isNew)
+    {
+        if (isWrite) return isNew ? OfferSource.Creation : OfferSource.OtherWrite;
+        var isOfOneObject = !expression.Contains('[') || Expressions.SourcesIn(step.Url.Split('?')[0]).Any();
+        return isOfOneObject ? OfferSource.Object : OfferSource.List;
     }
 
     private void Learn(Step step, SeenExchange exchange, Reply? other)
@@ -222,7 +305,10 @@ internal sealed partial class Recorder(string prefix)
         _cookies.UnionWith(ReplySecrets.CookiesOf(reply).Select(static cookie => cookie.Name));
         if (!reply.IsSuccess) return;
         var counterparts = (other is null ? [] : ValuesOf(step, other)).ToLookup(static one => one.Expression);
-        var ownNoun = Nouns.OfRoute(step.Operation);
+        _lacksResponse |= reply is { Status: 200, Body: "" } && step.Method == "GET";
+        if (JsonText.Parse(reply.Body) is null) _texts.Add((step.Name, reply.Body));
+        var isWrite = !step.IsRead && !SharedRoutes.IsGraphQlQuery(step);
+        var ownNoun = NounOf(step);
         foreach (var (expression, name, value) in ValuesOf(step, reply).Where(static one => one.Value.Length > 0))
         {
             var noun = Nouns.Of(name) is [_, ..] named ? named : ownNoun;
@@ -235,12 +321,16 @@ internal sealed partial class Recorder(string prefix)
             if (isRepeated && Nouns.IsId(name)) continue;
 
             // Of equal offers only the latest is ever used, and a common value would collect thousands.
-            var latest =
-                new Offer(expression, name, noun, counterparts[expression].FirstOrDefault().Value, !step.IsRead);
+            var latest = new Offer(expression, name, noun, counterparts[expression].FirstOrDefault().Value, isWrite)
+            {
+                Source = SourceOf(step, expression, isWrite, isNew: _offers[value].TrueForAll(IsOfThisStep)),
+            };
             _offers[value].RemoveAll(offer => offer with { Expression = expression } == latest);
             if (_offers[value].Count == MaxOffersOfValue) _offers[value].RemoveAt(0);
             _offers[value].Add(latest);
         }
+
+        bool IsOfThisStep(Offer offer) => Expressions.SourcesIn(offer.Expression).Contains(step.Name);
     }
 
     [GeneratedRegex("""
@@ -269,5 +359,18 @@ internal sealed partial class Recorder(string prefix)
     private static partial Regex Date { get; }
 
     /// <summary>A value of a response, with its value in the other pass.</summary>
-    private sealed record Offer(string Expression, string Name, string Noun, string? Other, bool IsOfWrite);
+    private sealed record Offer(string Expression, string Name, string Noun, string? Other, bool IsOfWrite)
+    {
+        public OfferSource Source { get; init; }
+    }
+
+    /// <summary>Where a value is, from the least to the most reliable place.</summary>
+    private enum OfferSource
+    {
+        /// <summary>The order of a list may be another one in a replay.</summary>
+        List,
+        OtherWrite,
+        Object,
+        Creation,
+    }
 }
