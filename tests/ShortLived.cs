@@ -14,5 +14,8 @@ internal static class ShortLived
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "64");
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "1e");
+
+        // Only the tests of the walk pay for a browser.
+        Environment.SetEnvironmentVariable("FAULTLINE_BROWSER", "none");
     }
 }

@@ -54,7 +54,11 @@ internal sealed class Http2Reader(Conversation conversation) : ProtocolReader
         if (frame.Rest.Length < size) return More;
         frame = new Fields(frame.Take(size));
         if (type != Continuation)
-            (block.Bytes, block.Start, block.IsLast) = ([], from.Position, type == Headers && (flags & EndsStream) != 0);
+        {
+            (block.Bytes, block.Start) = ([], from.Position);
+            block.IsLast = type == Headers && (flags & EndsStream) != 0;
+        }
+
         var padding = type != Continuation && (flags & IsPadded) != 0 ? frame.Byte() : 0;
         frame.Take(type == PushPromise ? 4 : type == Headers && (flags & HasPriority) != 0 ? 5 : 0);
         block.Bytes = [.. block.Bytes, .. frame.Take(frame.Rest.Length - padding)];
@@ -123,7 +127,7 @@ internal sealed class Http2Reader(Conversation conversation) : ProtocolReader
         /// <summary>Gets or sets whether no content follows it.</summary>
         public bool IsLast { get; set; }
 
-        /// <summary>Gets the unfinished messages of this side by their streams. They are written as chunked HTTP/1.</summary>
+        /// <summary>Gets the unfinished messages of this side by their streams, as chunked HTTP/1.</summary>
         public Dictionary<long, HttpMessage> Messages { get; } = [];
 
         public void Begin(long stream, HttpMessage message, string firstLine, Dictionary<string, string> headers)

@@ -18,6 +18,9 @@ internal sealed record NodeRequest(NodeId Node, int Port, HttpRequest Http)
     /// <summary>Gets the time after which the client gives up.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>Gets whether <see cref="Fetch.Content"/> is wanted.</summary>
+    public bool KeepsContent { get; init; }
+
     /// <summary>Gets who sees the reply, without an event; null for nobody. It must not change the run.</summary>
     public Action<Reply>? Watcher { get; init; }
 }
@@ -60,6 +63,9 @@ internal sealed class Fetch
 
     /// <summary>Gets the reply; null while it is awaited.</summary>
     public Reply? Reply { get; private set; }
+
+    /// <summary>Gets the bytes of the reply's body, if the request keeps them.</summary>
+    public byte[] Content { get; private set; } = [];
 
     private void Send(HttpRequest request)
     {
@@ -127,6 +133,7 @@ internal sealed class Fetch
             IsRedirected = _redirects > 0,
             Duration = TimeSpan.FromTicks((_host.Machine.Now - _begun) / Machine.Tick),
         };
+        if (_request.KeepsContent && connection is not null) Content = connection.Response.Content.ToArray();
         connection?.Close();
         _request.Watcher?.Invoke(reply);
         if (_ended is { } ended) _host.Machine.After(0, () => ended(reply));

@@ -22,6 +22,9 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
 
     public TimeSpan Now => TimeSpan.FromTicks(Machine.Now / Machine.Tick);
 
+    /// <summary>Gets the date that programs see, unless a fault has changed their clocks.</summary>
+    public DateTimeOffset Date => DateTimeOffset.UnixEpoch.AddTicks((Machine.Epoch + Machine.Now) / Machine.Tick);
+
     /// <summary>Gets whether the programs run on the real kernel, where computing takes time.</summary>
     public bool IsLive => Machine.Live is not null;
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Faultline.App.Screens;
 using Faultline.Programs;
 using Faultline.Workbench.Confirming;
+using Faultline.Workbench.Workloads.Sources.Browsing;
 
 namespace Faultline.App.Commands;
 
@@ -54,6 +55,12 @@ internal static class DoctorCommand
             Confirmer.Obstacle(withPowerLoss: false) is { } reason ? $"note: `faultline confirm` cannot run: {reason}"
             : Confirmer.Obstacle(withPowerLoss: true) is { } lack ? $"note: `faultline confirm` can run, but {lack}"
             : "yes: `faultline confirm` can reproduce a failure on the real kernel, also with a power loss"));
+        Terminal.Line(Words.Text(BrowserFile.Find() switch
+        {
+            { Path: { } path } => $"yes: `faultline test` can walk through a front end with {path}",
+            { Lack: { } missing } => $"note: `faultline test` cannot walk through a front end: {missing}",
+            _ => $"note: `faultline test` starts no browser, because {BrowserFile.Variable} is {BrowserFile.None}",
+        }));
         return ExitCode.Held;
     }
 

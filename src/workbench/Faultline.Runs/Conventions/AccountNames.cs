@@ -21,6 +21,15 @@ internal static partial class AccountNames
         (UsualUser, UsualEmail, "changeme"), (UsualUser, UsualEmail, service), ("root", "root@example.com", "root"),
     ];
 
+    /// <summary>Finds an account in a log, as in <c>Login with username: admin password: x7Fq2</c>.</summary>
+    /// <returns>Null if no line ends with a password.</returns>
+    public static (string User, string Password)? PrintedIn(string log)
+    {
+        if (PrintedPassword.Match(log) is not { Success: true } password) return null;
+        var user = PrintedUser.Match(log) is { Success: true } named ? named.Groups["value"].Value : UsualUser;
+        return (user, password.Groups["value"].Value);
+    }
+
     /// <summary>Gets whether a field takes a password, as <c>user[password]</c> and <c>pwd</c> do.</summary>
     public static bool IsPassword(string field) =>
         Nouns.WordsOf(field).Any(static word => word is "password" or "passwd" or "pwd" or "pass" or "retype");
@@ -62,6 +71,12 @@ internal static partial class AccountNames
 
     /// <summary>Gets whether a variable is for an administrator, as <c>ADMIN_PASSWORD</c> is.</summary>
     public static bool IsOfAdmin(string variable) => variable.Contains("ADMIN", StringComparison.OrdinalIgnoreCase);
+
+    [GeneratedRegex("""(?im)\bpassword\b[^:=\n]{0,80}[:=] *['"]?(?<value>[^\s'"{}]{4,64})['"]?\r?$""")]
+    private static partial Regex PrintedPassword { get; }
+
+    [GeneratedRegex("""(?i)\buser(name)?( is)?( *[:=] *['"]?| ['"])(?<value>[\w.@-]{2,64})""")]
+    private static partial Regex PrintedUser { get; }
 
     [GeneratedRegex("(?i)^(?!refresh|csrf)(.*token|jwt|access|(api_?)?key|)$")]
     private static partial Regex TokenField { get; }

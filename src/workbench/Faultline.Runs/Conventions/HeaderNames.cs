@@ -24,7 +24,7 @@ internal static partial class HeaderNames
     /// <summary>Gets whether a client adds a header by itself, such as <c>User-Agent</c>.</summary>
     public static bool IsIncidental(string header) => Incidental.IsMatch(header);
 
-    /// <summary>Gets whether a client sends a header with all its writes. <c>Origin</c> is one, and <c>If-Match</c> is not.</summary>
+    /// <summary>Gets whether a client sends a header with all its writes, as it does <c>Origin</c>.</summary>
     public static bool IsOfClient(string header) => !OfOneRequest.IsMatch(header) && !FieldNames.IsRequestKey(header);
 
     [GeneratedRegex("(?i)^(content-|if-|next-|accept$)")]

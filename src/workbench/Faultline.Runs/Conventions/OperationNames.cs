@@ -86,11 +86,12 @@ internal static partial class OperationNames
         "^(create|insert|new|add|update|edit|set|unset|delete|remove|get|list|all|find|to|from|for|by|pk)$")]
     private static partial Regex NoSubject { get; }
 
-    [GeneratedRegex("(?i)(auth|token|session|jwt)s?[/._-](refresh|renew)|(refresh|renew).?(token|session)|^\\w+ /(api/)?renew$")]
+    [GeneratedRegex("(?i)(auth|token|session|jwt)s?[/._-](refresh|renew)|(refresh|renew).?(token|session)"
+        + "|^\\w+ /(api/)?renew$")]
     private static partial Regex Renewal { get; }
 
-    [GeneratedRegex(@"(?i)[/._-](track|telemetry|analytics|beacon|heartbeat|keep-?alive|csp-report|(frontend|client)-metrics"
-        + @"|(socket|engine)\.io|sockjs)([/?]|$)")]
+    [GeneratedRegex(@"(?i)[/._-](track|telemetry|analytics|beacon|heartbeat|keep-?alive|csp-report"
+        + @"|(frontend|client)-metrics|(socket|engine)\.io|sockjs)([/?]|$)")]
     private static partial Regex Tracking { get; }
 
     [GeneratedRegex("(?i)(log|sign).?(out|off)")]

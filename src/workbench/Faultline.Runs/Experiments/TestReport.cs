@@ -120,6 +120,9 @@ public sealed record TestReport
     /// <inheritdoc cref="Folder"/>
     internal string FirstFile { get; init; } = "compose.yaml";
 
+    /// <summary>The sites that a browser has walked through.</summary>
+    internal IReadOnlyList<Workloads.Sources.Browsing.WalkedSite> Walks { get; init; } = [];
+
     internal string Title => ProjectName ?? System;
 
     internal IReadOnlyList<RunNote> AllNotes { get; init; } = [];

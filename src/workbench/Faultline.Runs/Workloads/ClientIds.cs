@@ -3,7 +3,7 @@ using Faultline.Workbench.Conventions;
 
 namespace Faultline.Workbench.Workloads;
 
-/// <summary>Replaces the ids that a recorded client has made up by ones that are easy to recognize and to vary.</summary>
+/// <summary>Replaces the ids that a recorded client has made up by ones that are easy to find and vary.</summary>
 /// <remarks>Only the end changes, to hexadecimal digits, so a UUID or a Nano ID keeps its format.</remarks>
 internal static partial class ClientIds
 {

@@ -48,6 +48,7 @@ internal static class TestSummary
             Baseline = options.Earlier?.Compare([.. findings[true]], results, isComplete: options.Only.Count == 0),
             Experiments = results,
             Operations = [.. plan.Used.Project.Reach?.Operations ?? []],
+            Walks = plan.Used.Project.Reach?.Walks ?? [],
             Availability = [.. chosen.SelectMany(static one => one.Trial.Availability)],
             Masked = [.. chosen.SelectMany(static one => one.Trial.Masked).DistinctBy(WithoutReason)],
             AllNotes =
@@ -124,6 +125,7 @@ internal static class TestSummary
     private static IEnumerable<string> Happened(TestPlan plan, TestOptions options)
     {
         var cluster = plan.Used.Project.Cluster;
+        foreach (var walk in plan.Used.Project.Reach?.Walks ?? []) yield return walk.Summary;
         foreach (var pattern in options.Only.Where(IsUnknown))
             yield return $"--only has {pattern}, which matches no experiment";
 

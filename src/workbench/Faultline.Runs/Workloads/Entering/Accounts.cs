@@ -55,14 +55,27 @@ internal static class Accounts
     public static IEnumerable<Account> Of(Site site) => Settings(site, AccountNames.IsPasswordVariable)
         .SelectMany(setting => AccountsOf(site.Explorer.Cluster, setting.Node, setting.Name)).Take(MaxAccounts);
 
+    /// <summary>Gets the accounts of stores and brokers, with which their consoles log in.</summary>
+    public static IEnumerable<Account> OfStores(Site site) =>
+        Settings(site, AccountNames.IsPasswordVariable, ofInfrastructure: true)
+        .SelectMany(setting => AccountsOf(site.Explorer.Cluster, setting.Node, setting.Name)).Take(MaxAccounts);
+
+    /// <summary>Gets the account whose password a service has printed, as many do at their first start.</summary>
+    public static IEnumerable<Account> PrintedBy(Site site) =>
+        AccountNames.PrintedIn(site.Explorer.LogOf(site.Node)) is var (user, password)
+            ? [new Account(user, user, password) { IsGuessed = true }]
+            : [];
+
     /// <summary>Gets the expressions for variables such as <c>API_KEY</c>.</summary>
     public static IEnumerable<string> KeysOf(Site site) => Settings(site, AccountNames.IsKeyVariable)
         .Select(setting => ExpressionOf(site.Explorer.Cluster, setting.Node, setting.Name)).Take(MaxAccounts);
 
-    private static IEnumerable<(NodeId Node, string Name)> Settings(Site site, Func<string, bool> isWanted) => (
+    private static IEnumerable<(NodeId Node, string Name)> Settings(
+        Site site, Func<string, bool> isWanted, bool ofInfrastructure = false) => (
         from node in site.Explorer.Cluster.Programs.Hosts.Nodes
         from variable in VariablesOf(site.Explorer.Cluster, node)
-        where isWanted(variable.Key) && !AccountNames.IsOfInfrastructure(variable.Key) && variable.Value.Length > 0
+        where isWanted(variable.Key) && variable.Value.Length > 0
+        where AccountNames.IsOfInfrastructure(variable.Key) == ofInfrastructure
         orderby node != site.Node, !AccountNames.IsOfAdmin(variable.Key)
         select (node, variable.Key)).DistinctBy(static setting => setting.Key);
 

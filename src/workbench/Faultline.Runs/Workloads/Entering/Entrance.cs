@@ -17,9 +17,6 @@ internal sealed class Entrance(Site site, SentStep? givenLogin)
     private readonly HashSet<(Way, IDoor)> _tried = [];
     private FormDoor? _pages;
 
-    /// <summary>The account with which the first user has got in; null for none.</summary>
-    private Account? _account;
-
     private bool _hasSignedUp;
 
     /// <summary>The ways to an account. The earlier ones usually give more rights.</summary>
@@ -31,7 +28,14 @@ internal sealed class Entrance(Site site, SentStep? givenLogin)
         SignUp,
     }
 
-    public bool HasLoggedIn => _account is not null;
+    /// <summary>Gets the account with which the first user has got in; null for none.</summary>
+    public Account? Account { get; private set; }
+
+    public bool HasLoggedIn => Account is not null;
+
+    /// <summary>Gets whether a door has stayed closed.</summary>
+    public bool IsLockedOut =>
+        !HasLoggedIn && (_apis.Exists(static door => door.IsStillClosed()) || _pages is { IsClosed: true });
 
     private FormDoor Pages => _pages ??= new FormDoor(site);
 
@@ -109,9 +113,9 @@ internal sealed class Entrance(Site site, SentStep? givenLogin)
 
     private void Enter(IDoor target)
     {
-        if (_account is not null)
+        if (Account is not null)
         {
-            LogsIn(target, _account);
+            LogsIn(target, Account);
             return;
         }
 
@@ -137,7 +141,7 @@ internal sealed class Entrance(Site site, SentStep? givenLogin)
         foreach (var account in way == Way.Default ? Accounts.DefaultsOf(site) : Accounts.Of(site))
         {
             if (!door.LogIn(account)) continue;
-            _account = account;
+            Account = account;
             return door == target || target.TakeSession() || LogsIn(target, account);
         }
 
@@ -154,7 +158,7 @@ internal sealed class Entrance(Site site, SentStep? givenLogin)
         MailLinks.Follow(site, account, _apis, () => Pages);
         var isIn = LogsIn(door, account) || door.TakeSession();
         if (door != target) isIn = (isIn && target.TakeSession()) || LogsIn(target, account);
-        if (isIn) _account = account;
+        if (isIn) Account = account;
         return isIn;
     }
 }

@@ -10,6 +10,9 @@ internal static class MailLinks
     /// <summary>A job may take longer in another run.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
+    /// <summary>Gets the time within which most applications send a mail.</summary>
+    public static TimeSpan UsualDelay { get; } = TimeSpan.FromSeconds(10);
+
     public static bool CanArrive(Site site) =>
         site.Explorer.Cluster.NodeSpecs.Any(static node => node.Stub is { IsMailSink: true });
 

@@ -24,6 +24,8 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
 
     public BoundCluster Cluster => branches.Cluster;
 
+    public Branches Branches => branches;
+
     public SampleValues Values { get; } = new();
 
     public Reach Reach { get; } = new(branches.Cluster);
@@ -213,6 +215,14 @@ internal sealed class Explorer(Branches branches, RequestList given, Func<double
     {
         var index = _kept.FindIndex(step => step.Operation == operation && step is { IsLogin: false, User: "" });
         if (index >= 0) _kept[index] = _kept[index] with { IsSetup = false };
+    }
+
+    /// <summary>Gives the branch away. The next request has the state that the kept steps make.</summary>
+    public Branch Fork()
+    {
+        var forked = Branch;
+        _branch = null;
+        return forked;
     }
 
     /// <summary>Returns to the state that the kept steps make.</summary>

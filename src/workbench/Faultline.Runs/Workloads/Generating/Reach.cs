@@ -3,6 +3,7 @@ using Faultline.Workbench.Binding;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Requests;
 using Faultline.Workbench.Workloads.Sending;
+using Faultline.Workbench.Workloads.Sources.Browsing;
 
 namespace Faultline.Workbench.Workloads.Generating;
 
@@ -25,6 +26,9 @@ internal sealed class Reach(BoundCluster cluster)
 
     /// <summary>Gets a sentence for each operation that has got 500, by its service and its key.</summary>
     public OrderedDictionary<string, string> ServerErrors { get; } = [];
+
+    /// <summary>Gets the sites that a browser has walked through.</summary>
+    public List<WalkedSite> Walks { get; } = [];
 
     public WriteSigns Signs { get; set; }
 
@@ -75,7 +79,8 @@ internal sealed class Reach(BoundCluster cluster)
         Gaps.Add($"{protocol} at {place}: such requests are not generated, so run a test after --");
 
     /// <summary>Gets what has become of an operation; null if it is not known.</summary>
-    public ReachedOperation? Find(NodeId node, string operation) => _operations.GetValueOrDefault(KeyOf(node, operation));
+    public ReachedOperation? Find(NodeId node, string operation) =>
+        _operations.GetValueOrDefault(KeyOf(node, operation));
 
     /// <summary>Removes an operation that was only guessed.</summary>
     public void Forget(NodeId node, string operation)

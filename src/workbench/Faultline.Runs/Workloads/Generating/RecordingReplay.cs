@@ -44,8 +44,9 @@ internal sealed class RecordingReplay(Explorer explorer, RecordingPlan plan)
     {
         _sent.Add(sent);
         explorer.Reach.Take(sent);
+        var gap = explorer.IsExhausted ? WriteGap.SearchEnded : WriteGap.NoObject;
         if (sent is { Request: null, Step.IsRead: false } && Routes.NodeOf(explorer.Cluster, sent.Step) is { } node)
-            explorer.Reach.Skip(node, sent.Step.Operation, explorer.IsExhausted ? WriteGap.SearchEnded : WriteGap.NoObject);
+            explorer.Reach.Skip(node, sent.Step.Operation, gap);
     }
 
     /// <summary>Gives a step a name of its own, since the state may have it too.</summary>

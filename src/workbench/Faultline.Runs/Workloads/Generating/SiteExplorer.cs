@@ -2,6 +2,7 @@ using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Entering;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Apis;
+using Faultline.Workbench.Workloads.Sources.Browsing;
 using Faultline.Workbench.Workloads.Sources.Forms;
 using Faultline.Workbench.Workloads.Sources.Recording;
 
@@ -47,9 +48,13 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, GivenSender send
         foreach (var door in doors) Explore(door, isAfterRest: doors[0].Api.Endpoint is null);
         if (doors.Count == 0 || (!HasWholeApi && site.StartPages.Count > 0))
             Explorer.Try($"the pages of {site.Name}", () => UsePages(entrance.OpenPages(), mayWrite: true));
-        if (doors.TrueForAll(static door => door.Api.IsGuessed))
-            Explorer.Try($"the siblings of the recorded requests to {site.Name}", AddSiblings);
-        entrance.NoteGap();
+        var hasEntered = false;
+        var described = doors.FindAll(static door => !door.Api.IsGuessed);
+        var walk = new SiteWalk(site, sender);
+        Explorer.Try(walk.Source, () => hasEntered = walk.Run(entrance, isDescribed: described.Count > 0));
+        if (hasEntered && !entrance.HasLoggedIn) ExploreInSession(described);
+        if (described.Count == 0) Explorer.Try($"the siblings of the recorded requests to {site.Name}", AddSiblings);
+        if (!hasEntered) entrance.NoteGap();
         survey.NoteGaps();
         if (ProtocolSigns.UsesWebSockets(site.Root.Body)) Explorer.Reach.NoteNotGenerated("WebSockets", site.Name);
     }
@@ -64,12 +69,29 @@ internal sealed class SiteExplorer(Site site, ApiSurvey survey, GivenSender send
             Explorer.Try($"the pages of {site.Name}", () => UsePages("/", mayWrite: false));
     }
 
-    private void AddSiblings()
+    /// <summary>Lets generated requests go on in the session of the recorded ones.</summary>
+    /// <returns>The recorded steps that have worked at the site.</returns>
+    private List<SentStep> TakeRecordedSession()
     {
         var recorded = sender.Replayed.FindAll(sent => sent.Request!.Node == site.Node);
-        if (recorded.FindLast(static sent => !sent.Step.IsRead) is not { } write) return;
-        site.Set(write.Step.Headers.Where(static header => HeaderNames.IsOfClient(header.Name)));
-        new SiblingApi(site).Explore(recorded);
+        var usable = recorded.Where(static sent => !sent.Step.IsLogin).OrderBy(static sent => !sent.Step.IsRead);
+        if (usable.LastOrDefault() is { } last)
+            site.Set(last.Step.Headers.Where(static header => HeaderNames.IsOfClient(header.Name)));
+        return recorded;
+    }
+
+    /// <summary>Uses the APIs that were closed or hidden until a browser logged in.</summary>
+    private void ExploreInSession(List<ApiDoor> doors)
+    {
+        TakeRecordedSession();
+        var revealed = survey.FindAfterLogin([.. doors.Select(static door => door.Api)]);
+        doors.AddRange(revealed.Where(api => !api.IsGuessed && IsNew(api)).Select(static api => new ApiDoor(api)));
+        foreach (var door in doors) Explore(door, isAfterRest: doors[0].Api.Endpoint is null);
+    }
+
+    private void AddSiblings()
+    {
+        if (TakeRecordedSession() is [_, ..] recorded) new SiblingApi(site).Explore(recorded);
     }
 
     private void UsePages(string arrival, bool mayWrite) => new FormExplorer(site).Run(arrival, mayWrite);

@@ -1,4 +1,6 @@
+using System.Buffers.Text;
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Faultline.Programs.Http;
 using Faultline.Programs.Protocols;
@@ -54,7 +56,7 @@ internal sealed partial class Recorder(string prefix)
     /// <summary>Whether the present request may bring an id of its own.</summary>
     private bool _mayCreate;
 
-    /// <summary>Gets the expressions for values that come from no response, such as a password or a mailed token.</summary>
+    /// <summary>Gets the expressions for values that come from no response, such as a password.</summary>
     public Dictionary<string, string> Known { get; init; } = [];
 
     /// <summary>Gets the names of the cookies that the client of the workload has before these requests.</summary>
@@ -198,9 +200,21 @@ internal sealed partial class Recorder(string prefix)
             "cookie" =>
                 string.Join("; ", header.Value.Split("; ").Where(cookie => !_cookies.Contains(cookie.Split('=')[0]))),
             "content-type" or "accept" or "origin" or "referer" or "next-action" => header.Value,
+            "authorization" when BasicOf(header.Value) is { } basic => basic,
             "if-match" => Generalize(header.Value, header.Value, other, "ETag"),
             _ => Generalize(header.Value, other, InHeader, static text => text),
         };
+
+    /// <summary>Writes a known account as <c>Basic user:password</c>, since Base64 would hide its secret.</summary>
+    /// <returns>Null for another header or another account.</returns>
+    private string? BasicOf(string header)
+    {
+        if (header.Split(' ') is not ["Basic", var encoded] || !Base64.IsValid(encoded)) return null;
+        return Encoding.UTF8.GetString(Convert.FromBase64String(encoded)).Split(':', 2) is [var user, var password]
+            && Known.TryGetValue(password, out var expression)
+                ? $"Basic {Known.GetValueOrDefault(user, user)}:{expression}"
+                : null;
+    }
 
     private string Generalize(string text, string? other, Regex values, Func<string, string> decode)
     {
@@ -282,7 +296,7 @@ internal sealed partial class Recorder(string prefix)
             : name == offer.Name && FieldNames.IsEchoed(name);
     }
 
-    /// <summary>Gets the kind of object in a route, or in a procedure such as <c>note.add</c> or <c>addNote</c>.</summary>
+    /// <summary>Gets the kind of object in a route, or in a procedure such as <c>addNote</c>.</summary>
     private static string NounOf(Step step)
     {
         var name = SharedRoutes.KeyOf(step).Split('/')[^1];

@@ -7,7 +7,7 @@ namespace Faultline.Workbench.Workloads.Sources.Recording;
 /// <summary>
 /// Gives a recording the shape of a generated workload: a state, a few reads for each route, and each write alone.
 /// </summary>
-/// <remarks>As one chain, it would be sent again up to each of its writes, which costs the square of its length.</remarks>
+/// <remarks>One chain would be sent again up to each write, which costs the square of its length.</remarks>
 internal sealed class RecordingPlan
 {
     /// <summary>A shorter recording stays a chain, in which each write has just the state that it had.</summary>
@@ -38,7 +38,7 @@ internal sealed class RecordingPlan
         KeepSession();
         var writes = _steps.Where(IsTested).GroupBy(static step => step.Key).ToList();
         foreach (var same in writes)
-            foreach (var creation in same.Where(Creates).Take(CreationsOfKind))
+            foreach (var creation in same.Where(write => Creates(write) && !IsReactive(write)).Take(CreationsOfKind))
                 Keep(creation);
         Writes = [.. writes.Select(ExamplesOf).OrderBy(static examples => examples[0].IsDeletion)];
         foreach (var example in Writes.SelectMany(static examples => examples)) _needs[example.Name].ForEach(Keep);
@@ -86,11 +86,17 @@ internal sealed class RecordingPlan
 
     private static bool IsTracking(Step step) => OperationNames.IsTracking(step.Operation);
 
+    private static bool IsReactive(Step write) => OperationNames.IsReactive(Nouns.OfRoute(write.Operation));
+
     private static bool IsHarmless(Step write) => !write.IsDeletion && !OperationNames.IsHazard(write.Operation);
 
     /// <summary>A request without a recorded response may have worked.</summary>
-    private static bool HasWorked(Step step) => ReplyOf(step) is var reply
-        && (reply.Status == 0 || (step is { IsRead: true, IsQuery: false } ? reply.IsSuccess : Page.Acknowledges(reply)));
+    private static bool HasWorked(Step step)
+    {
+        var reply = ReplyOf(step);
+        if (reply.Status == 0) return true;
+        return step is { IsRead: true, IsQuery: false } ? reply.IsSuccess : Page.Acknowledges(reply);
+    }
 
     /// <summary>A denial can set the cookie that the login needs.</summary>
     private static bool MayMatter(Step step) => HasWorked(step) || (step.IsRead && CookiesOf(step).Any());
@@ -170,7 +176,7 @@ internal sealed class RecordingPlan
         foreach (var write in earlier.Where(static step => !step.IsRead && !step.IsDeletion)) Keep(write);
     }
 
-    /// <summary>An order is shipped only after it is paid, although no value of the one request is in the other.</summary>
+    /// <summary>An order is shipped only after it is paid, although the two requests share no value.</summary>
     private void KeepEarlierActions()
     {
         var tested = Writes.Select(static examples => examples[0].Name).ToHashSet();

@@ -77,8 +77,8 @@ internal sealed class SiblingApi(Site site)
     };
 
     private static bool IsCreation(SentStep sent) =>
-        sent is { Step: { Method: "POST", IsRead: false, IsLogin: false, Procedure: null }, Request.Http.Body: var body }
-        && JsonText.Parse(body) is { ValueKind: JsonValueKind.Object }
+        sent is { Step: { Method: "POST", IsRead: false, IsLogin: false, Procedure: null }, Request: { } request }
+        && JsonText.Parse(request.Http.Body) is { ValueKind: JsonValueKind.Object }
         && !Nouns.IsAction(sent.Step.Operation) && !sent.Step.Operation.Contains('.');
 
     /// <summary>Makes a created object known, with the outer objects in its path.</summary>
@@ -118,6 +118,7 @@ internal sealed class SiblingApi(Site site)
             new("PUT", route, []) { MediaType = "application/json", Schema = schema },
             new("DELETE", route, []),
         ];
-        Operations.AddRange(writes.Where(write => site.Explorer.Reach.Find(site.Node, write.Name) is not { Worked: true }));
+        var reach = site.Explorer.Reach;
+        Operations.AddRange(writes.Where(write => reach.Find(site.Node, write.Name) is not { Worked: true }));
     }
 }

@@ -1,0 +1,16 @@
+namespace Faultline.Workbench.Workloads.Sources.Browsing;
+
+/// <summary>Counts by name.</summary>
+internal sealed class Tally
+{
+    private readonly Dictionary<string, int> _counts = [];
+
+    public int this[string name] => _counts.GetValueOrDefault(name);
+
+    /// <returns>The new count.</returns>
+    public int Add(string name, int count = 1) => _counts[name] = this[name] + count;
+
+    public void Remove(string name) => _counts.Remove(name);
+
+    public void Clear() => _counts.Clear();
+}
