@@ -18,6 +18,9 @@ internal static class CheckpointLab
     /// <summary>So many values fill the disk once, and so force another checkpoint.</summary>
     private const int WritesAfterInterruption = ManyWrites / 2;
 
+    /// <summary>So many values force more than ten checkpoints, whose numbers then have two digits.</summary>
+    private const int WritesOfLongLife = 5 * ManyWrites;
+
     private static readonly NodeId Store = NodeId.Node(1);
     private static readonly string[] Keys = ["a", "b", "c", "d", "e", "f", "g", "h"];
 
@@ -33,7 +36,7 @@ internal static class CheckpointLab
         new("power loss", Workload, [1, 1, 1, 1], static run => Restarts(run, Outage.PowerLoss, mostWrites: 4)),
         new("a small disk", Workload, [1], SmallDisk),
         new("power loss in a checkpoint", Workload, [1], SmallDisk) { AimsAtCheckpoints = true },
-        new("all faults", Workload, [1, 1, 1], AllFaults),
+        new("all faults", Workload, [1, 1, 1, 1], AllFaults),
     ])
     {
         Searches = [new(Workload, static run => new Writers(run), [new(Nodes: 1, Most: 48, Restart.All)])],
@@ -58,9 +61,11 @@ internal static class CheckpointLab
         ReadAll(run);
     }
 
-    private static void SmallDisk(Schedule run)
+    private static void SmallDisk(Schedule run) => SmallDisk(run, ManyWrites);
+
+    private static void SmallDisk(Schedule run, int writes)
     {
-        WriteAndRead(run, ManyWrites);
+        WriteAndRead(run, writes);
         run.Stop([Store], Outage.PowerLoss, Downtime);
         Recover(run);
         run.LimitDisksSoFar(DiskSize);
@@ -75,6 +80,12 @@ internal static class CheckpointLab
 
     private static void AllFaults(Schedule run)
     {
+        if (run.Run == 3)
+        {
+            SmallDisk(run, WritesOfLongLife);
+            return;
+        }
+
         Restarts(run, run.Run == 0 ? Outage.Crash : Outage.PowerLoss, mostWrites: 12);
         run.LimitDisksSoFar(DiskSize);
     }

@@ -17,7 +17,7 @@ internal static class PaxosLab
     [
         new("no faults", Consensus, [3, 5], Values(static (run, proposals) => proposals.InTurn(run.Nodes))),
         new("rival proposers", Consensus, [3, 3, 5], Values(static (_, proposals) => Repeat(20, proposals.Rivals))),
-        new("partitions", Consensus, [3, 3, 3, 4, 5], Values(Partitions)),
+        new("partitions", Consensus, [3, 3, 3, 4, 5, 3], Values(Partitions)),
         new("crashes", Consensus, [3, 3, 3], Values(static (run, proposals) => Outages(run, proposals, Outage.Crash))),
         new("power loss", Consensus, [3, 3, 3],
             Values(static (run, proposals) => Outages(run, proposals, Outage.PowerLoss))),
@@ -63,6 +63,12 @@ internal static class PaxosLab
 
     private static void Partitions(Schedule run, Proposals proposals)
     {
+        if (run.Run == 5)
+        {
+            proposals.Outbid();
+            return;
+        }
+
         proposals.Split();
         if (run.Nodes.Count == 3)
         {

@@ -129,6 +129,21 @@ internal sealed class Proposals(Schedule run)
         run.Wait(lateness + Episode + 100);
     }
 
+    /// <summary>A proposer hears no response, and raises its ballot for long. The others must then outbid it.</summary>
+    public void Outbid()
+    {
+        const int deaf = 30_000, recovery = 10_500;
+        var (left, shared, right) = Quorums.Draw(run);
+        var instances = NewInstances(1);
+        run.Cut([shared, .. right], left, deaf, oneWay: true);
+        Propose(left[0], instances);
+        run.Wait(deaf);
+        run.Isolate(left, recovery + Majority.Timeout + Episode);
+        run.Wait(recovery);
+        Propose(shared, instances);
+        run.Wait(Majority.Timeout + Episode);
+    }
+
     /// <summary>The only acceptor that two majorities share goes down as it accepts, or soon afterwards.</summary>
     public void Amnesia(Outage outage)
     {

@@ -9,6 +9,10 @@ internal static class PaxosAdvice
     public static IReadOnlyList<Advice> All { get; } =
     [
         Advice.BrokenRecovery,
+        new("outbid", static run => run.Breaks(LabWorkload.Responds) && IsDuringFault(run) && HadDeafNode(run),
+            "A node that hears no responses raises its ballot again and again, and the acceptors promise it. To "
+            + "catch up one round at a time takes too long. Let a refusal name the promised ballot, and go above "
+            + "that."),
         new("any-majority", static run => run.Breaks(LabWorkload.Responds) && IsDuringFault(run),
             "Any majority must be enough. A node must wait neither for all nodes, nor for a certain one, such as a "
             + "fixed leader."),
@@ -68,6 +72,9 @@ internal static class PaxosAdvice
     ];
 
     private static bool IsOfStore(Incident run) => run.Wrong?.Operation is KvOperation;
+
+    private static bool HadDeafNode(Incident run) => run.Faults.Any(
+        static fault => fault is PartitionFault { OneWay: true } && fault.End - fault.Start > LabHistory.TimeToSettle);
 
     private static bool IsDuringFault(Incident run) =>
         run.Wrong is { } wrong && run.History.FaultsDuring(wrong.Invoked.Time, wrong.Completed.Time).Any();
