@@ -133,6 +133,7 @@ public sealed class ConventionTests
     public void A_page_names_documents_and_paths()
     {
         Assert.Equal(["/shop.yaml", "/v1/openapi"], PathNames.DocumentLinksIn("'/v1/openapi' '/a' url: '/shop.yaml'"));
+        Assert.Equal(["/a", "b"], PathNames.DocumentListIn("url: '/c', urls: [{ url: '/a' }, { \"url\": \"b\" }]"));
         Assert.Equal(["/items"], ScriptNames.PathsReadBy("fetch('/items'); show('/home')"));
     }
 

@@ -20,6 +20,7 @@ internal static partial class PathNames
         "/api/openapi", "/api/openapi.yaml", "/api/docs.json", "/api-docs.json", "/api-docs/v1/swagger.yaml",
         "/v1/openapi.json", "/api/v1/docs", "/api/v1/schema", "/api/v1/swagger.json", "/api/v2/openapi.json",
         "/api/v2/schema", "/api/v1/_openapi",
+        .. InEach(["/api", "/doc", "/docs"], ["openapi", "openapi.json", "swagger.json", "spec.json", "spec.yaml"]),
     ];
 
     /// <summary>Gets the same below the path of an application that is not at the root.</summary>
@@ -78,12 +79,19 @@ internal static partial class PathNames
     public static IEnumerable<string> DocumentLinksIn(string page) =>
         ViewerSetting.Matches(page).Concat(Link.Matches(page)).Select(static link => link.Groups[1].Value);
 
+    /// <summary>Gets the documents that Swagger UI offers, as in <c>urls: [{ url: "/a" }]</c>.</summary>
+    public static IEnumerable<string> DocumentListIn(string page) =>
+        ListedUrl.Matches(ViewerList.Match(page).Value).Select(static link => link.Groups[1].Value);
+
     /// <summary>
     /// Gets whether a target may have a document or name one. Of the files, only one like <c>/swagger-ui-init.js</c>
     /// may.
     /// </summary>
     public static bool MayLeadToDocument(string target) =>
         !IsStatic(target) || target.Contains("init", StringComparison.Ordinal);
+
+    private static IEnumerable<string> InEach(string[] directories, string[] names) =>
+        directories.SelectMany(directory => names.Select(name => $"{directory}/{name}"));
 
     [GeneratedRegex(
         @"(?i)^[^?]*\.(css|m?js|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf|pdf|zip|gz|atom|rss|csv|mp[34]|wasm)(\?|$)")]
@@ -119,4 +127,10 @@ internal static partial class PathNames
 
     [GeneratedRegex("""(?i)url["']?\s{0,9}[:=]\s{0,9}["']([^"'\s<>]{1,200}\.(?:json|ya?ml))["']""")]
     private static partial Regex ViewerSetting { get; }
+
+    [GeneratedRegex("""\burls["']?\s{0,9}:\s{0,9}\[[^\]]{1,9000}\]""")]
+    private static partial Regex ViewerList { get; }
+
+    [GeneratedRegex("""\burl["']?\s{0,9}:\s{0,9}["']([^"'\s<>]{1,200})["']""")]
+    private static partial Regex ListedUrl { get; }
 }

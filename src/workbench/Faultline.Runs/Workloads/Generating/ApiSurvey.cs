@@ -52,7 +52,7 @@ internal sealed class ApiSurvey(Site site, UnplacedFiles files, Func<ScriptApi?>
         var apis = new List<Api>();
         Explorer.Try($"the API of {site.Name} after the login", () =>
         {
-            if (!_isDescribed && _documents.FindDenied() is { } document) apis.Add(document);
+            if (!_isDescribed) apis.AddRange(_documents.FindDenied());
             _isDescribed |= apis.Count > 0;
             apis.AddRange(Introspect([.. _silent.Keys]));
             if (known.Count + apis.Count > 0) return;

@@ -9,16 +9,17 @@ namespace Faultline.Workbench.Workloads.Sources.OpenApi;
 /// <summary>Finds the OpenAPI documents of a site: where the user says, through its pages, or at usual paths.</summary>
 internal sealed class ApiFinder(Site site)
 {
-    private const int MaxRequests = 90;
+    private const int MaxRequests = 100, MaxListed = 12;
 
     private readonly List<string> _denied = [];
 
     /// <summary>Gets the APIs that the site describes.</summary>
     public List<Api> Find()
     {
-        var given = site.Leads.Given.Select(target => FindAmong([target])).OfType<Api>().ToList();
+        var given = site.Leads.Given.SelectMany(target => FindAmong([target])).ToList();
         if (given.Count > 0) return given;
         if (ApiDocument.Parse(site.Root.Body) is { } atRoot) return [At(site, atRoot, "/")];
+        if (ListedBy(site.Root) is [_, ..] listed) return listed;
 
         var folders = site.StartPages.Select(static page => Site.TargetOf(".", page)).OfType<string>()
             .Where(static folder => folder != "/");
@@ -28,11 +29,11 @@ internal sealed class ApiFinder(Site site)
             .. site.Leads.Mentioned.Where(PathNames.MayBeDocument), .. PathNames.ApiDocuments,
             .. folders.SelectMany(static folder => PathNames.NearDocuments.Select(name => folder + name)),
         ];
-        return FindAmong([.. targets.Distinct()]) is { } found ? [found] : [];
+        return FindAmong([.. targets.Distinct()]);
     }
 
-    /// <summary>Tries the targets again that have asked for a login; null if none has a document.</summary>
-    public Api? FindDenied() => FindAmong([.. _denied]);
+    /// <summary>Tries the targets again that have asked for a login.</summary>
+    public List<Api> FindDenied() => FindAmong([.. _denied]);
 
     /// <summary>Gets a document at the path below which its routes are, or else at the one that it names.</summary>
     public static Api At(Site site, ApiDocument document, string? target = null) =>
@@ -82,20 +83,43 @@ internal sealed class ApiFinder(Site site)
         return end < 0 ? "" : rest[..end].TrimEnd().TrimEnd(',');
     }
 
-    private Api? FindAmong(List<string> targets)
+    /// <summary>Reads all documents that a page offers. Each may have another part of the API.</summary>
+    private List<Api> ListedBy(Reply page)
+    {
+        var targets = PathNames.DocumentListIn(page.Body).Select(link => Site.TargetOf(link, page)).OfType<string>()
+            .Distinct().ToList();
+        if (targets.Count > MaxListed)
+        {
+            site.Explorer.Reach.Gaps.Add(
+                $"the documents of {site.Name} after the first {MaxListed}: give --requests their URLs");
+        }
+
+        var apis = new List<Api>();
+        foreach (var target in targets.Take(MaxListed))
+        {
+            var reply = site.Read(target);
+            if (reply is { IsSuccess: true, IsHtml: false } && DocumentIn(site, reply) is { } document)
+                apis.Add(At(site, document, target));
+        }
+
+        return apis;
+    }
+
+    private List<Api> FindAmong(List<string> targets)
     {
         for (var next = 0; next < Math.Min(targets.Count, MaxRequests); next++)
         {
             var reply = site.Read(targets[next]);
             if (Site.IsDenial(reply) && !_denied.Contains(targets[next])) _denied.Add(targets[next]);
             if (!reply.IsSuccess || (reply.Body == site.Root.Body && targets.Count > 1)) continue;
-            if (!reply.IsHtml && DocumentIn(site, reply) is { } document) return At(site, document, targets[next]);
+            if (!reply.IsHtml && DocumentIn(site, reply) is { } document) return [At(site, document, targets[next])];
+            if (ListedBy(reply) is [_, ..] listed) return listed;
 
             var links = LinksOf(reply).Except(targets.Take(next + 1)).ToList();
             targets.RemoveAll(links.Contains);
             targets.InsertRange(next + 1, links);
         }
 
-        return null;
+        return [];
     }
 }
