@@ -90,6 +90,7 @@ public sealed class ConventionTests
         new(ProtocolSigns.IsGraphQl, ["{\"__typename\": 1}"], ["{\"errors\": []}"]),
         new(ProtocolSigns.UsesWebSockets, ["/socket.io/a.js"], ["https://a"]),
         new(LogNames.Includes, ["audit_events", "django_session"], ["catalogs"]),
+        new(LogNames.IsOfStatistics, ["statistics", "stats", "server-metrics"], ["states", "status"]),
         new(LogNames.IsOfMigrations, ["schema_migrations"], ["conversions"]),
         new(OutsideNames.IsKey, ["request_id", "Idempotency-Key"], ["x-request-id", "amount"]),
         new(static field => FieldNames.IsPublicKey(field, "An SSH key"), ["key"], ["title"]),

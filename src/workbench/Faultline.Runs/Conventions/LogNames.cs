@@ -8,6 +8,10 @@ internal static partial class LogNames
     /// <summary><c>audit_events</c> and <c>django_session</c> are. <c>catalogs</c> is not.</summary>
     public static bool Includes(string name) => Name.IsMatch(name);
 
+    /// <summary>Gets whether a route may have a server's figures about itself, such as its recent errors.</summary>
+    public static bool IsOfStatistics(string name) =>
+        Nouns.WordsOf(name).Any(static word => word is "statistic" or "stat" or "metric" or "diagnostic");
+
     /// <summary>
     /// Gets whether a table says how starts have gone, as <c>schema_migrations</c> does. A start that is tried again
     /// leaves more rows there.

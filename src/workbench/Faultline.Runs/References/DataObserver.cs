@@ -250,6 +250,7 @@ internal sealed class DataObserver
             IsDirect = !read.Step.IsGenerated || (shared == path.Length && shared > 0)
                 || (read.Step.Key.EndsWith('*') && _step.Objects.Contains(read.Step.Objects.LastOrDefault())),
             IsOnTheSide = read.Step.IsGenerated && _rehearsal.IsOnTheSide(subject, _step),
+            IsStatistics = read.Step.IsGenerated && LogNames.IsOfStatistics(subject),
             IsOfCallee = _callees.Contains(node),
         };
         _reads.Add((view, read.Step));

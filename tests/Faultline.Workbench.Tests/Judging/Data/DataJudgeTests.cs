@@ -210,6 +210,31 @@ public sealed class DataJudgeTests
             $"[{string.Join(',', names.Split(',').Select(name => $"{{'name':'{name}'}}"))}]".Replace('.', ',');
     }
 
+    [Theory]
+    [InlineData(true, "1", "the rows are right")]
+    [InlineData(true, "2", null)]
+    [InlineData(true, null, null)]
+    [InlineData(false, "1", null)]
+    public void Statistics_that_differ_are_excused_only_by_right_rows(bool isStatistics, string? row, string? excuse)
+    {
+        var view = new DataView(ViewKind.Read, "GET /statistics") { IsStatistics = isStatistics };
+        var once = RunWith(count: 1, row: "1");
+        var judge = DataJudge.Of(RunWith(0, "0").Data, once.Data, RunWith(2, "2").Data, looks: null);
+
+        var verdict = judge.Judge(RunWith(count: 7, row).Data, [once]);
+
+        Assert.False(verdict.LooksRight);
+        Assert.Equal(excuse, verdict.Excuse);
+
+        SerialRun RunWith(int count, string? row)
+        {
+            var run = Run($"{{'count':{count}}}", view: view);
+            if (row is null) return run;
+            var stored = new DataRecord(new DataView(ViewKind.Table, "totals"), "", [new DataField("total", row)]);
+            return run with { Data = new Observation([.. run.Data.Records, stored]) { HasRows = true } };
+        }
+    }
+
     [Fact]
     public void Two_lines_of_a_page_are_paired_by_their_positions()
     {

@@ -91,10 +91,10 @@ internal sealed record DataJudge(DataMasks Masks, IReadOnlySet<(DataView View, s
         if (verdict.Visible.All(static change => change.View.IsOnTheSide))
             return $"only `{verdict.Visible[0].View.Name}` differs, which looks like a log or a feed";
 
-        // A page mixes data with logs and messages, so its rows decide. Any other read speaks for itself.
-        var isOnlyOnPages = verdict.Visible.All(
-            static change => change.View is { Kind: ViewKind.Page } or { IsOnTheSide: true });
-        if (!isOnlyOnPages || !data.HasRows) return null;
+        // Pages and statistics mix data with logs and messages, so the rows decide. Any other read speaks for itself.
+        var isOnlyInMixedViews = verdict.Visible.All(
+            static change => change.View is { Kind: ViewKind.Page } or { IsStatistics: true } or { IsOnTheSide: true });
+        if (!isOnlyInMixedViews || !data.HasRows) return null;
         if (verdict.Visible.Any(change => HasOtherStore(change.View, data))) return null;
         if (verdict.InRows.Count == 0) return "the rows are right";
 

@@ -32,6 +32,9 @@ internal sealed record DataView(ViewKind Kind, string Name)
     /// <summary>Gets whether it is named like a log or a feed, or is a table that many operations append to.</summary>
     public bool IsOnTheSide { get; init; }
 
+    /// <summary>Gets whether it is named like statistics, which may count errors and restarts besides data.</summary>
+    public bool IsStatistics { get; init; }
+
     /// <summary>Gets whether it has the mails that a server has received.</summary>
     public bool IsMail { get; init; }
 
