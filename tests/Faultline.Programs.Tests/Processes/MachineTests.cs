@@ -34,6 +34,19 @@ public sealed class MachineTests : IDisposable
     }
 
     [Fact, Slow]
+    public void No_program_gets_a_protection_key()
+    {
+        var program = _compiler.Compile("""
+            #include <errno.h>
+            #include <sys/syscall.h>
+            #include <unistd.h>
+            int main(void) { return syscall(SYS_pkey_alloc, 0, 0) != -1 || errno != ENOSPC; }
+            """);
+
+        Assert.Equal(0, Simulated.Run(new ProgramOptions(program)).Result.ExitCode);
+    }
+
+    [Fact, Slow]
     public void The_real_machine_does_not_decide_which_pages_are_in_memory()
     {
         var program = _compiler.Compile("""

@@ -14,7 +14,7 @@ internal static class CallFilter
     private const ushort JumpIfAbove = BPF_JMP | BPF_JGT;
     private const ushort JumpIfAnySet = BPF_JMP | BPF_JSET;
 
-    private const uint NotImplemented = SECCOMP_RET_ERRNO | ENOSYS;
+    private const uint NotImplemented = SECCOMP_RET_ERRNO | ENOSYS, NoKeyLeft = SECCOMP_RET_ERRNO | ENOSPC;
 
     /// <summary>Where <c>seccomp_data</c> has these. For memory, the third argument is the protection.</summary>
     private const uint CallNumber = 0, Architecture = 4, FirstArgument = 16, ThirdArgument = 32, FourthArgument = 40;
@@ -44,6 +44,9 @@ internal static class CallFilter
             if (Processor.Own.NumberOf(row.Call) is null) continue;
             code.AddRange([new(JumpIfEqual, 0, 1, NumberOf(row.Call)), new(BPF_RET, 0, 0, SECCOMP_RET_TRACE)]);
         }
+
+        // A snapshot cannot restore a protection key, and V8 would crash at its next WebAssembly.
+        code.AddRange([new(JumpIfEqual, 0, 1, NumberOf(SystemCall.pkey_alloc)), new(BPF_RET, 0, 0, NoKeyLeft)]);
 
         // What is written through a shared map of a file can be lost.
         code.AddRange(

@@ -195,7 +195,7 @@ internal static class ProcessRows
         new(membarrier, 324, 283, Kernel),
         new(mlock2, 325, 284, Kernel),
         new(pkey_mprotect, 329, 288, Kernel),
-        new(pkey_alloc, 330, 289, Kernel),
+        new(pkey_alloc, 330, 289, Kernel, Note: "It fails with `ENOSPC`, as on a CPU without protection keys."),
         new(pkey_free, 331, 290, Kernel),
         new(rseq, 334, 293, Missing),
         new(pidfd_send_signal, 424, 424, Partial, SignalCalls.PidfdSendSignal, Note: "Flags fail with `EINVAL`."),
