@@ -66,6 +66,35 @@ public sealed class LoopTests : IDisposable
         Assert.InRange(result.VirtualTime.TotalMilliseconds, 0, 6);
     }
 
+    [Fact]
+    public void Benchmarks_end_after_few_rounds_and_many_timestamps_lose_little_time()
+    {
+        var program = _compiler.Compile("""
+            #include <time.h>
+            #include <unistd.h>
+            static double now(void) {
+              struct timespec t;
+              clock_gettime(CLOCK_MONOTONIC, &t);
+              return t.tv_sec + t.tv_nsec / 1e9;
+            }
+            static int rounds(void) {
+              int count = 0;
+              usleep(1000);
+              for (double end = now() + 0.5; now() < end;) count++;
+              return count;
+            }
+            int main(void) {
+              if (rounds() > 40000) return 1;
+              if (rounds() > 1000) return 2;
+              double start = now();
+              for (int i = 0; i < 100000; i++) now();
+              return now() - start > 3 ? 3 : 0;
+            }
+            """);
+
+        Assert.Equal(0, Simulated.Run(new ProgramOptions(program)).Result.ExitCode);
+    }
+
     /// <summary>A thread stops only after 1,000 readings, which take 3 ms. Erlang waits in this way.</summary>
     [Fact]
     public void A_thread_that_reads_the_clock_in_a_loop_gives_way_at_each_stop()

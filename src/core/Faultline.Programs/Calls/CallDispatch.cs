@@ -12,7 +12,16 @@ internal static class CallDispatch
     /// <summary>After so many readings in a row, each takes longer: loops that wait for a time must end.</summary>
     private const int ManyReadings = 16;
 
-    private const long CallTime = Machine.Microsecond;
+    private const long CallTime = Machine.Microsecond, SlowReading = 1_000 * Machine.Microsecond;
+
+    /// <summary>So many stops in a row for the clock alone show a benchmark. That is 32,000 readings.</summary>
+    private const int StopsOfBenchmark = 32;
+
+    /// <summary>After its first benchmark, so many readings show the next one of a process.</summary>
+    private const int ReadingsOfBenchmark = 200;
+
+    /// <summary>A long loop that only takes timestamps looks the same, so it must not lose much time.</summary>
+    private const int MaxSlowReadings = 3_000;
 
     /// <summary>Answers the call at which a thread has just stopped.</summary>
     /// <param name="thread">The thread.</param>
@@ -35,6 +44,13 @@ internal static class CallDispatch
         Handle(thread, error);
     }
 
+    /// <summary>Gets how often a thread may read a clock in its next turn without a stop.</summary>
+    public static int FreeReadingsOf(ProgramThread thread)
+    {
+        if (MeasuresItsSpeed(thread)) return 0;
+        return thread.Process.SlowReadings is > 0 and < MaxSlowReadings ? ReadingsOfBenchmark : ClockPage.MaxReadings;
+    }
+
     /// <summary>Tries a call again that could not be answered before.</summary>
     /// <returns>Whether the thread can go on.</returns>
     public static bool TryAgain(ProgramThread thread)
@@ -43,17 +59,33 @@ internal static class CallDispatch
         return thread.IsReady;
     }
 
+    /// <summary>Gets whether a thread computes until some time has passed, as one does to choose a hash.</summary>
+    /// <remarks>Its rounds take no virtual time, so each of its readings stops now, and takes a millisecond.</remarks>
+    private static bool MeasuresItsSpeed(ProgramThread thread) => thread.Process.SlowReadings switch
+    {
+        0 => thread.ClockStops >= StopsOfBenchmark,
+        < MaxSlowReadings => thread.ClockStops > 0,
+        _ => false,
+    };
+
     private static long TimeOf(ProgramThread thread)
     {
         if (thread.Call is not (SystemCall.clock_gettime or SystemCall.gettimeofday or SystemCall.time))
         {
-            thread.ClockReadings = 0;
+            (thread.ClockReadings, thread.ClockStops) = (0, 0);
             return CallTime;
+        }
+
+        if (thread.Process.ClockPage!.Reading.Readings >= ClockPage.MaxReadings) thread.ClockStops++;
+        if (MeasuresItsSpeed(thread))
+        {
+            thread.Process.SlowReadings++;
+            return SlowReading;
         }
 
         if (++thread.ClockReadings == 1) thread.FirstClockReading = thread.Machine.Now;
         if (thread.ClockReadings <= ManyReadings) return CallTime;
-        var most = thread.ClockReadings > 1_000 ? 1_000 * Machine.Microsecond : 3 * Machine.Microsecond;
+        var most = thread.ClockReadings > 1_000 ? SlowReading : 3 * Machine.Microsecond;
         return Math.Clamp((thread.Machine.Now - thread.FirstClockReading) / 8, CallTime, most);
     }
 

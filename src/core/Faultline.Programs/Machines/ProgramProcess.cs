@@ -83,6 +83,9 @@ internal sealed class ProgramProcess(Machine machine, ProgramHost host, int id, 
     /// <summary>Gets or sets where its program reads the time; null until the program has begun.</summary>
     public ClockPage? ClockPage { get; set; }
 
+    /// <summary>Gets or sets how many readings of a clock were slow, because it seemed to measure its speed.</summary>
+    public int SlowReadings { get; set; }
+
     /// <summary>Gets or sets the descriptor of the readiness list that it has asked last without waiting; -1 for none.</summary>
     public int PolledList { get; set; } = -1;
 

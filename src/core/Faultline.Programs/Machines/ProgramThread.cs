@@ -122,6 +122,9 @@ internal sealed class ProgramThread(Tracee tracee, int index, ProgramProcess pro
     /// <summary>Gets or sets when it read the first of them.</summary>
     public long FirstClockReading { get; set; }
 
+    /// <summary>Gets or sets how often it has used up its readings without a stop since its last other call.</summary>
+    public int ClockStops { get; set; }
+
     /// <summary>Gets or sets how many short sleeps the thread has begun since its last other call.</summary>
     public int ShortSleeps { get; set; }
 

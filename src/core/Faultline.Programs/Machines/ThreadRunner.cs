@@ -101,7 +101,8 @@ internal sealed class ThreadRunner : IRunner
         RealLimits.BeforeTurn(thread);
         thread.Sandbox.BeforeTurn(thread);
         var (now, clock, process) = (_resumedAt = _machine.Now, thread.Clock, thread.Process);
-        process.ClockPage!.Reading = new ClockReading(now, 0, clock.Date - now, clock.SinceBoot - now);
+        var readings = ClockPage.MaxReadings - CallDispatch.FreeReadingsOf(thread);
+        process.ClockPage!.Reading = new ClockReading(now, readings, clock.Date - now, clock.SinceBoot - now);
         GoShortcuts.BeforeTurn(thread);
         _functions?.BeforeTurn(thread);
         var stop = thread.Spin is { } spin ? LookAgain(thread, spin) : null;
