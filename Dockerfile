@@ -8,7 +8,8 @@ RUN bash /source/eng/release "linux-$(dpkg --print-architecture | sed s/amd64/x6
 FROM debian:12-slim
 RUN --mount=type=bind,from=build,source=/source/artifacts/release,target=/release \
     apt-get update \
-    && apt-get install -y --no-install-recommends /release/*.deb ca-certificates python3 tini \
+    && apt-get install -y --no-install-recommends /release/*.deb \
+        ca-certificates chromium-headless-shell python3 tini \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /work
 # The first process of a container cannot trace others.

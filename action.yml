@@ -56,6 +56,9 @@ runs:
       with:
         path: ${{ steps.source.outputs.directory }}
         key: ${{ steps.source.outputs.key }}
+    - name: Provide a browser
+      shell: bash
+      run: '"$GITHUB_ACTION_PATH/eng/action" browser'
     - name: Test the project
       id: test
       shell: bash

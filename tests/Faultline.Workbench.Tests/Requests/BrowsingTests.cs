@@ -38,6 +38,19 @@ public sealed class BrowsingTests : IDisposable
     }
 
     [Fact]
+    public void An_update_behind_a_link_is_another_browser()
+    {
+        var (file, link) = ($"{_folder.FullName}/real", $"{_folder.FullName}/chromium");
+        File.WriteAllText(file, "1");
+        File.CreateSymbolicLink(link, file);
+        var before = BrowserFile.Find(link, "").Identity;
+
+        File.SetLastWriteTimeUtc(file, DateTime.UnixEpoch);
+
+        Assert.Distinct([before, .. new[] { link, "none", "" }.Select(name => BrowserFile.Find(name, "").Identity)]);
+    }
+
+    [Fact]
     public void A_menu_is_opened_again_for_each_of_its_items_and_no_link_leaves_the_site()
     {
         Control menu = new(0, ControlRole.Button, "Menü");

@@ -1,5 +1,6 @@
 using Faultline.Checking.Verdicts;
 using Faultline.Workbench.Experiments;
+using Faultline.Workbench.Experiments.Caching;
 using Faultline.Workbench.Programs;
 using Faultline.Workbench.Tests.Programs;
 using Faultline.Workbench.Workloads.Sources.Browsing;
@@ -13,6 +14,8 @@ public sealed class WalkTests : IDisposable
     private const string Purchase = "POST /rest/kauf";
 
     private readonly ClusterFile _file = new();
+    private WorkloadCache? _cache;
+    private string? _project;
 
     [Theory]
     [InlineData("wrapper", Verdict.Broken)]
@@ -65,32 +68,58 @@ public sealed class WalkTests : IDisposable
         Assert.Equal([0xFF, 0xD8], Convert.FromBase64String(Assert.Single(report.Walks).Picture!)[..2]);
     }
 
+    [Fact]
+    public void It_logs_in_with_the_account_that_the_service_has_printed() => Assert.Contains(
+        Prepare("closed+printed").Report.Operations, static one => one is { Name: Purchase, Worked: true });
+
     [Theory]
     [InlineData("/no/such/browser", "which is no program")]
     [InlineData("/bin/false", "the browser has exited")]
     public void Without_a_browser_the_test_goes_on(string browser, string words) =>
         Assert.Contains(Prepare("wrapper", browser).Report.NotChecked!, gap => gap.Contains(words));
 
+    [Fact]
+    public void A_kept_workload_has_its_walk_and_belongs_to_its_browser()
+    {
+        var folder = Directory.CreateTempSubdirectory("faultline-cache-");
+        _cache = new WorkloadCache(folder.FullName);
+
+        var without = Prepare("blank", BrowserFile.None).Report;
+        var fresh = Assert.Single(Prepare("blank").Report.Walks);
+        var kept = Assert.Single(Prepare("blank").Report.Walks);
+
+        Assert.Empty(without.Walks);
+        Assert.Equal(2, folder.GetFiles().Length);
+        Assert.Equal((fresh.Summary, fresh.Picture), (kept.Summary, kept.Picture));
+        folder.Delete(recursive: true);
+    }
+
     public void Dispose() => _file.Dispose();
+
+    private string WriteProject(string features)
+    {
+        var folder = Path.Combine(Checkout.Root, "tests/Faultline.Workbench.Tests/Requests");
+        foreach (var name in (string[])["front.py", "front.html"])
+            _file.Write(name, File.ReadAllText(Path.Combine(folder, name)));
+        return _file.Write("project.yaml", $$"""
+            nodes:
+              - { name: app, command: /usr/bin/python3 -B front.py {{features}}, restart: always }
+              - { name: redis, dependency: true, command: redis-server --protected-mode no }
+            """);
+    }
 
     private ProjectTest Prepare(string features, string browser = "", string? only = null)
     {
         ProgramStore.SkipWhereImpossible();
         BrowserFile.Override.Value = browser;
         Assert.SkipWhen(browser is "" && BrowserFile.Find().Path is null, "Chromium is not installed");
-        var folder = Path.Combine(Checkout.Root, "tests/Faultline.Workbench.Tests/Requests");
-        foreach (var name in (string[])["front.py", "front.html"])
-            _file.Write(name, File.ReadAllText(Path.Combine(folder, name)));
-        var path = _file.Write("project.yaml", $$"""
-            nodes:
-              - { name: app, command: /usr/bin/python3 -B front.py {{features}}, restart: always }
-              - { name: redis, dependency: true, command: redis-server --protected-mode no }
-            """);
-        return ProjectTest.Prepare(ProgramSystem.Read(path, probes: new()).Scenario.Settings, new TestOptions
+        _project ??= WriteProject(features);
+        return ProjectTest.Prepare(ProgramSystem.Read(_project, probes: new()).Scenario.Settings, new TestOptions
         {
             Checks = TestChecks.Data,
             Only = only is null ? [] : [only],
             Threads = 1,
+            Cache = _cache,
             Cancellation = TestContext.Current.CancellationToken,
         });
     }

@@ -1,8 +1,9 @@
 """front.py FEATURES: a shop whose calls only a running page reveals. The features are joined with +.
 
 trpc: the calls are batches of tRPC, and not REST. fixed: a purchase takes a lock. closed: nobody can sign up.
-traps: one switch ends all sessions, and one closes the shop. hang, crash, windows: one button does that.
-blank: the page never draws anything.
+traps: one switch ends all sessions, one closes the shop, and one takes the right to write.
+hang, crash, windows: one button does that. blank: the page never draws anything.
+printed: the log has the account.
 """
 import contextlib
 import json
@@ -21,7 +22,7 @@ lock = threading.Lock() if "fixed" in features else contextlib.nullcontext()
 users = {"ann@example.com": "only-ann-knows"} if "closed" in features else {}
 sessions: set[str] = set()
 goods: dict[str, str] = {}
-closed = threading.Event()
+closed, revoked = threading.Event(), threading.Event()
 PAGE_TOKEN = secrets.token_hex(16)
 PROCEDURES = {
     "inhaber.anlegen": "POST inhaber", "zutritt.holen": "POST zutritt", "waren.alle": "GET waren",
@@ -51,6 +52,8 @@ def serve_stranger(call: str, body: dict[str, Any]) -> tuple[int, Any]:
 def serve_user(call: str, body: dict[str, Any]) -> tuple[int, Any]:
     if closed.is_set():
         return 503, {}
+    if revoked.is_set() and not call.startswith("GET"):
+        return 403, {}
     if call == "GET waren":
         return 200, [{"id": key, "name": name, "verkauft": int(store("GET", key))} for key, name in goods.items()]
     if call == "POST waren" and body["name"] not in goods.values():
@@ -63,8 +66,8 @@ def serve_user(call: str, body: dict[str, Any]) -> tuple[int, Any]:
         return 200, {}
     if call.startswith("DELETE waren/") and goods.pop(call.split("/")[1], None):
         return 200, {}
-    if call in ("POST sperre", "POST ruhe"):
-        (sessions.clear if call == "POST sperre" else closed.set)()
+    if trap := {"POST sperre": sessions.clear, "POST ruhe": closed.set, "POST entzug": revoked.set}.get(call):
+        trap()
         return 200, {}
     return 404, {}
 
@@ -96,4 +99,6 @@ class Handler(BaseHTTPRequestHandler):
     do_GET = do_POST = do_DELETE = serve
 
 
+if "printed" in features:
+    print("user: ann@example.com, password: only-ann-knows", flush=True)
 ThreadingHTTPServer(("", 8000), Handler).serve_forever()

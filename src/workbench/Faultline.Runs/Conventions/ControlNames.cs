@@ -54,7 +54,7 @@ internal static partial class ControlNames
     [GeneratedRegex(@"(?i)search|filter|query|\bsort|colou?r|emoji|preview|copy|download|export|help|collapse|theme")]
     private static partial Regex Showing { get; }
 
-    [GeneratedRegex("(?i)(log|sign).?(out|off)|shut.?down|restart|reboot|language|locale")]
+    [GeneratedRegex("(?i)(log|sign).?(out|off)|disconnect|shut.?down|restart|reboot|language|locale")]
     private static partial Regex Avoided { get; }
 
     [GeneratedRegex(@"(?i)name|title|descr|mail|label|subject|\*")]

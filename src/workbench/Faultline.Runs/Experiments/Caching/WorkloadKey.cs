@@ -5,11 +5,12 @@ using Faultline.Programs;
 using Faultline.Workbench.Experiments.Planning;
 using Faultline.Workbench.Files;
 using Faultline.Workbench.Runs;
+using Faultline.Workbench.Workloads.Sources.Browsing;
 using Faultline.Workbench.Workloads.Sources.Files;
 
 namespace Faultline.Workbench.Experiments.Caching;
 
-/// <summary>Names all on which a workload depends: the tool, the options, the images, and the files.</summary>
+/// <summary>Names all on which a workload depends: the tool, the browser, the options, and the files.</summary>
 /// <remarks>
 /// The trace of the run without faults covers what the project does at its start. Code that only a request loads does
 /// not show there, so each file that a service could load counts too, by its size and its time.
@@ -34,7 +35,7 @@ internal static class WorkloadKey
                 setup.Engine.Build, JsonSerializer.Serialize(setup.Settings, RunJson.Default.RunSettings),
                 project.Control.TraceHash, HttpFileWriter.Write(given.Requests), $"{given.IsComplete}", .. given.Urls,
                 .. given.Headers.Select(static header => $"{header}"), .. ProgramsOf(project).Select(Describe),
-                .. found.MentionedPaths, .. files.Select(Describe),
+                .. found.MentionedPaths, .. files.Select(Describe), BrowserFile.Find().Identity,
             ];
             return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', parts))));
         }

@@ -43,6 +43,7 @@ internal sealed class Reach(BoundCluster cluster)
     {
         var reach = new Reach(cluster) { Signs = saved.Signs };
         reach.Gaps.AddRange(saved.Gaps);
+        reach.Walks.AddRange(saved.Walks);
         foreach (var (key, operation, gap) in saved.Operations) reach._operations[key] = operation with { Gap = gap };
         foreach (var (key, sentence) in saved.ServerErrors) reach.ServerErrors[key] = sentence;
         foreach (var (key, trace) in saved.Traces) reach._traces[key] = trace;
@@ -53,7 +54,10 @@ internal sealed class Reach(BoundCluster cluster)
     public SavedReach Save(RequestList requests) => new(
         [.. _operations.Select(static pair => new SavedOperation(pair.Key, pair.Value, pair.Value.Gap))],
         [.. Gaps], Signs, [.. ServerErrors],
-        requests.Steps.Where(step => TraceOf(step) is not null).ToDictionary(KeyOfTrace, step => TraceOf(step)!));
+        requests.Steps.Where(step => TraceOf(step) is not null).ToDictionary(KeyOfTrace, step => TraceOf(step)!))
+    {
+        Walks = [.. Walks],
+    };
 
     /// <summary>Gets what a write has caused when it worked, or else another of its operation; null for none.</summary>
     public RequestTrace? TraceOf(Step step) =>

@@ -109,7 +109,11 @@ internal sealed class Browser : IDisposable
         Press("End", code: 35);
     }
 
-    public void PressEnter() => Press("Enter", code: 13, text: "\r");
+    public void PressEnter(Control field)
+    {
+        Run("refocus", field.Index);
+        Press("Enter", code: 13, text: "\r");
+    }
 
     public void PressEscape() => Press("Escape", code: 27);
 

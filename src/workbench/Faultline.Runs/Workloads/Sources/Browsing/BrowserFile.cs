@@ -22,6 +22,18 @@ internal sealed record BrowserFile(string? Path, string? Lack)
     /// <summary>Gets or sets what the tests of this flow use in the place of the variable.</summary>
     public static AsyncLocal<string?> Override { get; } = new();
 
+    /// <summary>Gets what changes when a browser is installed, updated, removed or turned off.</summary>
+    /// <remarks>A package gives the script that starts its browser a new time with each version.</remarks>
+    public string Identity
+    {
+        get
+        {
+            if (Path is null) return Lack ?? None;
+            var file = new FileInfo(File.ResolveLinkTarget(Path, returnFinalTarget: true)?.FullName ?? Path);
+            return FormattableString.Invariant($"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}");
+        }
+    }
+
     public static BrowserFile Find() => Find(
         Override.Value ?? Environment.GetEnvironmentVariable(Variable),
         Environment.GetEnvironmentVariable("PATH") ?? "");

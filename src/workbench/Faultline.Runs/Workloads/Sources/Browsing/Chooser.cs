@@ -46,7 +46,7 @@ internal sealed class Chooser(string origin)
         (page.Url, page.MayHaveChanged) = (view.Url, false);
         if (!view.IsInDialog) page.Controls = view.Controls;
         if (_clicked is not null && !HasMoved && view.Controls.Any(IsFresh))
-            _revealed[SpotOf(view.Place, _clicked)] = [.. view.Controls.Where(IsFresh)];
+            _revealed[view.SpotOf(_clicked)] = [.. view.Controls.Where(IsFresh)];
         _clicked = null;
         foreach (var link in view.Controls.Where(control => control.Link is not "" && IsAllowed(control)))
             PageAt(link.Link).Promise = Math.Max(PageAt(link.Link).Promise ?? Tried, ScoreOfLink(link));
@@ -61,7 +61,7 @@ internal sealed class Chooser(string origin)
         _sinceGain++;
         if (ControlNames.Commits(control.Name)) _unsaved = 0;
         else if (control.Role is ControlRole.Toggle or ControlRole.Item) _unsaved++;
-        _tries.Add(SpotOf(_view.Place, control));
+        _tries.Add(_view.SpotOf(control));
         _anywhere.Add(control.Key);
         _families.Add(_view.Place + control.Family);
         if (control.Link is not "") PageAt(control.Link).Tries++;
@@ -80,6 +80,15 @@ internal sealed class Chooser(string origin)
     public void Ban(Control? control)
     {
         if (control is not null) _banned.Add(control.Key);
+    }
+
+    /// <summary>Forgets the tries on a page whose writes were blocked.</summary>
+    public void Forget(string place)
+    {
+        _tries.RemoveBeginning(place + " ");
+        if (!_pages.TryGetValue(place, out var page)) return;
+        foreach (var control in page.Controls) _anywhere.Remove(control.Key);
+        (page.MayHaveChanged, page.Tries) = (true, 0);
     }
 
     /// <summary>Forgets the tries before a login, since the same pages now offer more.</summary>
@@ -108,8 +117,6 @@ internal sealed class Chooser(string origin)
         page.MayHaveChanged = false;
         return page.Url;
     }
-
-    private static string SpotOf(string place, Control control) => $"{place} {control.Key}";
 
     private KnownPage PageAt(string url)
     {
@@ -160,7 +167,7 @@ internal sealed class Chooser(string origin)
             return target is { Visits: 0, Tries: 0 } ? ScoreOfLink(control) : Tried;
         }
 
-        var spot = SpotOf(place, control);
+        var spot = control.SpotAt(place);
         if (_tries[spot] is > 0 and var tries)
         {
             // A menu is worth as much as the best of its items.
@@ -193,7 +200,7 @@ internal sealed class Chooser(string origin)
         if (ControlNames.Leaves(name)) return score;
 
         // A page may come to the same question or the same button several times.
-        var tries = _tries[SpotOf(_view.Place, control)];
+        var tries = _tries[_view.SpotOf(control)];
         var confirmsRemoval = control.Dialog is not "" && ControlNames.Removes(name);
         var confirms = control.Role == ControlRole.Button
             && (control.IsPrimary || ControlNames.MaySubmit(name) || confirmsRemoval);

@@ -25,10 +25,13 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
     /// <summary>Gets a field that has not been filled in. One that comes again empty gets a second object.</summary>
     public Control? DueField() => View.Controls.FirstOrDefault(field => field.IsField
         && _inVain[field.Name + field.Hint] < MaxFills
-        && _fills[View.Place + field.Key] < (field.Value is "" && chooser.IsFresh(field) ? MaxFills : 1));
+        && _fills[View.SpotOf(field)] < (field.Value is "" && chooser.IsFresh(field) ? MaxFills : 1));
 
     /// <summary>Keeps a field from becoming due.</summary>
-    public void Exclude(Control field) => _fills.Add(View.Place + field.Key, MaxFills);
+    public void Exclude(Control field) => _fills.Add(View.SpotOf(field), MaxFills);
+
+    /// <summary>Lets the forms of a page be filled in again.</summary>
+    public void Forget(string place) => _fills.RemoveBeginning(place + " ");
 
     /// <summary>Sends the form of a field with invented values.</summary>
     /// <param name="field">The field.</param>
@@ -49,7 +52,7 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
     {
         var start = View;
         foreach (var member in start.FieldsOf(field).DistinctBy(static member => member.Key))
-            _fills.Add(start.Place + member.Key);
+            _fills.Add(start.SpotOf(member));
 
         string? format = null;
         var clicked = new List<string>();
@@ -88,7 +91,7 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
     {
         if (button is not null) tab.Click(button);
         else if (field.Type is "" or "textarea") tab.Act("pause", static browser => browser.Wait(TypingPause));
-        else tab.Act("press Enter", static browser => browser.PressEnter());
+        else tab.Act("press Enter", browser => browser.PressEnter(View.Find(field) ?? field));
     }
 
     /// <returns>Whether it has typed anything.</returns>

@@ -82,6 +82,9 @@ internal sealed partial record Control(int Index, ControlRole Role, string Name)
     public bool IsField => !IsDisabled && Role is ControlRole.Text or ControlRole.File
         && !ControlNames.OnlyShows($"{Type} {Name} {Hint}");
 
+    /// <summary>Names it together with a page.</summary>
+    public string SpotAt(string place) => $"{place} {Key}";
+
     public bool IsBeside(Control other) => (Dialog, Form) == (other.Dialog, other.Form);
 
     private static string ShapeOf(string text) => WordWithDigit.Replace(text, "*");
@@ -126,6 +129,9 @@ internal sealed record PageView(string Url, IReadOnlyList<Control> Controls)
 
     /// <summary>Gets the same control in this view; null if it is gone.</summary>
     public Control? Find(Control earlier) => Controls.FirstOrDefault(control => control.Key == earlier.Key);
+
+    /// <summary>Names a control together with this page.</summary>
+    public string SpotOf(Control control) => control.SpotAt(Place);
 
     /// <summary>Gets the controls of the form that has a field.</summary>
     public List<Control> FormOf(Control field) => [.. Controls.Where(field.IsBeside)];

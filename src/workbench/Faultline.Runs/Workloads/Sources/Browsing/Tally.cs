@@ -12,5 +12,11 @@ internal sealed class Tally
 
     public void Remove(string name) => _counts.Remove(name);
 
+    public void RemoveBeginning(string start)
+    {
+        foreach (var name in _counts.Keys.Where(name => name.StartsWith(start, StringComparison.Ordinal)).ToList())
+            _counts.Remove(name);
+    }
+
     public void Clear() => _counts.Clear();
 }

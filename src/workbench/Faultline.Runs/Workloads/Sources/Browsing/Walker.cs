@@ -31,7 +31,11 @@ internal sealed class Walker : IDisposable
     private readonly Tab _tab;
     private readonly FormFiller _forms;
     private readonly Tally _exits = new();
-    private readonly HashSet<string> _writes = [], _blocked = [];
+    private readonly HashSet<string> _writes = [];
+
+    /// <summary>The operations that were blocked since the last write, each with its page.</summary>
+    private readonly OrderedDictionary<string, string> _blocked = [];
+
     private BrowserState _state = new("", [], null);
     private Cause? _lastWrite;
     private int _lastGain, _savedWrites, _undos, _writesAtLoad = -1;
@@ -248,18 +252,18 @@ internal sealed class Walker : IDisposable
     {
         var writes = _gateway.WritesSince(first);
         if (writes.Count == 0) return;
-        var cause = new Cause(Steps, _tab.LastControl, first);
-        if (!_lifeline.IsIntact(_tab.Browser!))
+        var worked = writes.FindAll(static write => write.HasWorked);
+        var isOlder = worked.Exists(static write => !SampleValues.IsOwn(write.Step.Url + write.Step.Body));
+        var cause = new Cause(Steps, _tab.LastControl, first, isOlder);
+        if (worked.Exists(RemovesFromAccount) || !_lifeline.IsIntact(_tab.Browser!))
         {
             Undo(cause);
             return;
         }
 
-        var worked = writes.FindAll(static write => write.HasWorked);
         if (worked.Count == 0)
         {
-            foreach (var write in writes.Where(static write => write.Reply.Status is 423 or 503))
-                _blocked.Add(write.Step.Key);
+            foreach (var write in writes.Where(IsBlocked)) _blocked[write.Step.Key] = View.Place;
             if (_blocked.Count > 1 && _lastWrite is not null) Undo(_lastWrite);
             return;
         }
@@ -274,6 +278,15 @@ internal sealed class Walker : IDisposable
         if (_writes.Count >= _savedWrites + WritesBetweenSaves) Save();
     }
 
+    /// <summary>A user may lack rights from the start, so a denial counts only after a change of older data.</summary>
+    private bool IsBlocked(PageRequest write) =>
+        write.Reply.Status is 423 or 503 || (write.IsDenied && _lastWrite is { IsOfOlderData: true });
+
+    /// <summary>Gets whether a write deletes the walk's own user, or something of it, such as its rights.</summary>
+    private bool RemovesFromAccount(PageRequest write) => write.Step.IsDeletion && _keys.Accepted is { } account
+        && Routes.SegmentsOf(write.Url) is [.., var last]
+        && Uri.UnescapeDataString(last) == _gateway.Branch.Client.Fill(account.User);
+
     private void Save()
     {
         _savedWrites = _writes.Count;
@@ -287,6 +300,12 @@ internal sealed class Walker : IDisposable
         var requests = _gateway.Requests;
         if (harm.FirstRequest < requests.Count)
             requests.RemoveRange(harm.FirstRequest, requests.Count - harm.FirstRequest);
+        foreach (var place in _blocked.Values)
+        {
+            _chooser.Forget(place);
+            _forms.Forget(place);
+        }
+
         _blocked.Clear();
         _lastWrite = null;
         if (++_undos > MaxUndos || _lifeline.ReturnBefore(harm.Step) is not { } state)
@@ -300,6 +319,6 @@ internal sealed class Walker : IDisposable
         _tab.Act("undo a step that did harm", browser => browser.Restore(state));
     }
 
-    /// <summary>A step that has written.</summary>
-    private sealed record Cause(int Step, Control? Control, int FirstRequest);
+    /// <summary>A step that has written. Its data is older if the walk has not made it up.</summary>
+    private sealed record Cause(int Step, Control? Control, int FirstRequest, bool IsOfOlderData);
 }

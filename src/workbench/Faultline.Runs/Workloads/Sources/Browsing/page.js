@@ -142,7 +142,7 @@
       || short(element.title);
     let outer = element.parentElement;
     for (let level = 0; isField && !name && outer && level < 4; level++, outer = outer.parentElement)
-      name = short(outer.innerText.replace(element.innerText, '').trim().split('\n')[0]);
+      name = short(outer.innerText.replace(element.innerText, '').split('\n').find(line => /\p{L}/u.test(line)));
     const icon = element.querySelector('[data-icon],svg,i,img');
     const ofIcon = ['data-icon', 'aria-label', 'alt', 'data-testid', 'class'].map(key => icon?.getAttribute(key));
     return name || short(ofIcon.find(Boolean)) || short(element.getAttribute('class'))
@@ -303,6 +303,9 @@
       announceChange(field);
       return false;
     },
+
+    /** @param {number} index */
+    refocus: index => targets[index].focus(),
 
     /** @param {number} index */
     choose(index) {
