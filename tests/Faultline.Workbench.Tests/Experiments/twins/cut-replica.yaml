@@ -9,7 +9,7 @@ services:
     deploy: { replicas: 2 }
     environment:
       HANDLER: |
-        nc -w 1 db 80 -e true && reply 200 '{}' || reply 500
+        printf 'GET / HTTP/1.1\r\nHost: db\r\n\r\n' | nc -w 1 db 80 | read -r _ && reply 200 '{}' || reply 500
     healthcheck: { test: [CMD, "true"] }
     x-faultline: { probe: false }
     depends_on: [db]
