@@ -17,6 +17,8 @@ public sealed class OverlapTwinTests
     [
         ("data.post-exports.race-with-job.*", "shows `status: done` instead of `status: cancelled`"),
         ("data.post-polls-votes.race.other-user.*", "of different users at once both get 200"),
+        ("data.post-imports.race-with-job.*", "`GET /imports` shows `status: done` instead of `status: cancelled`"),
+        ("data.post-webhooks-bank.redelivery", "with the same `event_id`, one after the other, both get 200"),
         ("data.post-orders.crash-after.*", "shows `invoices: 1` instead of `invoices: 2`"),
         ("data.post-photos.lost-request.kiosk.create*", "an object for which `GET /photos/*/content` gets 500"),
         ("data.put-theme.crash-after.*", "`GET /theme` still fails"),
@@ -36,11 +38,22 @@ public sealed class OverlapTwinTests
 
         Assert.True(faulty.Findings.Count == KioskBugs.Length, BoxProject.Describe(faulty));
         foreach (var (bug, finding) in KioskBugs.Zip(faulty.Findings)) Assert.Contains(bug.Words, finding.Sentence);
-        Assert.Equal("the table `invoices` has 1 row too few", faulty.Findings[2].Victim.Evidence);
+        Assert.Equal("the table `invoices` has 1 row too few", faulty.Findings[4].Victim.Evidence);
         Assert.Contains("UNIQUE constraint failed", faulty.Findings[^2].Victim.Log);
         Assert.True(correct.Verdict == Verdict.Held, BoxProject.Describe(correct));
         Assert.Equal(
             ["`GET /report` gets 500 without any fault: ZeroDivisionError: division by zero"], correct.ServerErrors!);
+    }
+
+    [Fact, Variant]
+    public void A_write_to_SQLite_races_with_another_for_its_object()
+    {
+        string[] only = ["data.post-polls-boost.race.post-polls-votes.*"];
+
+        var (faulty, correct) = (TestKiosk("wal", isFixed: false, only), TestKiosk("wal", isFixed: true, only));
+
+        Assert.Contains("`score: 1` instead of `score: 11`", Assert.Single(faulty.Findings).Sentence);
+        Assert.True(correct.Verdict == Verdict.Held, BoxProject.Describe(correct));
     }
 
     [Fact]
@@ -69,6 +82,27 @@ public sealed class OverlapTwinTests
 
         Assert.Contains(words, finding.Sentence);
         Assert.True(held.Verdict == Verdict.Held, BoxProject.Describe(held));
+    }
+
+    [Fact, Variant]
+    public void Partners_come_from_other_tables_and_a_refused_read_is_repeated()
+    {
+        (string Experiments, string Words)[] bugs =
+        [
+            ("data.post-shifts.race.post-leaves.*", "and `POST /leaves` at once both get 201"),
+            ("data.post-prints.race.same.*", "shows `state: waiting` instead of `state: done`"),
+            ("data.post-people.refusals", "after 10 `GET /people/*` have got 404"),
+            ("data.post-sales.race.post-refunds.*", "and `POST /refunds` at once get"),
+        ];
+        var only = bugs.Select(static bug => bug.Experiments).ToArray();
+
+        var (faulty, correct) = (TestRota(isFixed: false, only), TestRota(isFixed: true, only));
+
+        Assert.True(faulty.Findings.Count == bugs.Length, BoxProject.Describe(faulty));
+        foreach (var (bug, finding) in bugs.Zip(faulty.Findings)) Assert.Contains(bug.Words, finding.Sentence);
+        Assert.Contains("lock the parent row", faulty.Findings[0].Remedy);
+        Assert.Contains("in one order", faulty.Findings[^1].Remedy);
+        Assert.True(correct.Verdict == Verdict.Held, BoxProject.Describe(correct));
     }
 
     [Theory, Variant]
@@ -128,6 +162,26 @@ public sealed class OverlapTwinTests
               restart: always
               environment: { FIXED: "{{Word(isFixed)}}", JOURNAL: {{journal}} }
             """, new() { Only = only, Requests = requests, Save = save });
+    }
+
+    private static TestReport TestRota(bool isFixed, string[] only)
+    {
+        Assert.SkipUnless(Path.Exists("/usr/lib/postgresql"), "PostgreSQL is not installed");
+        using var file = new ClusterFile();
+        file.Write("rota.py", File.ReadAllText(Path.Combine(BoxProject.Folder, "twins/rota.py")));
+        return Test(file, $$"""
+            nodes:
+              - name: db
+                dependency: true
+                ready: output ready to accept connections
+                command: >-
+                  sh -c 'PATH=$(echo /usr/lib/postgresql/*/bin):$PATH; initdb -N -U app -D pg
+                  && echo host all all all trust >>pg/pg_hba.conf && exec postgres -D pg -h 0.0.0.0 -k /tmp'
+              - name: app
+                command: /usr/bin/python3 rota.py
+                after: [db]
+                environment: { FIXED: "{{Word(isFixed)}}" }
+            """, new() { Only = only, Requests = Path.Combine(BoxProject.Folder, "twins/rota.http") });
     }
 
     private static TestReport Test(ClusterFile file, string nodes, TestOptions options)

@@ -75,6 +75,18 @@ public sealed class PredictionTests
         Assert.Equal(strength, conflict.Strength);
     }
 
+    [Theory]
+    [InlineData("select 1 from a where n > 3; insert into b (n) values (1)", true)]
+    [InlineData("select 1 from c where n > 3; insert into b (n) values (1)", false)]
+    public void Two_writes_that_check_each_other_are_partners(string statements, bool expected) =>
+        Assert.Equal(expected, Conflicts("select 1 from b where n > 3; insert into a (n) values (1)", statements));
+
+    [Theory]
+    [InlineData("update b set n = n + 1; update a set n = n + 1; commit", true)]
+    [InlineData("update a set n = n + 1; update b set n = n + 1; commit", false)]
+    public void Two_writes_that_lock_in_different_orders_are_partners(string statements, bool expected) =>
+        Assert.Equal(expected, Conflicts("update a set n = n + 1; update b set n = n + 1; commit", statements));
+
     [Fact]
     public void A_row_of_PostgreSQL_keeps_null_apart_from_an_empty_text() => Assert.Equal(
         ["1", null, "", "a \"b\", (c) \\", null], PostgresLog.ValuesIn("""(1,,"","a ""b"", (c) \\",)"""));
@@ -108,6 +120,10 @@ public sealed class PredictionTests
             Assert.True(error is null, $"seed {seed}: {error}\n{text}");
         }
     }
+
+    private static bool Conflicts(string own, string other) => Conflict.Between(
+        new Step("a", "POST", "http://app/a"), ModelOf(own.Split("; ")),
+        new Step("b", "POST", "http://app/b"), ModelOf(other.Split("; "))).IsPossible;
 
     private static MadeCall CallOf(string sql)
     {

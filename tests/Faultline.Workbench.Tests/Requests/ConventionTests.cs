@@ -91,6 +91,8 @@ public sealed class ConventionTests
         new(ProtocolSigns.UsesWebSockets, ["/socket.io/a.js"], ["https://a"]),
         new(LogNames.Includes, ["audit_events", "django_session"], ["catalogs"]),
         new(LogNames.IsOfStatistics, ["statistics", "stats", "server-metrics"], ["states", "status"]),
+        new(WebhookNames.ShowsDeliveries, ["GET /webhook-events", "received_count"], ["GET /payments amount"]),
+        new(StateNames.IsCancelled, ["CANCELED", "aborted"], ["cancelling"]),
         new(LogNames.IsOfMigrations, ["schema_migrations"], ["conversions"]),
         new(OutsideNames.IsKey, ["request_id", "Idempotency-Key"], ["x-request-id", "amount"]),
         new(static field => FieldNames.IsPublicKey(field, "An SSH key"), ["key"], ["title"]),

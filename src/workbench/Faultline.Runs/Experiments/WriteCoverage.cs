@@ -71,6 +71,7 @@ public sealed record WriteCoverage([property: JsonPropertyOrder(1)] IReadOnlyLis
         DataCheckKind.Stall => "stalls",
         DataCheckKind.Refusal => "refusals",
         DataCheckKind.Replicas => "replicas",
+        DataCheckKind.Redelivery => "redeliveries",
         _ => "graceful stops",
     };
 
@@ -162,4 +163,7 @@ public enum DataCheckKind
 
     /// <summary>It is compared with a run that has only one replica.</summary>
     Replicas,
+
+    /// <summary>It receives the event of a webhook, which comes twice.</summary>
+    Redelivery,
 }

@@ -63,7 +63,7 @@ internal enum DataBug
     /// <summary>A list shows an object that cannot be opened.</summary>
     Unreadable,
 
-    /// <summary>Each replica does the work.</summary>
+    /// <summary>Each replica does the work, or each delivery of an event.</summary>
     Repeated,
 
     /// <summary>Refused requests use something up.</summary>

@@ -112,6 +112,14 @@ internal sealed class VariedReferences(OperationStudy study)
         return afterCrash.Look();
     }
 
+    /// <summary>Gets all records that show between the operation's durable calls.</summary>
+    public Observation LookBetweenWrites()
+    {
+        const int mostLooks = 4;
+        var looks = study.Durable.Skip(1).TakeLast(mostLooks).Select(call => LookBefore(call.Point));
+        return new([.. looks.OfType<Observation>().SelectMany(static data => data.Records)]);
+    }
+
     /// <summary>An experiment that waits has looked before, which takes a message from a page.</summary>
     private static void WaitAsAnExperiment(DataTrial trial)
     {

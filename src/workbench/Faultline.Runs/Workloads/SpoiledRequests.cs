@@ -17,7 +17,8 @@ internal static class SpoiledRequests
         var ids = Expressions.Split(step.Url + step.Body).Where(static part => part.IsExpression)
             .Where(static part => part.Text.Contains(Expressions.Response, StringComparison.Ordinal));
         if (ids.Select(static part => part.Text.Trim()).LastOrDefault() is not { } id) yield break;
-        var missing = Unused(client.Fill(Expressions.Of(id)));
+        var known = client.Fill(Expressions.Of(id));
+        var missing = known == Expressions.Of(id) ? UnusedNumber : Unused(known);
         yield return step with { Url = Replace(step.Url), Body = Replace(step.Body) };
 
         string Replace(string text) => Expressions.Replace(text, content => content == id ? missing : null);

@@ -22,6 +22,9 @@ SCHEMA = f"""
     create table if not exists seats (id integer primary key);
     create table if not exists polls (id integer primary key, score integer);
     create table if not exists voters (name text);
+    create table if not exists imports (id integer primary key, status text);
+    create table if not exists wallets as select 0 as balance;
+    create table if not exists events (id text primary key);
 """
 
 
@@ -61,8 +64,34 @@ def tag(db):
     return 200, {}
 
 
-def cancel(db, number):
-    sql = "update exports set status = 'cancelled' where id = ? and status != 'done'"
+def receive(db, event):
+    db.execute("begin immediate")
+    if db.execute("insert or ignore into events values (?)", [event]).rowcount or not FIXED:
+        db.execute("update wallets set balance = balance + 5")
+    db.execute("commit")
+    return 200, {}
+
+
+def start_import(db):
+    number = db.execute("insert into imports (status) values ('running')").lastrowid
+    threading.Timer(1, finish_import, [number]).start()
+    return 202, {"id": number}
+
+
+def finish_import(number):
+    condition = "and status = 'running'" if FIXED else ""
+    with connect() as db:
+        db.execute(f"update imports set status = 'done' where id = ? {condition}", [number])
+
+
+def boost(db, number):
+    score = rows(db, "select * from polls where id = ?", number)[0]["score"]
+    db.execute(f"update polls set score = {'score' if FIXED else score} + 10 where id = ?", [number])
+    return 200, {}
+
+
+def cancel(db, table, number):
+    sql = f"update {table} set status = 'cancelled' where id = ? and status != 'done'"
     return (200 if db.execute(sql, [number]).rowcount else 409), {}
 
 
@@ -117,7 +146,7 @@ def load(name):
         return json.load(file)
 
 
-def route(db, request, user):
+def route(db, request, user, body):
     match request:
         case ["POST", "orders"]:
             return order(db)
@@ -129,8 +158,14 @@ def route(db, request, user):
             return tag(db)
         case ["POST", "exports"]:
             return 202, {"id": db.execute("insert into exports (status) values ('queued')").lastrowid}
-        case ["POST", "exports", number, "cancel"]:
-            return cancel(db, number)
+        case ["POST", "exports" | "imports" as table, number, "cancel"]:
+            return cancel(db, table, number)
+        case ["POST", "imports"]:
+            return start_import(db)
+        case ["POST", "webhooks", "bank"]:
+            return receive(db, json.loads(body)["event_id"])
+        case ["POST", "polls", number, "boost"]:
+            return boost(db, number)
         case ["POST", "photos"]:
             return upload(db)
         case ["GET", "photos", number, "content"]:
@@ -148,17 +183,18 @@ def route(db, request, user):
             return 200, load("theme.json")
         case ["GET", "report"]:
             return 200, 1 / 0
-        case ["GET", "posts" | "tags" | "exports" | "photos" | "seats" | "polls" as table]:
+        case ["GET", "posts" | "tags" | "exports" | "photos" | "seats" | "polls" | "imports" | "wallets" as table]:
             return 200, rows(db, f"select * from {table}")
     return 404, {}
 
 
 class Handler(BaseHTTPRequestHandler):
     def serve(self):
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        request = [self.command, *self.path.split("/")[1:]]
         try:
             with connect() as db:
-                status, body = route(db, [self.command, *self.path.split("/")[1:]], self.headers["Authorization"])
+                status, body = route(db, request, self.headers["Authorization"], sent)
         except Exception:
             traceback.print_exc()
             status, body = 500, {}

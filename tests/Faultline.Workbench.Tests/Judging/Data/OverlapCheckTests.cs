@@ -1,6 +1,7 @@
 using Faultline.Model.Nodes;
 using Faultline.Programs.Protocols;
 using Faultline.Programs.Sessions;
+using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Judging;
 using Faultline.Workbench.Judging.Data;
 using Faultline.Workbench.Workloads;
@@ -144,6 +145,49 @@ public sealed class OverlapCheckTests
 
         Assert.Equal(expected, OutcomeOf(new RepeatedWork(Write, ["a", "b"], verdict)));
     }
+
+    [Theory]
+    [InlineData("cancelled", "done", "finding")]
+    [InlineData("cancelled", "cancelled", "passed")]
+    [InlineData("cancelled", "cleaned", "passed")]
+    [InlineData("cancelling", "done", "passed")]
+    public void A_job_that_shows_as_cancelled_must_not_finish(string shown, string end, string expected)
+    {
+        var verdict = Judge("{}", Body("done"), Body("done")).Judge(Run(Body(end)).Data, [Run(Body(shown))]);
+
+        Assert.Equal(expected, OutcomeOf(new IgnoredCancellation(Write, "", verdict, Run(Body("done")).Data)));
+
+        static string Body(string state) => $"{{'state':'{state}'}}";
+    }
+
+    /// <summary>One delivery sets the field to 1, and makes the request.</summary>
+    [Theory]
+    [InlineData("balance", "{'balance':2}", "", "finding")]
+    [InlineData("balance", "{'balance':1}", "", "passed")]
+    [InlineData("balance", "{'balance':1}", "charges", "finding")]
+    [InlineData("balance", "{'balance':1}", "mail/send", "note")]
+    [InlineData("events", "{'events':2}", "", "note")]
+    public void A_second_delivery_must_not_repeat_work(string field, string twice, string request, string expected)
+    {
+        var (never, once) = (Run($"{{'{field}':0}}"), Run($"{{'{field}':1}}", request));
+        var data = Run(twice, $"{request} {request}").Data;
+        var judge = DataJudge.Of(never.Data, once.Data, data, looks: null);
+
+        var evidence = new RedeliveredEvent(Write, "", judge.Judge(data, [once]), judge.Judge(once.Data, [never]));
+
+        Assert.Equal(expected, OutcomeOf(evidence));
+    }
+
+    [Theory]
+    [InlineData("POST /webhooks/stripe", "", "id type data", "id")]
+    [InlineData("POST /api/payment-callback", "", "eventId amount", "eventId")]
+    [InlineData("POST /hooks/{source}", "X-Shop-Delivery", "ref", "X-Shop-Delivery")]
+    [InlineData("POST /webhooks/stripe", "", "id amount", null)]
+    [InlineData("POST /webhooks", "", "url type", null)]
+    [InlineData("POST /webhooks/{id}/test", "", "event_id", null)]
+    [InlineData("POST /tickets", "", "event_id", null)]
+    public void An_event_needs_a_receiver_and_an_id(string route, string header, string fields, string? id) =>
+        Assert.Equal(id, WebhookNames.EventIdIn(route, [header], fields.Split(' ')));
 
     private static FailedOverlap Failure(Reply reply, int serial) =>
         new(Write, "two at once", reply, new([[new Reply(201, ""), new Reply(serial, "")]]));

@@ -74,11 +74,14 @@ internal sealed class DisturbedWrite(ScriptedRun run, DataTrial trial, DataStory
     /// <summary>Gets by how often each write of the job has taken effect more than usual.</summary>
     private List<int> CountExtraWrites()
     {
-        var made = _study.CallsSince(trial.Session, trial.Start)
-            .Where(call => _study.Rehearsal.IsWork(call) && !(IsLost && call.Point == run.Script.Call));
+        var calls = _study.CallsSince(trial.Session, trial.Start);
+        var lost = IsLost ? calls.Find(call => call.Point == run.Script.Call) : null;
+        var made = calls.Where(call => _study.Rehearsal.IsWork(call) && !IsUndone(call));
         var counts = made.CountBy(static call => call.Name).ToDictionary();
         var usual = _study.Sent.Calls.Where(_study.Matters).CountBy(static call => call.Name);
         return [.. usual.Select(write => counts.GetValueOrDefault(write.Key) - write.Value)];
+
+        bool IsUndone(MadeCall call) => call == lost || (lost?.Transaction is { } open && call.Transaction == open);
     }
 
     private Observation? LookHalfway()

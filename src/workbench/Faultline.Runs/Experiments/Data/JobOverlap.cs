@@ -76,8 +76,8 @@ internal sealed class JobOverlap(ScriptedRun run, string stage)
     /// <param name="afterPartner">The data right after that; null if the partner has waited for the job.</param>
     private ScriptEvidence CompareData(string events, Reply reply, Observation? afterPartner)
     {
-        // A job may rightly change what it finds when it begins, unless that is gone.
-        if (!Page.Acknowledges(reply) || (IsBeforeJob && !Partner.IsDeletion)) return ScriptEvidence.AsUsual;
+        if (!Page.Acknowledges(reply)) return ScriptEvidence.AsUsual;
+        if (IsBeforeJob && !Partner.IsDeletion) return CompareWithRequest(events, reply, afterPartner);
         var allowed = Orders.Where(static order => Page.Acknowledges(order.Replies[^1]));
         if (!allowed.Any() || afterPartner is { Failed: [_, ..] }) return ScriptEvidence.AsUsual;
 
@@ -94,5 +94,12 @@ internal sealed class JobOverlap(ScriptedRun run, string stage)
         };
 
         DataVerdict? Compare(Observation? data) => data is null ? null : comparison.Compare(data, [verdict.Nearest]);
+    }
+
+    private ScriptEvidence CompareWithRequest(string events, Reply reply, Observation? afterPartner)
+    {
+        if (afterPartner is null) return ScriptEvidence.AsUsual;
+        var verdict = _study.Judge.Judge(_trial.Look(), [new SerialRun(run.Moves, [reply], afterPartner)]);
+        return new IgnoredCancellation(_story.Facts, events, verdict, _study.Once.Data);
     }
 }

@@ -63,6 +63,7 @@ internal sealed class Overlap(ScriptedRun run, TimeSpan pause)
         var comparison = new DataComparison(trial, hasFailure)
         {
             Hasty = complete.Select(order => _study.RunHastily([.. _lead, .. order])),
+            Halfway = new(_study.Varied.LookBetweenWrites),
         };
         var verdict = comparison.Await(allowed, ifGivenUp: RunsOf(shorter));
         var race = new RacedWrite(_story.Facts, first, second, verdict)

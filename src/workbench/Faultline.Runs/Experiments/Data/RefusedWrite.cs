@@ -9,11 +9,14 @@ using Faultline.Workbench.Workloads;
 namespace Faultline.Workbench.Experiments.Data;
 
 /// <summary>Sends a request without its fields, for a missing object, and once too often: each many times.</summary>
+/// <remarks>It does the same with a read of a missing object, and with what the workload has seen refused.</remarks>
 /// <param name="run">The experiment.</param>
 internal sealed class RefusedWrite(ScriptedRun run)
 {
     /// <summary>Most pools are smaller than the first. While connections pile up, it goes on to the second.</summary>
     private const int Usual = 32, Most = 256;
+
+    private const int MaxReads = 2;
 
     /// <summary>A lock that is kept on purpose has usually expired after so long.</summary>
     private static readonly TimeSpan SecondLook = TimeSpan.FromSeconds(20);
@@ -25,18 +28,29 @@ internal sealed class RefusedWrite(ScriptedRun run)
     public ScriptEvidence Perform()
     {
         if (run.Branch.Client.Copy().Prepare(_study.Step) is not { } valid) return ScriptEvidence.NoEffect;
-        var spoiled = SpoiledRequests.Of(_study.Step, run.Branch.Client).Select(run.Branch.Client.Copy().Prepare);
-        foreach (var request in spoiled.OfType<NodeRequest>())
-            if (Repeat(request) is { } evidence)
+        foreach (var step in ListMistakes())
+            if (run.Branch.Client.Copy().Prepare(step) is { } request && Repeat(request, step) is { } evidence)
                 return evidence;
 
         if (_study.Limit is not { } limit) return ScriptEvidence.AsUsual;
         for (var sent = 0; sent < limit; sent++) run.Branch.Send(valid);
-        return Repeat(valid) ?? ScriptEvidence.AsUsual;
+        return Repeat(valid, _study.Step) ?? ScriptEvidence.AsUsual;
+    }
+
+    private List<Step> ListMistakes()
+    {
+        var (own, requests) = (_study.Step, run.Rehearsal.Requests);
+        var reads = requests.Steps.Where(step => step is { IsRead: true, IsQuery: false, User: "" })
+            .Where(step => NewObjects.IdIn(step, own, requests) is not null).DistinctBy(static step => step.Key)
+            .Take(MaxReads).ToList();
+        var seen = run.Rehearsal.Sent.Where(static sent => Page.StatusOf(sent.Reply) is >= 400 and < 500)
+            .Where(sent => reads.Prepend(own).Any(step => step.Key == sent.Step.Key))
+            .DistinctBy(static sent => (sent.Step.Key, sent.Reply.Status)).Select(static sent => sent.Step);
+        return [.. reads.Prepend(own).SelectMany(step => SpoiledRequests.Of(step, run.Branch.Client)), .. seen];
     }
 
     /// <returns>Null if the request is accepted, or the service works afterwards.</returns>
-    private RepeatedRefusal? Repeat(NodeRequest request)
+    private RepeatedRefusal? Repeat(NodeRequest request, Step step)
     {
         // An earlier request may have been accepted, and have left data on which the read fails.
         var read = FindRead();
@@ -53,7 +67,7 @@ internal sealed class RefusedWrite(ScriptedRun run)
 
         var keepsConnections = CountOpen(start) > count / 2;
         var hasFailed = RepeatedRefusal.IsDown(last) && !RepeatedRefusal.IsDown(first);
-        var (probe, operation) = hasFailed ? (request, _study.Step.Operation) : read;
+        var (probe, operation) = hasFailed ? (request, step.Operation) : read;
         if (probe is null) return null;
 
         List<Reply> replies = [hasFailed ? last : run.Branch.Send(probe)];
@@ -62,6 +76,7 @@ internal sealed class RefusedWrite(ScriptedRun run)
         replies.Add(run.Branch.Send(probe));
         return new RepeatedRefusal(new DataStory(run).Facts, first, count, operation, replies)
         {
+            Refused = step.Operation,
             KeepsConnections = keepsConnections,
             Log = Aftermath.LogOf(run, start),
         };

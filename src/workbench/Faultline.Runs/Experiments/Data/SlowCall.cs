@@ -13,7 +13,8 @@ internal sealed class SlowCall() : DataKind("slow")
     /// <summary>The time for which a call or a connection is merely slow.</summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(2);
 
-    private const string Advice = "hand the job over only after the commit, or store it in the same transaction";
+    private const string Advice = "store the job in the same transaction, or hand it over only after the commit "
+        + "and let a periodic job hand over those that were missed";
 
     private const int MaxCalls = 2;
 

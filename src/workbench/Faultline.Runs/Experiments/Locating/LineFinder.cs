@@ -32,7 +32,8 @@ internal sealed class LineFinder(Testbed testbed)
     public FoundLines Find(ChosenExperiment chosen, Finding finding)
     {
         if (chosen.Experiment.Script?.Call is { IsLocal: true }) return FoundLines.OfLocalCall;
-        if (chosen.Experiment.Kind is ReplicaCount or Refusals or StandbyLag) return FoundLines.WithoutDecisiveCall;
+        if (chosen.Experiment.Kind is ReplicaCount or Redelivery or Refusals or StandbyLag)
+            return FoundLines.WithoutDecisiveCall;
         try
         {
             return finding.Story?.Symptom is not null && chosen.Experiment is { Kind: DataKind, Script: { } script }

@@ -31,7 +31,7 @@ internal static class Catalog
 
     private static readonly DataKind[] Data =
     [
-        new ReplicaCount(), new Race(), new JobRace(), new SlowCall(), new StandbyLag(),
+        new ReplicaCount(), new Redelivery(), new Race(), new JobRace(), new SlowCall(), new StandbyLag(),
         new BrokenWrite("lost-request", CallBreak.LostRequest), new BrokenWrite("closed", CallBreak.Closed),
         new BrokenWrite("lost-response", CallBreak.LostResponse), new BrokenWrite("crash-after", CallBreak.CrashAfter),
         new BrokenWrite("crash-before", CallBreak.CrashBefore), new StaleRead(), new LongPause(), new StoppedJob(),

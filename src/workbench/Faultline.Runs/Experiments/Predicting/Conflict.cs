@@ -1,3 +1,4 @@
+using Faultline.Workbench.Judging.Data;
 using Faultline.Workbench.Workloads;
 
 namespace Faultline.Workbench.Experiments.Predicting;
@@ -30,6 +31,10 @@ internal sealed record Conflict(Step Partner, int Strength, int SharedObjects, i
                 strength = Math.Max(strength, StrengthOf(OfCheck, read.Meets(change)));
         }
 
+        if (ChecksEachOther(own, other) || LocksCrosswise(own, other)) strength = Math.Max(strength, OfRow + OfCheck);
+
+        // The calls to SQLite and to files name no rows, so only the requests tell what they have in common.
+        if (own.IsLocal && !partner.IsDeletion && shared > 0) strength = Math.Max(strength, OfCheck);
         return new Conflict(partner, strength, shared, other.Writes.Count);
 
         // Two requests that name one object probably meet in its row, even if they select it by other columns.
@@ -50,6 +55,23 @@ internal sealed record Conflict(Step Partner, int Strength, int SharedObjects, i
         var address = other.Url.Split('?')[0].TrimEnd('/');
         if (other.Method != "DELETE") address = address[..Math.Max(0, address.LastIndexOf('/'))];
         return other.IsDeletion && $"{step.Url.Split('?')[0]}/".StartsWith($"{address}/", StringComparison.Ordinal);
+    }
+
+    /// <summary>Write skew: each checks a table that only the other writes, as shifts and leaves do.</summary>
+    private static bool ChecksEachOther(OperationModel own, OperationModel other)
+    {
+        return Checks(own, other) && Checks(other, own);
+
+        static bool Checks(OperationModel reader, OperationModel writer) => reader.Checks
+            .Where(read => reader.Writes.All(write => write.Table != read.Table))
+            .Any(read => writer.Writes.Any(write => read.Meets(write) != Meeting.Never));
+    }
+
+    /// <summary>A deadlock: both lock rows of two tables in one transaction, and begin with different ones.</summary>
+    private static bool LocksCrosswise(OperationModel own, OperationModel other)
+    {
+        var (first, second) = (new CallOrder(own.Calls).LockedTables, new CallOrder(other.Calls).LockedTables);
+        return !first.Intersect(second).SequenceEqual(second.Intersect(first));
     }
 
     /// <summary>A deletion may only mark its row. The counters that it corrects are not its object.</summary>

@@ -75,8 +75,8 @@ internal sealed class Forecast
     {
         var writers = model.Accesses.Select(static access => access.Table).Distinct()
             .SelectMany(table => _writersOfTable[table]);
-        var deletions = _writes.Values.Select(static write => write.Step)
-            .Where(other => !model.IsExact && other.IsDeletion && MayBePartner(other));
-        return writers.Concat(deletions).DistinctBy(static other => other.Name);
+        var unseen = _writes.Values.Select(static write => write.Step)
+            .Where(other => (model.IsLocal || (!model.IsExact && other.IsDeletion)) && MayBePartner(other));
+        return writers.Concat(unseen).DistinctBy(static other => other.Name);
     }
 }

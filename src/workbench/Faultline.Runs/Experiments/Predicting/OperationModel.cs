@@ -38,6 +38,9 @@ internal sealed class OperationModel
     /// <summary>Gets whether all its writes are SQL, so that it knows their rows and columns.</summary>
     public bool IsExact => Durable.Count > 0 && Durable.All(static call => call.IsSql);
 
+    /// <summary>Gets whether it writes only to SQLite or to files.</summary>
+    public bool IsLocal => Durable.Count > 0 && Durable.All(static call => call.IsLocal);
+
     /// <summary>Gets the reads without a lock on which its first write probably depends.</summary>
     public IEnumerable<Access> Checks => Accesses.TakeWhile(static access => access.Kind == AccessKind.Read)
         .TakeLast(Writes.Count == 0 ? 0 : LastReads).Where(static read => !read.Locks);

@@ -18,6 +18,9 @@ internal sealed record CallOrder(IReadOnlyList<MadeCall> Calls)
     /// <summary>Gets whether its first write changes existing rows.</summary>
     public bool UpdatesFirst => Calls.FirstOrDefault(CallEffects.IsWrite) is { } first && IsChange(first);
 
+    /// <summary>Gets whether all its writes add rows, so that it changes none that it could lock.</summary>
+    public bool OnlyInserts => !Calls.Any(IsChange);
+
     /// <summary>Gets whether any read comes before its last write.</summary>
     public bool ReadsThenWrites =>
         Calls.SkipWhile(static call => call.IsWrite() || call.SubjectOf() is null).Any(CallEffects.IsWrite);

@@ -7,7 +7,7 @@ namespace Faultline.Workbench.Judging.Data;
 /// </remarks>
 /// <param name="Judge">The judge of the experiment.</param>
 /// <param name="Finished">References in which each request has finished.</param>
-/// <param name="Halfway">The data if the work stops at the fault and nothing reacts; null if there is no fault.</param>
+/// <param name="Halfway">What shows if the work stops early and nothing reacts; null if it cannot.</param>
 internal sealed record GivenUpWork(DataJudge Judge, IReadOnlyList<SerialRun> Finished, Lazy<Observation?> Halfway)
 {
     /// <summary>Gets why wrong data is only given-up work; null if it is not.</summary>

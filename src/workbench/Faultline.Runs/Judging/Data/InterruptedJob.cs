@@ -10,6 +10,9 @@ namespace Faultline.Workbench.Judging.Data;
 /// <param name="Verdict">How the data differs from the nearest order in which the request is acknowledged.</param>
 internal sealed record InterruptedJob(WriteFacts Write, string Events, DataVerdict Verdict) : ScriptEvidence
 {
+    public const string JobAdvice =
+        "let the job write only its own fields, and only if the object is still as it was: UPDATE … WHERE status = …";
+
     /// <summary>Gets how the data has differed from that order before the request; null if that is unknown.</summary>
     public required Lazy<DataVerdict?> BeforeRequest { get; init; }
 
@@ -31,8 +34,7 @@ internal sealed record InterruptedJob(WriteFacts Write, string Events, DataVerdi
         wrong = wrong with { InRows = [.. Verdict.InRows.Where(row => fields.Contains(row.Field))] };
         var advice = AfterRequest is null
             ? "put the check of the state into the request's own write, as in UPDATE … WHERE status = …"
-            : "let the job write only its own fields, and only if the object is still as it was: "
-                + "UPDATE … WHERE status = …";
+            : JobAdvice;
         var sentence = $"{Events}, and then {WriteFacts.Clearest(wrong)}";
         return Write.Accuse(wrong, DataBug.Race, sentence, advice, isAcknowledged: true);
     }

@@ -126,12 +126,19 @@ internal sealed record RacedWrite(WriteFacts Write, Rival First, Rival Second, D
             return "lock the object, or add a foreign key, so that it cannot be deleted in between";
         if (Write.UsesSqlite)
             return "read and write in one transaction that begins with BEGIN IMMEDIATE, or in one statement";
-        if (!Write.UsesSql)
-            return "make the read and the write one atomic step: a conditional write, a script, "
-                + "or a lock that all replicas share";
         var hasExtraRow = Verdict.InRows is [var row, ..]
             ? row.Surplus > 0
             : Verdict.Visible.Any(static change => change.Surplus > 0);
+        if (!Write.UsesSql)
+        {
+            return hasExtraRow && !HasLead && Write.Order is { ReadsThenInserts: true, ReadsThenUpdates: false }
+                ? "add a unique index, and insert with an upsert"
+                : "make the read and the write one atomic step: a conditional write, a script, "
+                    + "or a lock that all replicas share";
+        }
+
+        if (First.Step.Key != Second.Step.Key && Write.Order is { OnlyInserts: true, ReadsThenWrites: true })
+            return "in both requests, lock the parent row before the check (SELECT … FOR UPDATE)";
         var isExclusive = SerialRefusal is not null && !HasLead;
 
         // A request that checks and changes one row has that row to lock, whatever else it inserts.

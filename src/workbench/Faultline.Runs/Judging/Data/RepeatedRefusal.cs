@@ -12,6 +12,9 @@ namespace Faultline.Workbench.Judging.Data;
 internal sealed record RepeatedRefusal(
     WriteFacts Write, Reply Refusal, int Count, string Probe, IReadOnlyList<Reply> Replies) : ScriptEvidence
 {
+    /// <summary>Gets the refused operation: the write itself, or a read of its objects.</summary>
+    public string Refused { get; init; } = Write.Operation;
+
     /// <summary>Gets whether the refused requests have left more connections open than there were before.</summary>
     public bool KeepsConnections { get; init; }
 
@@ -24,7 +27,7 @@ internal sealed record RepeatedRefusal(
     public override ScriptResult Judge()
     {
         if (!Replies.All(IsDown)) return ScriptResult.Passed;
-        var requests = Count == 1 ? $"one `{Write.Operation}` has" : $"{Count} `{Write.Operation}` have";
+        var requests = Count == 1 ? $"one `{Refused}` has" : $"{Count} `{Refused}` have";
         var sentence = $"after {requests} got {Page.OutcomeOf(Refusal)}, "
             + $"`{Probe}` gets {Page.OutcomeOf(Replies[^1])}";
         var advice = KeepsConnections
