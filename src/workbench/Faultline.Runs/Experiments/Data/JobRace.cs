@@ -43,13 +43,14 @@ internal sealed class JobRace() : DataKind("race-with-job")
         new JobOverlap(run, WordsOf(run.Call)).Perform();
 
     /// <summary>Gets the writes of the new object, and then those of the objects that the request names.</summary>
+    /// <remarks>The deletion of an object comes before those of its parts, which have longer paths.</remarks>
     private static IEnumerable<Move> PartnersOf(OperationStudy study)
     {
         var (step, requests) = (study.Step, study.Rehearsal.Requests);
         var writes = requests.Steps
             .Where(static other => other is { IsRead: false, IsLogin: false, User: "", Variant: null })
             .Where(other => other.Key != step.Key && !OperationNames.IsLogout(other.Key))
-            .OrderBy(static other => !other.IsDeletion).ToList();
+            .OrderBy(static other => (!other.IsDeletion, other.Key.Count('/'))).ToList();
         var ofNew = writes.Where(other => NewObjects.IdIn(other with { Body = "" }, step, requests) is not null);
         var ofNamed = writes.Where(other => ChangesObject(other) && step.Objects.Contains(ObjectOf(other)));
         return ofNew.Select(other => (other.Key, Move: new Move(other.Name) { NewObjectOf = step.Name }))
