@@ -45,6 +45,9 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             yield return Plan(call) with
             {
                 CoveredBy = cover is null ? null : subject.Prefix + cover,
+                Resembles = how == CallBreak.CrashAfter && index < durable.Count - 1
+                    ? subject.Prefix + LossAfter(index)
+                    : null,
                 CanWait = !FindsMuch(call) || IsCostlyJob(project, study, call),
             };
         }
@@ -54,6 +57,8 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
             new ExperimentScript(study.Rehearsal.Text) { Call = call.Point });
 
         string SuffixOf(MadeCall call) => $"{project.NameOf(call.Point.Caller)}.{SlugOf(call.Point)}";
+
+        string LossAfter(int index) => $"lost-request.{SuffixOf(durable[index + 1])}";
 
         // Work is left half done between two durable calls, and a driver repeats only what it has sent by itself.
         bool FindsMuch(MadeCall call) => how switch
@@ -68,8 +73,7 @@ internal sealed class BrokenWrite(string name, CallBreak how) : DataKind(name)
         {
             CallBreak.LostResponse when call.IsSql => $"closed.{SuffixOf(call)}",
             CallBreak.CrashAfter when index == durable.Count - 1 && call.ExpectsResponse => $"closed.{SuffixOf(call)}",
-            CallBreak.CrashAfter when index < durable.Count - 1 && IsTooCostly(call) =>
-                $"lost-request.{SuffixOf(durable[index + 1])}",
+            CallBreak.CrashAfter when index < durable.Count - 1 && IsTooCostly(call) => LossAfter(index),
             CallBreak.CrashAfter when call.IsSqlite && IsTooCostly(call) => $"lost-request.{SuffixOf(call)}",
             CallBreak.CrashBefore when IsTooCostly(call) => $"lost-request.{SuffixOf(call)}",
             _ => null,

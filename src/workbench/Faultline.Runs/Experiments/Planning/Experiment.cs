@@ -25,6 +25,9 @@ internal sealed record Experiment(ExperimentKind Kind, string Name, string Descr
     /// <summary>The name of an experiment that shows nearly all that this one can; null for none.</summary>
     public string? CoveredBy { get; init; }
 
+    /// <summary>The name of a cheaper experiment that has the same cause if it shows anything; null for none.</summary>
+    public string? Resembles { get; init; }
+
     /// <summary>Whether it finds less than others of its operation, so that a large project runs it later.</summary>
     public bool CanWait { get; init; }
 

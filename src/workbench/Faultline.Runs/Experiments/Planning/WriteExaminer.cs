@@ -38,8 +38,12 @@ internal sealed class WriteExaminer(Testbed testbed, TestOptions options)
         };
         var results = sweep?.Run(chosen) ?? [];
         foreach (var one in chosen)
-            if (results.TryGetValue(one.Experiment.Name, out var result))
-                one.Take(result);
+        {
+            if (results.TryGetValue(one.Experiment.Name, out var result)) one.Take(result);
+            else if (results.GetValueOrDefault(one.Experiment.Resembles ?? "") is { Cause: not null } ofCheaper)
+                one.Take(ofCheaper);
+        }
+
         return studied;
     });
 
