@@ -72,8 +72,10 @@ internal sealed class DataComparison
     public DataVerdict Await(IEnumerable<SerialRun> allowed, IEnumerable<SerialRun> ifGivenUp)
     {
         var data = _trial.Look();
+        Observation? early = null;
         foreach (var pause in Pauses.TakeWhile(_ => !Compare(data, allowed).LooksRight || !UsesAllStores(data)))
         {
+            if (_trial.Session.Now - _trial.Start < Study.Quiet + VariedReferences.Age) early = _trial.WithRows(data);
             _trial.Session.Wait(TimeSpan.FromSeconds(pause));
             data = _trial.Look();
         }
@@ -81,7 +83,7 @@ internal sealed class DataComparison
         data = _trial.WithRows(data);
         var verdict = Compare(data, allowed);
         Study.Rehearsal.Sweep?.Differences.UnionWith(verdict.InRows.Select(static change => change.Subject));
-        foreach (var reason in CostlyDoubts(verdict))
+        foreach (var reason in CostlyDoubts(verdict, early))
         {
             if (verdict is { LooksRight: true } or { Excuse: not null }) break;
             var moves = reason == MaskReason.Age ? MovesToVary(verdict) : [Study.Move];
@@ -107,6 +109,15 @@ internal sealed class DataComparison
         return verdict with { Excuse = batch ?? givenUp.Explain(data, [.. ifGivenUp]) };
     }
 
+    /// <summary>Gets whether one verdict has all the differences of another.</summary>
+    private static bool ShowsAll(DataVerdict verdict, DataVerdict other)
+    {
+        return !ChangesOf(other).Except(ChangesOf(verdict)).Any();
+
+        static IEnumerable<(DataView, string, string?, string)> ChangesOf(DataVerdict some) => some.Visible
+            .Concat(some.InRows).Select(static change => (change.View, change.Path, change.Field, change.Actual));
+    }
+
     /// <summary>A restart costs much, and can explain only values that have nothing in common.</summary>
     private static bool MayBeRandom(DataChange change)
     {
@@ -118,9 +129,11 @@ internal sealed class DataComparison
     /// <summary>
     /// Gets the variations that might explain a difference just as well, and that only an accusation is worth.
     /// </summary>
-    private IEnumerable<MaskReason> CostlyDoubts(DataVerdict verdict)
+    /// <param name="verdict">The difference.</param>
+    /// <param name="early">The data at an age that the usual variations cover; null if that is unknown.</param>
+    private IEnumerable<MaskReason> CostlyDoubts(DataVerdict verdict, Observation? early)
     {
-        yield return MaskReason.Age;
+        if (early is null || !ShowsAll(_judge.Judge(early, [verdict.Nearest]), verdict)) yield return MaskReason.Age;
         if (_trial.HasRestart) yield return MaskReason.Restart;
 
         var values = verdict.Visible.Where(static change => change.Field is not null).ToList();

@@ -11,9 +11,11 @@ namespace Faultline.Workbench.References;
 /// <param name="study">The operation.</param>
 internal sealed class VariedReferences(OperationStudy study)
 {
-    /// <summary>These change a time that is shown in seconds, in minutes, and as an age.</summary>
-    private static readonly TimeSpan Seconds = TimeSpan.FromSeconds(17), Minute = TimeSpan.FromSeconds(67),
-        Age = TimeSpan.FromSeconds(40);
+    /// <summary>The variation of the clock reads its data so much later, which changes an age.</summary>
+    public static readonly TimeSpan Age = TimeSpan.FromSeconds(40);
+
+    /// <summary>These change a time that is shown in seconds, and in minutes.</summary>
+    private static readonly TimeSpan Seconds = TimeSpan.FromSeconds(17), Minute = TimeSpan.FromSeconds(67);
 
     /// <summary>Sends some requests, and reads their data.</summary>
     /// <param name="moves">The requests.</param>
