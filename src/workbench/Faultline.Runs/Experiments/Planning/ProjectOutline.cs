@@ -1,6 +1,5 @@
 using Faultline.Programs;
 using Faultline.Programs.Probing;
-using Faultline.Programs.Sessions;
 using Faultline.Simulation.Faults;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Experiments.Predicting;

@@ -1,4 +1,3 @@
-using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
 using Faultline.Workbench.Workloads.Sending;

@@ -75,7 +75,8 @@ internal sealed class SiteWalk(Site site, GivenSender sender)
     private string OriginForBrowser(string target)
     {
         var own = new Uri(site.OwnOrigin);
-        if (own.Host != site.Name.ToLowerInvariant()) return own.GetLeftPart(UriPartial.Authority);
+        if (!own.Host.Equals(site.Name, StringComparison.OrdinalIgnoreCase))
+            return own.GetLeftPart(UriPartial.Authority);
         var local = new UriBuilder(own) { Host = "localhost" }.Uri;
         var reply = site.Check(site.Get(target).WithDefaults([("Host", local.Authority)]));
         return (reply.IsSuccess ? local : own).GetLeftPart(UriPartial.Authority);
