@@ -50,6 +50,14 @@ public sealed class BrowsingTests : IDisposable
         Assert.Distinct([before, .. new[] { link, "none", "" }.Select(name => BrowserFile.Find(name, "").Identity)]);
     }
 
+    [Theory]
+    [InlineData("/notes", "/tags", true)]
+    [InlineData("/admin/#/notes", "/admin/#/tags", true)]
+    [InlineData("/", "/admin/#/tags", false)]
+    [InlineData("/admin/#/notes", "/blog", false)]
+    public void A_router_that_uses_the_fragment_knows_no_other_path(string from, string to, bool routes) =>
+        Assert.Equal(routes, new PageView(Origin + from, [new(0, ControlRole.Button, "")]).CanRouteTo(Origin + to));
+
     [Fact]
     public void A_menu_is_opened_again_for_each_of_its_items_and_no_link_leaves_the_site()
     {

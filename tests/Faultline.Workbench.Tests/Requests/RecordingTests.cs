@@ -134,6 +134,19 @@ public sealed class RecordingTests
         static string NamesOf(IEnumerable<Step> steps) => string.Join(' ', steps.Select(static step => step.Name));
     }
 
+    [Theory]
+    [InlineData("id", true, true)]
+    [InlineData("id", false, false)]
+    [InlineData("token", true, false)]
+    public void A_value_that_the_replay_lacks_is_the_recorded_one(string field, bool isLacking, bool isConstant)
+    {
+        var steps = Read(Sent("GET /plan", reply: $$"""{"{{field}}":"{{Id}}"}"""), Sent($"PUT /plans/{Id}"));
+
+        var step = new RecordingPlan(steps).WithRecordedValues(steps[1], _ => isLacking);
+
+        Assert.Equal(isConstant, step.Url.EndsWith(Id, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void The_only_write_of_an_application_is_no_tracking() =>
         Assert.Single(new RecordingPlan(Read(Sent("POST /track", "{}"))).Writes);

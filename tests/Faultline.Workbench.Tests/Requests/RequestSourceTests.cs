@@ -50,6 +50,7 @@ public sealed class RequestSourceTests
 
     [Theory]
     [InlineData("""{"jsonrpc":"2.0","method":"notes.add"}|{"jsonrpc":"2.0","method":"pay"}""", "#notes.add|#pay")]
+    [InlineData("""{"method":"item-add","arguments":{}}|{"method":"pay","arguments":{}}""", "#item-add|#pay")]
     [InlineData("""{"action":"like","id":1}|{"action":"buy"}""", "#like|#buy")]
     [InlineData("""{"operationName":"Like","extensions":{}}|{"operationName":"Buy"}""", "#Like|#Buy")]
     [InlineData("id=1&action=like|action=buy", "?action=like|?action=buy")]

@@ -35,10 +35,13 @@ internal sealed class RecordingReplay(Explorer explorer, RecordingPlan plan)
 
     private SentStep Send(Step step)
     {
-        var sent = explorer.Send(step);
+        var sent = explorer.Send(plan.WithRecordedValues(step, IsLacking));
         Note(sent);
         return sent;
     }
+
+    private bool IsLacking(string expression) =>
+        explorer.Client.Fill(Expressions.Of(expression)) == Expressions.Of(expression);
 
     private void Note(SentStep sent)
     {

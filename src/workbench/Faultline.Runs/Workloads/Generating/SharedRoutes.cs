@@ -86,7 +86,7 @@ internal static partial class SharedRoutes
         """)]
     private static partial Regex Member { get; }
 
-    [GeneratedRegex("\"(jsonrpc|params)\"\\s*:")]
+    [GeneratedRegex("\"(jsonrpc|params|arguments)\"\\s*:")]
     private static partial Regex Rpc { get; }
 
     [GeneratedRegex("""; name="(\w{1,20})"\r?\n\r?\n([^\r\n]{1,60})""")]

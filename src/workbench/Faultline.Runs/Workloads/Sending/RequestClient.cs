@@ -25,6 +25,19 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
     private List<StubRequest> _mails = [];
     private string _written = "";
 
+    /// <summary>Finds a value in a reply, by what an expression has after <see cref="Expressions.Response"/>.</summary>
+    public static string? ValueIn(Reply reply, string place) => place.Split('.', 2) switch
+    {
+        ["headers", var header] => reply[header],
+        ["location", var index] when int.TryParse(index, CultureInfo.InvariantCulture, out var segment) =>
+            Routes.SegmentsOf(reply["Location"] ?? "").ElementAtOrDefault(segment - 1),
+        [TextPlace.Word, var written] => TextPlace.Parse(written)?.Find(reply.Body),
+        ["body"] or ["body", "*"] => reply.Body.Trim(),
+        ["body", ['/' or '(', ..] path] => new Page(reply.Body).Find(path),
+        ["body", var path] => JsonText.Find(reply.Body, path)?.Text(),
+        _ => null,
+    };
+
     public RequestClient Copy() =>
         (RequestClient)GraphCopy.Of(this, static part => part is BoundCluster or Uri ? part : null).Copy;
 
@@ -142,18 +155,6 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
                 ? "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{user}:{password}"))
                 : value;
     }
-
-    private static string? ValueIn(Reply reply, string place) => place.Split('.', 2) switch
-    {
-        ["headers", var header] => reply[header],
-        ["location", var index] when int.TryParse(index, CultureInfo.InvariantCulture, out var segment) =>
-            Routes.SegmentsOf(reply["Location"] ?? "").ElementAtOrDefault(segment - 1),
-        [TextPlace.Word, var written] => TextPlace.Parse(written)?.Find(reply.Body),
-        ["body"] or ["body", "*"] => reply.Body.Trim(),
-        ["body", ['/' or '(', ..] path] => new Page(reply.Body).Find(path),
-        ["body", var path] => JsonText.Find(reply.Body, path)?.Text(),
-        _ => null,
-    };
 
     private string? ValueOf(string expression)
     {

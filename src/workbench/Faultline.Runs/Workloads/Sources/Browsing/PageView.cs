@@ -130,6 +130,13 @@ internal sealed record PageView(string Url, IReadOnlyList<Control> Controls)
     /// <summary>Gets the same control in this view; null if it is gone.</summary>
     public Control? Find(Control earlier) => Controls.FirstOrDefault(control => control.Key == earlier.Key);
 
+    /// <summary>Gets whether its router may lead to a URL. One that uses the fragment knows no other path.</summary>
+    public bool CanRouteTo(string url)
+    {
+        if (url == Url || IsInDialog || Controls.Count == 0) return false;
+        return !(url + Url).Contains('#') || url.Split('#')[0] == Url.Split('#')[0];
+    }
+
     /// <summary>Names a control together with this page.</summary>
     public string SpotOf(Control control) => control.SpotAt(Place);
 

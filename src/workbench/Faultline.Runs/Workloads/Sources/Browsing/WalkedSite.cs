@@ -18,5 +18,9 @@ internal sealed record WalkedSite(string Service, IReadOnlyList<string> Actions,
     /// <summary>Gets its result in one sentence, without a full stop.</summary>
     public string Summary =>
         $"a browser has taken {Figures.Count(Actions.Count, "step")} on {Figures.Count(Pages.Count, "page")} "
-        + $"of {Service}, and {Replayed} of its {Figures.Count(Recorded, "write")} worked again without it";
+        + $"of {Service}, and {Result}";
+
+    private string Result => Recorded == 0
+        ? "no write has worked"
+        : $"{Replayed} of its {Figures.Count(Recorded, "write")} worked again without it";
 }

@@ -9,8 +9,8 @@ namespace Faultline.Workbench.Workloads.Sources.Browsing;
 /// <summary>Uses the front end of a site as a new user would: it gets in, tries controls, and sends forms.</summary>
 internal sealed class Walker : IDisposable
 {
-    /// <summary>The counted work of the browser, which is at most about three minutes of a CPU.</summary>
-    private const long MaxWork = 100 * ProgramWork.PerSecond;
+    /// <summary>The counted work of the browser, which takes about three minutes of a CPU.</summary>
+    private const long MaxWork = 35 * ProgramWork.PerSecond;
 
     private const int MaxSteps = 600, MaxStepsWithoutGain = 120, MaxBrowsers = 3, MaxUndos = 8, WritesBetweenSaves = 5;
 
@@ -18,7 +18,7 @@ internal sealed class Walker : IDisposable
     private const int MaxExits = 25;
 
     /// <summary>A page with more controls is a part of the application, even if it asks for a password.</summary>
-    private const int ControlsOfEntry = 25, ControlsOfLogin = 12;
+    private const int ControlsOfEntry = 25, ControlsOfLogin = 12, ControlsOfMessage = 4;
 
     /// <summary>The share of the time for generating after which the replay needs the rest.</summary>
     private const double End = 0.7;
@@ -174,7 +174,7 @@ internal sealed class Walker : IDisposable
         if (url is null) return;
 
         var before = View;
-        if (before.Url != url && before is { IsInDialog: false, Controls.Count: > 0 })
+        if (before.CanRouteTo(url))
             _tab.Act($"go to {PageView.PlaceOf(url)}", browser => browser.Route(url));
         var hasRouted = View.Place != before.Place && View.Controls.Any(control => before.Find(control) is null);
         if (!hasRouted) _tab.Act($"load {PageView.PlaceOf(url)}", browser => browser.Load(url));
@@ -203,6 +203,7 @@ internal sealed class Walker : IDisposable
         _lifeline.Forget();
         _forms.Enter(password, account);
         var writes = _gateway.WritesSince(first);
+        if (View.Place == place) DismissMessage();
         var isGone = View.Place != place || View.Find(password) is null;
         var hasSignedUp = fields.Count > KeyRing.FieldsOfLogin && writes.Exists(static write => write.HasWorked);
         if (isGone || hasSignedUp)
@@ -215,6 +216,16 @@ internal sealed class Walker : IDisposable
         if (writes.Count > 0 && !HasWritten && _keys.Accepted is null) _lifeline.ReturnBefore(Steps);
         _gateway.Requests.RemoveAll(writes.Contains);
         return true;
+    }
+
+    /// <summary>A message about a wrong password may cover the form, which then only seems to be gone.</summary>
+    private void DismissMessage()
+    {
+        if (_lifeline.HasSession || View.Controls.Count > ControlsOfMessage) return;
+        if (View.Controls.Any(static control => control.IsField)) return;
+        var exit = View.Controls.FirstOrDefault(static control => control is { IsClickable: true, Name: var name }
+            && (ControlNames.Leaves(name) || ControlNames.Commits(name)));
+        if (exit is not null) _tab.Click(exit);
     }
 
     private void GoOnAs(Account account, string form)

@@ -346,7 +346,7 @@
 
     /** Hides what was typed, and returns the text that a picture would show. */
     conceal() {
-      sheet.insertRule('input,textarea{-webkit-text-security:disc!important}');
+      sheet.insertRule('input:not([type=submit],[type=button]),textarea{-webkit-text-security:disc!important}');
       return document.body?.innerText ?? '';
     },
   };

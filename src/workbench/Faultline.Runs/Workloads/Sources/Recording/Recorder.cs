@@ -282,7 +282,7 @@ internal sealed partial class Recorder(string prefix)
 
         // An id stays what it is, so it comes from its surest source. Any other value comes from the latest.
         if (isLong && offers.Exists(static offer => Nouns.IsId(offer.Name)))
-            return offers.MaxBy(static offer => offer.Source)!.Expression;
+            return offers.MaxBy(static offer => (offer.Source, offer.Name == "id"))!.Expression;
         return offers
             .Where(offer => isLong || other is null || offer.Other == other)
             .Where(offer => isLong || varies || IsNamedAlike(offer))

@@ -72,6 +72,25 @@ internal sealed class RecordingPlan
     public HashSet<string> After(Step step) =>
         [.. _steps.SkipWhile(other => other.Name != step.Name).Skip(1).Select(static other => other.Name)];
 
+    /// <summary>Takes each value that the replay lacks from the recording, unless it is a secret.</summary>
+    /// <remarks>One failed step would else take all with it that have only met an older object there.</remarks>
+    /// <param name="step">The step.</param>
+    /// <param name="isLacking">Says whether an expression has no value.</param>
+    public Step WithRecordedValues(Step step, Func<string, bool> isLacking)
+    {
+        return step with { Url = Expressions.Replace(step.Url, Find), Body = Expressions.Replace(step.Body, Find) };
+
+        string? Find(string expression)
+        {
+            if (expression.Split(Expressions.Response, 2) is not [var source, var place]) return null;
+            if (!isLacking(expression) || !_named.TryGetValue(source, out var earlier)) return null;
+            var value = RequestClient.ValueIn(ReplyOf(earlier), place);
+            var isPlain = value?.All(static letter => char.IsAsciiLetterOrDigit(letter) || "-_.:".Contains(letter));
+            var isOfJson = place.StartsWith("body.$", StringComparison.Ordinal);
+            return isPlain == true && isOfJson && !TokenNames.Includes(place.Split('.')[^1]) ? value : null;
+        }
+    }
+
     /// <summary>Gets whether a write makes a new object, so that another request for it makes another one.</summary>
     public bool Creates(Step write)
     {
