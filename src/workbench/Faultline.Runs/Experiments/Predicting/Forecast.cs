@@ -13,6 +13,9 @@ internal sealed class Forecast
 {
     private const int MaxWriters = 2;
 
+    /// <summary>With more writes, a pair of a cheap and a dear one races only when it is the dear one's turn.</summary>
+    private const int ManyWrites = 40;
+
     private readonly Rehearsal _workload;
     private readonly OrderedDictionary<string, (Step Step, RequestTrace? Trace, OperationModel Model)> _writes = [];
     private readonly ILookup<string, Step> _writersOfTable;
@@ -55,7 +58,9 @@ internal sealed class Forecast
             .ThenBy(conflict => (IsDear(conflict.Partner), conflict.Size))
             .Select(static conflict => conflict.Partner).ToList();
         var deletions = conflicts.Where(other => other.IsDeletion && study.Prepare(other) is not null);
-        var writers = conflicts.Where(other => !other.IsDeletion && study.Prepare(other) is not null);
+        var avoidsDear = _writes.Count > ManyWrites && !IsDear(step);
+        var writers = conflicts.Where(other => !other.IsDeletion && !(avoidsDear && IsDear(other)))
+            .Where(other => study.Prepare(other) is not null);
         return [.. deletions.Take(1), .. writers.DistinctBy(static other => other.Key).Take(MaxWriters)];
     }
 

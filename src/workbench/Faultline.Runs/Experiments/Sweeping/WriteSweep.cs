@@ -94,7 +94,10 @@ internal sealed class WriteSweep : IDisposable
         experiment.Kind is Refusals,
         StepsOf(experiment).Any(static step => step.Method == "DELETE"));
 
-    private bool Fits(Experiment experiment) => experiment.Kind is DataKind { CanBeSwept: true }
+    /// <summary>A disturbed job may run again minutes later.</summary>
+    private bool IsInJob(Experiment experiment) => Study.JobCalls.Exists(call => call.Point == experiment.Script!.Call);
+
+    private bool Fits(Experiment experiment) => experiment.Kind is DataKind { CanBeSwept: true } && !IsInJob(experiment)
         && StepsOf(experiment).All(
             step => _project.Forecast.TraceOf(step) is { } trace && _project.Workload.Sweeps.Follow(trace));
 
