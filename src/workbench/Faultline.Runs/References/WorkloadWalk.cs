@@ -1,3 +1,4 @@
+using Faultline.Programs.Sessions;
 using Faultline.Workbench.Workloads;
 using Faultline.Workbench.Workloads.Sending;
 
@@ -10,7 +11,7 @@ namespace Faultline.Workbench.References;
 /// </remarks>
 internal sealed class WorkloadWalk(Branches branches, RequestList requests)
 {
-    private const int MaxCheckpoints = 3, StepsBetweenPauses = 8;
+    private const int MaxCheckpoints = 3, StepsBetweenPauses = 8, MaxWaits = 4;
 
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<int, Checkpoint?> _checkpoints = [];
@@ -43,7 +44,7 @@ internal sealed class WorkloadWalk(Branches branches, RequestList requests)
     public Branch Advance(Branch branch, Step? step)
     {
         Send(branch, requests.Before(step), start: 0, savesPause: false);
-        branch.Rest(branches.Idle.Horizon, saves: false);
+        Drain(branch, saves: false);
         return branch;
     }
 
@@ -70,7 +71,21 @@ internal sealed class WorkloadWalk(Branches branches, RequestList requests)
         using var branch = resumed ?? branches.Open(requests);
         var sent = Send(branch, steps, start: resumed is null ? 0 : _pause.Steps, savesPause: !isWhole);
         if (isWhole) _sent ??= sent;
-        return branch.Rest(branches.Idle.Horizon, saves: true);
+        return Drain(branch, saves: true);
+    }
+
+    /// <summary>Lets the jobs of the steps finish. A backlog would count as the work of the next request.</summary>
+    private Checkpoint? Drain(Branch branch, bool saves)
+    {
+        var (session, horizon) = (branch.Session, branches.Idle.Horizon);
+        for (var waits = 0; waits < MaxWaits; waits++)
+        {
+            session.Wait(horizon);
+            var late = session.Calls.Since(session.Now - (horizon / 2));
+            if (!late.Exists(call => call.IsWrite() && !branches.Idle.Has(call))) break;
+        }
+
+        return branch.Rest(TimeSpan.Zero, saves);
     }
 
     private List<SentStep> Send(Branch branch, List<Step> steps, int start, bool savesPause)
