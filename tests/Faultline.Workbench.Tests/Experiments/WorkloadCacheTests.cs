@@ -49,6 +49,17 @@ public sealed class WorkloadCacheTests : IDisposable
     }
 
     [Fact]
+    public void A_workload_with_a_server_error_is_found_again()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "programs run only on Linux");
+        SavedError error = new("app POST /a", "`POST /a` gets 500");
+
+        Cache.Add("a", new CachedWorkload("", new SavedReach([], [], default, [error], [])));
+
+        Assert.Equal([error], Cache.Find("a")?.Reach.ServerErrors);
+    }
+
+    [Fact]
     public void A_directory_that_cannot_be_made_is_no_error()
     {
         File.WriteAllText(Path.Combine(_folder, "workloads"), "");

@@ -53,7 +53,7 @@ internal sealed class Reach(BoundCluster cluster)
     /// <summary>Gets all that a test needs of it once its workload is made.</summary>
     public SavedReach Save(RequestList requests) => new(
         [.. _operations.Select(static pair => new SavedOperation(pair.Key, pair.Value, pair.Value.Gap))],
-        [.. Gaps], Signs, [.. ServerErrors],
+        [.. Gaps], Signs, [.. ServerErrors.Select(static error => new SavedError(error.Key, error.Value))],
         requests.Steps.Where(step => TraceOf(step) is not null).ToDictionary(KeyOfTrace, step => TraceOf(step)!))
     {
         Walks = [.. Walks],
