@@ -75,6 +75,23 @@ public sealed class PredictionTests
         Assert.Equal(strength, conflict.Strength);
     }
 
+    [Fact]
+    public void A_partner_that_needs_restores_yields_only_to_one_that_is_as_strong()
+    {
+        Conflict[] conflicts =
+        [
+            Of("weak", strength: 2, shared: 2), Of("dear-equal", strength: 3, shared: 2),
+            Of("equal", strength: 3, shared: 1), Of("dear-strong", strength: 4, shared: 0),
+        ];
+
+        var ranked = Conflict.Rank(conflicts, static step => step.Name.StartsWith("dear"));
+
+        Assert.Equal(["dear-strong", "equal", "dear-equal", "weak"], ranked.Select(static one => one.Partner.Name));
+
+        static Conflict Of(string name, int strength, int shared) =>
+            new(new Step(name, "PUT", "http://app/x"), strength, shared, Size: 1);
+    }
+
     [Theory]
     [InlineData("select 1 from a where n > 3; insert into b (n) values (1)", true)]
     [InlineData("select 1 from c where n > 3; insert into b (n) values (1)", false)]

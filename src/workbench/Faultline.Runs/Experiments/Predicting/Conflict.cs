@@ -47,6 +47,15 @@ internal sealed record Conflict(Step Partner, int Strength, int SharedObjects, i
         };
     }
 
+    /// <summary>
+    /// Puts the strongest first. Among equals, a writer that a sweep can undo comes before one that needs restores.
+    /// </summary>
+    public static IEnumerable<Conflict> Rank(IEnumerable<Conflict> conflicts, Func<Step, bool> isDear) => conflicts
+        .OrderByDescending(static conflict => conflict.Strength)
+        .ThenBy(conflict => !conflict.Partner.IsDeletion && isDear(conflict.Partner))
+        .ThenByDescending(static conflict => conflict.SharedObjects)
+        .ThenBy(conflict => (isDear(conflict.Partner), conflict.Size));
+
     /// <summary>Gets whether a request names all objects that another names, or lies below it.</summary>
     private static bool NamesObjectOf(Step step, Step other)
     {

@@ -13,9 +13,6 @@ internal sealed class Forecast
 {
     private const int MaxWriters = 2;
 
-    /// <summary>With more writes, a pair of a cheap and a dear one races only when it is the dear one's turn.</summary>
-    private const int ManyWrites = 40;
-
     private readonly Rehearsal _workload;
     private readonly OrderedDictionary<string, (Step Step, RequestTrace? Trace, OperationModel Model)> _writes = [];
     private readonly ILookup<string, Step> _writersOfTable;
@@ -53,14 +50,10 @@ internal sealed class Forecast
         if (step.IsDeletion || study.Obstacle is not null) return [];
         var conflicts = CandidatesFor(model).Where(other => other.Key != step.Key)
             .Select(other => Conflict.Between(step, model, other, ModelOf(other)))
-            .Where(static conflict => conflict.IsPossible)
-            .OrderByDescending(static conflict => (conflict.Strength, conflict.SharedObjects))
-            .ThenBy(conflict => (IsDear(conflict.Partner), conflict.Size))
-            .Select(static conflict => conflict.Partner).ToList();
-        var deletions = conflicts.Where(other => other.IsDeletion && study.Prepare(other) is not null);
-        var avoidsDear = _writes.Count > ManyWrites && !IsDear(step);
-        var writers = conflicts.Where(other => !other.IsDeletion && !(avoidsDear && IsDear(other)))
-            .Where(other => study.Prepare(other) is not null);
+            .Where(static conflict => conflict.IsPossible);
+        var partners = Conflict.Rank(conflicts, IsDear).Select(static conflict => conflict.Partner).ToList();
+        var deletions = partners.Where(other => other.IsDeletion && study.Prepare(other) is not null);
+        var writers = partners.Where(other => !other.IsDeletion && study.Prepare(other) is not null);
         return [.. deletions.Take(1), .. writers.DistinctBy(static other => other.Key).Take(MaxWriters)];
     }
 
