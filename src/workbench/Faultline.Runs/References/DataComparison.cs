@@ -12,7 +12,8 @@ namespace Faultline.Workbench.References;
 internal sealed class DataComparison
 {
     /// <summary>The pauses between two looks. They add up to the time that a correct system may need.</summary>
-    private static readonly int[] Pauses = [10, 50, 300];
+    private static readonly TimeSpan[] Pauses =
+        [TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(50), TimeSpan.FromSeconds(300)];
 
     private readonly DataTrial _trial;
     private readonly HashSet<string> _measured = [];
@@ -75,8 +76,9 @@ internal sealed class DataComparison
         Observation? early = null;
         foreach (var pause in Pauses.TakeWhile(_ => !Compare(data, allowed).LooksRight || !UsesAllStores(data)))
         {
-            if (_trial.Session.Now - _trial.Start < Study.Quiet + VariedReferences.Age) early = _trial.WithRows(data);
-            _trial.Session.Wait(TimeSpan.FromSeconds(pause));
+            var youth = _trial.Start + Study.Quiet + VariedReferences.Age - _trial.Session.Now;
+            if (youth > TimeSpan.Zero && youth <= pause) early = _trial.WithRows(data);
+            _trial.Session.Wait(pause);
             data = _trial.Look();
         }
 
