@@ -72,17 +72,28 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
             clicked.Add(submit?.Key ?? "");
 
             var writes = gateway.WritesSince(first);
-            if (writes.Exists(static write => write.HasWorked || write.Reply.IsFailure)) return;
+            var wantsRetry = isEntry ? MayRetryEntry(first) : MayRetry(writes, round);
+            if (!wantsRetry) return;
 
-            // A refused account is not typed again, and a lone field without a button needs no second try.
-            if (writes.Count > 0 && (isEntry || round > 0)) return;
-            if (isEntry && gateway.Requests.Skip(first).Any(static request => request.IsDenied)) return;
-            if (submit is null && writes.Count == 0 && !View.FormOf(field).Exists(IsOpen)) return;
+            // A lone field without a button needs no second try.
+            var wasIdle = submit is null && writes.Count == 0;
+            if (wasIdle && !View.FormOf(field).Exists(IsOpen)) return;
             format = writes.Select(static write => ErrorWords.FormatIn(Page.Describe(write.Reply))).LastOrDefault();
         }
-
-        static bool IsOpen(Control control) => control.Value is "" && (control.IsField || IsList(control));
     }
+
+    /// <summary>An account that the server has seen is not typed again.</summary>
+    private bool MayRetryEntry(int firstRequest) =>
+        !gateway.Requests.Skip(firstRequest).Any(static request => request.IsWrite || request.IsDenied);
+
+    /// <summary>Only the first refusal may be for lack of a field.</summary>
+    private static bool MayRetry(List<PageRequest> writes, int round)
+    {
+        if (writes.Count == 0) return true;
+        return round == 0 && writes.TrueForAll(static write => !write.HasWorked && !write.Reply.IsFailure);
+    }
+
+    private static bool IsOpen(Control control) => control.Value is "" && (control.IsField || IsList(control));
 
     private static bool IsList(Control control) =>
         control is { Role: ControlRole.Chooser, IsDisabled: false } && !ControlNames.IsAvoided(control.Name);

@@ -140,18 +140,23 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
         });
     }
 
+    private Step AtSite(Step asked)
+    {
+        var moved = asked with { Url = site.Origin + asked.Url[origin.Length..] };
+        return moved.WithDefaults([("Host", new Uri(origin).Authority)]);
+    }
+
     /// <returns>The step with a host of the run, and its request; null if it leads elsewhere.</returns>
     private (Step Step, NodeRequest Request)? Prepare(Step asked)
     {
         var isOwn = asked.Url.StartsWith(origin + "/", StringComparison.Ordinal);
-        var step = !isOwn ? inRun(asked) : (asked with { Url = site.Origin + asked.Url[origin.Length..] })
-            .WithDefaults([("Host", new Uri(origin).Authority)]);
-        if (step is null) return null;
+        if ((isOwn ? AtSite(asked) : inRun(asked)) is not { } step) return null;
 
         var bare = step with { Headers = [.. step.Headers.Where(static one => one.Name == "Host")] };
-        if (Branch.Client.Prepare(isOwn ? bare.WithDefaults(site.Headers.Where(IsGiven)) : bare) is not { } request)
-            return null;
-        if (!isOwn && site.Explorer.Cluster.SpecOf(request.Node) is not { GetsRequests: true, Stub: null }) return null;
+        if (isOwn) bare = bare.WithDefaults(site.Headers.Where(IsGiven));
+        if (Branch.Client.Prepare(bare) is not { } request) return null;
+        var isOpen = isOwn || site.Explorer.Cluster.SpecOf(request.Node) is { GetsRequests: true, Stub: null };
+        if (!isOpen) return null;
 
         // What the page has sent has no expressions, whatever it looks like.
         var headers = step.WithDefaults(request.Http.Headers).Headers.Where(static one => one.Name != "Host");
