@@ -72,6 +72,10 @@ public sealed class WalkTests : IDisposable
     public void It_logs_in_with_the_account_that_the_service_has_printed() => Assert.Contains(
         Prepare("closed+printed").Report.Operations, static one => one is { Name: Purchase, Worked: true });
 
+    [Fact]
+    public void It_uses_the_controls_in_a_frame() => Assert.Contains(
+        Prepare("framed").Report.Operations, static one => one is { Name: Purchase, Worked: true });
+
     [Theory]
     [InlineData("/no/such/browser", "which is no program")]
     [InlineData("/bin/false", "the browser has exited")]

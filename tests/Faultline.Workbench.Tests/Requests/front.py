@@ -3,7 +3,7 @@
 trpc: the calls are batches of tRPC, and not REST. fixed: a purchase takes a lock. closed: nobody can sign up.
 traps: one switch ends all sessions, one closes the shop, and one takes the right to write.
 hang, crash, windows: one button does that. blank: the page never draws anything.
-printed: the log has the account.
+printed: the log has the account. framed: all is in a frame.
 """
 import contextlib
 import json

@@ -1,10 +1,12 @@
 // Runs in each page before its own scripts. It lists the controls that a user could reach, and acts on them.
 (() => {
-  const MAX_ELEMENTS = 20000, MAX_CONTROLS = 400, QUIET_MS = 200, LONGEST_WAIT_MS = 1600;
+  const MAX_ELEMENTS = 20000, MAX_CONTROLS = 400, FORMS_OF_FRAME = 1000, QUIET_MS = 200, LONGEST_WAIT_MS = 1600;
   const DIALOG = 'dialog,[role=dialog],[role=alertdialog],[aria-modal=true]', HEADING = 'h1,h2,h3,h4,h5,h6,legend';
   const HINTS = ['name', 'id', 'autocomplete', 'placeholder', 'accept'];
   /** @type {Record<string, string>} */
-  const BY_TAG = { A: 'link', BUTTON: 'button', SUMMARY: 'button', SELECT: 'select', TEXTAREA: 'text' };
+  const BY_TAG = {
+    A: 'link', BUTTON: 'button', SUMMARY: 'button', SELECT: 'select', TEXTAREA: 'text', IFRAME: 'frame', FRAME: 'frame',
+  };
   /** @type {Record<string, string>} */
   const BY_TYPE = {
     checkbox: 'toggle', radio: 'toggle', submit: 'button', button: 'button', image: 'button', file: 'file', hidden: '',
@@ -21,6 +23,8 @@
   const nextFrame = requestAnimationFrame.bind(window);
   /** @type {HTMLElement[]} */
   let targets = [];
+  /** The controls in frames, each with its number there. Their target is the frame. @type {Map<number, number>} */
+  const framed = new Map();
   let changes = 0, windows = 0, usesWebSocket = false;
 
   // Each frame of an animation costs as much as a click.
@@ -28,7 +32,7 @@
   sheet.replaceSync(`*,::before,::after{animation-duration:0s!important;animation-delay:0s!important;
     caret-color:transparent!important;scroll-behavior:auto!important;backdrop-filter:none!important}`);
   document.adoptedStyleSheets = [sheet];
-  new MutationObserver(() => changes++).observe(document, { childList: true, subtree: true });
+  new MutationObserver(noteChange).observe(document, { childList: true, subtree: true });
 
   window.open = () => (windows++, null);
   window.print = () => {};
@@ -206,6 +210,25 @@
     };
   }
 
+  /** Gets this script in a frame; undefined if its page has another origin. @param {Element} frame @returns {any} */
+  const scriptOf = frame => /** @type {any} */ (frame).contentDocument?.defaultView?.faultline;
+
+  /**
+   * An editor in a frame belongs to the form around it.
+   * @param {HTMLElement} frame @returns {ReturnType<typeof describe>[]}
+   */
+  function describeFrame(frame) {
+    const outerForm = [...document.forms].indexOf(/** @type {HTMLFormElement} */ (frame.closest('form')));
+    const firstForm = FORMS_OF_FRAME * (targets.length + 1);
+    /** @type {ReturnType<typeof describe>[]} */
+    const controls = scriptOf(frame)?.list().controls ?? [];
+    return controls.map(control => {
+      framed.set(targets.length, control.index);
+      const form = control.form < 0 ? outerForm : firstForm + control.form;
+      return { ...control, index: targets.push(frame) - 1, form };
+    });
+  }
+
   function findControls() {
     const taken = new Set(), found = [];
     for (const element of addElements(document, [])) {
@@ -228,7 +251,7 @@
   const titleOf = dialog =>
     short(dialog.querySelector(HEADING)?.textContent) || short(dialog.innerText).slice(0, 20) || 'dialog';
 
-  function look() {
+  function list() {
     const found = findControls();
     /** @param {Element | null} layer @param {string} reach */
     const count = (layer, reach) => found.filter(one => one.layer === layer && one.reach === reach).length;
@@ -245,12 +268,21 @@
     const reached = found
       .filter(one => one.reach === 'top' || (one.reach === 'scroll' && layers.get(one.layer)?.isOpen));
     targets = [];
-    const controls = reached.slice(0, MAX_CONTROLS)
-      .map(one => ({ ...describe(one.input, one.target, one.role), dialog: layers.get(one.layer)?.dialog ?? '' }));
+    framed.clear();
+    const controls = reached.slice(0, MAX_CONTROLS).flatMap(({ input, target, role, layer }) => {
+      const described = role === 'frame' ? describeFrame(target) : [describe(input, target, role)];
+      return described.map(control => ({ ...control, dialog: control.dialog || (layers.get(layer)?.dialog ?? '') }));
+    });
     for (const control of controls)
       if (controls.some(other => other !== control && other.name === control.name))
-        control.section = sectionOf(targets[control.index]);
+        control.section ||= sectionOf(targets[control.index]);
     return { url: location.href, controls, windows, usesWebSocket };
+  }
+
+  /** The outermost page waits for its frames too. */
+  function noteChange() {
+    changes++;
+    /** @type {any} */ (frameElement)?.ownerDocument.defaultView.faultline?.noteChange();
   }
 
   /** A dialog may wait for the end of a transition. One without a duration would have no such event. */
@@ -278,9 +310,7 @@
     for (const name of ['input', 'change']) element.dispatchEvent(new Event(name, { bubbles: true }));
   }
 
-  const actions = {
-    look: () => settle().then(look),
-
+  const onControls = {
     /** Brings a control into view, and returns where to click. @param {number} index */
     point(index) {
       targets[index].scrollIntoView({ block: reachOf(targets[index]) === 'top' ? 'nearest' : 'center' });
@@ -323,6 +353,22 @@
       input.files = transfer.files;
       announceChange(input);
     },
+  };
+
+  /** Passes an action on to the frame that has its control. @param {string} name @param {Function} action */
+  const reachingFrames = (name, action) => (/** @type {number} */ index, /** @type {unknown[]} */ ...rest) => {
+    if (!framed.has(index)) return action(index, ...rest);
+    const frame = targets[index], result = scriptOf(frame)[name](framed.get(index), ...rest);
+    if (name !== 'point') return result;
+    const box = frame.getBoundingClientRect();
+    return [result[0] + box.left + frame.clientLeft, result[1] + box.top + frame.clientTop];
+  };
+
+  const actions = {
+    ...Object.fromEntries(Object.entries(onControls).map(([name, action]) => [name, reachingFrames(name, action)])),
+    list,
+    noteChange,
+    look: () => settle().then(list),
 
     /** Lets the page's own router go to a URL, which is much cheaper than a new load. @param {string} url */
     route(url) {
@@ -347,7 +393,8 @@
     /** Hides what was typed, and returns the text that a picture would show. */
     conceal() {
       sheet.insertRule('input:not([type=submit],[type=button]),textarea{-webkit-text-security:disc!important}');
-      return document.body?.innerText ?? '';
+      const ofFrames = [...document.querySelectorAll('iframe,frame')].map(frame => scriptOf(frame)?.conceal() ?? '');
+      return [document.body?.innerText ?? '', ...ofFrames].join('\n');
     },
   };
   Object.defineProperty(window, 'faultline', { value: actions });
