@@ -9,14 +9,12 @@ namespace Faultline.Programs.Http;
 internal sealed class HttpConnection
 {
     private readonly ProgramHost _host;
-    private readonly IRequestSocket _socket;
+    private readonly OutgoingConnection _connection;
     private readonly byte[] _request;
     private readonly Channel _channel;
 
     /// <summary>The place of the request in the stream; null until a handshake has ended.</summary>
     private long? _start;
-
-    private bool _isClosed;
 
     /// <summary>Prepares a request.</summary>
     /// <param name="host">The host that sends it, which must have power.</param>
@@ -25,8 +23,8 @@ internal sealed class HttpConnection
     public HttpConnection(ProgramHost host, HttpRequest request, int maxBody)
     {
         (_host, _request, Url) = (host, request.ToBytes(), request.Url);
-        _socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
-        _channel = new Channel(host.Machine, _socket);
+        _connection = new OutgoingConnection(host);
+        _channel = _connection.Channel;
         if (Url.Scheme == Uri.UriSchemeHttps) _channel.ConnectTls(Url.IdnHost);
         Exchange = new(HttpMessage.Request(HttpExchange.UsualBody), HttpMessage.ResponseTo(request.Method, maxBody));
         Exchange.Request.Add(_request);
@@ -52,18 +50,16 @@ internal sealed class HttpConnection
     /// <param name="changed">Is called when <see cref="Proceed"/> has something to do.</param>
     public void Open(Endpoint server, Action changed)
     {
-        _host.CatchUp();
-        if (!_socket.Connect(server, changed)) Error = WordsOf(TcpError.EHOSTUNREACH);
-        _host.Stack.Flush();
+        if (!_connection.Connect(server, changed)) Error = WordsOf(TcpError.EHOSTUNREACH);
     }
 
     /// <summary>Sends and receives what can be.</summary>
     public void Proceed()
     {
-        if (_isClosed || Error is not null) return;
+        if (_connection.IsClosed || Error is not null) return;
         _host.CatchUp();
         Send();
-        while (!_isClosed && _channel.Read(out var data) is var error and not TcpError.EAGAIN)
+        while (!_connection.IsClosed && _channel.Read(out var data) is var error and not TcpError.EAGAIN)
         {
             Response.Add(data);
             if (data.Length > 0 && !Response.IsForeign) continue;
@@ -72,18 +68,11 @@ internal sealed class HttpConnection
             Close();
         }
 
-        if (!_isClosed) Send();
+        if (!_connection.IsClosed) Send();
         _host.Stack.Flush();
     }
 
-    public void Close()
-    {
-        if (_isClosed) return;
-        _isClosed = true;
-        _host.CatchUp();
-        _channel.Close();
-        _host.Stack.Flush();
-    }
+    public void Close() => _connection.Close();
 
     private void Send()
     {

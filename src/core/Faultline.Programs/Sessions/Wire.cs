@@ -12,6 +12,7 @@ internal sealed class Wire
     private const uint Loopback = 0x7F00_0001;
 
     private readonly ProgramHost _host;
+    private readonly OutgoingConnection _connection;
     private readonly Channel _channel;
     private readonly List<byte> _received = [];
     private int _taken;
@@ -19,14 +20,12 @@ internal sealed class Wire
     public Wire(ProgramHost host, int port)
     {
         _host = host;
-        var socket = host.Live?.CreateSocket() ?? new SimulatedRequestSocket(host);
-        _channel = new Channel(host.Machine, socket);
-        host.CatchUp();
-        IsClosed = !socket.Connect(Endpoint.OfV4(Loopback, port), Proceed);
-        host.Stack.Flush();
+        _connection = new OutgoingConnection(host);
+        _channel = _connection.Channel;
+        if (!_connection.Connect(Endpoint.OfV4(Loopback, port), Proceed)) Close();
     }
 
-    public bool IsClosed { get; private set; }
+    public bool IsClosed => _connection.IsClosed;
 
     /// <inheritdoc cref="Channel.CanWrite"/>
     public bool CanWrite => _channel.CanWrite;
@@ -56,14 +55,7 @@ internal sealed class Wire
         return bytes;
     }
 
-    public void Close()
-    {
-        if (IsClosed) return;
-        IsClosed = true;
-        _host.CatchUp();
-        _channel.Close();
-        _host.Stack.Flush();
-    }
+    public void Close() => _connection.Close();
 
     private void Proceed()
     {
