@@ -31,6 +31,28 @@ public sealed class TlsTests
         }
     }
 
+    [Theory]
+    [InlineData(0x13, 0x01)]
+    [InlineData(0xC0, 0x2B)]
+    [InlineData(0xCC, 0xA9)]
+    public void No_damaged_connection_or_wrong_secret_gives_data_or_throws(byte suiteHigh, byte suiteLow)
+    {
+        byte[] hello = [22, 3, 3, 0, 41, 2, 0, 0, 37, 3, 3, .. new byte[32], 0, suiteHigh, suiteLow];
+        byte[] response = [.. hello, 20, 3, 3, 0, 1, 1, 23, 3, 3, 0, 30, .. new byte[30], 23, 3, 3, 0, 2, 0, 0];
+        foreach (var (index, damaged) in Wire.Mutations(response, 300).Index())
+        {
+            var log = new KeyLog();
+            var tls = new LoggedTls(hello);
+            log.Watch(tls.ClientRandom, tls.AddSecret);
+            tls.Add(isOfClient: false, damaged);
+            foreach (var label in new[] { "CLIENT_RANDOM", "SERVER_TRAFFIC_SECRET_0" })
+                log.Add($"{label} {new string('0', 64)} {new string('a', 2 + (2 * (index % 70)))}");
+
+            Assert.True(tls.HasSecret);
+            Assert.Null(tls.Read());
+        }
+    }
+
     [Fact]
     public void A_trust_store_of_Java_keeps_its_certificates()
     {

@@ -106,7 +106,7 @@ internal static class SdkCalls
     /// Turns the call into one that creates an empty file without a name. The kernel can then answer for its size,
     /// its rights and its locks.
     /// </summary>
-    private static void PrepareFileInMemory(ProgramThread thread, ulong path, int flags)
+    public static void PrepareFileInMemory(ProgramThread thread, ulong path, int flags)
     {
         var end = path;
         while (thread.Tracee.TryRead<byte>(end, out var letter) && letter != 0) end++;

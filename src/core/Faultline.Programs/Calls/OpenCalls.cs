@@ -2,6 +2,7 @@ using Faultline.Programs.Assertions;
 using Faultline.Programs.Files;
 using Faultline.Programs.Machines;
 using Faultline.Programs.Sandboxes;
+using Faultline.Programs.Tls;
 using Faultline.Programs.Tracing;
 
 namespace Faultline.Programs.Calls;
@@ -25,6 +26,7 @@ internal static class OpenCalls
         if (OwnStatFile.TryOpen(thread, given, name)) return Answer.Done;
         var path = thread.Sandbox.Files.FullPath(thread.Tracee, given, SandboxFiles.LinkOf(folder));
         if (SdkCalls.Open(thread, path, name, flags) is { } answer) return answer;
+        if (path == KeyLog.Path) return OpenKeyLog(thread, name, flags);
         var meant = (flags & O_ACCMODE) != O_RDONLY && (flags & O_NOFOLLOW) == 0 ? AfterLink(thread, path) : path;
         if (meant == "/dev/tty" && thread.Process.Root.Teletype is { } terminal && terminal.Controls(thread))
         {
@@ -63,6 +65,12 @@ internal static class OpenCalls
             { IsDevice: true } when path != "/dev/null" => OpenDevice(thread, flags),
             _ => LockCalls.AwaitLease(thread, path, flags) ?? NameCalls.Open(thread),
         };
+    }
+
+    private static Answer OpenKeyLog(ProgramThread thread, ulong name, int flags)
+    {
+        SdkCalls.PrepareFileInMemory(thread, name, flags);
+        return thread.Open(() => new KeyLogFile(thread.Machine));
     }
 
     /// <summary>Gives the kernel another path than the program has named.</summary>

@@ -20,6 +20,7 @@ internal static class ThreadStarts
     {
         (program, var file, var identity) = host.Prepare(program);
         program = SdkCalls.WithVariables(program);
+        program = machine.Conversations.KeyLog.WithVariables(host.Host.Id, program);
         if (program.Environment.GetValueOrDefault(StopFaultsProgram.Variable) == StopFaultsProgram.Path)
             StopFaultsProgram.AddTo(host.Sandbox.Files);
         if (program.Features.HasFlag(ContainerFeatures.First)) FirstProcess.MakeRoom(host, program.IsPidOne);

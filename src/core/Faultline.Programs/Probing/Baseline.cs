@@ -39,7 +39,7 @@ internal sealed class Baseline
         foreach (var (host, port, url) in _options.Urls)
             Probes.Add(new HttpProbe(nodes[host.Number - 1], port, url, isNamed: true));
         if (_options.Requests is { } requests) Add(requests);
-        Probes.AddRange(clients.Select(client => new CommandProbe(client, Survey, _options.Watcher)));
+        Probes.AddRange(clients.Select(client => new CommandProbe(client, Survey, _options.Watcher, MayHaveTls)));
     }
 
     public List<Probe> Probes { get; } = [];
@@ -76,6 +76,9 @@ internal sealed class Baseline
         var isServer = host.Policy is { DeclaredPorts.Count: > 0, Needed: not ContainerState.Completed };
         return !host.Id.IsClient && !ProcessWatch.Runs(host) && (host.IsGivenUp || !isServer);
     }
+
+    private bool MayHaveTls() =>
+        Probes.OfType<HttpProbe>().Any(static probe => probe.MayNeedTls || probe.Url.Scheme == Uri.UriSchemeHttps);
 
     private bool Lacks(Probe probe) => !probe.IsSteady(Window, _begun) && !_options.OnlyAfter.Contains(probe.Host.Id);
 

@@ -5,7 +5,12 @@ namespace Faultline.Programs.Probing;
 
 /// <summary>Runs the program of a client, such as a team's own tests.</summary>
 /// <remarks>It must exit with 0, and its requests must succeed as in the baseline.</remarks>
-internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<SeenExchange>? watcher)
+/// <param name="client">Its host.</param>
+/// <param name="survey">Is told of its passes.</param>
+/// <param name="watcher">Is shown its requests; null for nobody.</param>
+/// <param name="mayHaveTls">Says whether a node seems to serve HTTPS.</param>
+internal sealed class CommandProbe(
+    Supervisor client, CallSurvey survey, Action<SeenExchange>? watcher, Func<bool> mayHaveTls)
     : Probe(client, ProbeKind.Command, "command")
 {
     /// <summary>The time in which it must end if nobody knows how long it takes.</summary>
@@ -16,6 +21,12 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
     private long _workBefore;
     private Stage _stage;
     private TimeSpan _begun, _restarted;
+
+    /// <summary>Null while there is no sign of TLS.</summary>
+    private KeyLogTrial? _keyLog;
+
+    /// <summary>Whether TLS has hidden calls of its last pass that a key log may show in the next.</summary>
+    private bool _lastPassLacksKeyLog;
 
     private enum Stage { Baseline, Faults, Recovery }
 
@@ -42,6 +53,9 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
     public bool HasFailedUnderFaults { get; private set; }
 
     protected override bool IsCostly => true;
+
+    /// <summary>On the real kernel, nobody would read one.</summary>
+    private bool CanHaveKeyLog => Host.Host.Live is null;
 
     private bool HasFaults => _stage != Stage.Baseline;
 
@@ -72,6 +86,7 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
         }
 
         _workBefore = Host.Host.Work;
+        ChooseKeyLog();
         ShowRequests();
         _requests.Clear();
         Host.Kill();
@@ -96,6 +111,7 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
         if (!HasFaults)
         {
             if (failure is null) Learn(waited);
+            _keyLog?.OnEnded(hasPassed: failure is null);
             return true;
         }
 
@@ -103,6 +119,14 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
         else if (_requests.FindFailure() is { } words) failure = new(Symptom.Command, words);
         if (failure is not null) failure = failure with { HasBrokenPage = _requests.HasBrokenPage };
         return true;
+    }
+
+    private void ChooseKeyLog()
+    {
+        if (!HasFaults && CanHaveKeyLog && (_lastPassLacksKeyLog || mayHaveTls())) _keyLog ??= new();
+        var asked = Host.Host.Machine.Conversations.KeyLog.Asked;
+        if (_keyLog is { IsOn: true }) asked.Add(Host.Id);
+        else asked.Remove(Host.Id);
     }
 
     private bool HasReplayEnded(IRequestLoop replay, out ProbeFailure? failure)
@@ -117,8 +141,10 @@ internal sealed class CommandProbe(Supervisor client, CallSurvey survey, Action<
         LastPasses = [.. LastPasses.TakeLast(1), new(Host.Id, [.. _requests.Calls], Host.Host.Work - _workBefore)];
         survey.OnPassed(Host.Id, _begun);
         ShowRequests();
+        IsRepeatable = PassingSince is not null && !_lastPassLacksKeyLog;
+        _lastPassLacksKeyLog = _requests.HasHiddenCalls && CanHaveKeyLog
+            && _keyLog is null or { IsOn: false, IsDecided: false };
         _requests.Learn();
-        IsRepeatable = PassingSince is not null;
         if (!(_longest > duration)) _longest = duration;
     }
 

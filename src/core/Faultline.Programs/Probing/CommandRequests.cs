@@ -25,7 +25,13 @@ internal sealed class CommandRequests
 
     /// <summary>Gets the calls of the present run.</summary>
     public IEnumerable<MadeCall> Calls =>
-        _requests.Zip(_times, static (call, time) => MadeCall.Of(call, new(call.Caller, call.Callee, call.Name), time));
+        from request in _requests.Zip(_times)
+        let call = request.First
+        where call.Encryption != Encryption.Carrier
+        select MadeCall.Of(call, new(call.Caller, call.Callee, call.Name), request.Second);
+
+    /// <summary>Gets whether TLS hides some of them.</summary>
+    public bool HasHiddenCalls => _requests.Exists(static call => call.Encryption == Encryption.Hidden);
 
     /// <summary>Gets whether it has sent requests, and each got a status that it also gets without faults.</summary>
     public bool HadUsualStatuses => _requests.Exists(static call => call.Http is not null)
@@ -78,6 +84,7 @@ internal sealed class CommandRequests
     }
 
     private bool HasUsualStatus(RemoteCall call) => call.Http is null
-        ? call.Protocol is not (ProtocolNames.Http2 or ProtocolNames.Tls or ProtocolNames.Unknown)
+        ? call.Encryption == Encryption.Carrier
+            || call.Protocol is not (ProtocolNames.Http2 or ProtocolNames.Tls or ProtocolNames.Unknown)
         : _usual.GetValueOrDefault((call.Callee, call.Name))?.Exists(kind => kind.Status == call.Status) == true;
 }

@@ -30,6 +30,12 @@ internal sealed class Conversation
     /// <summary>The conversation inside TLS; null if there is none that can be read.</summary>
     private Conversation? _inner;
 
+    /// <summary>Decrypts it if the caller logs its secrets; null if that is not to be expected.</summary>
+    private LoggedTls? _logged;
+
+    /// <summary>The exchanges of a client's TLS that may yet be decrypted.</summary>
+    private readonly List<RemoteCall> _carriers = [];
+
     public Conversation(Conversations all, NodeId caller, NodeId callee, int port, ulong connection)
     {
         (_all, _caller, _callee, _port, _connection) = (all, caller, callee, port, connection);
@@ -53,6 +59,10 @@ internal sealed class Conversation
 
     private string Protocol => _protocol ?? ProtocolNames.Unknown;
 
+    private Encryption Encryption => Requests.Carrier is not null ? Encryption.Decrypted
+        : _firstProtocol == ProtocolNames.Tls ? Encryption.Hidden
+        : Encryption.None;
+
     /// <summary>Takes what one end has written.</summary>
     public void Take(Direction from, ReadOnlySpan<byte> bytes)
     {
@@ -63,6 +73,10 @@ internal sealed class Conversation
             if (data.Length > 0) (isCaller ? _inner.Requests : _inner.Responses).Take(data, acknowledged: 0);
             return;
         }
+
+        _logged?.Add(isCaller, bytes);
+        ReadLogged();
+        if (_inner is not null) return;
 
         if (isCaller && !_isCallersTurn) (_exchange, _needsName) = (_exchange + 1, true);
         _isCallersTurn = isCaller;
@@ -80,7 +94,9 @@ internal sealed class Conversation
     /// <summary>One end will write nothing more.</summary>
     public void End(Direction from)
     {
-        if (from == Requests) _all.Forget(_connection);
+        if (from != Requests) return;
+        _all.Forget(_connection);
+        if (_logged is not null) _all.KeyLog.Forget(_logged.ClientRandom);
     }
 
     /// <summary>Reports a request.</summary>
@@ -98,10 +114,13 @@ internal sealed class Conversation
             IsSetup = caption.IsSetup,
             ExpectsResponse = expectsResponse,
             Http = http,
+            Encryption = Encryption,
             Witness = Witness,
             Login = Login,
         };
         (_latest, _needsName) = (call, false);
+        var mayBeDecrypted = _hello is { Length: > 0 } || _logged is not null;
+        if (IsOfClient && Encryption == Encryption.Hidden && mayBeDecrypted) _carriers.Add(call);
         if (_caller != _callee) _all.Learn(_callee, _port, Protocol);
         Requests.Mark(caption);
         _all.Requested?.Invoke(call);
@@ -139,15 +158,54 @@ internal sealed class Conversation
         if (isCaller) return;
         if (!_all.Witnesses.Remove(TlsWitness.KeyOf(hello), out var witness))
         {
-            _all.Encrypted.TryAdd((_caller, _callee), _firstProtocol);
+            if (!IsOfClient) _all.Encrypted.TryAdd((_caller, _callee), _firstProtocol);
+            else if (_all.KeyLog.Asked.Contains(_caller)) AwaitSecrets(hello, bytes);
             return;
         }
 
         witness.Read(isOfCaller: true, hello, Requests.Written);
         witness.Read(isOfCaller: false, bytes, Responses.Written);
+        OpenInner(witness);
+    }
+
+    private void AwaitSecrets(byte[] hello, ReadOnlySpan<byte> response)
+    {
+        _logged = new LoggedTls(hello);
+        _logged.Add(isOfClient: false, response);
+        _all.KeyLog.Watch(_logged.ClientRandom, TakeSecret);
+    }
+
+    private void TakeSecret(string label, byte[] secret)
+    {
+        _logged?.AddSecret(label, secret);
+        ReadLogged();
+    }
+
+    private void ReadLogged()
+    {
+        if (_logged is null) return;
+        if (_logged is { HasSecret: true, HasFailed: false }) ReadDecrypted(_logged, _inner ?? OpenInner(null));
+        if (!_logged.HasFailed) return;
+
+        // The rest are numbered exchanges again.
+        _all.KeyLog.Forget(_logged.ClientRandom);
+        (_logged, _inner, _needsName) = (null, null, true);
+    }
+
+    private static void ReadDecrypted(LoggedTls tls, Conversation inner)
+    {
+        while (tls.Read() is var (isOfCaller, data))
+            (isOfCaller ? inner.Requests : inner.Responses).Take(data, acknowledged: 0);
+    }
+
+    private Conversation OpenInner(TlsWitness? witness)
+    {
+        foreach (var call in _carriers) call.Encryption = Encryption.Carrier;
+        _carriers.Clear();
         _inner = new Conversation(_all, _caller, _callee, _port, _connection) { Witness = witness };
         _inner.Requests.Carrier = Requests;
         _inner.Responses.Carrier = Responses;
+        return _inner;
     }
 
     private string? Detect(ReadOnlySpan<byte> request) =>

@@ -20,10 +20,12 @@ internal sealed class Conversations
     /// <summary>Gets the witnesses of TLS connections whose handshakes have just begun, by their keys.</summary>
     public Dictionary<string, TlsWitness> Witnesses { get; } = [];
 
+    public KeyLog KeyLog { get; } = new();
+
     /// <summary>Gets the stubs whose connections are read as SMTP.</summary>
     public HashSet<NodeId> MailSinks { get; } = [];
 
-    /// <summary>Gets the links whose calls TLS hides, each with the protocol in which its connections begin.</summary>
+    /// <summary>Gets the links on which TLS hides the calls of nodes, each with the protocol before TLS.</summary>
     public SortedDictionary<(NodeId Caller, NodeId Callee), string> Encrypted { get; } = [];
 
     /// <summary>Gets or sets whether calls keep their whole SQL, which takes much memory in a long run.</summary>

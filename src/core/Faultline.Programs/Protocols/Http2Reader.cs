@@ -4,7 +4,7 @@ using Faultline.Programs.Http;
 
 namespace Faultline.Programs.Protocols;
 
-/// <summary>Reads HTTP/2 without TLS (RFC 9113), and so gRPC. A call is a stream.</summary>
+/// <summary>Reads HTTP/2 (RFC 9113), and so gRPC. A call is a stream.</summary>
 /// <param name="conversation">Takes the calls.</param>
 internal sealed class Http2Reader(Conversation conversation) : ProtocolReader
 {

@@ -33,7 +33,9 @@ internal sealed class RemoteCall
     /// <summary>Gets its request and response; null unless it is HTTP/1, or HTTP/2 from a client.</summary>
     public HttpExchange? Http { get; init; }
 
-    /// <summary>Gets what has read it inside TLS; null if it is not encrypted, or has no name.</summary>
+    public Encryption Encryption { get; set; }
+
+    /// <summary>Gets what has read it inside TLS; null unless Faultline is one end of that.</summary>
     public Tls.TlsWitness? Witness { get; init; }
 
     /// <summary>Gets the account of its connection to an SQL database; null in other protocols.</summary>
@@ -65,6 +67,22 @@ internal sealed class RemoteCall
 
     /// <summary>Gets or sets the position in the callee's stream at which the response begins; -1 before it.</summary>
     public long ResponseSequence { get; set; } = -1;
+}
+
+/// <summary>What a call has to do with TLS.</summary>
+internal enum Encryption
+{
+    /// <summary>Its connection has begun without TLS, and no later TLS has been read.</summary>
+    None,
+
+    /// <summary>It is a numbered exchange of TLS, which may hide requests.</summary>
+    Hidden,
+
+    /// <summary>It is such an exchange, but the calls inside it are reported too.</summary>
+    Carrier,
+
+    /// <summary>It was read inside TLS.</summary>
+    Decrypted,
 }
 
 /// <summary>The user and the database of a connection.</summary>

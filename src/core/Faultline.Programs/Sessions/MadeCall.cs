@@ -46,6 +46,8 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
 
     public ulong Connection { get; init; }
 
+    public Encryption Encryption { get; init; }
+
     public bool ExpectsResponse { get; init; } = true;
 
     /// <inheritdoc cref="RemoteCall.IsEmpty"/>
@@ -80,6 +82,7 @@ internal sealed record MadeCall(CallPoint Point, string Protocol, TimeSpan Time)
         Text = call.Text,
         Port = call.Port,
         Connection = call.Connection,
+        Encryption = call.Encryption,
         ExpectsResponse = call.ExpectsResponse,
         IsEmpty = call.IsEmpty,
         Access = call.Access,
