@@ -85,6 +85,12 @@ if (args is [HarBenchmark.Name])
     return HarBenchmark.Run() ? Met : Missed;
 }
 
+if (args is [RecordingBenchmark.Name, var recordedProject, var har])
+{
+    Console.WriteLine($"{RecordingBenchmark.Name}: {Machine.Description}, {Machine.Load}");
+    return RecordingBenchmark.Run(recordedProject, har) ? Met : Missed;
+}
+
 if (args is [DataBenchmark.Name, var application, var stride])
 {
     Console.WriteLine($"{DataBenchmark.Name}: {Machine.Description}, {Machine.Load}");
