@@ -41,6 +41,16 @@ public sealed class InputFileTests : IDisposable
         Assert.EndsWith("file.YAML is UTF-16 without a byte-order mark: save it as UTF-8", Refused());
     }
 
+    [Theory]
+    [InlineData(new byte[] { 0x1F, 0x8B, 8 }, "is compressed with gzip: unpack it first")]
+    [InlineData(new byte[] { 0x50, 0x4B, 3, 4 }, "is a ZIP archive: unpack it, and give the file in it")]
+    public void A_packed_file_is_refused_as_such(byte[] start, string words)
+    {
+        Write(Encoding.Latin1, start, "für");
+
+        Assert.EndsWith($"file.YAML {words}", Refused());
+    }
+
     [Fact]
     public void A_folder_is_refused_as_such()
     {

@@ -109,6 +109,8 @@ public sealed class ReaderFuzzTests : IDisposable
     [InlineData("a", "{ \"log\": {\n  \"ä\": 1 \"b\": 2 } }", "line 2, column 10: the JSON has an unexpected `\"`")]
     [InlineData("a", "{ \"log\": { \"a\": tM4de } }", "line 1, column 18: the JSON has an unexpected character")]
     [InlineData("a.har", "{ \"log\": { \"entries\": 3 } }", "a.har has no list `log.entries`: export the HAR")]
+    [InlineData("a.har", "\n", "a.har is empty: export the HAR file again")]
+    [InlineData("a.har", "```json\n{}\n```", "line 1, column 1: the JSON has a backtick")]
     [InlineData("a.json", "{ \"info\": {}, \"item\": [] }", "a.json is JSON without `log` or `openapi`: give")]
     [InlineData("http-client.private.env.json", "{ \"dev\": ] }", "column 10: the JSON has an unexpected `]`")]
     public void A_mistake_in_JSON_is_named_with_its_place_and_without_values(string file, string text, string expected)
@@ -121,6 +123,25 @@ public sealed class ReaderFuzzTests : IDisposable
         Assert.Contains(expected, error.Message);
         Assert.DoesNotContain("M4de", error.Message);
     }
+
+    [Theory]
+    [InlineData("\"postData\": { \"text\": \"\", \"_file\": \"ab.json\" }", true)]
+    [InlineData("\"headers\": [{ \"name\": \"content-length\", \"value\": \"12\" }]", true)]
+    [InlineData("\"headers\": [{ \"name\": \"content-length\", \"value\": \"0\" }]", false)]
+    public void A_request_whose_body_a_HAR_file_lacks_is_named_and_not_sent(string member, bool isLacking)
+    {
+        var entry = $$"""{ "request": { "method": "POST", "url": "http://localhost/a", {{member}} } },""";
+        File.WriteAllText(PathOf("browser.har"), Har.Replace("\"entries\": [", $"\"entries\": [{entry}"));
+
+        var requests = GivenRequests.Read([PathOf("browser.har")], [], new()).Requests;
+
+        Assert.Equal(isLacking ? 2 : 3, requests.Steps.Count);
+        Assert.Equal(isLacking, requests.Skipped.Any(static reason => reason.StartsWith("entry 1 lacks the body")));
+    }
+
+    [Fact]
+    public void A_status_with_a_decimal_point_is_read() =>
+        Assert.Equal(201, HarFile.Parse(Har.Replace("201", "201.0"), "a.har")!.Steps[0].Recorded!.Status);
 
     [Fact]
     public void The_deep_stacks_of_a_browser_are_read()

@@ -69,17 +69,31 @@ public static class InputFile
     private static StreamReader Decode(string path)
     {
         var file = File.OpenRead(path);
-
-        // All supported formats begin with an ASCII character, which contains a zero byte in UTF-16.
-        if (file.CanSeek && file.ReadByte() is var first && file.ReadByte() is var second && (first == 0 || second == 0))
+        if (file.CanSeek && ObstacleIn(file) is { } obstacle)
         {
             file.Dispose();
-            throw new BadInputException($"{path} is UTF-16 without a byte-order mark: save it as UTF-8");
+            throw new BadInputException($"{path} {obstacle}");
         }
 
-        if (file.CanSeek) file.Position = 0;
         var strict = Encoding.GetEncoding(Encoding.UTF8.CodePage, EncoderFallback.ReplacementFallback, new Refusal(path));
         return new StreamReader(file, strict, detectEncodingFromByteOrderMarks: true);
+    }
+
+    /// <summary>Says why the first bytes of a file are no text that can be read; null if they may be.</summary>
+    private static string? ObstacleIn(FileStream file)
+    {
+        Span<byte> start = stackalloc byte[4];
+        var count = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
+        file.Position = 0;
+        return start[..count] switch
+        {
+            [0x1F, 0x8B, ..] => "is compressed with gzip: unpack it first",
+            [(byte)'P', (byte)'K', 3, 4] => "is a ZIP archive: unpack it, and give the file in it",
+
+            // All supported formats begin with an ASCII character, which contains a zero byte in UTF-16.
+            [0, ..] or [_, 0, ..] => "is UTF-16 without a byte-order mark: save it as UTF-8",
+            _ => null,
+        };
     }
 
     /// <summary>Opens a binary file.</summary>

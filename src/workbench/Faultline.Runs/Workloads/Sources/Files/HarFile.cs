@@ -31,7 +31,10 @@ internal static partial class HarFile
         foreach (var (index, entry) in entries.Items().Index())
         {
             var place = FormattableString.Invariant($"entry {index + 1}");
-            if (Read(entry, place) is { } request) recorded.Add(request);
+            var request = Read(entry, place);
+            if (request is not null && LacksBody(request.Exchange, entry.Member("request")))
+                skipped.Add($"{place} lacks the body of its request, so export the HAR file with its content");
+            else if (request is not null) recorded.Add(request);
             else if (TextOf(entry.Member("request"), "url").StartsWith("ws", StringComparison.Ordinal))
                 skipped.Add($"{place} is a WebSocket, whose messages cannot be sent");
             else if (!InBrowser.IsMatch(TextOf(entry.Member("request"), "url")))
@@ -50,8 +53,8 @@ internal static partial class HarFile
         if (HttpRequest.UrlOf(TextOf(request, "url")) is not { } url || method is "" || !method.All(char.IsAsciiLetter))
             return null;
 
-        _ = int.TryParse(TextOf(response, "status"), CultureInfo.InvariantCulture, out var status);
         var content = response?.Member("content");
+        var status = NumberIn(TextOf(response, "status"));
         var reply = new Reply(status, BodyOf(content)) { Head = HeadOf(response, content) };
         var sent = request?.Member("postData");
         var head = HeadOf(request, sent) + CookieLineOf(request);
@@ -60,6 +63,19 @@ internal static partial class HarFile
         var exchange = new SeenExchange(method, url.PathAndQuery, head, body, reply);
         return new RecordedRequest($"{url.Scheme}://{url.Authority}", exchange, TimeSpan.Zero) { Place = place };
     }
+
+    /// <summary>Playwright can put a body into a file of its own, and other tools leave a long one out.</summary>
+    private static bool LacksBody(SeenExchange exchange, JsonElement? request)
+    {
+        if (exchange.Body is not "" || exchange.Method is "GET" or "HEAD") return false;
+        var length = new Reply(0, "") { Head = exchange.Head }["Content-Length"] ?? "";
+        return NumberIn(length) > 0 || TextOf(request?.Member("postData"), "_file") is not "";
+    }
+
+    /// <summary>Some tools write 200 as 200.0.</summary>
+    /// <returns>0 if the text is no whole number.</returns>
+    private static int NumberIn(string text) =>
+        int.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private static string TextOf(JsonElement? parent, string name) =>
         parent?.Member(name) is { ValueKind: not JsonValueKind.Null } value ? value.Text() : "";

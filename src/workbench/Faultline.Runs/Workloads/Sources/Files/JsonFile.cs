@@ -14,6 +14,7 @@ internal static class JsonFile
     /// <exception cref="BadInputException">The text is no JSON.</exception>
     public static JsonElement Parse(string text, string path, string remedy)
     {
+        if (string.IsNullOrWhiteSpace(text)) throw new BadInputException($"{path} is empty: {remedy}");
         try
         {
             return JsonElement.Parse(JsonText.WithoutHalfCharacters(text), Options);
@@ -36,6 +37,7 @@ internal static class JsonFile
         var mistake = isAtEnd ? "the JSON ends too early" : rest.TrimEnd('\r') switch
         {
             [] => "the JSON has a line break within a value",
+            ['`', ..] => "the JSON has a backtick, perhaps of a code block in Markdown",
             ['"', ..] => "the JSON has an unexpected `\"`, perhaps after a missing comma",
             [var sign, ..] when char.IsAscii(sign) && (char.IsPunctuation(sign) || char.IsSymbol(sign)) =>
                 $"the JSON has an unexpected `{sign}`",
