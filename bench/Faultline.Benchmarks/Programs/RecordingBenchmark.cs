@@ -41,7 +41,7 @@ internal static class RecordingBenchmark
         var prepared = CpuTime.Used;
         RunUntilStopped(test);
         Console.WriteLine($"{recorded.Count} recorded requests; with the generated ones, {test.Report.Reach}");
-        Console.WriteLine($"CPU time: {started.TotalSeconds:0} s to start, {prepared.TotalSeconds:0} s to the workload");
+        Console.WriteLine($"CPU time: {started.TotalSeconds:0} s to start, {prepared.TotalSeconds:0} s to a workload");
 
         // The test reads the file before it starts the project.
         var untilResult = (firstResult - started + reading)?.TotalSeconds ?? double.PositiveInfinity;
