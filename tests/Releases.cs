@@ -3,13 +3,13 @@ using System.Security.Cryptography.X509Certificates;
 namespace Faultline.Tests;
 
 /// <summary>
-/// What the releases have stored: the last two in <c>tests/Released</c>, and all in <c>shared/released</c> beside the
-/// checkout, if that exists.
+/// What the releases have stored, in <c>tests/Released</c>. Their packages are too large for it, and are read from the
+/// directory that <c>FAULTLINE_RELEASES</c> names, if any.
 /// </summary>
 /// <remarks>Paths begin with the commit of the release, such as <c>7cac0c3/data/kv-paxos</c>.</remarks>
 internal static class Releases
 {
-    private static readonly string[] Roots = [Path.Combine(Checkout.Root, "tests", "Released"), .. SharedRoot()];
+    private static readonly string[] Roots = [Path.Combine(Checkout.Root, "tests", "Released"), .. GivenRoot()];
 
     /// <summary>Finds files and directories in all releases that are at hand.</summary>
     /// <param name="pattern">A path within a release. Each of its parts can have wildcards.</param>
@@ -47,13 +47,8 @@ internal static class Releases
         return found.Select(path => Path.GetRelativePath(root, path).Replace('\\', '/'));
     }
 
-    private static string[] SharedRoot()
-    {
-        for (var parent = Directory.GetParent(Checkout.Root); parent is not null; parent = parent.Parent)
-            if (Path.Combine(parent.FullName, "shared", "released") is var root && Directory.Exists(root))
-                return [root];
-        return [];
-    }
+    private static string[] GivenRoot() =>
+        Environment.GetEnvironmentVariable("FAULTLINE_RELEASES") is [_, ..] root ? [root] : [];
 
     private sealed class StoppedClock(DateTimeOffset now) : TimeProvider
     {

@@ -350,12 +350,12 @@ public sealed class RecordedHistoryTests : IDisposable
     private static bool IsInstalled(string program) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
         .Any(folder => File.Exists(Path.Combine(folder, program)) || File.Exists(Path.Combine(folder, program + ".exe")));
 
-    /// <summary>Public test data that is too large for the repository: beside the checkout, with a list of its verdicts.</summary>
+    /// <summary>Public test data that is too large for the repository. Its INDEX.tsv lists the verdicts.</summary>
     [Fact, Slow]
     public void Histories_that_were_published_get_the_verdicts_that_they_were_published_with()
     {
-        var folder = FindPublished();
-        Inapplicable.When(folder is null, "there is no directory shared/histories/jepsen-field beside the checkout");
+        var folder = Environment.GetEnvironmentVariable("FAULTLINE_HISTORIES");
+        Inapplicable.When(folder is null, "FAULTLINE_HISTORIES names no directory of published histories");
         var (wrong, unanswered) = (new List<string>(), 0);
         foreach (var line in File.ReadLines(Path.Combine(folder, "INDEX.tsv")).Skip(1))
         {
@@ -373,13 +373,6 @@ public sealed class RecordedHistoryTests : IDisposable
 
         Assert.Empty(wrong);
         Assert.Equal(3, unanswered);
-    }
-
-    private static string? FindPublished()
-    {
-        for (var at = Path.GetDirectoryName(Checkout.Root); at is not null; at = Path.GetDirectoryName(at))
-            if (Path.Combine(at, "shared/histories/jepsen-field") is var folder && Directory.Exists(folder)) return folder;
-        return null;
     }
 
     private void Expect(string text, Verdict verdict, string detail)
