@@ -71,7 +71,7 @@ public sealed partial class LessonTests(Chromium chromium) : IClassFixture<Chrom
         var page = await _pages.SaveAsync(lesson.Places.First().Address, static async live =>
         {
             await live.Locator("#lesson [data-reply]").First.ClickAsync();
-            await live.Locator("#lesson .answer summary").ClickAsync();
+            await live.Locator("#lesson .answer summary").GetByText("Answer").ClickAsync();
             return live.Locator("#lesson");
         });
 
