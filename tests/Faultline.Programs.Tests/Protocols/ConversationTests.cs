@@ -111,6 +111,17 @@ public sealed class ConversationTests
     }
 
     [Fact]
+    public void A_host_serves_sql_also_if_its_first_client_has_used_tls()
+    {
+        var (all, server) = (new Conversations(), NodeId.Node(1));
+
+        all.Learn(server, 3306, ProtocolNames.Tls);
+        Assert.False(all.ServesSql(server));
+        all.Learn(server, 3306, ProtocolNames.MySql);
+        Assert.True(all.ServesSql(server));
+    }
+
+    [Fact]
     public void A_probe_from_the_same_host_says_nothing_about_a_port_unless_it_is_understood()
     {
         var all = new Conversations();

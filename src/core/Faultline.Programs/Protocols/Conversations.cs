@@ -10,6 +10,7 @@ internal sealed class Conversations
     private readonly Dictionary<ulong, Conversation> _opened = [];
 
     private readonly Dictionary<(NodeId Server, int Port), string> _protocols = [];
+    private readonly HashSet<NodeId> _sqlServers = [];
 
     /// <summary>Gets or sets what is called in the write that completes the name and text of a request.</summary>
     public Action<RemoteCall>? Requested { get; set; }
@@ -38,8 +39,8 @@ internal sealed class Conversations
     /// <remarks>A request from the server's own host may be a probe, so it counts only if it is understood.</remarks>
     public string? ProtocolAt(NodeId server, int port) => _protocols.GetValueOrDefault((server, port));
 
-    public bool ServesSql(NodeId server) => _protocols.Any(
-        port => port.Key.Server == server && port.Value is ProtocolNames.Postgres or ProtocolNames.MySql);
+    /// <summary>Gets whether any client has sent a host SQL. Another, such as its health check, may use TLS.</summary>
+    public bool ServesSql(NodeId server) => _sqlServers.Contains(server);
 
     /// <inheritdoc cref="NetworkStack.Tap"/>
     public IStreamTap? Tap(NodeId host, IConnectionEnd end) => end.State == TcpState.SynSent
@@ -55,5 +56,6 @@ internal sealed class Conversations
     public void Learn(NodeId server, int port, string protocol)
     {
         if (ProtocolAt(server, port) is null or ProtocolNames.Unknown) _protocols[(server, port)] = protocol;
+        if (protocol is ProtocolNames.Postgres or ProtocolNames.MySql) _sqlServers.Add(server);
     }
 }

@@ -52,8 +52,7 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         if (run.RunToClients() is null) return false;
         run.RunWhile(() => !probes.HasHandedOver);
         Machine.Conversations.KeepsStatements = true;
-        foreach (var host in Machine.Hosts.Where(host => !Machine.Conversations.ServesSql(host.Host.Id)))
-            host.RecentFiles = new(StringComparer.Ordinal);
+        foreach (var host in Machine.Hosts) host.RecentFiles = new(StringComparer.Ordinal);
         return !HasEnded;
     }
 
@@ -63,6 +62,8 @@ internal sealed class Session(ClusterRun run, ProbeDriver probes)
         var files = new List<NodeFile>();
         foreach (var host in Machine.Hosts)
         {
+            // A server may get its first statement only from the workload.
+            if (Machine.Conversations.ServesSql(host.Host.Id)) host.RecentFiles = null;
             files.AddRange((host.RecentFiles ?? []).Select(path => new NodeFile(host.Host.Id, path)));
             host.RecentFiles?.Clear();
         }
