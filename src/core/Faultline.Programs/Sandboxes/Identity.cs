@@ -37,6 +37,9 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
     /// <summary>Gets its capabilities. It has none before its first program starts.</summary>
     public Capabilities Capabilities { get; init; } = new();
 
+    /// <summary>The right to change groups can outlast root, as in setpriv.</summary>
+    private bool MaySetGroups => IsPrivileged || Capabilities.Has(CAP_SETGID);
+
     /// <summary>Gets the users that decide about its capabilities.</summary>
     private Ids CapableUsers => MaySwitch ? new(0, 0, 0) : Users;
 
@@ -79,11 +82,13 @@ internal sealed record Identity(Identity.Ids Users, Identity.Ids Groups, int[] O
                 process.Identity = own with { Users = users, MaySwitch = false, Capabilities = capabilities };
                 return 0;
 
-            // The right to change groups can outlast root, as in setpriv.
             case SystemCall.setgid or SystemCall.setregid or SystemCall.setresgid:
-                process.Identity = own with { Groups = own.Groups.After(call, own.IsPrivileged) };
+                var groups = own.Groups.After(call, own.MaySetGroups);
+                if (!own.MaySetGroups && groups.All.Except(own.Groups.All).Any()) return -EPERM;
+                process.Identity = own with { Groups = groups };
                 return 0;
             case SystemCall.setgroups:
+                if (!own.MaySetGroups) return -EPERM;
                 if (call.Int(0) is < 0 or > MaxGroups) return -EINVAL;
                 int[] others = [.. Enumerable.Range(0, call.Int(0))
                     .Select(i => call.Tracee.Read<int>(call.Arguments[1] + (ulong)(i * sizeof(int)))).Order()];

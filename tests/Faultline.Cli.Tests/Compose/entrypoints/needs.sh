@@ -16,6 +16,7 @@ check gosu '[ $(gosu nobody id -u) = 65534 ]'
 check setpriv "[ \$(setpriv $as id -u) = 65534 ]"
 check setpriv-lists-capabilities 'setpriv -d | grep "bounding set:.*setuid"'
 check setpriv-drops-capabilities "setpriv $as --nnp --inh-caps=-all --ambient-caps=-all --bounding-set=-all true"
+check group-is-given-up '! gosu nobody setpriv --regid 0 --keep-groups true'
 check chroot-userspec '[ $(chroot --userspec=1000:0 / id -u) = 1000 ]'
 check su '[ $(su -s /bin/sh nobody -c "id -u") = 65534 ]'
 check runuser '[ $(runuser -u nobody -- id -u) = 65534 ]'
