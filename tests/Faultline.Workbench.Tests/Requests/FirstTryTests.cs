@@ -38,6 +38,7 @@ public sealed class FirstTryTests : IDisposable
     [InlineData("forms+open+mail", true)]
     [InlineData("forms+open+private", true)]
     [InlineData("forms+wizard", false)]
+    [InlineData("forms+manager", false)]
     [InlineData("forms+default+change", false)]
     public void It_gets_in_and_gets_a_second_account_where_that_is_allowed(string features, bool hasSecondUser)
     {

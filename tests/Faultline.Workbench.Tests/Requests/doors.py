@@ -72,6 +72,8 @@ class Handler(BaseHTTPRequestHandler):
     def home(self):
         if has("wizard") and not users:
             self.reply(302, "", ("Location", "/install"))
+        elif has("manager") and len(users) != 1:
+            self.reply(302, "", ("Location", "/shops"))
         elif not self.user():
             self.reply(302, "", ("Location", "/login"))
         elif has("change") and users.get("admin") == "admin":
@@ -82,7 +84,9 @@ class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         path = self.path.split("?")[0]
         pages = {
-            "/login": form("/login", "email", "password") + "<a href=/register>New</a>" * has("open"),
+            "/login": form("/login", "email", "password") + "<a href=/register>New</a>" * has("open")
+            + "<a href=/shops>All shops</a>" * has("manager"),
+            "/shops": form("/shops/new", "title", "email", "password", "phone"),
             "/install": form("/install?step=2", "title"),
             "/register": form("/register", "email", "password", "password2"),
         }
@@ -130,7 +134,7 @@ class Handler(BaseHTTPRequestHandler):
         return self.reply(200, {"token": session, "refreshToken": refresh}, *([] if has("token") else cookies))
 
     def sign_up(self, body):
-        if not (has("open") or self.user() == "admin" or (has("wizard") and not users)):
+        if not (has("open") or has("manager") or self.user() == "admin" or (has("wizard") and not users)):
             return self.reply(403, {"error": "sign-ups are closed"})
         if not body.get("email") or not body.get("password"):
             return self.reply(400, {"error": "email and password are required"})
@@ -178,7 +182,7 @@ class Handler(BaseHTTPRequestHandler):
             self.log_in(body)
         elif self.path == "/install?step=2":
             self.reply(200, form("/install?step=3", "email", "password"))
-        elif self.path in ("/api/users", "/api/setup", "/register", "/install?step=3"):
+        elif self.path in ("/api/users", "/api/setup", "/register", "/install?step=3", "/shops/new"):
             self.sign_up(body)
         elif self.path == "/password" and body.get("old_password") == "admin" != body.get("password"):
             users["admin"] = body["password"]

@@ -16,6 +16,9 @@ internal sealed class FormDoor : IDoor
     private readonly List<SentStep> _refusals = [];
     private Reply? _lastPage;
 
+    /// <summary>The operation of a form that looked like a sign-up, but has installed the application.</summary>
+    private string? _installer;
+
     /// <summary>Reads the first pages of a site.</summary>
     public FormDoor(Site site)
     {
@@ -36,10 +39,12 @@ internal sealed class FormDoor : IDoor
 
     private Explorer Explorer => _site.Explorer;
 
-    private IEnumerable<WebForm> Logins =>
-        _map.Forms.Values.Where(form => form.Passwords == 1 && form != SignUpForm && form != Wizard);
+    private IEnumerable<WebForm> Forms => _map.Forms.Values.Where(form => form.Operation != _installer);
 
-    private WebForm? SignUpForm => _map.Forms.Values.FirstOrDefault(form => form != Wizard && IsSignUp(form));
+    private IEnumerable<WebForm> Logins =>
+        Forms.Where(form => form.Passwords == 1 && form != SignUpForm && form != Wizard);
+
+    private WebForm? SignUpForm => Forms.FirstOrDefault(form => form != Wizard && IsSignUp(form));
 
     /// <summary>Gets the form to which a new installation leads each visitor.</summary>
     private WebForm? Wizard => _map.Forms.Values.Where(IsOfWizard).MaxBy(static form => form.Size);
@@ -49,6 +54,7 @@ internal sealed class FormDoor : IDoor
     public bool SignUp(Account account, bool isFirstRun)
     {
         if ((isFirstRun ? Wizard : SignUpForm) is not { } form) return false;
+        var entry = EntryOfStrangers();
         if (!_site.KeepIf(() => isFirstRun ? PassWizard(form, account) : Submit(form, account) is not null))
         {
             // A form that seems to have failed may still have begun a session, which the workload would lack.
@@ -56,7 +62,10 @@ internal sealed class FormDoor : IDoor
             return false;
         }
 
-        if (isFirstRun) Look();
+        if (!isFirstRun && EntryOfStrangers() == entry) return true;
+        _installer = form.Operation;
+        _site.Reload();
+        Look();
         return true;
     }
 
@@ -84,7 +93,8 @@ internal sealed class FormDoor : IDoor
         return true;
     }
 
-    public IDoor? For(Site other) => Logins.Any() && SignUpForm is not null ? new FormDoor(other) : null;
+    public IDoor? For(Site other) =>
+        Logins.Any() && SignUpForm is not null ? new FormDoor(other) { _installer = _installer } : null;
 
     public List<Step> LoginOf(Account account) =>
         Logins.FirstOrDefault() is { } login ? [login.Page.Step, login.Fill(_site, style: 0, account)] : [];
@@ -103,6 +113,8 @@ internal sealed class FormDoor : IDoor
         return form.AsksOnlyForEmail && MailLinks.CanArrive(_site)
             && (isNamed || OperationNames.IsLogin(form.Operation));
     }
+
+    private string EntryOfStrangers() => SiteMap.RouteOf(Explorer.SendAnonymously(_site.Get("/")).Url);
 
     private void Look()
     {
