@@ -20,6 +20,8 @@ public sealed class WalkTests : IDisposable
     [Theory]
     [InlineData("wrapper", Verdict.Broken)]
     [InlineData("wrapper+fixed", Verdict.Held)]
+    [InlineData("posts", Verdict.Broken)]
+    [InlineData("posts+fixed", Verdict.Held)]
     [InlineData("trpc", Verdict.Broken)]
     [InlineData("trpc+fixed", Verdict.Held)]
     public void A_race_is_found_with_nothing_written(string features, Verdict verdict)
@@ -68,13 +70,14 @@ public sealed class WalkTests : IDisposable
         Assert.Equal([0xFF, 0xD8], Convert.FromBase64String(Assert.Single(report.Walks).Picture!)[..2]);
     }
 
-    [Fact]
-    public void It_logs_in_with_the_account_that_the_service_has_printed() => Assert.Contains(
-        Prepare("closed+printed").Report.Operations, static one => one is { Name: Purchase, Worked: true });
-
-    [Fact]
-    public void It_uses_the_controls_in_a_frame() => Assert.Contains(
-        Prepare("framed").Report.Operations, static one => one is { Name: Purchase, Worked: true });
+    [Theory]
+    [InlineData("closed+printed")]
+    [InlineData("closed+printed+stepwise")]
+    [InlineData("framed")]
+    [InlineData("picky")]
+    [InlineData("slow")]
+    public void It_gets_in_and_writes(string features) => Assert.Contains(
+        Prepare(features).Report.Operations, static one => one is { Name: Purchase, Worked: true });
 
     [Theory]
     [InlineData("/no/such/browser", "which is no program")]

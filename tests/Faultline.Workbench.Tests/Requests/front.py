@@ -3,7 +3,9 @@
 trpc: the calls are batches of tRPC, and not REST. fixed: a purchase takes a lock. closed: nobody can sign up.
 traps: one switch ends all sessions, one closes the shop, and one takes the right to write.
 hang, crash, windows: one button does that. blank: the page never draws anything.
-printed: the log has the account. framed: all is in a frame.
+printed: the log has the account. framed: all is in a frame. posts: reads are sent with POST.
+stepwise: the login asks for the password on a second page. slow: the browser gets its page after 20 s.
+picky: only browsers get the page.
 """
 import contextlib
 import json
@@ -12,6 +14,7 @@ import secrets
 import socket
 import sys
 import threading
+import time
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
@@ -32,7 +35,8 @@ PROCEDURES = {
 
 def store(*words: str) -> str:
     with socket.create_connection(("redis", 6379)) as connection, connection.makefile("rb") as replies:
-        connection.sendall(" ".join(words).encode() + b"\r\n")
+        parts = "".join(f"${len(word)}\r\n{word}\r\n" for word in words)
+        connection.sendall(f"*{len(words)}\r\n{parts}".encode())
         first = replies.readline().decode().strip()
         return replies.readline().decode().strip() if first[0] == "$" and first != "$-1" else first[1:]
 
@@ -83,12 +87,16 @@ class Handler(BaseHTTPRequestHandler):
     def serve(self) -> None:
         path = urlsplit(self.path).path
         body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
+        if path == "/" and "picky" in features and "Mozilla" not in self.headers.get("User-Agent", ""):
+            return self.answer(200, "<!doctype html><p>Unbekannter Browser", "text/html")
         if path == "/":
+            if "slow" in features and "Chrome" in self.headers.get("User-Agent", ""):
+                time.sleep(20)
             page = pathlib.Path("front.html").read_text().replace("FEATURES", sys.argv[1]).replace("TOKEN", PAGE_TOKEN)
             return self.answer(200, page, "text/html; charset=utf-8")
         if not path.startswith("/rest/") or self.headers["X-Seite"] != PAGE_TOKEN:
             return self.answer(404, "{}", "application/json")
-        call = f"{self.command} {path.removeprefix('/rest/')}"
+        call = f"{self.command} {path.removeprefix('/rest/')}".replace("POST lies/", "GET ")
         if "trpc" in features:
             call, body = PROCEDURES.get(path.split("/")[-1], ""), body.get("0", {})
         is_known = self.headers.get("Authorization", "").removeprefix("Bearer ") in sessions

@@ -36,7 +36,8 @@ internal static partial class FormNames
     /// <summary>Gets whether a field of text is needed and takes a number, as <c>time_entry[hours]</c> does.</summary>
     public static bool IsHours(string field) => Nouns.Of(field) == "hour";
 
-    [GeneratedRegex(@"^(_?action|do|op|task|cmd|intent|[a-z]+_page|form_(id|name|type))=[A-Za-z][A-Za-z_.-]{0,40}\z")]
+    [GeneratedRegex(
+        @"^(_?action|do|op|task|cmd|method|intent|[a-z]+_page|form_(id|name|type))=[A-Za-z][A-Za-z_.-]{0,40}\z")]
     private static partial Regex Command { get; }
 
     [GeneratedRegex("(?i)[cx]srf|nonce")]

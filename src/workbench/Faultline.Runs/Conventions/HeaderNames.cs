@@ -8,6 +8,8 @@ internal static partial class HeaderNames
     /// <summary>Names the function that a server action of Next.js calls.</summary>
     public const string ServerAction = "Next-Action";
 
+    public const string UserAgent = "User-Agent";
+
     /// <summary>
     /// Gets whether a header says who the user is. <c>X-Api-Key</c> does, and <c>X-Author</c> does not.
     /// </summary>

@@ -114,7 +114,8 @@ internal static partial class PathNames
     [GeneratedRegex(@"^[^?]*\.(php|cgi|pl|jsp|do|action|aspx)(\?|$)")]
     private static partial Regex ServerScript { get; }
 
-    [GeneratedRegex("(?<=[?&])(action|do|route|module|controller|page|tab|title|view|task|op|r)=[A-Za-z][A-Za-z_/:-]*")]
+    [GeneratedRegex(
+        "(?<=[?&])_?(action|do|route|module|controller|page|tab|title|view|task|op|r)=[A-Za-z][A-Za-z_/:.-]*")]
     private static partial Regex Routing { get; }
 
     [GeneratedRegex("title=[^&]*&(?=action=)")]

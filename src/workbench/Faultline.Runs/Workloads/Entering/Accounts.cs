@@ -85,7 +85,8 @@ internal static class Accounts
         var email = Find(AccountNames.IsEmailEnding);
         var user = Find(AccountNames.IsUserEnding);
         string[] users = [user ?? email ?? AccountNames.UsualUser, email ?? user ?? AccountNames.UsualUser];
-        return users.Distinct().Select(name => new Account(name, users[1], ExpressionOf(cluster, node, password)));
+        return users.Append(user ?? AccountNames.UsualUser).Distinct()
+            .Select(name => new Account(name, users[1], ExpressionOf(cluster, node, password)));
 
         string? Find(Func<string, bool> isEnding) => VariablesOf(cluster, node).Select(static variable => variable.Key)
             .Where(name => name.StartsWith(prefix, StringComparison.Ordinal)

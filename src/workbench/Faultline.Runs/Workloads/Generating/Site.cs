@@ -9,6 +9,8 @@ namespace Faultline.Workbench.Workloads.Generating;
 /// <summary>A port of a service that speaks HTTP, with the headers that each request to it needs.</summary>
 internal sealed class Site(Explorer explorer, NodeId node, string origin)
 {
+    private const string AgentOfBrowser = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
+
     private IReadOnlyList<Reply>? _startPages;
 
     public Explorer Explorer => explorer;
@@ -54,6 +56,7 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
         var site = new Site(explorer, probe.Host, $"{url.Scheme}://{authority}") { Headers = [.. headers] };
         if (url.Authority != authority) site.Headers = site.Get("/").WithDefaults([("Host", url.Authority)]).Headers;
         site.Reload();
+        site.PassAsBrowserIfNeeded();
         return site;
     }
 
@@ -163,5 +166,16 @@ internal sealed class Site(Explorer explorer, NodeId node, string origin)
     {
         if (Guard is null && read.HasWorked && !IsDenial(read.Reply) && IsDenial(explorer.SendAnonymously(read.Step)))
             Guard = read;
+    }
+
+    /// <summary>Some servers send their scripts only to a client whose name they know.</summary>
+    private void PassAsBrowserIfNeeded()
+    {
+        if (!Root.IsHtml || new Page(Root.Body).Document.Scripts.Length > 0) return;
+        (string, string) agent = (HeaderNames.UserAgent, AgentOfBrowser);
+        var other = Check(Get("/").WithDefaults([agent]));
+        if (!other.IsHtml || new Page(other.Body).Document.Scripts.Length == 0) return;
+        Set(agent);
+        Root = other;
     }
 }

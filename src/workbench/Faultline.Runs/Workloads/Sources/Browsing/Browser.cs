@@ -78,8 +78,13 @@ internal sealed class Browser : IDisposable
 
     public void Load(string url)
     {
-        // A change of the fragment alone would load nothing.
-        if (url.Contains('#')) _tools.Call("Page.navigate", new() { ["url"] = "about:blank" });
+        // A change of the fragment alone would load nothing. The old page stays for a moment after the result.
+        if (url.Contains('#'))
+        {
+            _tools.Call("Page.navigate", new() { ["url"] = "about:blank" });
+            _tools.Wait(Pause / 2);
+        }
+
         _tools.Send("Page.navigate", new() { ["url"] = url });
         _tools.Wait(Pause);
     }

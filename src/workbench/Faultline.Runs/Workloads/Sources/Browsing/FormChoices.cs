@@ -34,6 +34,9 @@ internal static class FormChoices
         return IsUser(field) || texts.Count == 1 || (field == texts[0] && !texts.Exists(IsUser)) ? account.User : null;
     }
 
+    /// <summary>Gets whether a field takes the address or the name of a user.</summary>
+    public static bool NamesAccount(Control field) => field.Type == "email" || IsUser(field);
+
     /// <summary>Makes up a value for a field.</summary>
     /// <param name="field">The field.</param>
     /// <param name="values">Gives the texts.</param>

@@ -8,7 +8,7 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
 {
     private const int MaxRounds = 3, MaxLists = 3, MaxFills = 2;
 
-    /// <summary>A form with an address and no more controls may be the first page of a login.</summary>
+    /// <summary>A form with an address or a name, and no more controls may be the first page of a login.</summary>
     private const int ControlsOfSmallForm = 6;
 
     /// <summary>An editor saves by itself after such a pause.</summary>
@@ -19,6 +19,12 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
 
     /// <summary>The fills without a write, by the field's name. A footer has the same form on each page.</summary>
     private readonly Tally _inVain = new();
+
+    /// <summary>The first page of a login in two steps, with the account that it has got; null for none.</summary>
+    private (Control Field, Account Account)? _firstStep;
+
+    /// <summary>Gets the first field for a password on the page; null for none.</summary>
+    public Control? Password => View.Controls.FirstOrDefault(static one => one is { IsPassword: true, IsField: true });
 
     private PageView View => tab.View;
 
@@ -39,9 +45,24 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
     public void Try(Control field, Account? likeliest)
     {
         var (first, steps) = (gateway.Requests.Count, tab.Actions.Count);
-        var mayAskForAccount = field.Type == "email" && View.FormOf(field).Count <= ControlsOfSmallForm;
-        Send(field, mayAskForAccount ? likeliest : null, isEntry: false);
-        if (tab.Actions.Count > steps && gateway.WritesSince(first).Count == 0) _inVain.Add(field.Name + field.Hint);
+        var mayAskForAccount = FormChoices.NamesAccount(field) && View.FormOf(field).Count <= ControlsOfSmallForm;
+        var account = mayAskForAccount ? likeliest : null;
+        Send(field, account, isEntry: false);
+        if (account is not null && Password is not null) _firstStep = (field, account);
+        if (tab.Actions.Count > steps && gateway.ChangesSince(first).Count == 0) _inVain.Add(field.Name + field.Hint);
+    }
+
+    /// <summary>Gets whether a login in two steps has got the name of another account, and must begin again.</summary>
+    public bool AsksAgainFor(Account account) => _firstStep is var (_, named) && named.User != account.User;
+
+    /// <summary>Sends the first page of such a login.</summary>
+    /// <returns>The field for the password; null if none comes.</returns>
+    public Control? SendName(Account account)
+    {
+        var field = _firstStep!.Value.Field;
+        _firstStep = (field, account);
+        Send(field, account, isEntry: true);
+        return Password;
     }
 
     /// <summary>Sends a form that logs in or signs up.</summary>
@@ -72,7 +93,7 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
             clicked.Add(submit?.Key ?? "");
 
             var writes = gateway.WritesSince(first);
-            var wantsRetry = isEntry ? MayRetryEntry(first) : MayRetry(writes, round);
+            var wantsRetry = isEntry ? MayRetryEntry(first) : MayRetry(gateway.ChangesSince(first), round);
             if (!wantsRetry) return;
 
             // A lone field without a button needs no second try.

@@ -6,7 +6,6 @@ using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
 using Faultline.Workbench.Workloads.Sending;
-using Faultline.Workbench.Workloads.Sources.Recording;
 
 namespace Faultline.Workbench.Workloads.Sources.Browsing;
 
@@ -21,6 +20,9 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
 
     /// <summary>A request that takes longer goes on beside the others, since it may be a long poll.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    /// <summary>The browser answers no command while it waits for a page, so its clock stops for this long.</summary>
+    private static readonly TimeSpan PatienceWithPage = TimeSpan.FromSeconds(60);
 
     /// <summary>A page has drawn a response after this time.</summary>
     private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(120);
@@ -50,6 +52,11 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
     /// <summary>Gets what the pages have sent for data, without the reads that show nothing new.</summary>
     public List<PageRequest> Requests { get; } = [];
 
+    public RequestEffects Effects { get; } = new(site.Explorer.Branches.Idle);
+
+    /// <summary>Gets or sets whether the present page has had no input since it was loaded.</summary>
+    public bool IsLoading { get; set; }
+
     /// <summary>Gets the origins outside the run that the pages have called for data.</summary>
     public SortedSet<string> Foreign { get; } = new(StringComparer.Ordinal);
 
@@ -63,6 +70,9 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
     /// <summary>Gets the writes from one of the <see cref="Requests"/> on.</summary>
     public List<PageRequest> WritesSince(int first) =>
         [.. Requests.Skip(first).Where(static request => request.IsWrite)];
+
+    /// <summary>Gets those of them that have failed or have changed something.</summary>
+    public List<PageRequest> ChangesSince(int first) => WritesSince(first).FindAll(write => !Effects.IsIdle(write));
 
     /// <summary>Takes an event <c>Fetch.requestPaused</c>.</summary>
     public void Serve(DevTools tools, JsonElement paused)
@@ -81,7 +91,8 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
     {
         if (_open.Count == 0) return;
         CatchUp(tools);
-        foreach (var open in _open.FindAll(static open => open.Fetch.Reply is not null)) Finish(tools, open);
+        foreach (var open in _open.FindAll(static open => open.Fetch.Reply is not null))
+            Finish(tools, open, footprint: null);
     }
 
     /// <summary>Sends a request that is no part of the recording.</summary>
@@ -177,16 +188,27 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
         }
 
         if (kind is "Document" or "XHR" or "Fetch") PageHasData = kind != "Document";
+        IsLoading |= kind == "Document" && step.IsRead;
         CatchUp(tools);
         var session = Branch.Session;
+        var start = session.Now;
+        session.TakeChangedFiles();
         var fetch = session.Begin(request, new CookieJar());
-        var open = new OpenRequest(id, FileKinds.Contains(kind), asked.Url, step, fetch);
+        var open = new OpenRequest(id, kind, asked.Url, step, fetch);
         _open.Add(open);
         var patience = _slow.Contains(step.Key) ? Patience / 40 : Patience;
-        if (session.WaitFor(() => open.Fetch.Reply is not null, patience)) Finish(tools, open);
+        var isDone = session.WaitFor(() => open.Fetch.Reply is not null, open.IsPage ? PatienceWithPage : patience);
+        if (isDone) Finish(tools, open, open.IsFile ? null : FootprintOf(open, request, start));
         else if (step.IsRead || OperationNames.IsTracking(step.Operation)) _slow.Add(step.Key);
         session.Calls.Clear();
         return true;
+    }
+
+    private Footprint FootprintOf(OpenRequest done, NodeRequest request, TimeSpan start)
+    {
+        var calls = Branch.Session.Calls.WithLocalSince(start).FindAll(static call => !call.IsLocal || call.IsSqlite);
+        var files = Branch.Session.TakeChangedFiles();
+        return Effects.Take(new(done.Step, request, done.Fetch.Reply!, calls) { ChangedFiles = files }, IsLoading);
     }
 
     private void CatchUp(DevTools tools)
@@ -194,7 +216,7 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
         if (tools.Date > Date) Branch.Session.Wait(tools.Date - Date);
     }
 
-    private void Finish(DevTools tools, OpenRequest open)
+    private void Finish(DevTools tools, OpenRequest open, Footprint? footprint)
     {
         _open.Remove(open);
         var (reply, step) = (open.Fetch.Reply!, open.Step);
@@ -209,39 +231,18 @@ internal sealed class Gateway(Site site, string origin, Func<Step, Step?> inRun)
             return;
         }
 
+        var request = new PageRequest(open.Url, step, reply) { Footprint = footprint };
+        var isQuery = SharedRoutes.IsGraphQlQuery(step) || Effects.IsQuery(request);
         var isNew = !step.IsRead || _reads.Add((step.Url, reply.Body)) || reply["Set-Cookie"] is not null;
-        if (!isNew) return;
-        Requests.Add(new PageRequest(open.Url, step with { IsQuery = SharedRoutes.IsGraphQlQuery(step) }, reply));
+        if (isNew) Requests.Add(isQuery ? request.AsQuery() : request);
     }
 
     private sealed record CachedFile(Reply Reply, string Content);
 
-    private sealed record OpenRequest(string Id, bool IsFile, string Url, Step Step, Fetch Fetch);
-}
-
-/// <summary>A request of a page, with its reply.</summary>
-/// <param name="Url">Its URL as the browser has it.</param>
-/// <param name="Step">It with a host of the run. It has no expressions.</param>
-/// <param name="Reply">Its reply.</param>
-internal sealed record PageRequest(string Url, Step Step, Reply Reply)
-{
-    public bool HasWorked { get; } =
-        Step is { IsRead: true, IsQuery: false } ? Reply.IsSuccess : Page.Acknowledges(Reply);
-
-    /// <summary>Gets whether it may change the application's data.</summary>
-    public bool IsWrite => !Step.IsRead && Step.Method != "OPTIONS" && !OperationNames.IsTracking(Step.Operation)
-        && !OperationNames.IsRenewal(Step.Operation) && !OperationNames.IsQuery(Step.Operation);
-
-    public bool IsDenied => Site.IsDenial(Reply);
-
-    /// <summary>Gets its operation and its status.</summary>
-    public string Outcome => $"{SharedRoutes.KeyOf(Step)} gets {Reply.Outcome}";
-
-    public RecordedRequest AsRecorded()
+    private sealed record OpenRequest(string Id, string Kind, string Url, Step Step, Fetch Fetch)
     {
-        var origin = Routes.OriginOf(Step.Url);
-        var head = string.Concat(Step.Headers.Select(static header => $"{header.Name}: {header.Value}\n"));
-        var exchange = new SeenExchange(Step.Method, Step.Url[origin.Length..], head, Step.Body, Reply);
-        return new RecordedRequest(origin, exchange, TimeSpan.Zero) { Place = "the browser" };
+        public bool IsFile => FileKinds.Contains(Kind);
+
+        public bool IsPage => Kind == "Document";
     }
 }

@@ -128,7 +128,7 @@ internal sealed class SiteWalk(Site site, GivenSender sender)
             walked = new WalkedSite(site.Name, walker.Actions, [.. walker.Places]) { Picture = picture };
             NoteGaps(walker, gateway);
             foreach (var (token, expression) in walker.Mailed) recorder.Known[token] = expression;
-            (requests, hasLoggedIn) = (gateway.Requests, walker.HasLoggedIn);
+            (requests, hasLoggedIn) = (gateway.Effects.Sort(gateway.Requests), walker.HasLoggedIn);
         }
 
         var hasWritten = requests.Exists(static request => request is { IsWrite: true, HasWorked: true });
@@ -143,8 +143,12 @@ internal sealed class SiteWalk(Site site, GivenSender sender)
     private List<SentStep> Replay(Recorder recorder, List<PageRequest> requests)
     {
         var recorded = recorder.Read([.. requests.Select(static request => request.AsRecorded())]);
-        var steps = recorded.Steps.Select(static step =>
-            step with { IsGenerated = true, Delay = step.NeedsMail ? MailLinks.UsualDelay : TimeSpan.Zero });
+        var agent = site.Headers.Where(static header => header.Name == HeaderNames.UserAgent).ToList();
+        var steps = recorded.Steps.Select(step => step.WithDefaults(agent) with
+        {
+            IsGenerated = true,
+            Delay = step.NeedsMail ? MailLinks.UsualDelay : TimeSpan.Zero,
+        });
         return sender.Send(recorded with { Steps = [.. steps] }, Source, isPlanned: true);
     }
 

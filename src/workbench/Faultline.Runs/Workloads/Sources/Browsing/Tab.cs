@@ -38,6 +38,7 @@ internal sealed class Tab(Gateway gateway, Chooser chooser, Lifeline lifeline)
     {
         var first = gateway.Requests.Count;
         Actions.Add($"{View.Place}: {words}");
+        gateway.IsLoading = false;
         action(Browser!);
         Look(first);
         var writes = gateway.WritesSince(first).ConvertAll(static write => write.Outcome);

@@ -65,7 +65,7 @@ internal sealed class Walker : IDisposable
     public IEnumerable<string> Places => _chooser.Places;
 
     /// <summary>Gets whether a form with a password has let it in.</summary>
-    public bool HasLoggedIn => _hasEntered && _lifeline.HasSession;
+    public bool HasLoggedIn => _hasEntered && (_lifeline.HasSession || HasWritten);
 
     /// <summary>Gets whether it has met a form with a password, and has not got past it.</summary>
     public bool IsLockedOut => _chooser.SeeksAccount;
@@ -191,16 +191,23 @@ internal sealed class Walker : IDisposable
     /// <summary>Tries the next account, if the page asks for one.</summary>
     private bool TryEnter()
     {
-        var password = View.Controls.FirstOrDefault(static control => control is { IsPassword: true, IsField: true });
+        var password = _forms.Password;
         if (password is null || View.FieldsOf(password) is var fields && !IsEntry(fields.Count)) return false;
         if (_lifeline.HasSession) _chooser.Ban(_tab.LastControl);
         else _chooser.SeeksAccount = true;
         fields.ForEach(_forms.Exclude);
         var (place, first) = (View.Place, _gateway.Requests.Count);
-        var form = $"{place} {password.Key} {fields.Count}";
+        var form = $"{place} {(fields.Count == 1 ? "" : password.Key)} {fields.Count}";
         if (_keys.Next(form, fields.Count) is not { } account) return false;
 
         _lifeline.Forget();
+        if (fields.Count == 1 && _forms.AsksAgainFor(account))
+        {
+            _tab.Act($"load {PageView.PlaceOf(_state.Url)}", browser => browser.Load(_state.Url));
+            if (_forms.SendName(account) is not { } next) return true;
+            password = next;
+        }
+
         _forms.Enter(password, account);
         var writes = _gateway.WritesSince(first);
         if (View.Place == place) DismissMessage();
@@ -272,6 +279,7 @@ internal sealed class Walker : IDisposable
             return;
         }
 
+        worked.RemoveAll(_gateway.Effects.IsIdle);
         if (worked.Count == 0)
         {
             foreach (var write in writes.Where(IsBlocked)) _blocked[write.Step.Key] = View.Place;

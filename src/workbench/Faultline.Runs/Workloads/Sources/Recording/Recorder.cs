@@ -20,6 +20,9 @@ internal sealed record RecordedRequest(string Origin, SeenExchange Exchange, Tim
 {
     /// <inheritdoc cref="Step.Place"/>
     public string Place { get; init; } = "the test command";
+
+    /// <inheritdoc cref="Step.IsQuery"/>
+    public bool IsQuery { get; init; }
 }
 
 /// <summary>Turns recorded requests into steps. A value that first came in a response becomes an expression.</summary>
@@ -185,6 +188,7 @@ internal sealed partial class Recorder(string prefix)
             Headers = [.. headers],
             Body = body,
             FollowsRedirects = false,
+            IsQuery = request.IsQuery,
             Place = request.Place,
             Recorded = own.Reply,
         };
