@@ -73,6 +73,8 @@ public sealed class WalkTests : IDisposable
     [Theory]
     [InlineData("closed+printed")]
     [InlineData("closed+printed+stepwise")]
+    [InlineData("closed+printed+stepwise+forgetful")]
+    [InlineData("encoded")]
     [InlineData("framed")]
     [InlineData("picky")]
     [InlineData("slow")]

@@ -5,8 +5,9 @@ traps: one switch ends all sessions, one closes the shop, and one takes the righ
 hang, crash, windows: one button does that. blank: the page never draws anything.
 printed: the log has the account. framed: all is in a frame. posts: reads are sent with POST.
 stepwise: the login asks for the password on a second page. slow: the browser gets its page after 20 s.
-picky: only browsers get the page.
+picky: only browsers get the page. encoded: the token is sent in Base64. forgetful: each load needs a new login.
 """
+import base64
 import contextlib
 import json
 import pathlib
@@ -99,7 +100,8 @@ class Handler(BaseHTTPRequestHandler):
         call = f"{self.command} {path.removeprefix('/rest/')}".replace("POST lies/", "GET ")
         if "trpc" in features:
             call, body = PROCEDURES.get(path.split("/")[-1], ""), body.get("0", {})
-        is_known = self.headers.get("Authorization", "").removeprefix("Bearer ") in sessions
+        scheme, _, token = self.headers.get("Authorization", "").partition(" ")
+        is_known = (base64.b64decode(token).decode()[2:] if scheme == "Sitzung" else token) in sessions
         status, result = (serve_user if is_known and call != "GET lage" else serve_stranger)(call, body)
         result = [{"result": {"data": result}}] if "trpc" in features else result
         return self.answer(status, json.dumps(result), "application/json")

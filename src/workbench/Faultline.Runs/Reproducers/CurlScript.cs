@@ -156,12 +156,18 @@ internal sealed class CurlScript
         var send = step.User is "" ? "send" : "jar=other send";
         var words = new List<string> { send, FileOf(step.Name), step.Method == "GET" ? "-L" : $"-X {step.Method}" };
         words.Add("\"$base\"" + WordOf(step.Url[Routes.OriginOf(step.Url).Length..]));
-        words.AddRange(step.Headers.Select(header =>
-            header.Value.Split(' ', 2) is ["Basic", var login] && login.Contains(':', StringComparison.Ordinal)
-            ? $"-u {WordOf(login)}"
-            : $"-H {WordOf($"{header.Name}: {header.Value}")}"));
+        words.AddRange(step.Headers.Select(OptionOf));
         if (body is not "") words.Add($"--data-raw {WordOf(body, isForm: type == FormBody.UrlEncodedType)}");
         return string.Join(' ', words);
+    }
+
+    private string OptionOf((string Name, string Value) header)
+    {
+        if (EncodedHeader.OfWritten(header.Value) is var (scheme, text))
+            return $"-H {Quote($"{header.Name}: {scheme} ")}\"$(printf %s {WordOf(text)} | base64 -w 0)\"";
+        return header.Value.Split(' ', 2) is ["Basic", var login] && login.Contains(':', StringComparison.Ordinal)
+            ? $"-u {WordOf(login)}"
+            : $"-H {WordOf($"{header.Name}: {header.Value}")}";
     }
 
     /// <summary>Names of steps come from the user's file, so files are named by their positions.</summary>

@@ -150,6 +150,7 @@ internal sealed class RequestClient(BoundCluster cluster, RunSettings settings, 
     private static string InHeader(string header, string value)
     {
         value = value.ReplaceLineEndings(" ");
+        if (EncodedHeader.OfWritten(value) is { } encoded) return encoded.Sent;
         return header.Equals("Authorization", StringComparison.OrdinalIgnoreCase)
             && value.Split([' ', ':'], 3) is ["Basic", var user, var password]
                 ? "Basic " + Convert.ToBase64String(Encoding.UTF8.GetBytes($"{user}:{password}"))

@@ -26,6 +26,10 @@ internal sealed class FormFiller(Tab tab, Gateway gateway, Chooser chooser)
     /// <summary>Gets the first field for a password on the page; null for none.</summary>
     public Control? Password => View.Controls.FirstOrDefault(static one => one is { IsPassword: true, IsField: true });
 
+    /// <summary>Gets whether the page is the first one of a login in two steps.</summary>
+    public bool ShowsFirstStep =>
+        _firstStep is var (name, _) && View.Find(name) is { } again && View.FormOf(again).Count <= ControlsOfSmallForm;
+
     private PageView View => tab.View;
 
     /// <summary>Gets a field that has not been filled in. One that comes again empty gets a second object.</summary>

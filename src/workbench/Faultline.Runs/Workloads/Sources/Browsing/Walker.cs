@@ -14,6 +14,8 @@ internal sealed class Walker : IDisposable
 
     private const int MaxSteps = 600, MaxStepsWithoutGain = 120, MaxBrowsers = 3, MaxUndos = 8, WritesBetweenSaves = 5;
 
+    private const int MaxLogins = 12;
+
     /// <summary>A dialog that has come up so often is left by a load.</summary>
     private const int MaxExits = 25;
 
@@ -38,7 +40,7 @@ internal sealed class Walker : IDisposable
 
     private BrowserState _state = new("", [], null);
     private Cause? _lastWrite;
-    private int _lastGain, _savedWrites, _undos, _writesAtLoad = -1;
+    private int _lastGain, _savedWrites, _undos, _logins, _writesAtLoad = -1;
     private long _earlierWork;
     private bool _hasEntered, _isOver;
 
@@ -191,7 +193,7 @@ internal sealed class Walker : IDisposable
     /// <summary>Tries the next account, if the page asks for one.</summary>
     private bool TryEnter()
     {
-        var password = _forms.Password;
+        var password = _forms.Password ?? BeginLoginAgain();
         if (password is null || View.FieldsOf(password) is var fields && !IsEntry(fields.Count)) return false;
         if (_lifeline.HasSession) _chooser.Ban(_tab.LastControl);
         else _chooser.SeeksAccount = true;
@@ -224,6 +226,13 @@ internal sealed class Walker : IDisposable
         _gateway.Requests.RemoveAll(writes.Contains);
         return true;
     }
+
+    /// <summary>A page that keeps its session only in memory asks for the name after each load.</summary>
+    /// <returns>The field for the password; null if the page asks for no name.</returns>
+    private Control? BeginLoginAgain() =>
+        _keys.Accepted is { } account && _forms.ShowsFirstStep && _logins++ < MaxLogins
+            ? _forms.SendName(account)
+            : null;
 
     /// <summary>A message about a wrong password may cover the form, which then only seems to be gone.</summary>
     private void DismissMessage()

@@ -205,6 +205,7 @@ internal sealed partial class Recorder(string prefix)
                 string.Join("; ", header.Value.Split("; ").Where(cookie => !_cookies.Contains(cookie.Split('=')[0]))),
             "content-type" or "accept" or "origin" or "referer" or "next-action" => header.Value,
             "authorization" when BasicOf(header.Value) is { } basic => basic,
+            "authorization" when WithEncodedToken(header.Value) is { } encoded => encoded,
             "if-match" => Generalize(header.Value, header.Value, other, "ETag"),
             _ => Generalize(header.Value, other, InHeader, static text => text),
         };
@@ -218,6 +219,15 @@ internal sealed partial class Recorder(string prefix)
             && Known.TryGetValue(password, out var expression)
                 ? $"Basic {Known.GetValueOrDefault(user, user)}:{expression}"
                 : null;
+    }
+
+    /// <summary>Finds a token of an earlier response inside Base64, as in that of <c>user:token</c>.</summary>
+    /// <returns>Null if there is none.</returns>
+    private string? WithEncodedToken(string header)
+    {
+        if (EncodedHeader.OfSent(header) is not { } decoded || _offers.ContainsKey(header.Split(' ')[1])) return null;
+        var text = string.Join(':', decoded.Text.Split(':').Select(GeneralizePart));
+        return text == decoded.Text ? null : (decoded with { Text = text }).Written;
     }
 
     private string Generalize(string text, string? other, Regex values, Func<string, string> decode)
