@@ -33,9 +33,10 @@ public sealed class SweepTests : IDisposable
     private readonly ClusterFile _file = new();
 
     [Theory]
-    [InlineData("postgres", "DELETE /post")]
-    [InlineData("mysql", Traits = ["tier", "variant"])]
-    public void Each_race_is_found_in_rows_in_memory_and_in_a_file(string database, params string[] withCascade)
+    [InlineData("postgres", 1, "DELETE /post")]
+    [InlineData("mysql", 2, Traits = ["tier", "variant"])]
+    public void Each_race_is_found_in_rows_in_memory_and_in_a_file(
+        string database, int coveredRaces, params string[] withCascade)
     {
         var report = Test(database);
 
@@ -45,7 +46,8 @@ public sealed class SweepTests : IDisposable
         Assert.Equal([.. withCascade, .. OfRows], OperationsOf(report, static result => result.Swept));
         var ofStar = report.Experiments.Where(static result => result.Name.StartsWith("data.post-star.race.same."));
         Assert.Equal(
-            [ExperimentOutcome.Broken, ExperimentOutcome.Covered], ofStar.Select(static result => result.Outcome));
+            [ExperimentOutcome.Broken, .. Enumerable.Repeat(ExperimentOutcome.Covered, coveredRaces)],
+            ofStar.Select(static result => result.Outcome));
     }
 
     [Fact, Variant]
@@ -69,12 +71,27 @@ public sealed class SweepTests : IDisposable
         Assert.Empty(OperationsOf(report, static result => result.Swept));
     }
 
+    [Fact, Variant]
+    public void An_experiment_whose_cover_is_covered_has_the_verdict_of_the_one_that_ran()
+    {
+        var test = Run("postgres", options: null);
+        var byProof = test.Plan!.Chosen.First(static chosen => chosen.Cover?.Trial.Findings.Count > 0);
+        var other = test.Plan.Chosen.First(static chosen => chosen.Result.Swept);
+
+        other.Cover = byProof;
+
+        Assert.Equal(byProof.Result.CoveredBy, other.Result.CoveredBy);
+        Assert.Equal(9, test.Report.Writes.Checked);
+    }
+
     public void Dispose() => _file.Dispose();
 
     private static List<string> OperationsOf(TestReport report, Func<ExperimentResult, bool> isWanted) =>
         [.. report.Experiments.Where(isWanted).Select(static result => result.Cell.Row).Distinct().Order()];
 
-    private TestReport Test(string arguments, TestOptions? options = null)
+    private TestReport Test(string arguments, TestOptions? options = null) => Run(arguments, options).Report;
+
+    private ProjectTest Run(string arguments, TestOptions? options)
     {
         ProgramStore.SkipWhereImpossible();
         var isMySql = arguments.Contains("mysql");
@@ -100,6 +117,6 @@ public sealed class SweepTests : IDisposable
             Cancellation = TestContext.Current.CancellationToken,
         });
         test.Run();
-        return test.Report;
+        return test;
     }
 }

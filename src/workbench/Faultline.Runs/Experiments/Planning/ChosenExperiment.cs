@@ -32,7 +32,8 @@ internal sealed class ChosenExperiment
     public ExperimentTrial Trial { get; set; }
 
     /// <summary>Gets or sets the experiment that runs in its place; null for none.</summary>
-    public ChosenExperiment? Cover { get; set; }
+    /// <remarks>That one may get a cover of its own later, when the cause that it would show is proven.</remarks>
+    public ChosenExperiment? Cover { get => field?.Cover ?? field; set; }
 
     /// <summary>Gets the lines of its findings, by their subjects. Only a bug's first experiment has any.</summary>
     public Dictionary<string, FoundLines> Lines { get; } = [];
