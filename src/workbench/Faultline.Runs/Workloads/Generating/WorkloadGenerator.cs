@@ -1,5 +1,4 @@
 using Faultline.Programs.Probing;
-using Faultline.Programs.Protocols;
 using Faultline.Workbench.Binding;
 using Faultline.Workbench.Workloads.Sending;
 using Faultline.Workbench.Workloads.Sources.Files;
@@ -74,7 +73,6 @@ internal sealed class WorkloadGenerator
         using var explorer = new Explorer(branches, own, spent);
         var generator = new WorkloadGenerator(explorer, project, given);
         explorer.Reach.Gaps.AddRange(gaps);
-        generator.NoteEncryptedTest();
         foreach (var (path, requests) in given.Files) generator._sender.SendFile(path, requests);
         if (recorded is not null) explorer.Try(test, () => generator._sender.Send(recorded, test));
         if (!given.IsComplete) generator.Generate();
@@ -174,17 +172,6 @@ internal sealed class WorkloadGenerator
     /// <summary>A document says more than scripts, also if only the service behind a proxy serves it.</summary>
     private bool HasDocument(Site without) => _explored.Count > 0 || (_hasDocument ??=
         OwnSites.Any(other => other.Origin != without.Origin && new ApiFinder(other).Find().Count > 0));
-
-    private void NoteEncryptedTest()
-    {
-        var links = _project.Baseline.Encrypted.Where(static link => link.Value == ProtocolNames.Tls)
-            .Select(static link => link.Key).Where(static link => link.Caller.IsClient && !link.Callee.IsClient);
-        foreach (var service in links.Select(link => Cluster.NameOf(link.Callee)).Distinct())
-        {
-            _explorer.Reach.Gaps.Add(
-                $"the requests of the test to {service}: TLS hides them. Use HTTP, or give --requests a HAR file");
-        }
-    }
 
     /// <summary>Names the ports that only users can be meant to call, in another protocol than HTTP/1.</summary>
     private void NoteOtherPorts()
