@@ -59,6 +59,15 @@ public sealed class FirstTryTests : IDisposable
     }
 
     [Fact]
+    public void A_link_with_a_token_against_forgery_is_no_read()
+    {
+        var workload = Prepare("doors.py forms+default+links").RequestsFile!;
+
+        Assert.Contains("### GET /shelf", workload);
+        Assert.DoesNotContain("### GET /tidy", workload);
+    }
+
+    [Fact]
     public void A_refresh_token_goes_into_its_field() =>
         AssertWorks(Prepare("doors.py open+refresh"), "POST /api/refresh");
 

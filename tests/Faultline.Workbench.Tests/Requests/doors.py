@@ -13,6 +13,7 @@ users = {"admin": "admin"} if has("default") else {"ann": "only-ann-knows"} if h
 sessions, awaited, refreshes, notes, issued = {}, {}, set(), [], set()
 IS_SERVED = not (has("file") or has("graphql") or has("below"))
 DOCUMENT = "/private/about" if has("hidden") else "/openapi.json" if IS_SERVED else None
+LINKS = "<a href=/shelf?page=1>Shelf</a> <a href=/tidy?csrf_token=7>Tidy</a>"
 SCRIPT = """
     send(context, "POST", "/api/users", { email, password }); send(context, "POST", "/api/login", { email, password });
     fetch("/api/notes"); send(context, "POST", "/api/notes", { text });
@@ -79,7 +80,7 @@ class Handler(BaseHTTPRequestHandler):
         elif has("change") and users.get("admin") == "admin":
             self.reply(200, form("/password", "old_password", "password", "password2") + "<a href=/logout>Out</a>")
         else:
-            self.reply(200, "<html><a href=/logout>Out</a></html>")
+            self.reply(200, "<html><a href=/logout>Out</a>" + LINKS * has("links"))
 
     def do_GET(self):
         path = self.path.split("?")[0]
@@ -106,6 +107,8 @@ class Handler(BaseHTTPRequestHandler):
             self.home()
         elif path in pages and has("forms"):
             self.reply(200, pages[path])
+        elif path in ("/shelf", "/tidy"):
+            self.reply(200, f"<html>{path}")
         elif path.startswith("/confirm/"):
             self.reply(200, form(path))
         else:

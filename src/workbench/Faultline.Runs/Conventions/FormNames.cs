@@ -27,7 +27,10 @@ internal static partial class FormNames
     /// <c>lock_version</c> do.
     /// </summary>
     public static bool IsFresh(string field) =>
-        HeaderNames.IsCredential(field) || Token.IsMatch(field) || Nouns.Of(field) is "version";
+        HeaderNames.IsCredential(field) || IsToken(field) || Nouns.Of(field) is "version";
+
+    /// <summary>Gets whether a field has a token against forged requests, as <c>_wpnonce</c> has.</summary>
+    public static bool IsToken(string field) => Token.IsMatch(field);
 
     /// <summary>Gets whether an object or a user is found by a field, such as <c>project[identifier]</c>.</summary>
     public static bool IsKey(string field) =>

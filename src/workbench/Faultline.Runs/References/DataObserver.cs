@@ -14,9 +14,13 @@ internal sealed class DataObserver
 {
     private const int MaxNearReads = 8, MaxNearPages = 3, MaxReadsOfTable = 3, MaxReads = 18, MaxKept = 8;
 
+    /// <summary>A search among the other reads takes at most so many, with so much counted work.</summary>
+    private const int MaxFarReads = 60, WorkOfFarReads = 20_000;
+
     private readonly Rehearsal _rehearsal;
     private readonly Step _step;
     private readonly List<(DataView View, Step Step)> _reads = [];
+    private readonly List<SentStep> _farReads = [];
     private readonly HashSet<NodeId> _callees, _mocks;
 
     /// <summary>The requests that it makes to other services without any fault.</summary>
@@ -78,6 +82,23 @@ internal sealed class DataObserver
         _mocks.ExceptWith(_reads.Select(read => _servers.GetValueOrDefault(read.View)));
         _mocks.ExceptWith(
             sample.Calls.Where(read => changed.Contains(read.View)).Select(static read => read.Call.Point.Callee));
+    }
+
+    /// <summary>Adds the reads that it has not chosen, first those that share words with the operation.</summary>
+    /// <returns>Whether there are any.</returns>
+    public bool Widen(NodeRequest write)
+    {
+        var own = NounsOf(_step);
+        var harmless = _farReads.Where(static read => !read.Step.IsDeletion && !OperationNames.IsHazard(read.Step.Key));
+        var ordered = harmless.OrderByDescending(read => NounsOf(read.Step).Intersect(own).Count()).Take(MaxFarReads);
+        var work = 0L;
+        foreach (var read in ordered.TakeWhile(_ => work < WorkOfFarReads))
+        {
+            work += read.Work;
+            Add(read, write);
+        }
+
+        return work > 0;
     }
 
     /// <summary>Drops all reads, and the rows of some tables.</summary>
@@ -162,6 +183,13 @@ internal sealed class DataObserver
         return values.Count == 0 ? $"#{name}" : $"#{name}({string.Join(", ", values)})";
     }
 
+    /// <summary>Gets the words of an operation, without those of a query that only name its parameters.</summary>
+    private static List<string> NounsOf(Step step)
+    {
+        var parts = step.Operation.Split(' ', '/', '?', '&', '#').Skip(1).Select(static part => part.Split('=')[^1]);
+        return [.. parts.SelectMany(Nouns.WordsOf).Select(Nouns.Of)];
+    }
+
     private static bool IsLoginPage(Reply reply) => reply.IsSuccess && Site.IsDenial(reply);
 
     private bool IsOfNewObject(Step read) =>
@@ -218,7 +246,9 @@ internal sealed class DataObserver
                 .OrderBy(sent => !Nouns.WordsOf(table).Select(Nouns.Of).Contains(Nouns.OfRoute(sent.Step.Operation)))
                 .Take(MaxReadsOfTable));
         var first = candidates.Where(sent => IsAroundForm(sent, reply)).Take(2).Union(candidates.Take(2));
-        foreach (var sent in first.Union(ofTables.Take(MaxReads - 6)).Union(near).Take(MaxReads)) Add(sent, write);
+        var chosen = first.Union(ofTables.Take(MaxReads - 6)).Union(near).Take(MaxReads).ToList();
+        foreach (var sent in chosen) Add(sent, write);
+        _farReads.AddRange(candidates.Except(chosen));
     }
 
     /// <summary>Gets whether a read is the page with the operation's form, or the one to which that leads.</summary>

@@ -133,6 +133,10 @@ internal sealed partial class OperationStudy
     public long Size => _runs.Values.Where(static run => run.IsValueCreated)
         .Sum(static run => run.Value.Data.Records.Sum(static record => (long)record.Fields.Count));
 
+    /// <summary>Gets whether it changes rows that none of the chosen reads shows.</summary>
+    private bool HasHiddenEffect =>
+        !Observer.SeesEffects && Judge.Views.Any(static view => view is { Kind: ViewKind.Table, IsOnTheSide: false });
+
     private bool HasJob => Sent.Calls.Any(call => Rehearsal.IsWork(call) && IsInBackground(call));
 
     /// <summary>Gets the time within which it gets to any of its calls.</summary>
@@ -158,6 +162,7 @@ internal sealed partial class OperationStudy
         }
 
         study.RunFirstReferences();
+        if (study.HasHiddenEffect && study.Observer.Widen(study.Sent.Request!)) study.RunFirstReferences();
         study.FindWrites();
         return study;
     }

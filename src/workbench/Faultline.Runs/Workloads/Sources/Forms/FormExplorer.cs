@@ -48,6 +48,13 @@ internal sealed class FormExplorer(Site site)
     private static bool IsLogin(WebForm form) =>
         form.Passwords == 1 && (OperationNames.IsLogin(form.Operation) || Site.IsDenial(form.Page.Reply));
 
+    /// <summary>Only a link that changes something needs a token against forged requests.</summary>
+    private static bool IsAction(SentStep link)
+    {
+        var parameters = link.Request!.Http.Target.Split('?', '&').Skip(1);
+        return parameters.Any(static parameter => FormNames.IsToken(parameter.Split('=')[0]));
+    }
+
     /// <summary>A form that only comes back has changed nothing, whether or not its error is recognized.</summary>
     private static bool HasEffect(SentStep sent) => sent.HasWorked && !Site.IsDenial(sent.Reply)
         && (sent.Reply.IsRedirected || sent.Calls.Count == 0 || sent.HasWritten);
@@ -151,7 +158,7 @@ internal sealed class FormExplorer(Site site)
             var isNew = sent.Calls.Any(call => !seen.Contains(call.Site));
             seen.UnionWith(sent.Calls.Select(static call => call.Site));
             var showsData = SampleValues.Text.IsMatch(sent.Reply.Body) || _map.Pages.Count <= SmallSite;
-            if (Site.IsDenial(sent.Reply) || !(isNew || showsData)) continue;
+            if (Site.IsDenial(sent.Reply) || IsAction(sent) || !(isNew || showsData)) continue;
             _map.Keep(page.Parent);
             Explorer.Add(sent.Step with { Name = Explorer.NameFor(sent.Step.Operation) });
         }
