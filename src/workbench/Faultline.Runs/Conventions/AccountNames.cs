@@ -19,6 +19,7 @@ internal static partial class AccountNames
     [
         (UsualUser, UsualUser, "admin"), (UsualUser, UsualEmail, "password"), (UsualEmail, UsualEmail, "admin"),
         (UsualUser, UsualEmail, "changeme"), (UsualUser, UsualEmail, service), ("root", "root@example.com", "root"),
+        ("root", "root@example.com", "password"),
     ];
 
     /// <summary>Finds an account in a log, as in <c>Login with username: admin password: x7Fq2</c>.</summary>
