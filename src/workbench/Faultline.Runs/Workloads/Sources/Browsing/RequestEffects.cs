@@ -1,3 +1,4 @@
+using Faultline.Programs.Protocols;
 using Faultline.Programs.Sessions;
 using Faultline.Workbench.Conventions;
 using Faultline.Workbench.Workloads.Generating;
@@ -14,12 +15,10 @@ internal sealed record Footprint(IReadOnlyList<string> Changes, bool MayOnlyRead
 /// <param name="idle">What the project does without any request.</param>
 internal sealed class RequestEffects(IdleCalls idle)
 {
-    private const int LeastOperations = 3, LeastReads = 2;
+    private const int LeastReads = 2;
 
-    private readonly HashSet<string> _operations = [];
-
-    /// <summary>The operations that have made each change, and those of them that are plain reads.</summary>
-    private readonly Dictionary<string, (HashSet<string> All, HashSet<string> Reads)> _makers = [];
+    /// <summary>The reads that have made each change, if its name says what it changes.</summary>
+    private readonly Dictionary<string, HashSet<string>> _readers = [];
 
     private bool _usesSqlite;
 
@@ -30,20 +29,19 @@ internal sealed class RequestEffects(IdleCalls idle)
     {
         var calls = sent.Calls.Where(call => !sent.IsRelay(call) && !idle.Has(call)).ToList();
         var files = sent.ChangedFiles.Except(idle.Files).Select(static file => $"{file.Node} {file.Path}");
-        var changes = calls.Where(CallEffects.IsWrite).Select(static call => call.Name).Union(files).ToList();
-        var operation = SharedRoutes.KeyOf(sent.Step);
-        _operations.Add(operation);
-        foreach (var change in changes)
+        var writes = calls.FindAll(CallEffects.IsWrite);
+        var named = writes.Where(HasTellingName).Select(static call => call.Name).Union(files).ToList();
+        foreach (var change in named.Where(_ => sent.Step.IsRead || isOfLoad))
         {
-            _makers.TryAdd(change, ([], []));
-            _makers[change].All.Add(operation);
-            if (sent.Step.IsRead) _makers[change].Reads.Add(operation);
+            _readers.TryAdd(change, []);
+            _readers[change].Add(SharedRoutes.KeyOf(sent.Step));
         }
 
         // The reads of SQLite show as no calls.
         _usesSqlite |= calls.Exists(static call => call.IsSqlite);
         var readsStore = calls.Exists(static call => call.Http is null && !call.IsWrite());
-        return new Footprint(changes, readsStore || _usesSqlite || isOfLoad);
+        var changes = named.Union(writes.Select(static call => call.Name));
+        return new Footprint([.. changes], readsStore || _usesSqlite || isOfLoad);
     }
 
     /// <summary>Gets whether a <c>POST</c> has worked, and has probably changed nothing.</summary>
@@ -75,6 +73,9 @@ internal sealed class RequestEffects(IdleCalls idle)
 
     private static string OperationOf(PageRequest request) => SharedRoutes.KeyOf(request.Step);
 
+    /// <summary>All commits of SQLite have one name, and so have the reads and writes of an unknown protocol.</summary>
+    private static bool HasTellingName(MadeCall call) => call is { Access: DataAccess.Writes, IsSqlite: false };
+
     /// <summary>A login may only sign a token, and a deletion must never be sent as a read.</summary>
     private static bool MayNeedNoChange(Step step)
     {
@@ -88,9 +89,5 @@ internal sealed class RequestEffects(IdleCalls idle)
         && own.Changes.All(IsRoutine) && !MayNeedNoChange(request.Step);
 
     /// <summary>Reads make such a change too, as when they renew a session.</summary>
-    private bool IsRoutine(string change)
-    {
-        var (all, reads) = _makers[change];
-        return reads.Count >= LeastReads || (all.Count >= LeastOperations && 2 * all.Count > _operations.Count);
-    }
+    private bool IsRoutine(string change) => _readers.GetValueOrDefault(change)?.Count >= LeastReads;
 }
