@@ -91,14 +91,14 @@ internal sealed class DataObserver
         var own = NounsOf(_step);
         var harmless = _farReads.Where(static read => !read.Step.IsDeletion && !OperationNames.IsHazard(read.Step.Key));
         var ordered = harmless.OrderByDescending(read => NounsOf(read.Step).Intersect(own).Count()).Take(MaxFarReads);
-        var work = 0L;
+        var (count, work) = (_reads.Count, 0L);
         foreach (var read in ordered.TakeWhile(_ => work < WorkOfFarReads))
         {
             work += read.Work;
             Add(read, write);
         }
 
-        return work > 0;
+        return _reads.Count > count;
     }
 
     /// <summary>Drops all reads, and the rows of some tables.</summary>

@@ -16,8 +16,8 @@ internal sealed class FormDoor : IDoor
     private readonly List<SentStep> _refusals = [];
     private Reply? _lastPage;
 
-    /// <summary>The operation of a form that looked like a sign-up, but has installed the application.</summary>
-    private string? _installer;
+    /// <summary>The form that looked like a sign-up, but has installed the application.</summary>
+    private WebForm? _installer;
 
     /// <summary>Reads the first pages of a site.</summary>
     public FormDoor(Site site)
@@ -39,7 +39,8 @@ internal sealed class FormDoor : IDoor
 
     private Explorer Explorer => _site.Explorer;
 
-    private IEnumerable<WebForm> Forms => _map.Forms.Values.Where(form => form.Operation != _installer);
+    private IEnumerable<WebForm> Forms =>
+        _map.Forms.Values.Where(form => (form.Operation, form.Size) != (_installer?.Operation, _installer?.Size));
 
     private IEnumerable<WebForm> Logins =>
         Forms.Where(form => form.Passwords == 1 && form != SignUpForm && form != Wizard);
@@ -63,7 +64,7 @@ internal sealed class FormDoor : IDoor
         }
 
         if (!isFirstRun && EntryOfStrangers() == entry) return true;
-        _installer = form.Operation;
+        if (!isFirstRun) _installer = form;
         _site.Reload();
         Look();
         return true;
