@@ -46,6 +46,16 @@ public sealed class RequestEffectsTests
         Assert.True(_effects.IsQuery(Send("POST", "/b", Select)));
     }
 
+    [Fact]
+    public void Behind_a_proxy_with_an_unknown_protocol_the_calls_of_the_application_decide()
+    {
+        var relay = CallOf("exchange 1", ProtocolNames.Unknown, DataAccess.MayWrite);
+        var select = Select with { Point = new(NodeId.Node(2), NodeId.Node(3), Select.Name) };
+
+        Assert.True(_effects.IsQuery(Send("POST", "/a", relay, select)));
+        Assert.False(_effects.IsQuery(Send("POST", "/b", relay, select with { Access = DataAccess.Writes })));
+    }
+
     private static MadeCall CallOf(string name, string protocol, DataAccess access) =>
         new(new CallPoint(NodeId.Node(1), NodeId.Node(2), name), protocol, TimeSpan.Zero) { Access = access };
 

@@ -27,7 +27,7 @@ internal sealed class RequestEffects(IdleCalls idle)
     /// <param name="isOfLoad">Whether a page has sent it before any input.</param>
     public Footprint Take(SentStep sent, bool isOfLoad)
     {
-        var calls = sent.Calls.Where(call => !sent.IsRelay(call) && !idle.Has(call)).ToList();
+        var calls = sent.Calls.Where(call => !PassesOn(sent, call) && !idle.Has(call)).ToList();
         var files = sent.ChangedFiles.Except(idle.Files).Select(static file => $"{file.Node} {file.Path}");
         var writes = calls.FindAll(CallEffects.IsWrite);
         var named = writes.Where(HasTellingName).Select(static call => call.Name).Union(files).ToList();
@@ -72,6 +72,14 @@ internal sealed class RequestEffects(IdleCalls idle)
     }
 
     private static string OperationOf(PageRequest request) => SharedRoutes.KeyOf(request.Step);
+
+    /// <summary>A proxy may also use an unknown protocol, such as FastCGI. Then its callee's calls count.</summary>
+    private static bool PassesOn(SentStep sent, MadeCall call)
+    {
+        if (sent.IsRelay(call)) return true;
+        var isOfProxy = call.Protocol == ProtocolNames.Unknown && call.Point.Caller == sent.Request!.Node;
+        return isOfProxy && sent.Calls.Any(other => other.Point.Caller == call.Point.Callee);
+    }
 
     /// <summary>All commits of SQLite have one name, and so have the reads and writes of an unknown protocol.</summary>
     private static bool HasTellingName(MadeCall call) => call is { Access: DataAccess.Writes, IsSqlite: false };
