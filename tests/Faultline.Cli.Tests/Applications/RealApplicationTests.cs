@@ -35,10 +35,11 @@ public sealed class RealApplicationTests : IDisposable
     }
 
     [Fact]
-    public void Miniflux_recovers_and_keeps_its_categories_right()
+    public void Miniflux_recovers_and_responds_to_a_raced_duplicate_with_500()
     {
-        var result = Test("miniflux", exitCode: 0, "crash.db.3s", "data.post-category-save.*");
+        var result = Test("miniflux", exitCode: 1, "crash.db.3s", "data.post-category-save.*");
 
+        Assert.Contains("at once get 500 and 200", $"{Assert.Single(result.Findings)["sentence"]}");
         Assert.Equal("recovered", $"{result["crash.db.3s"]["outcome"]}");
         Assert.True((bool)result.Json["dataChecked"]!);
     }
